@@ -35,7 +35,7 @@ function StageRows({ view }: { readonly view: string }): ReactNode {
   // During playback, rows for short-lived marks would change too fast to be read.
   const isPaused = useSessionState(({ playing }) => !playing);
   const messages = useMessageRows(isPaused && view === 'cluster');
-  const [step, nodes, logs] = [useStepRows(), useNodeRows(), useLogRows()];
+  const [step, nodes, logs] = [useStepRows(false), useNodeRows(), [...useLogRows(), ...useStepRows(true)]];
   const ring = [...messages, ...(isPaused ? step : []), ...nodes];
   return (view === 'logs' ? [...logs, ...ring] : [...ring, ...logs]).filter(Boolean).slice(0, MAX_LEGEND_ROWS);
 }
@@ -121,10 +121,16 @@ function useLogRows(): readonly ReactNode[] {
   ];
 }
 
-/** One row for each kind of mark on the stage. */
-function useStepRows(): readonly ReactNode[] {
+/** One row for each kind of mark on the ring, or in the logs. */
+function useStepRows(isInLogs: boolean): readonly ReactNode[] {
   const text = useFirstPageText();
-  const rows = new Map(useMarks().flatMap((mark) => (mark.legend === undefined ? [] : [[mark.legend(text)[0], mark] as const])));
+  const rows = new Map(
+    useMarks().flatMap((mark) =>
+      mark.legend === undefined || (mark.shape === 'tag' || mark.shape === 'progress') !== isInLogs
+        ? []
+        : [[mark.legend(text)[0], mark] as const],
+    ),
+  );
   return [...rows].map(([name, mark]) => {
     const row = mark.shape === 'tally' ? tallyRow('', SAMPLE_DOTS) : undefined;
     return (

@@ -123,8 +123,8 @@ export function LogGrid({ place, view, box }: LogGridProps) {
 
 /** Returns the grid's width, and its sizes as CSS variables. */
 function sizesOf(geometry: LogGeometry, boxWidth: number): CSSProperties {
-  const { names, column, stats, row, lane, cell, width } = geometry;
-  const sizes = { names, column, stats, row, lane, cell, 'cell-font': geometry.fontSize, folded: geometry.foldedColumn };
+  const { names, snapshots, column, stats, row, lane, cell, width } = geometry;
+  const sizes = { names, snapshots, column, stats, row, lane, cell, 'cell-font': geometry.fontSize, folded: geometry.foldedColumn };
   const variables = Object.fromEntries(Object.entries(sizes).map(([name, pixels]) => [`--${name}`, `${pixels}px`]));
   return { ...variables, width: width + padding(width - boxWidth, geometry) };
 }

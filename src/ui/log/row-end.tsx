@@ -7,6 +7,7 @@ import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
 import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../session-context.tsx';
+import { useIsAsking } from '../state/open-lesson.ts';
 import styles from './log-marks.module.css';
 
 /** Returns the tag that a row shows in a column. The progress state yields to any other. */
@@ -80,6 +81,8 @@ export function RowEnd({ node, marks, geometry: { tags, tagFont, numbers, row, l
       text,
     ),
   ].join('; ');
+  // The node whose value has just changed may be the answer to a lesson's question.
+  const isAsking = useIsAsking();
   const hasTwoLines = row >= 2 * tagFont + 5;
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
@@ -99,7 +102,7 @@ export function RowEnd({ node, marks, geometry: { tags, tagFont, numbers, row, l
           tags[column] && (
             <span key={column} style={{ width: tags[column] }}>
               {tag && (
-                <span className={styles.tag} data-column={column} data-tone={tag.tone}>
+                <span className={styles.tag} data-column={column} data-tone={isAsking && tag.tone === 'subject' ? undefined : tag.tone}>
                   {shown.map((line) => (
                     <span key={line}>{line}</span>
                   ))}

@@ -54,12 +54,12 @@ interface CheckProps {
   readonly history: History;
 }
 
-/** Outlines the compared cell. With a lane, the request stands above it; without one, only a failed check is marked. */
+/** Outlines the compared cell. With a lane, the request stands above it. In a small grid, only a failed check is marked. */
 export function CheckMark({ check, grid, history }: CheckProps): ReactNode {
   const { prevLogIndex: index, result } = check;
   const hasLane = grid.geometry.lane > 0;
   const compared = spanOf(grid, index, index);
-  if (!hasLane && result !== 'failed') return null;
+  if (!hasLane && result !== 'failed' && grid.geometry.numbers.length === 0) return null;
   return (
     <>
       {hasLane && <Request {...{ check, grid, history }} />}
@@ -123,7 +123,7 @@ export function SnapshotBlock({
   const { snapshot, compacted } = mark;
   const { geometry, view } = grid;
   const left = geometry.names + view.left;
-  const width = endOf(grid, compacted) - 2 - left;
+  const width = Math.max(geometry.snapshots, endOf(grid, compacted) - left) - 2;
   const fontSize = Math.max(12, Math.min(20, Math.floor(Math.min(geometry.cell * 0.34, width / 16))));
   const lines = snapshotLines(text, snapshot, (width - 4) / (fontSize * 0.6));
   const isShown = (line: string): boolean => codeWidth(line, fontSize) <= width;

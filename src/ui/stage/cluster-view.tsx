@@ -180,7 +180,7 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
         />
       )}
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
-      {places.client && <ClientArrows layout={layout} annotated={annotated} />}
+      {places.client && <ClientArrows space={labels.space} layout={layout} annotated={annotated} />}
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout }} walls={partition.walls} space={labels.space} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />

@@ -4,7 +4,10 @@ import { columnFrom, columnOffset, logGeometry } from './geometry.ts';
 const content = (columns, rows, more = {}) => ({
   columns,
   rows,
-  hasSnapshots: false,
+  tags: [
+    ['values', 38],
+    ['status', 76],
+  ],
   highestTerm: 8,
   lastIndex: columns,
   commandLetters: 3,
@@ -15,7 +18,7 @@ test.each([
   ['the page at 1280x720', { width: 998, height: 380 }],
   ['Present at 1280x720, before it is scaled', { width: 599, height: 296 }],
 ])('seven nodes by 24 entries fit in %s, with every index labelled', (_where, box) => {
-  const geometry = logGeometry('main', box, content(24, 7, { highestTerm: 12 }));
+  const geometry = logGeometry('main', box, content(24, 7, { highestTerm: 12, tags: [['status', 76]] }));
   expect(geometry.width).toBeLessThanOrEqual(box.width);
   expect(7 * geometry.row + 40).toBeLessThanOrEqual(box.height);
   expect(geometry).toMatchObject({ showsCommands: false, labelEvery: 1 });
@@ -23,8 +26,8 @@ test.each([
 });
 
 test('the twelve columns of Figure 7 fit on a phone', () => {
-  expect(logGeometry('main', { width: 390, height: 240 }, content(12, 7)).width).toBeLessThanOrEqual(390);
-  const paper = content(12, 7, { labelLetters: 3, hidesStates: true });
+  expect(logGeometry('main', { width: 390, height: 240 }, content(12, 7, { tags: [['status', 76]] })).width).toBeLessThanOrEqual(390);
+  const paper = content(12, 7, { labelLetters: 3, tags: [['status', 76]] });
   expect(logGeometry('main', { width: 390, height: 240 }, paper).width).toBeLessThanOrEqual(390);
 });
 
@@ -68,7 +71,7 @@ test('cells grow to hold a long command where there is room', () => {
   expect(logGeometry('side', { width: 170, height: 160 }, content(20, 3, long)).letters).toBeGreaterThanOrEqual(11);
 });
 
-test('beside the stage the progress columns are shown, on a phone too, but not under the inset', () => {
-  const statsAt = (place, width) => logGeometry(place, { width, height: 200 }, content(4, 5)).stats > 0;
+test('beside the stage the progress state is shown, on a phone too, but not under the inset', () => {
+  const statsAt = (place, width) => logGeometry(place, { width, height: 200 }, content(4, 5)).tags.status > 0;
   expect([statsAt('panel', 340), statsAt('side', 390), statsAt('side', 290)]).toEqual([true, true, false]);
 });

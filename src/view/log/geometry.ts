@@ -90,8 +90,8 @@ const LARGEST_CELL = { width: 240, height: 130 };
 /** The width of a column of numbers, and the narrowest grids that have next and match, and the commit index too. */
 export const NUMBER_COLUMN = 44;
 const NUMBERS_FROM = { progress: 560, commit: 860 };
-/** The width that the tag columns leave to the entries. */
-const MIN_ENTRIES = 112;
+/** The width that the first, the second and the third tag column leave to the entries. */
+const MIN_ENTRIES = [100, 120, 190];
 /** The lowest row with room for a request above its cells. */
 const LANE_FROM = 36;
 
@@ -99,6 +99,12 @@ const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
 
 export function logGeometry(place: LogPlace, box: Size, content: LogContent): LogGeometry {
+  const geometry = measure(place, box, content);
+  // In a grid that scrolls, the snapshots get room of their own, so that they stay in sight.
+  return content.snapshotColumns && geometry.width > box.width ? measure(place, box, { ...content, snapshotColumns: 0 }) : geometry;
+}
+
+function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const isMain = place === 'main';
   const fixed = fixedColumns(isMain, box, content);
   const fixedWidth = fixed.names + fixed.snapshots + fixed.stats;
@@ -148,16 +154,17 @@ function fixedColumns(isMain: boolean, { width, height }: Size, content: LogCont
   const names = (isCompact ? 44 : 58) + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0);
   const tagFont = !isCompact && height / content.rows >= 70 ? 16 : 12;
   const tags: LogGeometry['tags'] = {};
+  const snapshots = content.snapshotColumns === 0 ? (isCompact ? 76 : 150) : 0;
   let stats = 0;
   for (const [column, textWidth] of content.tags ?? []) {
     const needed = Math.ceil((textWidth * tagFont) / 12) + (isCompact ? 10 : 22);
-    if (names + stats + needed + MIN_ENTRIES > width) continue;
+    if (names + stats + needed + (MIN_ENTRIES[Object.keys(tags).length] ?? 0) + snapshots / 2 > width) continue;
     tags[column] = needed;
     stats += needed;
   }
   const hasNumbers = isMain && !content.hidesProgress && width >= NUMBERS_FROM.progress;
   const numbers = hasNumbers ? (['commit', 'next', 'match'] as const).slice(isCompact ? 1 : 0) : [];
-  const snapshots = content.snapshotColumns === 0 ? (isCompact ? 76 : 140) : 0;
+
   return { names, snapshots, stats: stats + numbers.length * NUMBER_COLUMN, isCompact, tags, tagFont, numbers };
 }
 

@@ -1,7 +1,7 @@
 /** The client: a figure, a tag for each request, and an arrow to the node that it has asked or back from it. */
 
 import type { ReactNode } from 'react';
-import { CLIENT, clientArrow, DISC, type StageLayout } from '#view/stage';
+import { CLIENT, clientArrow, DISC, type Space, type StageLayout } from '#view/stage';
 import { openTab } from '../../tabs.ts';
 import type { Annotated } from '../labels/use-annotations.ts';
 import { type ClientTag, clientSize, TAG_LINE, tagSize } from '../labels/use-client.ts';
@@ -16,13 +16,19 @@ interface ClientLayerProps {
 }
 
 /** The arrows are drawn under the nodes. */
-export function ClientArrows({ layout, annotated: { places, client } }: ClientLayerProps): ReactNode {
+export function ClientArrows({ layout, annotated: { places, client }, space }: ClientLayerProps & { readonly space: Space }): ReactNode {
   if (places.client === undefined) return null;
   const { x, y, width, height } = places.client;
   const start = { x: x - width / 2 + CLIENT.figure - 6, y: y + height / 2 + 5 };
   return client?.arrows.map(({ node, isResponse, state }, position) => {
     if (node > layout.places.length) return null;
-    const { line, head } = clientArrow(layout, { x: start.x - 8 * (position % 2), y: start.y + 8 * (position % 2) }, node, isResponse);
+    const { line, head } = clientArrow(
+      layout,
+      { x: start.x - 8 * (position % 2), y: start.y + 8 * (position % 2) },
+      node,
+      isResponse,
+      space.areas(),
+    );
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
       <g key={position} className={styles.arrow} data-state={state} data-arrow={isResponse ? 'response' : 'request'}>

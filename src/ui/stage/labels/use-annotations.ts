@@ -6,6 +6,7 @@ import { badgeText, configurationOf, linkSigns, type PartitionGroup } from '#vie
 import type { AnnotationRequest, Annotations, Space, StageLayout, VoterSet, Wall } from '#view/stage';
 import { codeWidth, jointVoters, linkPairs, nodeSpace, OUTLINE_PADDING, placeAnnotations, textWidth, upToDateCounts } from '#view/stage';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
+import { useView } from '../../current-view.ts';
 import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
 import { useIsAsking } from '../../state/open-lesson.ts';
 import { type ClientModel, clientSize, useClient } from './use-client.ts';
@@ -55,7 +56,9 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   );
   const upToDate = upToDateCounts(frame, layout.sectors);
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
-  const client = model && layout.isInset && layout.detail !== 'medium' ? { ...model, wordings: [[]] } : model;
+  // The Logs view has the client's tags under its rows.
+  const hasNoTags = useView().name === 'logs' || layout.detail !== 'medium';
+  const client = model && layout.isInset && hasNoTags ? { ...model, wordings: [[]] } : model;
   const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
     sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
     voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),

@@ -90,7 +90,7 @@ export function checkMarks({ frame, previous, event, scene }: MarkContext): read
   const isNews = own !== undefined && (own.result === 'failed' || own.entries?.length !== 0);
   const others = pointsAt(scene, 'progress') ? appendChecks(frame, previous).filter(({ result }) => result !== 'passed') : [];
   const checks = isNews
-    ? [own, ...others.filter(({ node, result }) => result === 'failed' && node !== own.node)]
+    ? [own, ...others.filter(({ node, result }) => result === 'failed' && own.result === 'failed' && node !== own.node)]
     : others.filter(({ result }, i) => i === 0 || result === 'failed');
   return checks.flatMap((check): readonly Mark[] => {
     const { node, result } = check;

@@ -44,7 +44,8 @@ function entriesInFlight({ flights }: Frame, leader: NodeView, { id, match, next
 
 function stateTag({ id, state, paused }: ProgressView): Mark {
   return tag(id, 'status', ({ views, marks }) => [views.logs.states[state], ...(paused ? [marks.paused[state]] : [])], {
-    isProgress: true,
+    // A full window or a snapshot explains why nothing is sent, so slides show it too.
+    isProgress: !paused || state === 'StateProbe',
     legend: ({ marks, layout }) => [marks.columns.status, layout.legend.progressState],
     ...(paused && { tone: 'paused', describe: ({ views, marks }) => marks.pausedState(id, views.logs.states[state], marks.paused[state]) }),
   });

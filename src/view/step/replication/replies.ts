@@ -49,6 +49,7 @@ function narrateRejection(context: Context, { from, index, logTerm, rejectHint }
   if (isFigure2(context) ? next >= was : decreased === undefined) return say(what, reasons.refusedStale(from));
   const hint = isFigure2(context) ? undefined : reasons.refusedHint({ term: logTerm, index: rejectHint });
   const retry = sentNow(frame, id).find(({ message }) => message.to === from && message.type === 'MsgApp');
+  if (factOf(context, 'SnapshotSent') !== undefined) return { ...say(what, t.snapshotBecause(), hint), result: snapshotSent(context) };
   return say(what, snapshotSent(context) ?? reasons.probes(retry === undefined ? next : retry.message.index + 1), hint);
 }
 

@@ -14,6 +14,13 @@ export const SNAPSHOTS: Topic = {
   narrate: (context) =>
     context.frame.event.type === 'timer' && isFigure2(context) ? narrateSnapshotTimer(context) : narrateDelivery(context, MESSAGES),
   amend: (context, clauses) => withOutcomes(context, clauses, snapshotText(context)),
+  subject: (event) => {
+    const fact = event.frame.facts.find(
+      (each) => each.type === 'SnapshotSent' || each.type === 'SnapshotRestored' || each.type === 'SnapshotInstalled',
+    );
+    const index = fact !== undefined || event.command?.type === 'snapshot' ? event.after?.log.snapshot.index : undefined;
+    return index ? { entries: [{ node: event.id, index }] } : undefined;
+  },
   marks: snapshotMarks,
   summaries: {
     compaction: ({ words }) => words.compaction,

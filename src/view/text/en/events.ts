@@ -150,7 +150,7 @@ export const EVENTS_EN = {
 
   snapshotArrives: (node: NodeId, leader: NodeId, index: Index) =>
     `${ref.Node(node)} installs ${ref.node(leader)}’s snapshot up to ${ref.entry(index)}.`,
-  snapshotBecause: () => 'The leader has compacted the entries that this node needs next.',
+  snapshotBecause: () => 'The leader has compacted the entries that the follower needs next.',
   feedback: (node: NodeId, peer: NodeId, ok: boolean) =>
     `${ref.Node(node)} learns that its snapshot for ${ref.node(peer)} ${ok ? 'arrived' : 'was lost'}.`,
   snapshotIgnored: (node: NodeId, index: Index) => `${ref.Node(node)} ignores the snapshot up to ${ref.entry(index)}.`,

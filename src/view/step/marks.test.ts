@@ -1,0 +1,146 @@
+/** Compares the marks of random runs with their frames. */
+import { expect, test } from 'vitest';
+import { framesOfActs, randomScenario } from '#scenario';
+import { entryAt, nodeIn, nodeOf } from '#sim';
+import { playedOnce } from '#testkit/scenario/played';
+import { entryLabel } from '../log/contents.ts';
+import { messageContent } from '../stage/message-content.ts';
+import { tallyRows } from '../stage/tally.ts';
+import { EN } from '../text/en.ts';
+import { marksOf, stepAt } from './index.ts';
+import { presetRun } from './presets.testkit.ts';
+import { Demonstration, narratedRun } from './stories.testkit.ts';
+
+const RANDOM = Array.from({ length: 25 }, (_, seed) => randomScenario(seed + 1)).map((scenario) =>
+  narratedRun(scenario.cluster, playedOnce(scenario, framesOfActs(scenario) + 200).frames),
+);
+const PRESETS = ['figure-11', 'joint-consensus', 'learner', 'follower-far-behind', 'snapshot-loop'].map((id) => presetRun(id).run);
+const STEPS = [...RANDOM, ...PRESETS].flatMap((run) =>
+  run
+    .keyEvents()
+    .frames()
+    .map((number) => stepAt(run, number)),
+);
+
+/** Returns each mark of a shape with its node and step. */
+function drawn(shape, isWanted = () => true) {
+  const found = STEPS.flatMap((step) =>
+    marksOf(step.marks, shape)
+      .filter(isWanted)
+      .map((mark) => ({ mark, step, node: nodeOf(step.frame.nodes, mark.node) })),
+  );
+  expect(found.length).toBeGreaterThan(50);
+  return found;
+}
+
+test('a row shows values that its node has applied, and counts the others', () => {
+  const wrong = drawn('tag', ({ column }) => column === 'values').filter(({ mark, node: { pairs } }) => {
+    const lines = mark.lines(EN).filter((line) => line !== 'empty');
+    const more = Number(/^\+(\d+) more$/.exec(lines.at(-1))?.[1] ?? 0);
+    const shown = more > 0 ? lines.slice(0, -1) : lines;
+    const all = [...pairs].map((pair) => pair.join('=').replaceAll('\n', '↵'));
+    return (
+      shown.length + more !== pairs.size || !shown.every((line) => all.some((pair) => line.split('…').every((part) => pair.includes(part))))
+    );
+  });
+  expect(wrong.map(({ mark }) => mark.describe(EN))).toEqual([]);
+});
+
+test('a tally has a dot for each voter, filled for what its node has counted', () => {
+  for (const {
+    mark: { majority },
+    node,
+    step,
+  } of drawn('tally')) {
+    const before = nodeOf(step.previous.nodes, node.id);
+    // At the deciding event the node has already forgotten its count.
+    if (before.state !== node.state || before.conf !== node.conf || before.reads !== node.reads || node.state === 'StateFollower') continue;
+    const stateOf = (id) => {
+      const [vote, peer] = [node.votes, node.progress].map((all) => all.find((each) => each.id === id));
+      if (majority.of.endsWith('votes')) return vote === undefined ? 'empty' : vote.granted ? 'filled' : 'struck';
+      const read = node.reads?.find(({ waitsFor }) => waitsFor === 'majority');
+      return {
+        copies: peer.match >= majority.index,
+        contacts: peer.recentActive || id === node.id,
+        confirmations: read?.confirmedBy.includes(id),
+      }[majority.of]
+        ? 'filled'
+        : 'empty';
+    };
+    const voters = [node.conf.votersOutgoing, node.conf.voters].filter(({ length }) => length <= 9).flat();
+    expect(tallyRows(majority, 'long', EN).flatMap(({ dots }) => dots)).toEqual(voters.map((id) => ({ id, state: stateOf(id) })));
+  }
+});
+
+test('a row lists the members of the configuration that its node uses', () => {
+  for (const {
+    mark,
+    node: { id, conf },
+  } of drawn('tag', ({ column }) => column === 'members')) {
+    expect(mark.describe(EN).match(/\d+/g).map(Number)).toEqual([id, ...conf.votersOutgoing, ...conf.voters, ...conf.learners]);
+  }
+});
+
+test('a configuration cell lists the members that result when it is applied', () => {
+  const applied = STEPS.filter(({ setup }) => setup.membership !== 'paper').flatMap(({ frame, history }) =>
+    frame.facts.flatMap((fact) => {
+      const entry = fact.type === 'ConfApplied' && entryAt(nodeOf(frame.nodes, nodeIn(frame)).log, fact.index);
+      return entry ? [[history.configurationOf(entry), fact.conf]] : [];
+    }),
+  );
+  expect(applied.length).toBeGreaterThan(10);
+  for (const [shown, real] of applied) expect(shown).toEqual(real);
+});
+
+test('a snapshot block covers the discarded entries, and has the index and the values that the snapshot has', () => {
+  let sent = 0;
+  for (const {
+    mark: { snapshot, compacted },
+    node,
+    step,
+  } of drawn('snapshot')) {
+    expect(compacted).toBe(node.log.snapshot.index);
+    expect(snapshot.index).toBeGreaterThanOrEqual(node.durable.snapshot.index);
+    expect(snapshot.term).toBe((entryAt(node.log, snapshot.index) ?? node.log.snapshot).term);
+    const real = step.frame.flights.find(({ message }) => message.snapshot?.metadata.index === snapshot.index)?.message.snapshot;
+    if (real === undefined) continue;
+    expect(snapshot.values).toEqual(new Map(JSON.parse(new TextDecoder().decode(real.data))[0]));
+    sent += 1;
+  }
+  expect(sent).toBeGreaterThan(5);
+});
+
+test('above nine voters a tally is a bar with a tick at the majority', () => {
+  const demo = new Demonstration({ voters: 11 }, 1);
+  const [{ majority }] = marksOf(stepAt(demo.run, demo.press().number).marks, 'tally');
+  expect(tallyRows(majority, 'wide', EN)).toMatchObject([
+    { dots: [], bar: { filled: 1 / 11, tick: 6 / 11 }, text: '1 vote; a majority is 6' },
+  ]);
+});
+
+test('a retried request has its serial number in both entries, and the second is a duplicate', () => {
+  const { frame, history } = stepAt(presetRun('exactly-once').run, 76);
+  const cells = [2, 4].map((index) => [entryLabel(EN, entryAt(frame.nodes[1].log, index), history, 10), history.isDuplicate(index)]);
+  expect(cells).toEqual([
+    ['#1 x=1?', false],
+    ['#1 x=1?', true],
+  ]);
+});
+
+test('a step does not know what later steps have found out', () => {
+  const { run } = presetRun('exactly-once');
+  stepAt(run, 76);
+  const { frame, history } = stepAt(run, 33);
+  expect([history.serialOf(entryAt(frame.nodes[1].log, 2)), history.isDuplicate(4)]).toEqual([undefined, false]);
+});
+
+test('messages name neither entries nor commits that a lesson hides', () => {
+  const demo = new Demonstration({}, 1);
+  demo.settle();
+  const labels = (hidden) =>
+    JSON.stringify(
+      demo.world.frames.flatMap(({ flights }) => flights.map(({ message }) => messageContent(message, undefined, EN, { hidden }))),
+    );
+  expect(labels([])).toMatch(/no-op.*commit 1/);
+  expect(labels(['commits', 'logs'])).not.toMatch(/no-op|commit/);
+});
