@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { readScenarioFile, runScenarioFile } from '#scenario';
 import type { Frame } from '#sim';
 import { narrate } from '#testkit/view/step/clauses';
+import { loneStep } from '#testkit/view/step/stories';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import { EN } from '#view/text';
 import { textView } from '#view/text-view';
@@ -116,7 +117,14 @@ describe('why something does not happen', () => {
   test('one cut way is no partition, and no whole network', () => {
     const { frames, scenario } = played('one-way-cut');
     const frame = frames[47] as Frame;
-    const view = textView({ frame, previous: frames[46], upcoming: undefined, now: frame.time, setup: scenario.cluster, text: EN });
+    const view = textView({
+      frame,
+      step: loneStep(frame, frames[46], scenario.cluster),
+      upcoming: undefined,
+      now: frame.time,
+      setup: scenario.cluster,
+      text: EN,
+    });
     expect(view.find(({ name }) => name === 'network')?.lines.map(({ text }) => text)).toEqual(['From node 3 to node 1: cut']);
   });
 });

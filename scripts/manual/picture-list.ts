@@ -95,6 +95,8 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   'minority-partition': { address: '?embed=1#minority-partition?step=135' },
   'minority-partition-zh': { address: '?embed=1&lang=zh#minority-partition?step=135' },
   'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, /^Next/) },
+  'figure-8': { address: '?embed=1#paper-figure-8?step=37' },
+  'figure-8-zh': { address: '?embed=1&lang=zh#paper-figure-8?step=37' },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
   'space-time': { address: '#leader-crash?step=118&view=space-time' },
   present: { address: '#lecture?unit=lecture-2&item=3', prepare: (page) => click(page, 'Present') },

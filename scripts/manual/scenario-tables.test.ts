@@ -1,4 +1,5 @@
 /** The reference tables of the scenario format list exactly what the reader accepts. */
+import { POINTED_PANELS, POINTED_PARTS } from '#sim';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FILE_CLAIMS, FILE_VERBS, readScenarioFile } from '#scenario';
@@ -8,7 +9,6 @@ import { STEP_KINDS } from '../../src/features/inside-node/core/step.ts';
 import { EXPRESSION_WORDS } from '../../src/scenario/condition/names.ts';
 import { SETTINGS } from '../../src/scenario/file/cluster.ts';
 import { HIDDEN } from '../../src/scenario/file/lesson.ts';
-import { POINTED_PANELS } from '../../src/scenario/file/read.ts';
 import { DIFFERENCES_EN } from '../../src/view/text/en/differences.ts';
 import { PROPERTIES_EN } from '../../src/view/text/en/properties.ts';
 import { codeIn, matchesIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
@@ -105,7 +105,7 @@ test('the tables list every moment and action, and every documented form is acce
   // A question takes several lines; the examples cover it.
   const steps = [...moments.map((moment) => `${moment}: heal-all`), ...actions.filter((action) => !/^(ask|choice) /.test(action))];
   expect(rejectedSteps(steps.flatMap(expand))).toEqual([]);
-  expect(missingFrom(actions, POINTED_PANELS)).toEqual([]);
+  expect(missingFrom(actions, [...POINTED_PANELS, ...POINTED_PARTS])).toEqual([]);
 });
 
 test('the tables list every key of a file', () => {

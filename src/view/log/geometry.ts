@@ -94,26 +94,30 @@ const NUMBERS_FROM = { progress: 560, commit: 860 };
 const MIN_ENTRIES = [100, 120, 190];
 /** The lowest row with room for a request above its cells. */
 const LANE_FROM = 36;
+/** Below this width of all entries, folded columns have less padding. */
+const NARROW = 240;
 
 const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
 
 export function logGeometry(place: LogPlace, box: Size, content: LogContent): LogGeometry {
-  const geometry = measure(place, box, content);
+  const roomy = measure(place, box, content, true);
+  const geometry = roomy.width > box.width ? measure(place, box, content, false) : roomy;
   // In a grid that scrolls, the snapshots get room of their own, so that they stay in sight.
-  return content.snapshotColumns && geometry.width > box.width ? measure(place, box, { ...content, snapshotColumns: 0 }) : geometry;
+  return content.snapshotColumns && geometry.width > box.width ? measure(place, box, { ...content, snapshotColumns: 0 }, false) : geometry;
 }
 
-function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
+/** `isRoomy`: the main view may spend width on columns of numbers and on large tags. */
+function measure(place: LogPlace, box: Size, content: LogContent, isRoomy: boolean): LogGeometry {
   const isMain = place === 'main';
-  const fixed = fixedColumns(isMain, box, content);
+  const fixed = fixedColumns(isMain && isRoomy, box, content);
   const fixedWidth = fixed.names + fixed.snapshots + fixed.stats;
   const hasMarks = !content.hidesProgress;
-  const nextColumn = hasMarks && isMain ? (fixed.isCompact ? 18 : 32) : 12;
+  const nextColumn = hasMarks && isMain ? (fixed.isCompact ? 18 : 32) : 10;
   const free = box.width - fixedWidth - nextColumn - 4;
   const rowLimit = maxRowHeight(place, box.height, content.rows);
   const lane = isMain && !content.hidesRequests && rowLimit >= LANE_FROM ? clamp(rowLimit * 0.3, 15, 44) : 0;
-  const gap = lane + (hasMarks && rowLimit - lane >= 34 ? 6 : hasMarks || rowLimit >= 36 ? 4 : 2);
+  const gap = lane + (hasMarks && rowLimit - lane >= 34 ? 6 : (hasMarks && isMain) || rowLimit >= 32 ? 4 : 2);
   const isOneLine = rowLimit - gap < COMMAND_CELL;
   const inlineTerm = isOneLine ? INLINE_TERM : 0;
   const commandColumn = clamp(content.commandLetters * LETTER + 4, COMMAND_COLUMN, free - inlineTerm) + inlineTerm;
@@ -149,8 +153,8 @@ function maxRowHeight(place: LogPlace, height: number, rows: number): number {
 type FixedColumns = Pick<LogGeometry, 'names' | 'snapshots' | 'stats' | 'isCompact' | 'tags' | 'tagFont' | 'numbers'>;
 
 /** Returns the widths of the columns that hold no entries. */
-function fixedColumns(isMain: boolean, { width, height }: Size, content: LogContent): FixedColumns {
-  const isCompact = width < NUMBERS_FROM.commit;
+function fixedColumns(isRoomy: boolean, { width, height }: Size, content: LogContent): FixedColumns {
+  const isCompact = !isRoomy || width < NUMBERS_FROM.commit;
   const names = (isCompact ? 44 : 58) + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0);
   const tagFont = !isCompact && height / content.rows >= 70 ? 16 : 12;
   const tags: LogGeometry['tags'] = {};
@@ -162,7 +166,7 @@ function fixedColumns(isMain: boolean, { width, height }: Size, content: LogCont
     tags[column] = needed;
     stats += needed;
   }
-  const hasNumbers = isMain && !content.hidesProgress && width >= NUMBERS_FROM.progress;
+  const hasNumbers = isRoomy && !content.hidesProgress && width >= NUMBERS_FROM.progress;
   const numbers = hasNumbers ? (['commit', 'next', 'match'] as const).slice(isCompact ? 1 : 0) : [];
 
   return { names, snapshots, stats: stats + numbers.length * NUMBER_COLUMN, isCompact, tags, tagFont, numbers };
@@ -175,7 +179,7 @@ function entryColumns(isMain: boolean, free: number, commandColumn: number, cont
   const { columns, prefixColumns = 0 } = content;
   const termColumn = Math.max(14, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // A snapshot's block needs room for its text, also where its columns are folded.
-  const foldedColumn = Math.max(termColumn + 4, content.snapshotColumns ? Math.min(40, Math.ceil(76 / content.snapshotColumns)) : 0);
+  const foldedColumn = Math.max(termColumn + (free < NARROW ? 2 : 4), content.snapshotColumns ? Math.min(40, Math.ceil(76 / content.snapshotColumns)) : 0);
   const uniform = (column: number): EntryColumns => ({ column, foldedColumns: 0, foldedColumn });
   const capacity = Math.max(1, Math.floor(free / commandColumn));
   if (columns <= capacity) {

@@ -53,7 +53,7 @@ test('only the columns of the window are made', () => {
   const { world, leader } = settledRun();
   for (let i = 0; i < 20; i++) world.act({ type: 'request', node: leader, op: { ...put, value: String(i) } });
   const axis = logAxis(world.head);
-  expect(axis).toMatchObject({ columns: 21, last: 21, snapshots: false });
+  expect(axis).toMatchObject({ columns: 21, last: 21 });
   expect(axisColumns(axis, 4, 8).map((column) => 'index' in column && column.index)).toEqual([5, 6, 7, 8, 9]);
 });
 
@@ -75,14 +75,14 @@ test('an entry that is overwritten stands struck beside the new one for the leng
   expect(cellsOf(world.head, leader, now).filter((cell) => cell.type === 'entry' && cell.struck !== undefined)).toEqual([]);
 });
 
-test('what lies only in snapshots is no column, and a hole between two logs is one column wide', () => {
+test('a long snapshot keeps only its last columns, and a hole between two logs is one column wide', () => {
   const { world, leader } = settledRun({ snapshotEvery: 4, catchUpEntries: 1 });
   const other = (leader % 5) + 1;
   world.act({ type: 'crash', node: other });
   for (let i = 0; i < 24; i++) world.act({ type: 'request', node: leader, op: { ...put, value: String(i) } });
-  const frame = until(world, ({ nodes }) => nodes.every((node) => node.id === other || node.log.snapshot.index > 4));
+  const frame = until(world, ({ nodes }) => nodes.every((node) => node.id === other || node.log.snapshot.index > 6));
   const axis = logAxis(frame);
-  expect(axis.snapshots).toBe(true);
+
   expect(axis.spans[0]).toMatchObject({ from: 1, column: 0 });
   const holes = axisColumns(axis, 0, 99).filter((column) => 'hole' in column);
   expect(holes).toHaveLength(1);

@@ -16,7 +16,7 @@ const FOLLOWER: NodeLines = { title: 'follower', facts: ['commit 12/14', 'voted 
 const CANDIDATE: NodeLines = {
   title: 'candidate',
   facts: ['votes'],
-  tallies: [tallyRows(VOTES, 'long', EN)],
+  tallies: ['long', 'short', 'narrow', 'dots'].map((length) => tallyRows(VOTES, length, EN)),
   isNews: false,
   isImportant: true,
   cells: 0,
@@ -52,7 +52,7 @@ test.each(STAGES)('on a stage of %i by %i no label touches a node, another label
       const request: AnnotationRequest = {
         ...partitioned(layout, sides),
         voters: [ids.slice(0, half), ids.slice(half - 1)].map((nodes) => ({ nodes, widths: [150, 100, 90] })),
-        client: { nodes: ids.slice(0, 2), widths: [170, 60, 22] },
+        client: { nodes: ids.slice(0, 2), sizes: [170, 60, 24].map((width) => ({ width, height: 24 })) },
         links: count > 9 ? [] : linkPairs(count, []).map((pair) => ({ ...pair, signs: 2 })),
       };
       const { areas, places } = placeAll(layout, request);
@@ -65,7 +65,8 @@ test.each(STAGES)('on a stage of %i by %i no label touches a node, another label
 test.each(STAGES)('on a stage of %i by %i each of five nodes has its role beside it, and a candidate its votes', (width, height) => {
   const { words } = placeAll(layoutFor([range(1, 5)], width, height), NOTHING);
   expect(words.map((place) => place?.title)).toEqual(['candidate', 'follower', 'follower', 'follower', 'follower']);
-  expect(words[0]?.tally).toMatchObject([{ dots: 3, filled: 2, text: '2 of 3 needed' }]);
+  expect(words[0].tally.flatMap(({ dots }) => dots).filter(({ state }) => state === 'filled')).toHaveLength(2);
+  expect(words[0].tally.at(-1).text).toMatch(/majority.* 3$/);
 });
 
 test('where there is room, a badge has its whole sentence, on its own side of the wall, and the wall has one label', () => {

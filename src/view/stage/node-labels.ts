@@ -112,18 +112,17 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
     tallies.slice(from, to).map((tally) => [{ ...wording, tally }]);
   const [main, bare] = [isNews ? factAlone : titleAlone, { ...titleAlone, title: undefined }];
   const both = { title, fact: facts.join(' · ') || undefined, cells: 0 };
-  // The words of a tally matter more than the title, which the node's shape repeats.
+  // The last wording has only the dots.
   const worded = Math.max(1, tallies.length - 1);
   const withTally = [
     ...counted(both, 0, 2),
     ...(isNews ? counted({ ...both, title: undefined }, 0, worded) : []),
     ...counted(main, 0, worded),
-    ...(isNews ? [] : counted(bare, 0, worded)),
   ];
   const passes: readonly Pass[] = [
     ...withTally.map((wordings) => ({ wordings, outwardOnly: true, avoidsLinks: true })),
-    ...[true, false].flatMap((outwardOnly) =>
-      counted(isNews ? main : bare, Math.min(1, worded - 1)).map((wordings) => ({ wordings, outwardOnly })),
+    ...[counted(main, 0, worded), counted(isNews ? main : bare, 0)].flatMap((each) =>
+      [true, false].flatMap((outwardOnly) => each.map((wordings) => ({ wordings, outwardOnly }))),
     ),
     { wordings: whole, outwardOnly: true },
     { wordings: oneLine, outwardOnly: true },

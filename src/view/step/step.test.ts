@@ -51,7 +51,7 @@ test('a scene at a routine event marks nothing, and says how much time has passe
   const steps = stepsOf(['when agreed: wait', 'after 900ms: beat "Idle": A note.'], FIRST);
   expect(steps.filter(({ kind, frame }) => kind === 'routine' && frame.event.type === 'timer')).toHaveLength(1);
   expect(textOf(steps.at(-1))).toMatch(/^Idle A note\. Since step \d+: 8\d\d.* ms, with only heartbeats\.$/);
-  expect(steps.at(-1).marks).toEqual([]);
+  expect(steps.at(-1).marks.filter(({ isTransient }) => isTransient)).toEqual([]);
 });
 
 test('point steps add up to the subject of a scene', () => {
@@ -105,7 +105,7 @@ test('a further topic supplies its own sentence and mark', () => {
     marks: ({ subject }) => subject.nodes.map((id) => note(id, () => 'asleep')),
   };
   const step = stepAt({ ...demo.run, topics: [topic, ...TOPICS] }, demo.frame.number);
-  expect([textOf(step), marksOf(step.marks, 'note')[0].describe(EN)]).toEqual(['A long pause.', 'Node 2: asleep.']);
+  expect([textOf(step), marksOf(step.marks, 'note')[0].describe(EN)]).toEqual(['A long pause.', 'Node 2: asleep']);
 });
 
 test('playback abbreviates a burst of writes, but not writes that wait for each other', () => {

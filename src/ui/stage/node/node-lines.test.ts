@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
 import { roleOf } from '#sim';
+import { narratedRun } from '#testkit/view/step/stories';
+import { marksOf, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { nodeLines } from './node-lines.ts';
 
@@ -8,9 +10,14 @@ test('a removed node is labelled as not a member, also in a presentation', () =>
   const { file } = readScenarioFile(PRESETS.find(({ id }) => id === 'joint-consensus').text);
   const { scenario, frames } = runScenarioFile(file);
   const { nodes } = frames.at(-1);
+  const { marks } = stepAt(narratedRun(scenario.cluster, frames), frames.length - 1);
   const wording = { text: EN, setup: scenario.cluster, few: true };
   const labelled = nodes.filter((node) =>
-    nodeLines(wording, { node, role: roleOf(node), crashed: false, news: {} }, 'full').facts.includes('not a member'),
+    nodeLines(
+      wording,
+      { node, role: roleOf(node), crashed: false, news: {}, notes: marksOf(marks, 'note', node.id) },
+      'full',
+    ).facts.includes('not a member'),
   );
   expect(labelled.map(({ id }) => id)).toEqual([2, 3]);
 });

@@ -65,7 +65,7 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'request-rate':
     'An idle leader sends heartbeats at a steady rate. Here the rate kept growing. Do not answer a reply with another request unless there is something new to send.',
   'snapshot-last-entry':
-    'A snapshot has the index and term of the last entry that it covers. They stand for that entry in the log check and in elections.',
+    'A snapshot has the index and term of the last entry that it covers. They replace that entry in the log check and in elections.',
   'snapshot-trim':
     'A snapshot replaces exactly the entries up to its index. Afterwards, the entry with index i is log[i - snapshot.index].',
   'persist-snapshot':
