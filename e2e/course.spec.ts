@@ -189,7 +189,11 @@ const wordsOf = (page: Page) =>
       (element) => element.checkVisibility() && !choices.includes(element),
     );
     const labels = names.flatMap((element) => [element.getAttribute('aria-label'), element.getAttribute('title')]);
-    const texts = choices.reduce((text, choice) => text.replace((choice as HTMLElement).innerText, ''), document.body.innerText);
+    // The live region reads the choices out, so each stands twice on the page.
+    const texts = [...choices, ...choices].reduce(
+      (text, choice) => text.replace(choice.lastChild?.textContent ?? '', ''),
+      document.body.innerText,
+    );
     return [texts, ...labels].join('\n');
   });
 

@@ -6,7 +6,7 @@ test('a candidate says how many votes it has; a node says that it has just learn
 }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#split-vote?step=10');
-  await expect(cluster.node(1)).toHaveAccessibleName(/votes: 1 of 3 needed/);
+  await expect(cluster.node(1)).toHaveAccessibleName(/1 vote; a majority is 3/);
   await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term/);
 
   await page.keyboard.press('ArrowRight');
@@ -20,6 +20,9 @@ test('a candidate says how many votes it has; a node says that it has just learn
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
+  // A selected node draws no lines for old votes, which would look like cut links.
+  await expect(page.getByRole('img', { name: /^Node 4’s vote/ })).toHaveCount(0);
+  await cluster.node(4).locator('[data-mark="term"]').click();
   await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, on disk' })).toBeVisible();
 });
 
@@ -57,7 +60,7 @@ test('the log is a grid: rows in node order, every cell with its state in words,
 test('what is compacted is told once a row, and the gap between disks and commit asks why', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#follower-far-behind?step=230');
-  await expect(page.getByRole('gridcell', { name: 'Entries 1 to 4 are compacted, the last of term 1' })).toHaveCount(4);
+  await expect(page.getByRole('gridcell', { name: /snapshot up to 6, term 1; the log keeps its entries from 5$/ })).toHaveCount(4);
   await cluster.button('Why not committed?').click();
   await expect(page.getByRole('tabpanel', { name: /^Why/ })).toContainText(/entry 10/i);
 });

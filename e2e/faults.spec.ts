@@ -106,6 +106,7 @@ test('every fault of a running machine is made and ended from the page, and what
   // A link, of which one type is lost one way and another held both ways.
   const link = page.getByRole('button', { name: /^Link between nodes 1 and 5(,|$)/ });
   await link.click();
+  await link.click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^5 → 1 drops/ }).click();
   await page.getByRole('menuitemradio', { name: 'AppendEntries reply', exact: true }).click();
   await cluster.settled();

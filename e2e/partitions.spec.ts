@@ -187,7 +187,7 @@ test('every shape is in the Partition menu, and the sentence says what comes of 
   await expect(told(page)).toContainText('The network heals.');
 });
 
-test('a link’s menu opens by click and by Enter, cuts one way, and makes the link slow, lossy and out of order, with a sign for each', async ({
+test('a link’s menu opens by the right button and by Enter, cuts one way, and makes the link slow, lossy and out of order, with a sign for each', async ({
   page,
 }) => {
   const cluster = new ClusterPage(page);
@@ -195,6 +195,9 @@ test('a link’s menu opens by click and by Enter, cuts one way, and makes the l
   const [a, b] = [await middle(cluster, 3), await middle(cluster, 4)];
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
   const menu = page.getByRole('menu', { name: 'Link 3 – 4' });
+  await expect(link(page, 3, 4)).toHaveAttribute('data-selected', 'true');
+  await expect(menu).toHaveCount(0);
+  await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2, { button: 'right' });
   await expect(menu.getByRole('menuitem', { name: 'Cut both directions' })).toBeFocused();
   await menu.getByRole('menuitem', { name: 'Cut 3 → 4' }).click();
   await expect(menu).toHaveCount(0);

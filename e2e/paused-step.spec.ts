@@ -131,9 +131,9 @@ test('the arrows go by key events, and . and , by every event', async ({ page })
   await cluster.open('#calm-election?step=8', 'learn');
   const headline = page.getByRole('region', { name: 'What just happened' }).getByRole('heading');
   for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowRight');
-  await expect(headline).toHaveText('Node 3 wins the election and becomes leader of term 1.');
+  await expect(headline).toHaveText('A leader is elected');
   for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowLeft');
-  await expect(headline).toHaveText('Node 3 becomes a candidate and starts term 1.');
+  await expect(headline).toHaveText('An election timeout elapses');
   await page.keyboard.press('.');
   await expect(cluster.root).toHaveAttribute('data-frame', '8');
   for (const key of ',,') await page.keyboard.press(key);

@@ -42,6 +42,15 @@ test.each([
   ['en', 'kubernetes', 'etcd-put'],
   ['zh', '分片', 'two-regions'],
   ['zh', 'RequestVote', 'calm-election'],
+  ['en', 'flow control', 'flow-control'],
+  ['en', 'inflight', 'flow-control'],
+  ['en', 'one-way', 'deaf-leader'],
+  ['en', 'election restriction', 'paper-figure-9'],
+  ['en', 'up-to-date', 'paper-figure-9'],
+  ['en', 'state machine', 'log-replication'],
+  ['zh', '选举限制', 'paper-figure-9'],
+  ['zh', '单向', 'deaf-leader'],
+  ['zh', '状态机', 'log-replication'],
 ])('in %s the scenario list finds “%s”', async (language, typed, id) => {
   const text = language === 'en' ? EN : await fetchChinese();
   const found = find(listedScenarios(text), typed, everydayWords(text.top.synonyms));

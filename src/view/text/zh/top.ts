@@ -81,7 +81,7 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
     '磁盘，存储，落盘，损坏，预写日志，wal，disk',
     '日志，条目，历史，log，appendentries，msgapp，nextindex，matchindex',
     '流量控制，流控，在途，窗口，探测，inflight',
-    '单向，收不到，不对称',
+    '单向，不能收，非对称',
     '选举限制，一样新，日志更新',
     '状态机，应用',
     '快照，压缩，snapshot，installsnapshot，msgsnap',
