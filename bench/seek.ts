@@ -77,7 +77,7 @@ async function seekAbout(
 }
 
 /** Runs in the page: moves the slider, and waits until the next picture has been drawn. */
-async function seekTo(frame: number): Promise<void> {
+export async function seekTo(frame: number): Promise<void> {
   const slider = document.querySelector<HTMLInputElement>('input[type="range"][aria-label="Step"]');
   const place = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
   if (slider === null || place === undefined) throw new Error('the page has no slider of steps');

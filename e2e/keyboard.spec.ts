@@ -170,7 +170,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     const on = await heartbeats.isChecked();
     await page.keyboard.press('h');
     await expect(heartbeats).toBeChecked({ checked: !on });
-    for (const view of ['Logs', 'Space-time', 'Inside', 'Cluster']) {
+    for (const view of ['Logs', 'Space-time', 'Inside', 'Disk', 'Cluster']) {
       await page.keyboard.press('v');
       await expect(page.getByRole('button', { name: `${view} view`, pressed: true })).toBeVisible();
     }

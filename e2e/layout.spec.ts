@@ -204,7 +204,7 @@ const PLACES: Record<string, (page: Page) => Locator> = {
   details: tool('Inspector'),
   disk: (page) => page.getByRole('button', { name: 'Download data directory' }),
   client: (page) => page.getByRole('textbox', { name: 'Key' }),
-  calls: tool('Calls'),
+  calls: tool('Client'),
   legend: heading('Legend'),
   cluster: (page) => page.getByRole('checkbox', { name: 'Select node 1' }),
   why: heading(/^Why/),

@@ -32,17 +32,6 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.pause();
 });
 
-test('the disk of a node shows its records, and the bytes of one with their meaning', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await cluster.elect();
-  await cluster.show('disk');
-  const disk = page.getByRole('region', { name: /^Disk of node \d$/ });
-  await expect(disk.getByText('wal/0000000000000000-0000000000000000.wal')).toBeVisible();
-  await disk.getByRole('button', { name: 'state' }).first().click();
-  await expect(disk.getByText('running crc')).toBeVisible();
-});
-
 test('ticked nodes and the zoom end with their run, also when undo returns to an earlier run', async ({ page }) => {
   const cluster = new ClusterPage(page);
   const box = (node: number) => page.getByRole('checkbox', { name: `Select node ${node}` });

@@ -6,7 +6,6 @@ test('a history that no order explains is called so, with the call and the reaso
   const cluster = new ClusterPage(page);
   await cluster.open('#unasked-read?step=80');
   await cluster.show('client');
-  await page.getByRole('button', { name: 'Client history: is it linearizable?' }).click();
   const history = page.getByRole('region', { name: 'Client history' });
   const verdict = history.getByRole('status');
   await expect(verdict).toContainText('Not linearizable');
@@ -18,7 +17,7 @@ test('a history that no order explains is called so, with the call and the reaso
   await read.click();
   await cluster.settled();
   expect(await cluster.frame()).toBe(67);
-  await expect(page.getByRole('tabpanel', { name: 'Calls' })).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Client' })).toBeVisible();
 
   await read.focus();
   await page.keyboard.press('ArrowDown');
@@ -38,7 +37,7 @@ test('a history that no order explains is called so, with the call and the reaso
   await cluster.show('rules');
   await page.getByRole('button', { name: 'Restore all rules' }).click();
   await cluster.settled();
-  await cluster.show('calls');
+  await cluster.show('client');
   await expect(verdict).toContainText('Linearizable');
   await expect(verdict).not.toContainText('Not linearizable');
   await expect(calls.getByRole('button', { name: /^put x = 1, by client 3: .+ Position 1 in the linearization\.$/ })).toBeVisible();

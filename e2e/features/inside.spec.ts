@@ -6,6 +6,7 @@ import { expect, type Page, test } from '../support/test.ts';
 
 const inside = (page: Page, node: number | string = '\\d') => page.getByRole('region', { name: new RegExp(`^Inside node ${node}, `) });
 const steps = (page: Page) => page.getByRole('region', { name: 'Steps inside the node' });
+const narration = (page: Page) => page.getByRole('region', { name: 'What just happened' });
 /** The moment of the write, seen from outside: the preset itself opens inside the leader. */
 const written = async () => `${await momentOfPreset('inside-write', ({ calls }) => calls.length > 0)}&view=cluster`;
 
@@ -28,13 +29,13 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
   const seen: string[] = [];
   for (let press = 0; press < 40 && !seen.at(-1)?.startsWith('13 1'); press += 1) {
     await expect(steps(page)).toContainText(/Step \d+ of 13/);
-    const what = await steps(page).getByRole('heading').textContent();
+    const what = await narration(page).getByRole('heading').textContent();
     const [, step] = /Step (\d+) of 13/.exec((await steps(page).textContent()) ?? '') ?? [];
     const [, node] = /node (\d)/.exec((await inside(page).getAttribute('aria-label')) ?? '') ?? [];
     seen.push(`${step} ${node} ${what}`);
-    await expect(steps(page).getByRole('status')).toContainText(`Step ${step} of 13. ${what}`);
+    await expect(narration(page).getByRole('status')).toContainText(what);
     await page.keyboard.press('ArrowRight');
-    await expect(steps(page).getByRole('heading')).not.toHaveText(what ?? '');
+    await expect(narration(page).getByRole('heading')).not.toHaveText(what ?? '');
     await cluster.settled();
   }
   const told = seen.map((each) => each.split(' ').slice(0, 2).join(' '));
@@ -119,7 +120,7 @@ test('a preset opens inside its node with the scene’s text and start button, a
   await expect(inside(page, 3)).toBeVisible();
 });
 
-test('in Present a scene shows the outcome of its event, and the step’s text is under the picture', async ({ page }) => {
+test('in Present a scene shows the outcome of its event, and the step’s controls are under the picture', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await new ClusterPage(page).open('#inside-snapshot', 'learn');
@@ -127,7 +128,8 @@ test('in Present a scene shows the outcome of its event, and the step’s text i
   await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
   await expect(page.getByText('Too far behind', { exact: true })).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await expect(steps(page).getByRole('heading')).toHaveText('A message is sent to node 3.');
+  await expect(steps(page).locator('[aria-current]')).toHaveAttribute('aria-label', /A message is sent to node 3/);
+  await expect(page.locator('[data-part="ring"]')).toBeHidden();
   const [picture, caption] = await Promise.all([inside(page).getByRole('group').first().boundingBox(), steps(page).boundingBox()]);
   expect((picture?.y ?? Number.NaN) + (picture?.height ?? 0)).toBeLessThanOrEqual((caption?.y ?? 0) + 1);
   await expect(steps(page)).toBeInViewport({ ratio: 0.99 });

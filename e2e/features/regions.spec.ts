@@ -25,10 +25,9 @@ const SIXTEEN: Scenario = {
 const overview = (page: Page) => page.getByRole('region', { name: 'All regions by node' });
 const segment = (page: Page, name: RegExp) => overview(page).getByRole('list', { name: 'Key range' }).getByRole('button', { name });
 
-/** Opens the Regions panel from Tools. */
+/** Opens the Regions panel from its view. */
 async function openPanel(page: Page, press = (what: Locator) => what.click()): Promise<void> {
-  await press(page.getByRole('button', { name: 'Tools', exact: true }));
-  await press(page.getByRole('dialog').getByRole('button', { name: /^Regions/ }));
+  await press(page.getByRole('button', { name: 'Regions tools' }));
 }
 
 const region = (page: Page, name: RegExp) => page.getByRole('radiogroup', { name: 'Region shown' }).getByRole('radio', { name });

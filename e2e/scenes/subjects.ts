@@ -28,10 +28,13 @@ export function subjectsOf(run: FileRun, scene: LessonStep, at: number, hidesLog
   const regions = numbersAfter('regions?', text).filter((region) => region <= (whole.regions?.length ?? 0));
   const typed = run.frames.slice(0, at + 1).findLast(({ event }) => event.type === 'command' && event.command.type === 'run');
   return [
-    ...nodes.map((id) => ({ name: `node ${id}`, selector: `[data-mark="node"][data-node="${id}"]` })),
+    ...nodes.map((id) => ({
+      name: `node ${id}`,
+      selector: view === 'inside' ? `[data-inside-node="${id}"]` : `[data-mark="node"][data-node="${id}"]`,
+    })),
     ...(hidesLogs || view === 'inside' || view === 'regions' ? [] : indexes.filter(inLogs)).map((index) => ({
       name: `index ${index}`,
-      selector: `[role="gridcell"][data-index="${index}"]`,
+      selector: `[role="gridcell"][data-index="${index}"], [data-record-index="${index}"]`,
     })),
     ...(view === 'regions' ? regions : []).map((region) => ({
       name: `region ${region}`,

@@ -27,7 +27,7 @@ async function show(page: Page, node: number): Promise<void> {
 
 /** Steps until every entry is on the disk shown, and gives what is there: what is only cached goes with a crash. */
 async function onDisk(cluster: ClusterPage): Promise<readonly string[]> {
-  const isCached = (row: string) => row.includes('cached');
+  const isCached = (row: string) => row.includes('may lose');
   const waits = async () => (await records(cluster.page)).some((row) => row.includes('entry') && isCached(row));
   for (let i = 0; i < 40 && (await waits()); i += 1) {
     await cluster.button('Next event').click();
@@ -53,12 +53,12 @@ async function choose(cluster: ClusterPage, button: string, files: string | stri
   await (await choosing).setFiles(files);
 }
 
-/** What the disk panel lists. */
+/** The entries in the Disk view. */
 const records = (page: Page) =>
   page
-    .getByRole('region', { name: /^The disk of node/ })
-    .getByRole('row')
-    .allInnerTexts();
+    .getByRole('region', { name: /^Disk of node/ })
+    .getByRole('button', { name: /^entry/ })
+    .evaluateAll((all) => all.map((each) => each.ariaLabel));
 
 const said = (page: Page) => page.getByRole('region', { name: 'Files' }).getByRole('status');
 
@@ -66,7 +66,10 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   const cluster = await openDisk(page);
   const node = await cluster.leaderId();
   await show(page, node);
+  await cluster.button('Show the disk').click();
+  await expect.poll(() => records(page)).not.toEqual([]);
   const before = await onDisk(cluster);
+  expect(before).not.toEqual([]);
   const unpacked = await download(cluster, node);
   const verified = spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/cli.ts', 'wal', 'verify', unpacked], { encoding: 'utf8' });
   expect(verified.stdout).toContain('4 passed, 0 failed');

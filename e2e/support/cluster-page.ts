@@ -115,6 +115,8 @@ export class ClusterPage {
   /** Shows a place of the side panel by clicking, in either language. `name` is its value of the page parameter `tab`. */
   async show(name: string): Promise<void> {
     const { page } = this;
+    if (['etcd', 'regions', 'inside-node', 'disk-view'].includes(name))
+      return page.locator(`[data-part="stage"] [data-tool="${name}"]`).click();
     if (!['details', 'events', 'network', 'cluster', 'leader', 'disk'].includes(name)) {
       return (await this.menu('tools')).locator(`[data-tool="${name}"]`).click();
     }

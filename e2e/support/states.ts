@@ -96,7 +96,7 @@ export async function lookAtThePanels(page: Page, text: Catalogue, look: Look): 
   await page.keyboard.press('k');
   await page.keyboard.press('w');
   await page.keyboard.press('F2');
-  const tools = ['client', 'why', 'rules', 'groups', 'time', 'text', 'calls', 'etcd', 'inside-node', 'regions'];
+  const tools = ['client', 'why', 'rules', 'groups', 'time', 'text'];
   for (const name of ['details', 'disk', 'leader', 'cluster', 'events', 'network', ...tools]) {
     await walk.cluster.show(name);
     await expect(page.getByRole('tabpanel').locator('[tabindex="0"]').first()).toHaveText(/\S/, { useInnerText: true });
@@ -110,6 +110,13 @@ export async function lookAtThePanels(page: Page, text: Catalogue, look: Look): 
   await walk.cluster.button(text.views.named(text.layout.tabs['space-time'])).click();
   await walk.cluster.button(text.spaceTime.list).click();
   await look('space-time as a list', page, '[data-part="main-view"]');
+  const viewTools = { 'disk-view': '#torn-entry', 'inside-node': '#inside-write', etcd: '#etcd-put', regions: '#two-regions' };
+  for (const [name, fragment] of Object.entries(viewTools)) {
+    await walk.open(fragment, 'learn');
+    await walk.cluster.show(name);
+    await expect(page.getByRole('tabpanel').locator('[tabindex="0"]').first()).toHaveText(/\S/, { useInnerText: true });
+    await look(`the panel ${name}`, page, PANEL);
+  }
 }
 
 /** Every menu, dialog and window over the page. */

@@ -1,6 +1,7 @@
 /** The features of the page, a line each. One that is taken away here is gone, and so may be its folder. */
 export { CALLS } from './calls/about.ts';
 export { CREATE } from './create/about.ts';
+export { DISK_VIEW } from './disk-view/about.ts';
 export { EMBED } from './embed/about.ts';
 export { ETCD } from './etcd/about.ts';
 export { EXPERIMENTS } from './experiments/about.ts';

@@ -24,13 +24,14 @@ export type {
   ServerView,
   TerminalOp,
 } from './etcd-protocol.ts';
+export { logFailure } from './failure.ts';
 export { encodeGivenEntry } from './given.ts';
 export { prepareGroups } from './groups.ts';
-export { CLUSTER_ID } from './journal.ts';
+export { believed, CLUSTER_ID } from './journal.ts';
 export { decodeRequest, decodeSplit, KeyValue, nameRequest } from './key-value.ts';
 export { LocalHost } from './local-host.ts';
 export { type MemoryHost, singleGroupHost } from './memory-host.ts';
-export { Node, type WatchRules } from './node.ts';
+export { foreignDisk, Node, type WatchRules } from './node.ts';
 export type { OpenStore } from './node-worker.ts';
 export { NodeWorker } from './node-worker.ts';
 export { Outbox } from './outbox.ts';

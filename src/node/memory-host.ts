@@ -24,6 +24,11 @@ export class MemoryHost {
     // There is nothing to release but memory.
   }
 
+  /** The node's own disk, which callers must only read. */
+  get disk(): Disk {
+    return this.node.disk;
+  }
+
   /** Describes everything on the disk, cached and durable, for display. */
   picture(): DiskPicture {
     return pictureOf(this.node.disk);

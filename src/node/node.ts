@@ -271,7 +271,7 @@ function recovered({ marks, snapshot, records, cut, brokenSnapshots }: Found & {
 }
 
 /** The log names another owner than this machine; etcd would start, and two members would be one. */
-function foreignDisk(id: NodeId, metadata: Uint8Array | undefined): NodeFailure | undefined {
+export function foreignDisk(id: NodeId, metadata: Uint8Array | undefined): NodeFailure | undefined {
   const owner = metadata && decodeMetadata(metadata);
   if (owner?.nodeId === id && owner.clusterId === CLUSTER_ID) return undefined;
   return owner === undefined ? { code: 'foreign-disk' } : { code: 'foreign-disk', owner: owner.nodeId };

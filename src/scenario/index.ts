@@ -102,6 +102,7 @@ export { plainOf } from './plain-text.ts';
 export type { ChapterName, Preset } from './presets/library.ts';
 export {
   CHAPTERS,
+  LISTED_PRESETS,
   loadPresetOptions,
   PRESETS,
   playPresetBeats,
@@ -128,4 +129,4 @@ export { randomScenario } from './sample/random.ts';
 export type { Act, Scenario } from './scenario.ts';
 export { fromCompact, SOURCE_LIMIT, toCompact } from './schema.ts';
 export type { StageView, ViewName } from './stage-view.ts';
-export { defaultView, formatView, isViewAvailable, parseView, VIEW_NAMES } from './stage-view.ts';
+export { defaultView, formatView, isNodeView, isViewAvailable, parseView, VIEW_NAMES } from './stage-view.ts';

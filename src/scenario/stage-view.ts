@@ -2,12 +2,12 @@
 import { type ClusterSetup, LIMITS } from '#sim';
 
 /** Part of the file and link formats: names are only ever added. */
-export const VIEW_NAMES = ['cluster', 'logs', 'space-time', 'etcd', 'regions', 'inside'] as const;
+export const VIEW_NAMES = ['cluster', 'logs', 'space-time', 'etcd', 'regions', 'inside', 'disk'] as const;
 export type ViewName = (typeof VIEW_NAMES)[number];
 
 export interface StageView {
   readonly name: ViewName;
-  /** The log index to highlight (`logs`), the member whose terminal is shown (`etcd`), or the node to look into (`inside`). */
+  /** The log index to highlight (`logs`), the member whose terminal is shown (`etcd`), or the node shown (`inside`, `disk`). */
   readonly target?: number;
 }
 
@@ -16,7 +16,13 @@ export const MAX_TARGET: Readonly<Partial<Record<ViewName, number>>> = {
   logs: 999_999_999,
   etcd: LIMITS.machines,
   inside: LIMITS.machines,
+  disk: LIMITS.machines,
 };
+
+/** Returns true for the views that show one node. */
+export function isNodeView(name: ViewName): boolean {
+  return name === 'inside' || name === 'disk';
+}
 
 /** Reads `logs` or `inside:3`. Returns undefined for an unknown name, or a target that the view does not accept. */
 export function parseView(text: string): StageView | undefined {

@@ -212,6 +212,9 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   portableScenario = (): Scenario => this.#scenario;
   takeCopy = this.#refuse;
   disk = this.#refuse;
+  replay = (): never => {
+    throw new Error('A recorded run has no disks to replay.');
+  };
   exportDisk = this.#refuse;
 
   /** Asked for whatever is pointed at: it only knows nothing. */

@@ -28,6 +28,7 @@ import { actsUpTo } from './run/acts.ts';
 import { type Mark, marksOf } from './run/marks.ts';
 import { Previewer } from './run/preview.ts';
 import { RegionRun } from './run/region-run.ts';
+import { Replay } from './run/replay.ts';
 import { UserPrograms } from './run/user-programs.ts';
 import { Bookmarks } from './state/bookmarks.ts';
 import { createSessionStore, notify, type Selection, type SessionState, stop, update } from './state/store.ts';
@@ -44,6 +45,7 @@ export class Session {
   readonly #unsubscribers: readonly (() => void)[];
   readonly #queue: TaskQueue;
   readonly #run: RegionRun;
+  #diskReplay: Replay | undefined;
   readonly #player: Player;
   readonly #history: History;
   readonly #previewer: Previewer;
@@ -313,11 +315,19 @@ export class Session {
   }
 
   /**
-   * What stands on that node's disk at the frame shown. The run is made again for it: ask when something changed, not every moment.
+   * Lists the node's files and records at the frame shown. Only the events since the last call are replayed, unless that was at a later frame.
    * Undefined before the node's first start, and as soon as `isWanted` says no.
    */
   async disk(node: NodeId, isWanted: () => boolean = () => true): Promise<DiskPicture | undefined> {
-    return (await this.#run.past(this.#player.cursor(), isWanted))?.hosts.pictureOf(node);
+    const cursor = this.#player.cursor();
+    if (this.#run.world().engine.program?.isRemote) return (await this.#run.past(cursor, isWanted))?.hosts.pictureOf(node);
+    this.#diskReplay ??= this.replay();
+    return this.#diskReplay.picture(node, cursor, isWanted);
+  }
+
+  /** Returns a new copy of the run, for reading the nodes' disks after each event. */
+  replay(): Replay {
+    return new Replay(() => this.#run.world(), this.#edges.breath);
   }
 
   /**

@@ -142,7 +142,9 @@ export interface Feature<Id extends string = string> extends ScreenFeature {
   readonly option?: string;
   /** A button that leads to it from where values are written. */
   readonly forClients?: Label;
-  /** A main view of the stage, drawn by the screen's `View`. */
+  /** Its panel is a section of the Client tool, and has no entry in Tools. */
+  readonly isInClient?: true;
+  /** A main view of the stage, drawn by the screen's `View`. The panel then opens from that view instead of Tools. */
   readonly view?: FeatureView;
   /** Its screen has a `Picture`: what there is to see in it. */
   readonly picture?: Label;

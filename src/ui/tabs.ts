@@ -60,7 +60,7 @@ function changesFor(tab: TabName): Partial<SidePanelState> {
   return {
     isOpened: true,
     pane: 'inspector',
-    tool: TOOL_NAMES.find((name) => name === tab) ?? null,
+    tool: featureOf(tab)?.isInClient ? 'client' : (TOOL_NAMES.find((name) => name === tab) ?? null),
     ...(tab === 'disk' && { showsDisk: true }),
     ...((tab === 'cluster' || tab === 'legend') && { showsNodes: tab === 'cluster' }),
   };

@@ -70,6 +70,7 @@ export class Disk {
   /** Place of the oldest unsynced operation in `waiting`. */
   private head = 0;
   private flushed = 0;
+  private reported = 0;
   private unsyncedBytes = 0;
   private flushes: PendingFlush[] = [];
   private nextFlush = 1;
@@ -104,14 +105,19 @@ export class Disk {
     return this.cache.get(path);
   }
 
+  /** Returns the file as a power failure would leave it; valid until the next flush. */
+  readDurable(path: string): FileContent | undefined {
+    return this.durable.get(path);
+  }
+
   /** Operations not yet durable, and the bytes of their writes. */
   get unsynced(): { readonly ops: number; readonly bytes: number } {
     return { ops: this.waiting.length - this.head, bytes: this.unsyncedBytes };
   }
 
-  /** The operations not yet durable, oldest first: what a crash may keep, and how much of a write it may tear off. */
-  unsyncedOps(): readonly UnsyncedOp[] {
-    return this.waiting.slice(this.head).map((op) => {
+  /** The operations not yet durable, from sequence number `from` on: what a crash may keep or tear. */
+  unsyncedOps(from: number = this.flushed): readonly UnsyncedOp[] {
+    return this.waiting.slice(this.head + Math.max(0, from - this.flushed)).map((op) => {
       const path = op.type === 'rename' ? op.to : op.path;
       return op.type === 'write'
         ? { type: op.type, path, offset: op.offset, bytes: op.length }
@@ -127,6 +133,11 @@ export class Disk {
   /** All operations with a smaller sequence number are durable. */
   get durableOps(): number {
     return this.flushed;
+  }
+
+  /** All operations with a smaller sequence number were reported as durable. Exceeds `durableOps` only after a flush has lied. */
+  get reportedOps(): number {
+    return Math.max(this.reported, this.flushed);
   }
 
   // Changes. When the disk has failed, or has no room, they do nothing; look at `failure` before anything is acknowledged.
@@ -215,8 +226,9 @@ export class Disk {
   /** The flush has reached the medium: its operations, and all before them, are durable. Unknown ids (of before a crash) are ignored. */
   completeFlush(id: number): void {
     const flush = this.takeFlush(id);
-    if (flush === undefined || this.failure === 'flush-failed' || this.lying) return;
-    this.settle(flush.end);
+    if (flush === undefined || this.failure === 'flush-failed') return;
+    if (this.lying) this.reported = Math.max(this.reported, flush.end);
+    else this.settle(flush.end);
   }
 
   /** The medium has refused: nothing of the flush is durable, and the disk takes no more writes. */

@@ -114,7 +114,7 @@ function recordPicture(reader: RecordReader, durable: Disk): RecordPicture {
 }
 
 /** Record: type in two bytes, crc as a varint behind its tag, data behind its tag and length. `dataTo` 0: without data. */
-function fieldsOf(bytes: Uint8Array, dataTo: number): readonly FieldPicture[] {
+export function fieldsOf(bytes: Uint8Array, dataTo: number): readonly FieldPicture[] {
   const type = LENGTH_BYTES;
   const crc = type + 2;
   let crcEnd = crc + 1;
@@ -131,7 +131,7 @@ function fieldsOf(bytes: Uint8Array, dataTo: number): readonly FieldPicture[] {
   return fields;
 }
 
-function contentOf({ record, buffer }: RecordReader): RecordContent {
+export function contentOf({ record, buffer }: Pick<RecordReader, 'record' | 'buffer'>): RecordContent {
   const { from, to } = record;
   const type = RECORD_NAMES[record.type as RecordType];
   if (record.type === ENTRY_RECORD) {

@@ -100,6 +100,10 @@ export class SharedLog {
     return log;
   }
 
+  regions(): readonly number[] {
+    return [...this.groups.keys()];
+  }
+
   of(region: number): GroupLog {
     return this.groups.get(region) ?? EMPTY_LOG;
   }

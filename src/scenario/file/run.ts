@@ -22,7 +22,7 @@ import {
 } from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
-import type { StageView } from '../stage-view.ts';
+import { isNodeView, type StageView } from '../stage-view.ts';
 import { Bindings } from './bindings.ts';
 import { type Cast, exceedsLegacyChange, type MessageRef } from './command.ts';
 import type { Definition } from './definitions.ts';
@@ -371,11 +371,11 @@ class FilePlayer implements Cast {
     this.#steps.push({ frame, name, note, ...(view && { view }), ...(region > 1 && { region }), ...subject });
   }
 
-  /** The inside view without a node looks into the node of the scene's event. */
+  /** Without a node, the Inside and Disk views show the node of the scene's event. */
   #sceneView(): StageView | undefined {
-    if (this.#view?.name !== 'inside' || this.#view.target !== undefined) return this.#view;
+    if (this.#view === undefined || !isNodeView(this.#view.name) || this.#view.target !== undefined) return this.#view;
     const { event } = this.#head;
-    return { name: 'inside', target: (event.type === 'origin' ? NONE : event.node) || 1 };
+    return { name: this.#view.name, target: (event.type === 'origin' ? NONE : event.node) || 1 };
   }
 
   #resolveView({ name, target }: ViewStep): StageView {

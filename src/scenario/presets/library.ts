@@ -46,6 +46,12 @@ export const PRESETS: readonly Preset[] = Object.entries(TEXTS)
   .sort((a, b) => CHAPTERS.indexOf(a.chapter) - CHAPTERS.indexOf(b.chapter) || a.place - b.place)
   .map(({ id, text, chapter }) => ({ id, text, chapter }));
 
+/** Presets that a corrected run has replaced. Their links still open. */
+const UNLISTED: readonly string[] = ['torn-record'];
+
+/** The presets that users can choose from. */
+export const LISTED_PRESETS: readonly Preset[] = PRESETS.filter(({ id }) => !UNLISTED.includes(id));
+
 /** Read from the head alone, since a list is drawn before most files are read. */
 function placeOf(text: string): { readonly chapter: ChapterName; readonly place: number } {
   const [, name, place] = /^chapter: ([a-z]+) (\d+)$/m.exec(text) ?? [];

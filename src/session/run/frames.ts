@@ -62,6 +62,11 @@ export class Frames {
     return this.#frames.slice(0, number + 1);
   }
 
+  /** Returns the frame with all regions, which is the same object whichever region is shown. */
+  unprojected(number: FrameNumber): Frame | undefined {
+    return this.#frames[number];
+  }
+
   push(frame: Frame): void {
     const before = this.last();
     this.#frames.push(frame);

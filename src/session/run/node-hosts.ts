@@ -90,6 +90,11 @@ export class NodeHosts {
     return this.#locals.get(id)?.host.picture();
   }
 
+  /** Returns undefined unless the node has started and runs in the page. */
+  diskOf(id: NodeId): MemoryHost['disk'] | undefined {
+    return this.#locals.get(id)?.host.disk;
+  }
+
   /** Returns the durable files of a node; undefined if it has not started, or its worker cannot read them. */
   async filesOf(id: NodeId): Promise<DiskFiles | undefined> {
     return this.#locals.get(id)?.host.durableFiles() ?? this.#workers.get(id)?.files();

@@ -20,6 +20,8 @@ export class SimulatedRun {
   readonly #simulation: World;
   /** The event whose machine is being asked now. */
   #asking: SimEvent | undefined;
+  /** The number of commands that `follow` has repeated. */
+  #followedActs = 0;
 
   private constructor(scenario: Scenario, engine: Engine, simulation: World, origin: Frame) {
     this.engine = engine;
@@ -122,6 +124,18 @@ export class SimulatedRun {
   /** The same without a wait, while all machines are local; false when the world is quiet. */
   stepLocally(): boolean {
     return this.#stepLocally(undefined);
+  }
+
+  /** Repeats the next event of `source`, which has the same frames so far and at least one more. */
+  follow(source: SimulatedRun): void {
+    const next = this.frames.head() + 1;
+    const act = source.scenario().acts[this.#followedActs];
+    if (act !== undefined && act.after < next) {
+      this.#simulation.act(act.command, act.at);
+      this.#followedActs += 1;
+    }
+    const hasStepped = this.#stepLocally(source.frames.unprojected(next));
+    assert(hasStepped, 'a copy has every event of its run');
   }
 
   /** Does the command as the very next event, at `now` if that is after the last frame's time. */

@@ -92,12 +92,21 @@ const SHOW_DETAILS: Action = {
   },
 };
 
+export const SHOW_DISK: Action = {
+  label: ({ views }) => views.showDisk,
+  run: ({ session, node = 1, page }) => page.chooseView(session, { name: 'disk', target: node }),
+};
+
 /** The menu of a node, in sections. */
 export const NODE_MENU: readonly (readonly Action[])[] = [
   [NODE_ACTIONS.crash, NODE_ACTIONS.freeze],
   [WRITE, READ, NODE_ACTIONS.timeout, NODE_ACTIONS.transfer, NODE_ACTIONS.snapshot],
   [ISOLATE, RECONNECT],
-  [SHOW_DETAILS, { label: ({ views }) => views.lookInside, run: ({ session, node = 1, page }) => page.lookInside(session, node) }],
+  [
+    SHOW_DETAILS,
+    { label: ({ views }) => views.lookInside, run: ({ session, node = 1, page }) => page.lookInside(session, node) },
+    SHOW_DISK,
+  ],
 ];
 
 export const MEMBERSHIP_ACTIONS: readonly Action[] = [

@@ -1,5 +1,6 @@
 /** The functions through which actions change the page. */
 
+export { chooseView } from '../current-view.ts';
 export { switchToNextView } from '../main-view/view-switch.tsx';
 export { toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 export { leaveInside, lookInside, nodeInside, nodeToLookInto, walkInside } from '../stage/zoom/inside.ts';

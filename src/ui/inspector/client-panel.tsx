@@ -1,8 +1,8 @@
 /** A client: asks a node to put, get, delete or compare and set, and shows what came of it. */
 
-import type { FormEvent } from 'react';
+import type { FormEvent, ReactNode } from 'react';
 import { useState } from 'react';
-import { plainOf } from '#scenario';
+import { isViewAvailable, plainOf } from '#scenario';
 import type { ClientCall, Frame } from '#sim';
 import { leaderOf } from '#sim';
 import type { ClientOp } from '#view/narrate';
@@ -20,12 +20,14 @@ import styles from './panels.module.css';
 const OPS = ['put', 'get', 'delete', 'cas'] as const;
 type OpType = (typeof OPS)[number];
 
-export function ClientPanel() {
+/** `children`: the sections that features add. */
+export function ClientPanel({ children }: { readonly children: ReactNode }): ReactNode {
   const frame = useFrame();
   return (
     <>
       <ClientForm frame={frame} />
       <Answers calls={frame.calls} />
+      {children}
     </>
   );
 }
@@ -182,9 +184,11 @@ function Outcome({ call }: { readonly call: ClientCall }) {
 /** Features that have more to say about what clients were answered. */
 function ForClients() {
   const { language } = useText();
+  const setup = useSetup();
   return features().list.map(
-    ({ id, forClients }: Feature<FeatureId>) =>
-      forClients && (
+    ({ id, forClients, view }: Feature<FeatureId>) =>
+      forClients &&
+      (view === undefined || isViewAvailable(view.name, setup)) && (
         <Button key={id} onClick={() => openTab(id)}>
           {forClients[language]}
         </Button>

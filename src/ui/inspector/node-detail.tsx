@@ -7,7 +7,7 @@ import { roleOf, timeoutMillis, timerMillis } from '#view/frame';
 import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
 import { ActionButton, CommandButton } from '../actions/buttons.tsx';
-import { ISOLATE, NODE_ACTIONS, READ, WRITE } from '../actions/node-actions.ts';
+import { ISOLATE, NODE_ACTIONS, READ, SHOW_DISK, WRITE } from '../actions/node-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -29,7 +29,7 @@ import styles from './panels.module.css';
 import { useScrollOnRequest } from './scroll-on-request.ts';
 import { StorageThreads } from './storage-threads.tsx';
 
-const DiskPanel = lazy(async () => (await import('./disk-panel.tsx')).DiskPanel);
+const DiskFiles = lazy(async () => (await import('./disk-files.tsx')).DiskFiles);
 
 interface NodeDetailProps {
   readonly node: NodeView;
@@ -73,7 +73,7 @@ export function NodeDetail({ node, frame }: NodeDetailProps) {
   );
 }
 
-/** The node's files and records. Reading them replays the run, so they are shown only on request. */
+/** Downloads or replaces the node's data directory. */
 function DiskSection({ node }: Pick<NodeDetailProps, 'node'>): ReactNode {
   const { side } = useText().layout;
   const showsDisk = useSidePanel((state) => state.showsDisk);
@@ -87,7 +87,7 @@ function DiskSection({ node }: Pick<NodeDetailProps, 'node'>): ReactNode {
       onToggle={({ currentTarget }) => changeSidePanel({ showsDisk: currentTarget.open })}
     >
       <summary>{side.files}</summary>
-      {showsDisk && <DiskPanel node={node.id} />}
+      {showsDisk && <DiskFiles node={node.id} />}
     </details>
   );
 }
@@ -182,6 +182,9 @@ function NodeActions({ node, frame }: NodeDetailProps) {
         <EtcdOnly>
           <MembershipActions node={id} frame={frame} />
           <Button onClick={() => lookInside(session, id)}>{views.lookInside}</Button>
+          <ActionButton action={SHOW_DISK} node={id}>
+            {views.showDisk}
+          </ActionButton>
           <Button aria-expanded={opened === 'faults'} onClick={() => toggle('faults')}>
             {faults.menu.show} <Icon name="down" size={16} />
           </Button>

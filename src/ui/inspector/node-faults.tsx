@@ -20,17 +20,18 @@ function revealList(list: HTMLElement | null): void {
   list?.scrollIntoView({ block: 'nearest' });
 }
 
-export function NodeFaults({ node, frame }: NodeFaultsProps) {
+/** `offers` restricts the list, for a panel of its own. */
+export function NodeFaults({ node, frame, offers }: NodeFaultsProps & { readonly offers?: readonly FaultOffer[] }) {
   const { faults, screen } = useText();
   const { menu } = faults;
   return (
-    <section ref={revealList} className={styles.box} aria-label={menu.title}>
+    <section ref={offers ? undefined : revealList} className={styles.box} aria-label={menu.title}>
       <h4>{screen.node(node.id)}</h4>
       <ul className={styles.offers}>
-        {FAULT_OFFERS.map((offer) => (
+        {(offers ?? FAULT_OFFERS).map((offer) => (
           <Offer key={offer} offer={offer} node={node} frame={frame} />
         ))}
-        {node.state === 'StateLeader' && node.health === 'up' && <Reports leader={node} frame={frame} />}
+        {!offers && node.state === 'StateLeader' && node.health === 'up' && <Reports leader={node} frame={frame} />}
       </ul>
       <p className={styles.hint}>
         <Beyond /> {menu.beyondMeans}

@@ -66,7 +66,11 @@ function showInRun(session: Session, tab: TabName): void {
   const selected = selection?.type === 'node' || selection?.type === 'entry' ? selection.node : undefined;
   if (tab === 'space-time') switchView(session, tab);
   if (tab === 'leader') session.select({ type: 'node', node: leader ?? selected ?? 1 });
-  if (tab === 'disk') session.select({ type: 'node', node: selected ?? leader ?? 1 });
+  if (tab === 'disk') {
+    const { name, target } = currentView(session);
+    session.select({ type: 'node', node: selected ?? (name === 'disk' ? target : leader) ?? 1 });
+    showView(session, 'disk');
+  }
   if (tab !== 'legend' && tab !== 'cluster') return;
   session.select(null);
   changeSidePanel({ isOpened: true });
@@ -85,6 +89,6 @@ function staysOnSelection(session: Session, { type }: Selection): boolean {
   // Events are selected in the space-time diagram to see their causes, which needs its full width.
   if (type === 'event' && (pane === 'events' || tool === 'why' || (!isOpened && currentView(session).name === 'space-time'))) return true;
   if (pane === 'events') return showsFlights && type === 'message';
-  if (tool === 'rules' || tool === 'time') return type !== 'node';
+  if (tool === 'rules' || tool === 'time' || tool === 'client') return type !== 'node';
   return tool !== null && (tool === 'text' || featureOf(tool)?.selects === true);
 }

@@ -23,8 +23,14 @@ function Rules(): ReactNode {
   return algorithm === 'paper' && code === undefined ? <PaperRules /> : <Rulebook />;
 }
 
+const ClientPanel = lazy(async () => (await import('../inspector/client-panel.tsx')).ClientPanel);
+
+function Client(): ReactNode {
+  return <ClientPanel>{features().list.map(({ id, isInClient }) => isInClient && <Tool key={id} name={id} />)}</ClientPanel>;
+}
+
 const PAGE_TOOLS: Readonly<Record<PageTool, ComponentType>> = {
-  client: lazy(async () => (await import('../inspector/client-panel.tsx')).ClientPanel),
+  client: Client,
   why: lazy(async () => (await import('../why/why-panel.tsx')).WhyPanel),
   rules: Rules,
   groups: lazy(async () => (await import('../network/groups-panel.tsx')).GroupsPanel),

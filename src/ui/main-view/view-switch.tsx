@@ -1,15 +1,16 @@
 /** The control that switches the main view of the stage. */
-import type { ViewName } from '#scenario';
+import { isNodeView, type ViewName } from '#scenario';
 import type { Session } from '#session';
 import { Icon } from '../controls/icon.tsx';
 import { Segmented } from '../controls/segmented.tsx';
-import { chooseView, currentView, useView } from '../current-view.ts';
-import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
-import { lookInside, nodeToLookInto } from '../stage/zoom/inside.ts';
+import { chooseView, currentView, scriptedView, useView } from '../current-view.ts';
+import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { lookInside, nodeInside, nodeToLookInto } from '../stage/zoom/inside.ts';
 import { availableViews } from './view-list.ts';
 
 export function switchView(session: Session, name: ViewName): void {
   if (name === 'inside') lookInside(session, nodeToLookInto(session));
+  else if (name === 'disk') chooseView(session, { name, target: nodeInside(session) || nodeToLookInto(session) });
   else chooseView(session, { name });
 }
 
@@ -23,8 +24,9 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
   const session = useSession();
   const text = useFirstPageText();
   const current = useView().name;
-  // Inside opens from a node or from Tools. A presentation has neither.
-  const views = availableViews(useSetup()).filter(({ name }) => name !== 'inside' || name === current || iconsOnly);
+  const scripted = useSessionState(() => scriptedView(session).name);
+  // Inside and Disk open from a node's menu or inspector. A presentation has neither.
+  const views = availableViews(useSetup()).filter(({ name }) => !isNodeView(name) || name === current || name === scripted || iconsOnly);
   return (
     <Segmented
       label={text.views.label}
@@ -38,7 +40,7 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
         'data-view-name': name,
       }))}
       chosen={current}
-      onChoose={(name) => name !== current && switchView(session, name)}
+      onChoose={(name) => name !== current && (name === 'disk' && name === scripted ? session.chooseView(null) : switchView(session, name))}
     />
   );
 }

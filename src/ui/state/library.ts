@@ -1,5 +1,5 @@
 /** The library of scenarios, in the reader's language. It is fetched when the first title is wanted that the first page does not have. */
-import { type ChapterName, courseFile, PRESETS, type PresetWords, presetSource, presetWords, saidIn } from '#scenario';
+import { type ChapterName, courseFile, LISTED_PRESETS, type PresetWords, presetSource, presetWords, saidIn } from '#scenario';
 import { providePresets } from '#session';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
 
@@ -23,7 +23,7 @@ export interface Listed extends PresetWords {
 
 /** All presets, by chapter. */
 export function listedScenarios(text: Catalogue): readonly Listed[] {
-  return PRESETS.map(({ id, chapter }) => {
+  return LISTED_PRESETS.map(({ id, chapter }) => {
     const words = scenarioWords(text, id);
     const more = [words.summary, text.library.chapters[chapter], ...words.scenes].join(' · ');
     return { id, chapter, ...words, name: words.title, more };

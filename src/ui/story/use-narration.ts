@@ -7,6 +7,7 @@ import { stateText } from '#view/story';
 import { sentenceOf } from '#view/text';
 import { useFirstPageText, useFrame, useSession, useSessionState, useTextIfLoaded } from '../session-context.tsx';
 import { narratedRun, useStep } from '../state/step.ts';
+import { type Substep, useSubstep } from '../state/substep.ts';
 
 export interface ShownNarration extends StepSentences {
   /** The step that "Why?" explains; 0 if the text is about no event. */
@@ -27,12 +28,13 @@ export function useNarration(): ShownNarration {
   const held = useSessionState((state) => (isHolding(state) ? state.telling : undefined));
   const current = useFrame();
   const step = useStep(held?.moment?.frame);
+  const substep = useSubstep();
   const run = narratedRun(session);
   const about = (state: string): ShownNarration => ({ headline: sentenceOf(state), step: 0 });
   if (isOpening) return about(firstPage.story.state.opening);
   if (held === undefined) {
     if (text === undefined) return about(isStartingPoint(current) ? firstPage.story.state.start : '');
-    return { ...step.sentences(text), step: step.frame.number };
+    return { ...withSubstep(step.sentences(text), substep), step: step.frame.number };
   }
   if (held.isPrelude) return about(firstPage.story.state.prelude);
   const loss = lostWriteBefore(run, current.number);
@@ -40,4 +42,10 @@ export function useNarration(): ShownNarration {
   const isLeaderless = current.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   if (held.moment === null || held.calm || (held.isPast && isLeaderless)) return about(stateText(firstPage, current, session.setup()));
   return { ...momentSentences(run, held.moment, current.number, firstPage, text), step: step.frame.number };
+}
+
+function withSubstep(sentences: StepSentences, substep: Substep | undefined): StepSentences {
+  if (substep === undefined) return sentences;
+  const headline = sentenceOf(substep.headline);
+  return substep.isScene ? { ...sentences, event: headline } : { headline, reason: sentenceOf(substep.reason) };
 }

@@ -5,20 +5,21 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import type { FeatureScreen } from '../feature.ts';
 import { features } from '../installed-features.ts';
-
-import { switchView } from '../main-view/view-switch.tsx';
 import { LAB_SCREEN, SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
 
-import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSetup, useTextIfLoaded } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
-import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
+import { useIsNarrow } from '../state/layout.ts';
 import { present } from '../state/presenting.ts';
-import { openTab, panelWords, TOOL_NAMES, tabTitle } from '../tabs.ts';
+import { featureOf, openTab, panelWords, TOOL_NAMES, tabTitle } from '../tabs.ts';
 import { SettingsItems } from './settings-menu.tsx';
 import styles from './top-bar.module.css';
 
 /** The screens that have a button of their own in a wide header. */
 const IN_HEADER = ['learn', 'teach'];
+
+/** The other tools open from their view, or are part of Client. */
+const LISTED_TOOLS = TOOL_NAMES.filter((name) => !featureOf(name)?.view && !featureOf(name)?.isInClient);
 
 const ADD_NODE = { type: 'add-machine' } as const;
 
@@ -35,8 +36,8 @@ export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): React
       {...(isNarrow ? { label: tools, face: <Icon name="menu" size={20} /> } : { face: tools, hasArrow: true })}
     >
       <div className={styles.toolColumns}>
-        <Destinations hasRun={screen.showsRun} />
         {screen.showsRun && <RunTools />}
+        <Destinations hasRun={screen.showsRun} />
       </div>
       {isNarrow && (
         <>
@@ -64,10 +65,12 @@ function Destinations({ hasRun }: { readonly hasRun: boolean }): ReactNode {
   };
   return (
     <div>
+      <h2>{text.layout.menus.screens}</h2>
       {isNarrow && hasRun && !isStudent && <MenuItem title={text.screen.top.present} onClick={present} />}
       {screens.map(({ name, title, listedAs }) => (
         <MenuItem key={name} title={title[language]} about={listedAs?.[language]} onClick={() => navigate({ screen: name })} />
       ))}
+      <h2>{text.layout.menus.clusters}</h2>
       {features().all.map(
         ({ id, entry: { title, about, preset } = {} }) =>
           title && preset && <MenuItem key={id} title={title[language]} about={about?.[language]} onClick={() => openPreset(preset)} />,
@@ -80,7 +83,8 @@ function RunTools(): ReactNode {
   const fullText = useTextIfLoaded();
   const text = useFirstPageText();
   const session = useSession();
-  const isNarrow = useIsNarrow();
+  const { algorithm, code } = useSetup();
+  const hasRules = algorithm === undefined || (algorithm === 'paper' && code === undefined);
   const canGive = useCanGive();
   // The new node's inspector offers to make it a member.
   const addNode = async (): Promise<void> => {
@@ -89,7 +93,8 @@ function RunTools(): ReactNode {
   };
   return (
     <div>
-      {TOOL_NAMES.map((name) => (
+      <h2>{text.layout.menus.thisRun}</h2>
+      {LISTED_TOOLS.filter((name) => name !== 'rules' || hasRules).map((name) => (
         <MenuItem
           key={name}
           title={tabTitle(text, name)}
@@ -101,8 +106,6 @@ function RunTools(): ReactNode {
       {fullText && canGive(ADD_NODE) && (
         <MenuItem title={fullText.members.addMachine} about={fullText.members.addAbout} onClick={() => void addNode()} />
       )}
-      <MenuItem title={text.views.lookInside} onClick={() => switchView(session, 'inside')} />
-      {!isNarrow && <MenuItem title={text.layout.side.diagramBelow} onClick={toggleDiagramBelow} />}
     </div>
   );
 }

@@ -17,6 +17,7 @@ import { doAct } from '../story/acts.ts';
 import { openTab } from '../tabs.ts';
 import { PartitionMenu } from './partition-menu.tsx';
 import styles from './stage-bar.module.css';
+import { ViewTool } from './view-tool.tsx';
 
 interface StageBarProps {
   readonly withCommands: boolean;
@@ -29,6 +30,7 @@ export function StageBar({ withCommands, opensSide }: StageBarProps): ReactNode 
   return (
     <div className={styles.bar} data-part="stage-bar" data-paper="no">
       <ViewSwitch />
+      {withCommands && <ViewTool />}
       {withCommands && <Commands />}
       {opensSide && (
         <Button kind="icon" className={styles.side} label={tabs.details} data-opens-side="" onClick={() => openTab('details')}>

@@ -30,7 +30,7 @@ export function pendingWrites(text: Catalogue, picture: DiskPicture): readonly P
   const { disk } = text;
   return picture.unsynced.map(({ type, path, offset, bytes }) => {
     const record = type === 'write' ? recordAt(picture, path, offset) : undefined;
-    return { what: record === undefined ? disk.op[type](path, bytes) : recordText(text, record), bytes };
+    return { what: record === undefined ? disk.op[type](path, bytes) : recordText(text, record.content), bytes };
   });
 }
 
@@ -57,7 +57,7 @@ function recordAt(picture: DiskPicture, path: string, offset: number): RecordPic
   return picture.files.find((file) => file.path === path)?.records.find((record) => record.offset === offset);
 }
 
-function recordText(text: Catalogue, { content }: RecordPicture): string {
+export function recordText(text: Catalogue, content: RecordPicture['content']): string {
   const words = text.faults.crash.record;
   switch (content.type) {
     case 'entry':

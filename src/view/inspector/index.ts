@@ -1,7 +1,7 @@
 /** What the panels about one node show: faults, what a crash would take, what a leader believes of its followers, storage threads. */
 export { batchText } from './batch-text.ts';
 export type { CrashChoice, PendingWrite, WriteFate } from './crash-loss.ts';
-export { fateOf, longestTear, lossText, pendingWrites, TEAR_STEP } from './crash-loss.ts';
+export { fateOf, longestTear, lossText, pendingWrites, recordText, TEAR_STEP } from './crash-loss.ts';
 export type { FaultBadge } from './fault-badges.ts';
 export { faultBadges } from './fault-badges.ts';
 export type { DamagePlace, FaultBar, FaultOffer, Replacement } from './faults.ts';

@@ -8,7 +8,6 @@ export const HISTORY_EN = {
   about: 'Linearizable: each call appears to take effect at one instant between its invocation and its response.',
   range: (calls: number, head: FrameNumber): string => `${calls} ${calls === 1 ? 'call' : 'calls'} up to step ${head}, the end of the run.`,
   empty: 'No client requests yet.',
-  toClient: 'Send a request',
   client: (id: NodeId): string => `client ${id}`,
 
   keys: 'Keys',

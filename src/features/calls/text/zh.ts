@@ -8,7 +8,6 @@ export const HISTORY_ZH: Words<typeof HISTORY_EN> = {
   about: '线性一致：每次调用看起来都在其发起与响应之间的某一瞬间生效。',
   range: (calls, head) => `截至运行末尾（第 ${head} 步）共 ${calls} 次调用。`,
   empty: '暂无客户端请求。',
-  toClient: '发送请求',
   client: (id) => `客户端 ${id}`,
 
   keys: '键',

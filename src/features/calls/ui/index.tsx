@@ -1,11 +1,10 @@
 /** The history of client calls: the verdict of each key, the drawing, one call in words, and the same as a table. */
 
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { CallRecord } from '#sim';
-import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSessionState } from '#ui/session-context.tsx';
-import { openTab } from '#ui/tabs.ts';
+import { useSidePanel } from '#ui/tabs.ts';
 import { CALLS_WORDS } from '../text/index.ts';
 import { type KeyLine, keyLines } from '../view/index.ts';
 import { CallTable } from './call-table.tsx';
@@ -20,14 +19,7 @@ export { Picture } from './picture.tsx';
 
 export function Panel() {
   const calls = useHistory();
-  const { history: words } = useWords(CALLS_WORDS);
-  if (calls.length > 0) return <History calls={calls} />;
-  return (
-    <section className={styles.panel} aria-label={words.title}>
-      <p className={styles.hint}>{words.empty}</p>
-      <Button onClick={() => openTab('client')}>{words.toClient}</Button>
-    </section>
-  );
+  return calls.length > 0 && <History calls={calls} />;
 }
 
 function History({ calls }: { readonly calls: readonly CallRecord[] }) {
@@ -43,9 +35,15 @@ function History({ calls }: { readonly calls: readonly CallRecord[] }) {
     goTo(record);
     setShown(record.call.call);
   };
+  const section = useRef<HTMLElement>(null);
+  const request = useSidePanel((state) => state.request);
+  useEffect(() => {
+    if (request?.tab === 'calls') section.current?.scrollIntoView({ block: 'nearest' });
+  }, [request]);
   const drawn = chosen?.calls ?? calls;
   return (
-    <section className={styles.panel} aria-label={words.title}>
+    <section ref={section} className={styles.panel} aria-label={words.title}>
+      <h2 className={styles.heading}>{words.title}</h2>
       {lines.length > 1 && <KeyChoice lines={lines} chosen={chosen?.key} onChoose={setWanted} />}
       <VerdictLine line={chosen ?? (lines[0] as KeyLine)} keys={chosen === undefined ? lines.length : 1} onAgain={again} onShow={show} />
       <Figure calls={drawn} verdicts={byKey} wanted={shown} onShown={() => setShown(undefined)} />

@@ -15,13 +15,13 @@ import { roleOf } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type InsideScene, insideScene, MIN_HEIGHT } from '../view/index.ts';
-import { Caption } from './caption.tsx';
 import { Holds } from './holds.tsx';
 import styles from './inside.module.css';
 import { Logs } from './logs.tsx';
 import { Peers } from './peers.tsx';
 import { usePlay, useShown, useTypedAt, useWalk, useWay } from './place.ts';
 import { Stations } from './stations.tsx';
+import { Substeps } from './substeps.tsx';
 import { Ways } from './ways.tsx';
 
 /** Pixels of the wheel that lead out. */
@@ -50,8 +50,9 @@ export function Inside() {
   }, [session, now]);
   const isLed = useLed() !== undefined;
   useEffect(() => {
-    // A node of the ring that was opened by keyboard would keep the arrow keys.
-    if (document.activeElement?.closest('[data-part="ring"]')) root.current?.focus({ preventScroll: true });
+    // The ring is hidden now, so a node that was opened by keyboard loses the focus.
+    const hasLostFocus = document.activeElement === document.body && navigator.userActivation?.isActive;
+    if (hasLostFocus || document.activeElement?.closest('[data-part="ring"]')) root.current?.focus({ preventScroll: true });
   }, []);
   const roomy = scene?.places.roomy ?? true;
   useWheelOut(box);
@@ -68,7 +69,7 @@ export function Inside() {
           </div>
         )}
       </div>
-      {!isLed && <Caption shown={{ ...shown, at }} way={way} walk={walk} />}
+      {!isLed && <Substeps shown={{ ...shown, at }} way={way} walk={walk} />}
     </section>
   );
 }
@@ -79,7 +80,13 @@ function Buttons({ hasWords }: { readonly hasWords: boolean }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   return (
     <div className={styles.buttons} data-needs-page="">
-      <Button data-low="" title={words.source.title} aria-label={words.source.choose} onClick={() => openTab(INSIDE_NODE.id)}>
+      <Button
+        data-low=""
+        data-tool={INSIDE_NODE.id}
+        title={words.source.title}
+        aria-label={words.source.choose}
+        onClick={() => openTab(INSIDE_NODE.id)}
+      >
         {hasWords ? words.source.choose : <Icon path={INSIDE_NODE.icon} />}
       </Button>
       <Button data-low="" title={words.outHint} aria-label={words.out} onClick={() => leaveInside(session)}>
@@ -151,7 +158,7 @@ function Picture({ scene, turn, node }: PictureProps) {
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx="16" />
       {role === 'leader' && <rect className={styles.innerFrame} x={x + 5} y={y + 5} width={width - 10} height={height - 10} rx="12" />}
       <g transform={`translate(${x + 16} ${y - 12})`}>
-        <rect className={styles.tab} width={wide} height="25" rx="6" />
+        <rect className={styles.tab} data-inside-node={node} width={wide} height="25" rx="6" />
         <text className={styles.tabText} x={wide / 2} y="17">
           {title}
         </text>

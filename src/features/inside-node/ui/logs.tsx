@@ -121,7 +121,7 @@ function Snapshot({ snapshot: { row, to, onDisk }, scene: { places, inner } }: S
   const { inside: words } = useWords(INSIDE_WORDS);
   const { stations, columns } = places;
   const { y, height } = stations[row];
-  const high = Math.min(30, Math.max(16, height - 8));
+  const high = Math.min(Math.max(30, columns.width * 0.6), Math.max(16, height - 8));
   const width = to - columns.x - 4;
   const long = words.compacted(inner.compacted);
   return (
@@ -139,7 +139,7 @@ function Entry({ cell, scene }: { readonly cell: Cell; readonly scene: InsideSce
   const { stations, columns, roomy } = scene.places;
   const { y, height } = stations[cell.row];
   const { slot, striped } = termLook(cell.entry.term);
-  const high = Math.min(30, Math.max(16, height - 8));
+  const high = Math.min(Math.max(30, columns.width * 0.6), Math.max(16, height - 8));
   const width = columns.width - (roomy ? 5 : 4);
   const x = cell.x + (columns.width - width) / 2;
   return (

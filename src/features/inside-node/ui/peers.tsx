@@ -36,7 +36,7 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
             }}
           >
             <NodeShape role={role} radius={places.radius} paused={node.paused} />
-            <text className={styles.peerId} data-role={role} dy="0.36em" fontSize={places.radius < 15 ? 12 : 16}>
+            <text className={styles.peerId} data-inside-node={node.id} data-role={role} dy="0.36em" fontSize={places.radius < 15 ? 12 : 16}>
               {node.id}
             </text>
             {places.hasRoles && (

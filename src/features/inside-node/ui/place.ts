@@ -56,6 +56,8 @@ export interface Shown {
   readonly steps: readonly SmallStep[];
   readonly at: number;
   readonly written: number;
+  /** A scene opens at this small step. */
+  readonly isScene: boolean;
 }
 
 /** Steps that end an event without changing what a scene is about. */
@@ -72,17 +74,18 @@ export function useShown(node: NodeId): Shown {
   const steps = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
   const led = useLed();
   // A scene's note describes the outcome of its event. Only the opening scene starts at the first step, to be walked through.
-  const isOutcome = useScenes().scenes.some((scene, i) => i > 0 && scene.frame === frame.number);
-  const initial = isOutcome
-    ? Math.max(
-        0,
-        steps.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
-      )
-    : 0;
+  const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
+  const initial =
+    scene > 0
+      ? Math.max(
+          0,
+          steps.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
+        )
+      : 0;
   const wanted = led === undefined ? (place.frame === frame.number ? place.at : initial) : stepOf(steps, led);
   const at = Math.min(wanted, Math.max(0, steps.length - 1));
   const written = writtenBy(insides, node, steps.length > 0 ? previous.number : frame.number);
-  return { frame, previous, steps, at, written };
+  return { frame, previous, steps, at, written, isScene: scene >= 0 && at === initial };
 }
 
 /** Characters of a command that the place of the client has room for. */

@@ -14,8 +14,9 @@ export function Stations({ scene }: { readonly scene: InsideScene }) {
   const { places, lit, inner, isUp } = scene;
   const { roomy } = places;
   const { server } = inner;
-  const storeName = roomy ? words.stations.store : words.etcd.store;
-  const pairs = pairsLabel(inner.pairs, Math.floor((places.stations.store.width - (roomy ? 140 : 56)) / LETTER));
+  const hasLongName = roomy && places.stations.store.width >= 200;
+  const storeName = hasLongName ? words.stations.store : words.etcd.store;
+  const pairs = pairsLabel(inner.pairs, Math.floor((places.stations.store.width - (hasLongName ? 150 : 64)) / LETTER));
   const second: Partial<Record<Station, string>> = { store: pairs, ...(roomy && { core: words.vote(inner.term, inner.vote) }) };
   return (
     <g data-up={isUp} className={styles.stations}>

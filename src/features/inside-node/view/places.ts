@@ -38,12 +38,13 @@ export interface Places {
   readonly bus: number;
 }
 
-/** Pixels that things take, by the width of the stage: a phone, the middle of three columns, a screen of its own. */
+/** Pixels that things take, by the width of the stage: a phone, the middle of three columns, a slide, a screen of its own. */
 const SIZES = [
   { from: 0, left: 8, right: 84, top: 17, pad: 12, high: 25, api: 78, core: 84, transport: 74, between: 14, names: 92, column: 30 },
   { from: 500, left: 12, right: 124, top: 22, pad: 18, high: 31, api: 96, core: 112, transport: 84, between: 34, names: 104, column: 46 },
+  { from: 720, left: 108, right: 166, top: 26, pad: 24, high: 36, api: 96, core: 216, transport: 90, between: 40, names: 140, column: 50 },
   {
-    from: 660,
+    from: 920,
     left: 118,
     right: 176,
     top: 34,
@@ -54,7 +55,7 @@ const SIZES = [
     transport: 100,
     between: 56,
     names: 158,
-    column: 50,
+    column: 72,
   },
 ] as const;
 
@@ -73,6 +74,9 @@ const NAMED_GAPS = 61;
 /** Pixels between the parts of an etcd server. */
 const BETWEEN = 7;
 
+/** The least width for the store, the watches and the leases side by side. */
+const SERVER_WIDTH = 330;
+
 /** Pixels of height: the row of buttons, the role under a peer, and the distance between peers from which roles are written. */
 const BUTTONS = 44;
 const ROLE = 18;
@@ -84,7 +88,7 @@ export function placesIn(
   hasServer: boolean,
 ): Places {
   const size = SIZES.findLast(({ from }) => width >= from) ?? SIZES[0];
-  const roomy = size.from === 660;
+  const roomy = size.from >= 720;
   const isLow = height < LOW;
   const above = isLow ? 14 : size.top;
   const frame = { x: size.left, y: above, width: width - size.left - size.right, height: height - above - (isLow ? 4 : 14) };
@@ -108,7 +112,7 @@ export function placesIn(
   const log = (line: number): Box => ({ x: left, y: logs + line * row, width: inner, height: row });
   const bar = (line: number): Box => ({ x: left, y: logs + 3 * row + 5 + line * barHigh, width: inner, height: barHigh });
   const storeLeft = left + size.api + (roomy ? 36 : 12);
-  const part = roomy && hasServer ? Math.min(104, (loopEnd - storeLeft) * 0.26) : 0;
+  const part = hasServer && loopEnd - storeLeft >= SERVER_WIDTH && roomy ? Math.min(104, (loopEnd - storeLeft) * 0.26) : 0;
   const besideStore = (count: number): Box => ({ x: loopEnd - count * part - (count - 1) * BETWEEN, y: y(0), width: part, height: high });
   const storeEnd = part === 0 ? loopEnd : besideStore(2).x - BETWEEN;
   // The buttons are in the corner above the peers or, on a small stage, below them.

@@ -22,7 +22,7 @@ export const TOP_EN = {
   panels: {
     events: 'All events, step by step',
     why: 'Why something happened, or did not happen',
-    client: 'Read and write values',
+    client: 'Read and write values, and check linearizability',
     groups: 'Network partitions, and which nodes can reach a majority',
     network: 'Messages in flight to each node',
     time: 'Bookmarks, breakpoints and branches',

@@ -14,6 +14,7 @@ export const VIEWS_EN = {
   shortActs: { write: 'Write', read: 'Read', crash: 'Crash', isolate: 'Isolate', partition: 'Partition', heal: 'Heal', restart: 'Restart' },
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
   cluster: 'Cluster',
+  showDisk: 'Show the disk',
   lookInside: 'Look inside',
   logs: {
     columns: { commit: 'commit', next: 'next', match: 'match', state: 'state' },

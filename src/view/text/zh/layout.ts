@@ -21,8 +21,19 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     rules: '规则',
     text: '文本',
   },
-  side: { label: '检查器与事件', close: '关闭检查器', moreDetail: '更多细节', diagramBelow: '在集群下方显示时空图', files: '文件与记录' },
-  menus: { manual: '本页的使用说明', tools: '工具', settings: '设置与帮助', partition: '分区', draw: '绘制分区', time: '时间' },
+  side: { label: '检查器与事件', close: '关闭检查器', moreDetail: '更多细节', diagramBelow: '在集群下方显示时空图', files: '数据目录' },
+  menus: {
+    toolsOf: (view) => `${view} 工具`,
+    thisRun: '当前运行',
+    screens: '页面',
+    clusters: '其他集群',
+    manual: '本页的使用说明',
+    tools: '工具',
+    settings: '设置与帮助',
+    partition: '分区',
+    draw: '绘制分区',
+    time: '时间',
+  },
   ask: { button: '为什么？', title: '为什么会这样？（W）' },
 
   view: {

@@ -20,7 +20,7 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
   panels: {
     events: '按步骤列出所有事件',
     why: '某件事为什么发生，或为什么没有发生',
-    client: '读取和写入值',
+    client: '读写值，并检查线性一致性',
     groups: '网络分区，以及哪些节点能联系到多数派',
     network: '发往各节点的传输中消息',
     time: '书签、断点和分支',

@@ -14,6 +14,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   shortActs: { read: '读取', write: '写入', crash: '宕机', isolate: '隔离', partition: '分区', heal: '恢复', restart: '重启' },
   commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
   cluster: '集群',
+  showDisk: '查看磁盘',
   lookInside: '查看内部',
   logs: {
     columns: { commit: '提交', next: 'next', match: 'match', state: '状态' },

@@ -1,6 +1,6 @@
 /** The picker that adds a lesson, a scenario or an experiment to a lecture. */
 import { type ReactNode, useState } from 'react';
-import { PRESETS, presetWords } from '#scenario';
+import { LISTED_PRESETS, presetWords } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry } from '#ui/kit/editing.ts';
@@ -38,7 +38,7 @@ export function AddPart({ onAdd, onClose }: AddPartProps): ReactNode {
       about: words.ownExperiment.about,
       form: <PastedExperiment onAdd={onAdd} onClose={onClose} />,
     },
-    ...PRESETS.map(({ id, text: source }) => {
+    ...LISTED_PRESETS.map(({ id, text: source }) => {
       const { title = id, summary = '' } = presetWords(id, text.language) ?? {};
       const about = /^ +brokenRules:/m.test(source) ? text.screen.sentences([words.breaksRule, summary]) : summary;
       return { id, group: words.groups.preset, title, about, add: () => onAdd({ type: 'preset', id }) };

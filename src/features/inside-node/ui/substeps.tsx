@@ -1,42 +1,42 @@
-/** The row under the picture: a sentence for the small step shown, and controls to go through the steps of the event. */
+/** The row under the picture: controls to go through the small steps of the event. Their sentences go to the narration. */
 
 import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { lookInside } from '#ui/kit/ring.ts';
-import { describeEvent } from '#ui/kit/run.ts';
-import { useSession } from '#ui/session-context.tsx';
-import { Announcer } from '#ui/text/announcer.tsx';
+import { useNarrateSubstep } from '#ui/kit/run.ts';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
-import styles from './caption.module.css';
 import { follow, goToStep, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
+import styles from './substeps.module.css';
 
-interface CaptionProps {
+interface SubstepsProps {
   readonly shown: Shown;
   /** Of the write that the step belongs to. */
   readonly way: OnWay | undefined;
   readonly walk: (by: 1 | -1) => boolean;
 }
 
-export function Caption({ shown: { frame, steps, at }, way, walk }: CaptionProps) {
+export function Substeps({ shown: { frame, steps, at, isScene }, way, walk }: SubstepsProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const session = useSession();
   const follows = useFollows();
   const isHere = steps.length > 0;
-  const { what, why } = isHere
-    ? stepSentence(steps, at, frame, text)
-    : { what: describeEvent(session, frame.number, text).headline, why: '' };
+  const playing = useSessionState((state) => state.playing);
+  // For a crash or a disk fault, the step's own sentences are more exact.
+  const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
+  const sentence = isNarrated ? stepSentence(steps, at, frame, text) : undefined;
+  useNarrateSubstep(sentence && { headline: sentence.what, reason: sentence.why, isScene });
   const stop = follows ? way?.way.stops[way.at] : undefined;
   const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
   return (
-    <section className={styles.caption} aria-label={words.steps}>
-      <div className={styles.told}>
-        <span className={styles.count}>{count}</span> <h2>{what}</h2> <span className={styles.why}>{why}</span>{' '}
-        {!isHere && <ThereButton frame={frame} />}
+    <section className={styles.substeps} aria-label={words.steps}>
+      <div className={styles.count}>
+        <span>{count}</span> {!isHere && <ThereButton frame={frame} />}
       </div>
       <div className={styles.walk} data-moves-run="">
         <Button kind="icon" data-low="" label={words.previous} onClick={() => walk(-1)}>
@@ -61,7 +61,6 @@ export function Caption({ shown: { frame, steps, at }, way, walk }: CaptionProps
           </label>
         )}
       </div>
-      <Announcer text={`${count}. ${what} ${why}`} step={frame.number + at} />
     </section>
   );
 }
@@ -114,6 +113,7 @@ function Dots({ names, at, isThere, onGo }: DotsProps) {
             type="button"
             data-low=""
             aria-label={name}
+            title={name}
             aria-current={i === at ? 'step' : undefined}
             data-done={i < at}
             disabled={isThere?.(i) === false}

@@ -1,0 +1,45 @@
+/** The title of the Disk view, where the bytes are stored, and the faults in force. */
+import type { ReactNode } from 'react';
+import type { NodeView } from '#sim';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
+import { openTab } from '#ui/tabs.ts';
+import { failureText } from '#view/narrate';
+import { DISK_VIEW } from '../about.ts';
+import { DISK_WORDS } from '../text/index.ts';
+import styles from './disk.module.css';
+
+export function Heading({ node: { id, faults, failure } }: { readonly node: NodeView }): ReactNode {
+  const session = useSession();
+  const text = useWords(DISK_WORDS);
+  const words = text.diskView;
+  const setup = useSetup();
+  const storage = useSessionState(({ storage, cursor, head }) => (storage === 'indexeddb' && cursor < head ? 'past' : storage));
+  const hasFailed = failure?.code === 'disk-full' || failure?.code === 'flush-failed';
+  const warnings = [
+    faults.lying && words.faults.lying,
+    faults.failNextFlush && words.faults.failing,
+    faults.capacity < setup.segmentBytes && words.faults.full,
+    faults.flushLatency > setup.flushLatency && words.faults.slow(text.screen.millis(faults.flushLatency)),
+  ];
+  const warning = hasFailed ? failureText(text, failure) : warnings.filter(Boolean).join(' · ');
+  const openFaults = (): void => {
+    session.pause();
+    openTab(DISK_VIEW.id);
+  };
+  return (
+    <div className={styles.heading}>
+      <h3>
+        {words.title(id)} <span className={styles.order}>{words.order}</span>
+      </h3>
+      <span className={styles.controls} data-needs-page="" data-paper="no">
+        {words.storage[storage]}
+        <Button data-low="" data-tool={DISK_VIEW.id} onClick={openFaults}>
+          {DISK_VIEW.title[text.language]}
+        </Button>
+      </span>
+      {warning !== '' && <p className={styles.warning}>{warning}</p>}
+    </div>
+  );
+}

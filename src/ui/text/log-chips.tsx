@@ -1,0 +1,33 @@
+/** An entry and a snapshot as the logs draw them, outside the grid. The parent is positioned, and sets `--column`, `--cell` and `--cell-font`. */
+import type { CSSProperties, ReactNode } from 'react';
+import type { Entry } from '#raft';
+import { termLook } from '#view/frame';
+import cellStyles from '../log/log-cell.module.css';
+import markStyles from '../log/log-marks.module.css';
+
+interface EntryChipProps {
+  readonly entry: Entry;
+  readonly label: string;
+  readonly isStable: boolean;
+  readonly isCommitted: boolean;
+}
+
+export function EntryChip({ entry, label, isStable, isCommitted }: EntryChipProps): ReactNode {
+  const { slot, striped } = termLook(entry.term);
+  const style = { left: 0, cursor: 'inherit', '--fill': `var(--term-${slot})`, '--ink-on': `var(--term-${slot}-ink)` } as CSSProperties;
+  return (
+    <span className={cellStyles.cell} style={style} data-stable={isStable} data-committed={isCommitted} data-striped={striped}>
+      <span className={cellStyles.term}>{entry.term}</span>
+      <span className={cellStyles.value}>{label}</span>
+    </span>
+  );
+}
+
+export function SnapshotChip({ name, range }: { readonly name: string; readonly range: string }): ReactNode {
+  return (
+    <span className={markStyles.snapshot} style={{ left: 0, right: 2 }}>
+      <span>{name}</span>
+      <span>{range}</span>
+    </span>
+  );
+}

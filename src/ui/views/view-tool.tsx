@@ -1,0 +1,37 @@
+/** The button beside the view switch for the tool that belongs to the current view. The views of one node draw their own. */
+import type { ReactNode } from 'react';
+import { isNodeView } from '#scenario';
+import { Button } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
+import { chooseView, useView } from '../current-view.ts';
+import { features } from '../installed-features.ts';
+import { useFirstPageText, useSession } from '../session-context.tsx';
+import { toggleDiagramBelow, useIsNarrow, useLayoutName } from '../state/layout.ts';
+import { openTab } from '../tabs.ts';
+
+export function ViewTool(): ReactNode {
+  const session = useSession();
+  const { layout, language } = useFirstPageText();
+  const { name } = useView();
+  const isNarrow = useIsNarrow();
+  const isDiagramBelow = useLayoutName() === 'debug';
+  if (name === 'space-time' && !isNarrow) {
+    const toggle = (): void => {
+      toggleDiagramBelow();
+      chooseView(session, { name: 'cluster' });
+    };
+    return (
+      <Button kind="icon" label={layout.side.diagramBelow} title={layout.side.diagramBelow} aria-pressed={isDiagramBelow} onClick={toggle}>
+        <Icon path="M3 3h14v14H3zM3 11h14M6 14h8" size={20} />
+      </Button>
+    );
+  }
+  const feature = features().list.find(({ view }) => view?.name === name);
+  if (feature === undefined || isNodeView(name)) return null;
+  const title = layout.menus.toolsOf(feature.view?.title[language] ?? '');
+  return (
+    <Button kind={isNarrow ? 'icon' : 'quiet'} label={title} data-low="" data-tool={feature.id} onClick={() => openTab(feature.id)}>
+      {isNarrow ? <Icon path={feature.icon} size={20} /> : title}
+    </Button>
+  );
+}
