@@ -5,6 +5,9 @@ import type { FrameNumber } from '#sim';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
 import { SimulatedRun } from './simulated-run.ts';
 
+/** A slice has at least this many events, so that a short jump never leaves a view waiting on a slow computer. */
+const MIN_EVENTS = 250;
+
 export class Replay {
   readonly #source: () => SimulatedRun;
   readonly #scheduler: Scheduler;
@@ -28,10 +31,10 @@ export class Replay {
       onFrame?.(this.#copy);
     }
     const sliceEnd = this.#scheduler.millis() + SLICE;
-    while (this.#copy.frames.head() < last) {
+    for (let events = 1; this.#copy.frames.head() < last; events += 1) {
       this.#copy.follow(source);
       onFrame?.(this.#copy);
-      if (this.#scheduler.millis() >= sliceEnd) break;
+      if (events >= MIN_EVENTS && this.#scheduler.millis() >= sliceEnd) break;
     }
     return this.#copy.frames.head() >= last;
   }

@@ -25,8 +25,10 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
   const text = useFirstPageText();
   const current = useView().name;
   const scripted = useSessionState(() => scriptedView(session).name);
-  // Inside and Disk open from a node's menu or inspector. A presentation has neither.
-  const views = availableViews(useSetup()).filter(({ name }) => !isNodeView(name) || name === current || name === scripted || iconsOnly);
+  // Inside and Disk open from a node's menu or inspector. A presentation has neither, and room for one more button.
+  const views = availableViews(useSetup()).filter(
+    ({ name }) => !isNodeView(name) || name === current || name === scripted || (iconsOnly && name === 'inside'),
+  );
   return (
     <Segmented
       label={text.views.label}

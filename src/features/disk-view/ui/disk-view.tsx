@@ -54,7 +54,7 @@ function Picture({ node, reading }: { readonly node: NodeView; readonly reading:
   const fontSize = Math.max(12, Math.floor(Math.min(width / EM.width, height / EM.height, 26)));
   const isNarrow = width < 480;
   const columns = Math.max(4, Math.floor((width / fontSize - (isNarrow ? EM.narrowMargins : EM.margins)) / EM.column));
-  const hasTwoRows = columns < 8 && height / fontSize >= EM.twoRows;
+  const hasTwoRows = columns < 8 && reading.snapshots.length === 0 && height / fontSize >= EM.twoRows;
   // A narrow stage has no margin, so its last column stays free for labels.
   const capacity = Math.max(4, (hasTwoRows ? 2 : 1) * columns - (isNarrow ? 1 : 0));
   const slots = slotsOf(reading, capacity, unfolded?.reading === reading ? unfolded.position : undefined);

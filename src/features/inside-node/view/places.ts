@@ -44,9 +44,9 @@ const SIZES = [
   { from: 500, left: 12, right: 124, top: 22, pad: 18, high: 31, api: 96, core: 112, transport: 84, between: 34, names: 104, column: 46 },
   { from: 720, left: 108, right: 166, top: 26, pad: 24, high: 36, api: 96, core: 216, transport: 90, between: 40, names: 140, column: 50 },
   {
-    from: 920,
+    from: 980,
     left: 118,
-    right: 176,
+    right: 230,
     top: 34,
     pad: 24,
     high: 38,
