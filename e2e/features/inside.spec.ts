@@ -6,7 +6,7 @@ import { expect, type Page, test } from '../support/test.ts';
 
 const inside = (page: Page, node: number | string = '\\d') => page.getByRole('region', { name: new RegExp(`^Inside node ${node}, `) });
 const steps = (page: Page) => page.getByRole('region', { name: 'Steps inside the node' });
-const narration = (page: Page) => page.getByRole('region', { name: 'What just happened' });
+const narration = (page: Page) => page.locator('[data-part="sentence"]');
 /** The moment of the write, seen from outside: the preset itself opens inside the leader. */
 const written = async () => `${await momentOfPreset('inside-write', ({ calls }) => calls.length > 0)}&view=cluster`;
 
@@ -56,7 +56,8 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
     '13 1',
   ]);
   expect(seen).toContain('5 3 The messages are sent first.');
-  expect(seen).toContain('9 1 Only now is the reply sent.');
+  // At a scene, its name stays the headline.
+  expect(seen).toContain('9 1 Step 9: fsync, then reply');
 
   // The first step again, and out.
   await steps(page).getByRole('button', { name: 'Step 1 of 13' }).click();
@@ -109,7 +110,7 @@ test('a preset opens inside its node with the scene’s text and start button, a
   const cluster = new ClusterPage(page);
   await cluster.open('#inside-write', 'learn');
   await expect(steps(page)).toContainText('Step 1 of 13');
-  await expect(page.getByText(/ · Steps 1 to 5: the leader$/)).toBeVisible();
+  await expect(narration(page).getByRole('heading')).toHaveText('Steps 1 to 5: the leader');
   await expect(cluster.button('Start')).toBeVisible();
   const [label, diskRow] = await Promise.all(
     ['power failure', 'On disk'].map((text) => inside(page).locator('svg').getByText(text).boundingBox()),
