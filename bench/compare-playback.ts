@@ -2,12 +2,16 @@
 import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright';
+import { encodeLink, presetScenario } from '#scenario';
+import { DEFAULT_SETUP, LIMITS, NEW_REGIONS } from '#sim';
 import { inBrowser, median, whileServed } from './in-browser.ts';
 import { measurePlayback, openAtSpeed, type PlaybackCost } from './playback.ts';
 
 /** A part of a preset's run. Both sides play the same events at the same speed. */
 interface Passage {
   readonly preset: string;
+  /** The link of a run that is no preset. `preset` is then only its name. */
+  readonly link?: string;
   readonly from: number;
   /** Without a last step, the passage is the first seconds after Play, in real time. */
   readonly to?: number | undefined;
@@ -26,12 +30,27 @@ const ETCD_PUT: Passage = { preset: 'etcd-put', from: 175, to: 250, speed: 200_0
 /** The first elections of twelve regions. */
 const MACHINE_GONE: Passage = { preset: 'machine-gone', from: 60, to: 300, speed: 200_000 };
 
+/** The first elections and heartbeats of 64 regions on four nodes. */
+async function manyRegions(): Promise<Passage> {
+  const regions = Array.from({ length: LIMITS.regions }, (_, i) => ({
+    from: `k${i + 10}`,
+    on: [0, 1, 2].map((next) => ((i + next) % 4) + 1),
+  }));
+  const cluster = { ...DEFAULT_SETUP, ...NEW_REGIONS, voters: 4, tick: 100_000, electionTick: 10, heartbeatTick: 2, regions };
+  const link = await encodeLink(
+    { scenario: { version: 1, name: '64 regions', seed: 1, cluster, acts: [] }, step: undefined },
+    presetScenario,
+  );
+  return { preset: '64-regions', link, from: 800, to: 1_100, speed: 20_000 };
+}
+
 /** Builds from before the views ignore `view`, and always show the ring. */
 const BUILD_CASES: readonly (readonly [query: string, passage: Passage])[] = [
   ['?view=cluster', { ...LEADER_CRASH, to: undefined }],
   ['?view=cluster&layout=debug', { ...LEADER_CRASH, to: undefined }],
   ['?layout=lab', TWENTY_FIVE],
   ['?layout=lab', FIFTY],
+  ['?view=regions&layout=learn', await manyRegions()],
 ];
 
 const VIEW_CASES: readonly (readonly [view: string, passage: Passage])[] = [
@@ -105,7 +124,7 @@ async function compare(browser: Browser, query: string, passage: Passage, sides:
   const missed = ({ framesPerSecond }: PlaybackCost): number => Math.max(0, 60 - framesPerSecond);
   const shortfall = missed(reference) < 1 ? '' : `${(missed(subject) / missed(reference)).toFixed(2)} missed`;
   const extent = passage.to === undefined ? `for ${FIRST_SECONDS} s` : `to step ${passage.to}`;
-  console.log(`\n${query}${fragmentOf(passage)} ${extent}, 1 s shows ${passage.speed / 1_000} ms`);
+  console.log(`\n${query}#${passage.preset}?step=${passage.from} ${extent}, 1 s shows ${passage.speed / 1_000} ms`);
   printRow('', ['main thread', 'all processes', 'link opens in']);
   printCost(sides[0].label, reference);
   printCost(sides[1].label, subject);
@@ -127,8 +146,8 @@ async function play(browser: Browser, { url, isPresented }: Side, passage: Passa
   }
 }
 
-function fragmentOf({ preset, from }: Passage): string {
-  return `#${preset}?step=${from}`;
+function fragmentOf({ preset, link = `#${preset}`, from }: Passage): string {
+  return `${link}?step=${from}`;
 }
 
 function medians(costs: readonly PlaybackCost[]): PlaybackCost {

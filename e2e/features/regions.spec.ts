@@ -7,7 +7,7 @@ import { expect, type Locator, type Page, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
 /** Leaders of the first preset before anything fails: region 1 has node 1, region 2 has node 3. */
-const LED = '#two-regions?step=60&view=cluster';
+const LED = '#two-regions?step=60&region=1&view=cluster';
 
 /** `r1` to `r16`, each on three of four nodes. */
 const SIXTEEN: Scenario = {
@@ -23,7 +23,8 @@ const SIXTEEN: Scenario = {
 };
 
 const overview = (page: Page) => page.getByRole('region', { name: 'All regions by node' });
-const segment = (page: Page, name: RegExp) => overview(page).getByRole('list', { name: 'Key range' }).getByRole('button', { name });
+const segment = (page: Page, name: RegExp) =>
+  overview(page).getByRole('list', { name: 'Key range' }).getByRole('button', { name }).and(page.locator('[aria-current]'));
 
 /** Opens the Regions panel from its view. */
 async function openPanel(page: Page, press = (what: Locator) => what.click()): Promise<void> {
@@ -95,7 +96,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   const cluster = new ClusterPage(page);
   // Without the preset's scenes, which select regions themselves.
   const scenario: Scenario = { ...(presetScenario('two-regions', undefined) as Scenario), name: 'no scenes', acts: [] };
-  await cluster.open(await encodeLink({ scenario, step: 60, view: { name: 'cluster' } }, presetScenario));
+  await cluster.open(await encodeLink({ scenario, step: 60, region: 1, view: { name: 'cluster' } }, presetScenario));
   await openPanel(page);
   await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
   await page.keyboard.press('Enter');
@@ -109,7 +110,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   await cluster.inTimeMenu('Undo');
   await cluster.settled();
   await expect(region(page, /./)).toHaveCount(2);
-  await expect(region(page, /^Region 1/)).toBeChecked();
+  await expect(cluster.button('Follow all regions')).toHaveCount(0);
   // Another way for the heartbeats of all regions.
   const heartbeats = page.getByRole('region', { name: 'Heartbeats', exact: true });
   await expect(heartbeats).toContainText(/All nodes, last second: \d+ messages in \d+ packets\./);
@@ -120,7 +121,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
 
 /** `press`: by mouse, by keyboard or by touch. */
 async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: Locator) => Promise<void>): Promise<void> {
-  await cluster.open('#region-epochs?step=62&view=cluster');
+  await cluster.open('#region-epochs?step=62&region=1&view=cluster');
   await press(cluster.node(2));
   await press(page.getByRole('tab', { name: 'Inspector' }));
   await press(cluster.button('Transfer leadership here'));
@@ -166,7 +167,7 @@ test('placement tells what it does and why, and why it does no more; a person ca
   await cluster.settled();
   await expect(placement.getByRole('checkbox', { name: 'Drain node 3' })).toBeChecked();
 
-  await cluster.open('#region-zones?step=60&view=cluster');
+  await cluster.open('#region-zones?step=60&region=1&view=cluster');
   await expect(cluster.node(2)).toHaveAccessibleName(/^Node 2, not a member, zone 1, /);
   await expect(cluster.node(2).getByText('zone 1', { exact: true })).toBeVisible();
   await expect(cluster.node(3).getByText('follower, zone 2', { exact: true })).toBeVisible();
@@ -174,7 +175,7 @@ test('placement tells what it does and why, and why it does no more; a person ca
 
 test('a click in the Regions view opens that group, and the key bar leads back', { tag: '@default' }, async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await cluster.open('#two-regions?step=60', 'learn');
+  await cluster.open('#two-regions?step=60&region=1', 'learn');
   await expect(segment(page, /^Region 1/)).toHaveAttribute('aria-current', 'true');
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'Regions view');
   await overview(page)
@@ -186,7 +187,18 @@ test('a click in the Regions view opens that group, and the key bar leads back',
   await cluster.button('All regions').click();
   await expect(segment(page, /^Region 2/)).toHaveAttribute('aria-current', 'true');
   await segment(page, /^Region 1/).press('Enter');
-  await expect(region(page, /^Region 1/)).toBeChecked();
+  await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
+});
+
+test('a link shows the region of its scene, and the client has the same outcome in another region', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#region-epochs?step=171', 'learn');
+  await expect(segment(page, /^Region 3/)).toHaveAttribute('aria-current', 'true');
+  await segment(page, /^Region 1/).click();
+  await expect(segment(page, /^Region 1/)).toHaveAttribute('aria-current', 'true');
+  await expect(overview(page)).toContainText('put m=1 → ok');
+  await cluster.button('Follow all regions').click();
+  await expect(segment(page, /^Region 3/)).toHaveAttribute('aria-current', 'true');
 });
 
 for (const [place, viewport] of [
@@ -200,10 +212,9 @@ for (const [place, viewport] of [
       await page.keyboard.press('p');
       await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
     }
-    await expect(segment(page, /./)).toHaveText(
-      ['2→4', '2→1', '', '2/3', '2/3', '2/3', '', '2/3', '2/3', '2/3', '', '2/3'].map((status, i) => new RegExp(`r${i + 1}${status}$`)),
-    );
-    const replicas = overview(page).locator('[data-node-column] button');
+    await expect(segment(page, /2 of 3 voters available/)).toHaveCount(7);
+    await expect(overview(page).locator('[data-move="2 4"], [data-move="2 1"]')).toHaveCount(2);
+    const replicas = overview(page).getByRole('button', { name: /^Region \d+ on node/ });
     await expect(replicas).toHaveCount(38);
     for (const each of await segment(page, /./).or(replicas).all()) await expect(each).toBeInViewport({ ratio: 0.99 });
   });

@@ -123,8 +123,14 @@ export interface ServerView {
   readonly database: { readonly size: number; readonly inUse: number; readonly quota: number };
   readonly alarms: readonly string[];
   readonly leases: readonly LeaseView[];
-  /** `next` is the first revision that has not been sent to the watch. */
-  readonly watches: readonly { readonly key: string; readonly rangeEnd: string; readonly next: number }[];
+  /** `next` is the first revision that has not been sent to the watch, `start` its first revision, and `sent` that of its latest event, or 0. */
+  readonly watches: readonly {
+    readonly key: string;
+    readonly rangeEnd: string;
+    readonly next: number;
+    readonly start: number;
+    readonly sent: number;
+  }[];
 }
 
 export interface LeaseView {
@@ -134,6 +140,8 @@ export interface LeaseView {
   readonly ttl: number;
   /** The expiry time on the server's clock; undefined on a follower, because only the leader expires leases. */
   readonly end: number | undefined;
+  /** This member, the leader, has proposed to revoke the lease because its time is up. */
+  readonly isExpired: boolean;
   readonly keys: readonly string[];
 }
 

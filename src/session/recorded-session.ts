@@ -175,6 +175,10 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     return this.#frames.keyEvents();
   }
 
+  stopEvents(): KeyEvents {
+    return this.keyEvents();
+  }
+
   marks(): readonly Mark[] {
     return marksOf(this.#frames);
   }

@@ -177,7 +177,7 @@ test.each(PRESETS.map(({ id }) => id))('preset %s opens at its first scene with 
 });
 
 test('a region that is chosen is what is seen, goes with the link and the save, and is the first again in another scenario', async () => {
-  const { session } = await openDesk({ fragment: '#two-regions?step=60' });
+  const { session } = await openDesk({ fragment: '#two-regions?step=60&region=1' });
   const leader = (of: typeof session) => of.frame(60).nodes.find(({ state }) => state === 'StateLeader')?.id;
   expect([leader(session), session.setup().regions.length]).toEqual([1, 1]);
   session.chooseRegion(2);
@@ -189,10 +189,33 @@ test('a region that is chosen is what is seen, goes with the link and the save, 
   const { session: other } = await openDesk({ fragment: link });
   expect([other.store.getState().region, leader(other)]).toEqual([2, 3]);
   session.chooseRegion(9);
-  expect(session.store.getState().region).toBe(1);
+  expect(session.store.getState().chosenRegion).toBeNull();
   session.chooseRegion(2);
   await session.openPreset('leader-crash');
   expect(session.store.getState().region).toBe(1);
+});
+
+test('stepping follows a split into the new region’s election, and back through the same steps', async () => {
+  const { session } = await openDesk({ fragment: '#region-split?step=90' });
+  const place = () => [session.store.getState().cursor, session.store.getState().region];
+  const visited = [];
+  while (session.keyEvents().at(place()[0])?.kind !== 'win' && visited.length < 30) {
+    visited.push(place());
+    await session.stepToKeyEvent(1);
+  }
+  expect(place()[1]).toBe(3);
+  expect(await session.share()).toBe(`#region-split?step=${place()[0]}`);
+  expect((await openDesk({ fragment: await session.share() })).session.store.getState().region).toBe(3);
+  for (const earlier of visited.reverse()) {
+    await session.stepToKeyEvent(-1);
+    expect(place()).toEqual(earlier);
+  }
+});
+
+test('the region of a link stays while stepping, even if it is the first', async () => {
+  const { session } = await openDesk({ fragment: '#region-split?step=108&region=1' });
+  await session.stepToKeyEvent(1);
+  expect(await session.share()).toBe('#region-split?step=136&region=1');
 });
 
 test('all messages of a packet are dropped in one act, whichever region is seen, and undo brings all of them back', async () => {

@@ -9,7 +9,7 @@ import { loadOfferedProgram } from '#compat';
 import { type DirectoryFile, type DiskPicture, directoryOf, type Program } from '#node';
 import type { NodeId } from '#raft';
 import { type LinkedLesson, openingScenario, type Scenario, type StageView } from '#scenario';
-import type { ClusterSetup, Command, Frame, FrameNumber, KeyEvents, Moment, Upcoming, VirtualTime } from '#sim';
+import type { ClusterSetup, Command, Frame, FrameNumber, KeyEvents, Moment, StopEvents, Upcoming, VirtualTime } from '#sim';
 import type { SessionEdges } from './edges.ts';
 import type { Branch } from './history/branches.ts';
 import { History } from './history/history.ts';
@@ -139,6 +139,7 @@ export class Session {
     if (scenes !== undefined) this.#player.setScenes(scenes);
     if (from !== undefined) this.#player.setFirstScene(from);
     this.store.setState(play);
+    if (scenes !== undefined) this.#showRegion();
   }
 
   /** Virtual microseconds in one real second; clamped to SPEED. */
@@ -201,7 +202,10 @@ export class Session {
       if (!isThere) return;
       await this.#run.act(command, at);
       for (const other of others) await this.#run.act(this.#run.inRegion(other), at);
-      if (command.type === 'request') this.chooseRegion(command.region ?? 1);
+      if (command.type === 'request') {
+        if (this.store.getState().chosenRegion === null) this.#run.look(command.region ?? 1);
+        else this.chooseRegion(command.region ?? 1);
+      }
       this.#history.record(before);
       this.#player.show(this.#run.head(), this.#run.frames().last().time, this.store.getState().isStepping ? cursor : null);
       this.#run.goLive();
@@ -290,12 +294,25 @@ export class Session {
     this.store.setState({ selection });
   }
 
-  /** Of many Raft groups on the same machines: from now on everything shows this one, from 1. */
-  chooseRegion(region: number): void {
-    if (!this.#run.look(region)) return;
-    this.store.setState({ region: this.#run.region, selection: null });
-    // It has moments of its own.
-    this.#player.show(this.#player.cursor(), this.now());
+  /** Shows one region, counted from 1, and steps only through its events. With null, the region shown follows the steps. */
+  chooseRegion(region: number | null): void {
+    const chosenRegion = this.scenario().cluster.regions.length === 0 ? null : region;
+    if (chosenRegion === this.store.getState().chosenRegion) return;
+    this.store.setState({ chosenRegion });
+    this.#publish();
+  }
+
+  /** Shows the chosen region, or else that of the step. */
+  #showRegion(): void {
+    const { chosenRegion, region: before, cursor, selection, steppedFrom } = this.store.getState();
+    this.#run.look(chosenRegion ?? this.#player.followedRegion(cursor) ?? this.#run.region);
+    const { region } = this.#run;
+    // Undo may have returned to a run without the chosen region.
+    if (chosenRegion !== null && chosenRegion !== region) return this.chooseRegion(null);
+    if (region === before) return;
+    this.store.setState({ region, selection: selection?.type === 'node' ? selection : null });
+    // The region has moments of its own.
+    this.#player.show(this.#player.cursor(), this.now(), steppedFrom);
   }
 
   /** Sets the main view of the stage, which the link keeps. Null leaves the choice to the scenario. */
@@ -376,6 +393,11 @@ export class Session {
     return this.#run.frames().keyEvents();
   }
 
+  /** Returns the events at which the step buttons stop: those of all regions, unless one is chosen. */
+  stopEvents(): StopEvents {
+    return this.#player.stopEvents();
+  }
+
   /** @deprecated Use `moments`. */
   marks(): readonly Mark[] {
     return marksOf(this.#run.frames());
@@ -413,8 +435,7 @@ export class Session {
   /** Publishes the position to the store, the address bar and the saved state. */
   #publish(): void {
     const scenario = this.#run.scenario();
-    // Undo may have come back to a cluster with fewer.
-    this.chooseRegion(this.#run.region);
+    this.#showRegion();
     const head = this.#run.head();
     const cursor = this.#player.cursor();
     update(this.store, {
@@ -427,9 +448,16 @@ export class Session {
       seed: scenario.seed,
       acts: scenario.acts.length,
     });
-    const { speed, region, view, breakpoints, bookmarks, lesson, playing, lookingFor } = this.store.getState();
+    const { speed, chosenRegion, view, breakpoints, bookmarks, lesson, playing, lookingFor } = this.store.getState();
     const portable = this.#programs.portable(this.#run, playing || lookingFor !== null);
-    const link = { scenario: portable, region, view: view ?? undefined, breakpoints, bookmarks, lesson: lesson ?? undefined };
+    const link = {
+      scenario: portable,
+      region: chosenRegion ?? undefined,
+      view: view ?? undefined,
+      breakpoints,
+      bookmarks,
+      lesson: lesson ?? undefined,
+    };
     this.#keeper.note({ ...link, cursor, head, now: this.now(), speed, live: this.#run.isHandedOver(), branches: this.branches() });
   }
 

@@ -43,8 +43,21 @@ export { finish, mixText } from './hash.ts';
 export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
 export { emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, hasChangeAfter, lastIdOf, lastIndexOf } from './log-view.ts';
 export { foldNode, Machine, tickOf, unborn } from './machine.ts';
-export type { EventKind, Happening, KeyEvents, Moment, MomentType, Pace } from './moments/index.ts';
-export { crossing, happeningIn, hasUnsavedState, isSplitVote, MOMENTS, Moments, nodeIn, paceOf, Stops, speedAt } from './moments/index.ts';
+export type { EventKind, Happening, KeyEvents, Moment, MomentType, Pace, RegionScene, StopEvents, StoreChange } from './moments/index.ts';
+export {
+  crossing,
+  happeningIn,
+  hasUnsavedState,
+  isSplitVote,
+  MOMENTS,
+  Moments,
+  nodeIn,
+  paceOf,
+  RegionEvents,
+  Stops,
+  speedAt,
+  storeChanges,
+} from './moments/index.ts';
 export { Monitors } from './monitors/monitors.ts';
 export { partAt } from './network/network.ts';
 export { lastAtMost } from './ordered.ts';

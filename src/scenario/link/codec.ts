@@ -4,7 +4,7 @@
  *   #leader-crash?seed=7&step=120     a preset as it is in the library
  *   #v1/<payload>?step=120            any other run; payload = base64url(deflate-raw(JSON))
  *   #lesson/v1/<payload>              a user's lesson or challenge; see lesson-link.ts
- *   …&region=2                        of many Raft groups the one that is shown
+ *   …&region=2                        of many Raft groups the one that is shown at every step
  *   …&view=logs                       the view that the user has chosen, in place of the scene's
  *   …&bp=role:leader:0&mark=120:crash breakpoints and bookmarks, one parameter each
  *   …&beats=<payload>                 all bookmarks, when one of them has a note, a view or a region
@@ -50,7 +50,7 @@ export interface LinkContent {
   /** The frame to show; undefined = where the scenario opens by itself. */
   readonly step: number | undefined;
   /** Of many Raft groups on the same nodes the one to show, from 1; absent: the first. */
-  readonly region?: number;
+  readonly region?: number | undefined;
   /** The user's choice. Absent: the scenario decides. */
   readonly view?: StageView | undefined;
   /** Absent: none. */
@@ -68,8 +68,11 @@ export interface LinkContent {
 export type PresetLookup = (id: string, seed: number | undefined) => Scenario | undefined;
 
 export async function encodeLink(content: LinkContent, presets: PresetLookup): Promise<string> {
-  const { scenario, step, region = 1, view } = content;
-  const shown = [...(step === undefined ? [] : [`step=${step}`]), ...(region === 1 ? [] : [`region=${region}`])];
+  const { scenario, step, region, view } = content;
+  const shown = [
+    ...(step === undefined ? [] : [`step=${step}`]),
+    ...(region === undefined || (region === 1 && scenario.cluster.regions.length === 0) ? [] : [`region=${region}`]),
+  ];
   const place = [...shown, ...(view === undefined ? [] : [`view=${formatView(view)}`]), ...(await aids(content))];
   if (content.lesson !== undefined) {
     const run = await deflate(JSON.stringify(toCompact(scenario)));
@@ -96,7 +99,7 @@ export function decodeLink(fragment: string, presets: PresetLookup, limits: Link
   if (seed === 'bad') return problem('bad-parameter', 'seed');
   const position = step === 'bad' ? { step: undefined, hasBadStep: true } : { step };
   const region = numberOf(parameters, 'region', LIMITS.regions);
-  const shown = typeof region === 'number' && region > 1 ? { region } : { ...(region === 'bad' && { leftOut: true }) };
+  const shown = typeof region === 'number' && region > 0 ? { region } : { ...(region === 'bad' && { leftOut: true }) };
   const linked = path.startsWith(LESSON_PATH) ? decodeLessonPath(path, limits.inflated) : undefined;
   if (linked?.ok === false) return linked;
   const scenario = linked ? runOfLesson(linked.value.scenario, parameters.get('run'), limits) : scenarioOf(path, seed, presets, limits);

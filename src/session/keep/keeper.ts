@@ -9,8 +9,8 @@ import type { SaveSlot } from './saved.ts';
 /** Where a person is, and in what. */
 export interface Place {
   readonly scenario: Scenario;
-  /** The one that is shown, of many Raft groups. */
-  readonly region: number;
+  /** The region that the user has chosen. */
+  readonly region: number | undefined;
   readonly view?: StageView | undefined;
   readonly cursor: FrameNumber;
   readonly head: FrameNumber;

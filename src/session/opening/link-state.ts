@@ -11,18 +11,18 @@ export interface LinkTarget {
   readonly breakpoints: Breakpoints;
   readonly bookmarks: Bookmarks;
   scenario(): Scenario;
-  chooseRegion(region: number): void;
+  chooseRegion(region: number | null): void;
 }
 
 export function linkContentOf(session: LinkTarget, step: number, withNotes: boolean): LinkContent {
-  const { region, view, breakpoints, bookmarks: all } = session.store.getState();
+  const { chosenRegion, view, breakpoints, bookmarks: all } = session.store.getState();
   const bookmarks = withNotes ? all : all.map(({ note, ...bookmark }) => bookmark);
-  return { scenario: session.scenario(), step, region, view: view ?? undefined, breakpoints, bookmarks };
+  return { scenario: session.scenario(), step, region: chosenRegion ?? undefined, view: view ?? undefined, breakpoints, bookmarks };
 }
 
 /** A link without breakpoints leaves the user's own in place. */
 export function applyLinkContent(session: LinkTarget, content: LinkContent): void {
-  const { region = 1, view, breakpoints, bookmarks = [], lesson = null, leftOut, hasBadStep } = content;
+  const { region = null, view, breakpoints, bookmarks = [], lesson = null, leftOut, hasBadStep } = content;
   update(session.store, { view: view ?? null, lesson });
   session.chooseRegion(region);
   if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);

@@ -254,7 +254,7 @@ export class Opener {
     const isOtherScenario = scenario.name !== run.scenario().name;
     const beforeSwitch = async () => {
       if (addsBrowserEntry) await keeper.turnPage();
-      session.chooseRegion(1);
+      session.chooseRegion(null);
       // The same scenario with another seed keeps the chosen speed and view.
       session.store.setState({ selection: null, bookmarks: [], ...(isOtherScenario && { speed: SPEED.initial, tempo: 1, view: null }) });
       run.restLocally();

@@ -7,7 +7,7 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
-import type { FrameNumber, Moment, VirtualTime } from '#sim';
+import type { FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
 import { Stops } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Narration } from '../state/narration.ts';
@@ -43,8 +43,8 @@ export interface PlayOptions {
   readonly tempo?: number;
   /** The frame of the first scene. */
   readonly from?: FrameNumber;
-  /** The frames of all scenes, at which the step buttons stop too. */
-  readonly scenes?: readonly FrameNumber[];
+  /** All scenes, at which the step buttons stop too. */
+  readonly scenes?: readonly RegionScene[];
 }
 
 export class Player {
@@ -74,8 +74,8 @@ export class Player {
   /** Where play stops by itself; infinite: nowhere. */
   #until: FrameNumber = Number.POSITIVE_INFINITY;
 
-  /** The frames of the scenes, ascending. */
-  #scenes: readonly FrameNumber[] = [];
+  /** Ascending by frame. */
+  #scenes: readonly RegionScene[] = [];
 
   constructor(run: Run, pacer: Pacer, store: StoreApi<SessionState>, queue: TaskQueue, breakpoints: Breakpoints, onMove: () => void) {
     this.#pacer = pacer;
@@ -149,8 +149,23 @@ export class Player {
     this.#pacer.setFirstScene(frame);
   }
 
-  setScenes(frames: readonly FrameNumber[]): void {
-    this.#scenes = frames;
+  setScenes(scenes: readonly RegionScene[]): void {
+    this.#scenes = scenes;
+  }
+
+  /** Returns the region that the step is about. Playback changes the region only when it has passed a scene since the frame `since`. */
+  followedRegion(since: FrameNumber): number | undefined {
+    if (!this.#isPlaying()) return this.#followedEvents()?.regionAt(this.cursor(), this.#scenes);
+    const scene = this.#scenes.findLast(({ frame }) => frame > since && frame <= this.cursor());
+    return scene && (scene.region ?? 1);
+  }
+
+  stopEvents(): StopEvents {
+    return this.#followedEvents() ?? this.#run.frames().keyEvents();
+  }
+
+  #followedEvents(): RegionEvents | undefined {
+    return this.#store.getState().chosenRegion === null ? this.#run.frames().regionEvents() : undefined;
   }
 
   setSpeed(microsPerSecond: number): void {
@@ -188,7 +203,10 @@ export class Player {
   }
 
   #stops(): Stops {
-    return new Stops(this.#run.frames().keyEvents(), this.#scenes);
+    return new Stops(
+      this.stopEvents(),
+      this.#scenes.map(({ frame }) => frame),
+    );
   }
 
   /** True at an idle round after which the run knows of no key event, although one may follow. A healthy cluster stays idle, so it needs no lookahead. */
@@ -240,7 +258,7 @@ export class Player {
     this.seek(number, this.cursor());
   }
 
-  /** The next frame that way in which something happens in the region that is looked at. */
+  /** The next frame that way in which something happens in the region that its step shows. */
   #nextInRegion(way: 1 | -1): FrameNumber {
     let number = this.cursor() + way;
     while (number > 0 && number < this.#run.head() && this.#isElsewhere(number)) number += way;
@@ -248,7 +266,9 @@ export class Player {
   }
 
   #isElsewhere(number: FrameNumber): boolean {
-    return this.#run.frames().at(number).event.type === 'elsewhere';
+    const { event, regions } = this.#run.frames().at(number);
+    const region = this.#followedEvents()?.regionAt(number, this.#scenes);
+    return region === undefined ? event.type === 'elsewhere' : regions?.[region - 1]?.number !== number;
   }
 
   /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */

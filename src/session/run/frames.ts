@@ -1,13 +1,14 @@
 /** Every frame so far, by number and by time. Looking back is an index. */
 
 import type { ClusterSetup, Frame, FrameNumber, KeyEvents, Moment, VirtualTime } from '#sim';
-import { lastAtMost, Moments, regionFrame, regionSetup } from '#sim';
+import { lastAtMost, Moments, RegionEvents, regionFrame, regionSetup } from '#sim';
 
 /** Invariant: frame n stands at place n; times never fall. */
 export class Frames {
   readonly #frames: Frame[];
   readonly #setup: ClusterSetup;
   #moments: Moments;
+  #regionEvents: RegionEvents | undefined;
   #region = 1;
   /** Of a run with many groups: the frames as the region that is looked at sees them, made when they are asked for. */
   #seen: Frame[] = [];
@@ -92,6 +93,12 @@ export class Frames {
 
   keyEvents(): KeyEvents {
     return this.#moments.keyEvents;
+  }
+
+  /** Returns the key events of all regions; undefined in a cluster with one group. */
+  regionEvents(): RegionEvents | undefined {
+    if (this.#setup.regions.length > 0) this.#regionEvents ??= new RegionEvents(this.#setup);
+    return this.#regionEvents?.extend(this.#frames);
   }
 
   /** What there is to tell, ascending by frame; the same list until something is added. */

@@ -67,6 +67,8 @@ export interface SessionState {
   readonly selection: Selection | null;
   /** Of many Raft groups on the same machines the one that is looked at, from 1. */
   readonly region: number;
+  /** The region that the user or the link has chosen; null: `region` follows the steps. */
+  readonly chosenRegion: number | null;
   /** The main view that the user has chosen; null: the scenario decides. */
   readonly view: StageView | null;
   /** The run rests where it opened by itself: nothing has been played, and no step was asked for. */
@@ -111,6 +113,7 @@ export function createSessionStore(): StoreApi<SessionState> {
     telling: NO_NARRATION,
     selection: null,
     region: 1,
+    chosenRegion: null,
     view: null,
     isAtStart: false,
     canUndo: false,

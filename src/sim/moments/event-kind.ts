@@ -6,6 +6,7 @@ import { nodeOf } from '../role.ts';
 import { nodeIn } from './happening.ts';
 import { advancesRead, advancesTransfer } from './minor-events.ts';
 import type { Happening, MomentType } from './moment.ts';
+import { storeChanges } from './store-change.ts';
 
 export type EventKind =
   | Exclude<MomentType, 'minor'>
@@ -19,6 +20,7 @@ export type EventKind =
       | 'learn-commit'
       | 'read-phase'
       | 'transfer-phase'
+      | 'watch-event'
       | 'other'
     );
 
@@ -28,6 +30,7 @@ export function eventKind(previous: Frame, frame: Frame, { type }: Happening): E
   if (event.type === 'command') return 'command';
   const [before, after] = [nodeOf(previous.nodes, nodeIn(frame)), nodeOf(frame.nodes, nodeIn(frame))];
   if (before === undefined || after === undefined) return 'other';
+  if (storeChanges(before.server, after.server).some(({ kind }) => kind === 'watch-event')) return 'watch-event';
   if (advancesTransfer(frame, before, after)) return 'transfer-phase';
   if (advancesRead(frame, before, after)) return 'read-phase';
   if (lastIndexOf(after.log) > lastIndexOf(before.log)) return 'append';

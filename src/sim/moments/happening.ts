@@ -10,6 +10,7 @@ import { nodeOf } from '../role.ts';
 import { isMinorEvent } from './minor-events.ts';
 import { type Happening, MOMENTS, type MomentType } from './moment.ts';
 import { isSplitVote } from './split-vote.ts';
+import { storeChanges } from './store-change.ts';
 
 type Finding = Partial<Omit<Happening, 'type' | 'frame' | 'time'>> & { readonly type: MomentType };
 
@@ -59,6 +60,10 @@ function* findingsOf(previous: Frame, frame: Frame): Generator<Finding> {
   for (const fact of frame.facts) {
     const finding = findingOfFact(fact, after);
     if (finding !== undefined) yield finding;
+  }
+  for (const { kind } of storeChanges(before.server, after.server)) {
+    const hasHeadline = after.state === 'StateLeader' && (kind === 'expiry' || kind === 'alarm' || kind === 'store-compaction');
+    yield { type: hasHeadline ? kind : 'minor' };
   }
   if (before.vote !== after.vote || before.term !== after.term) {
     if (isSplitVote(frame) && !isSplitVote(previous)) yield { type: 'split-vote' };

@@ -7,5 +7,7 @@ export type { Happening, Moment, MomentType } from './moment.ts';
 export { MOMENTS } from './moment.ts';
 export { Moments } from './moments.ts';
 export { crossing, type Pace, paceOf, speedAt } from './pace.ts';
+export { RegionEvents, type RegionScene } from './region-events.ts';
 export { isSplitVote } from './split-vote.ts';
-export { Stops } from './stops.ts';
+export { type StopEvents, Stops } from './stops.ts';
+export { type StoreChange, storeChanges } from './store-change.ts';

@@ -67,6 +67,11 @@ export class KeyEvents {
     return this.#frames;
   }
 
+  /** Returns the frame of the latest key event. */
+  last(): FrameNumber {
+    return this.#frames.at(-1) ?? 0;
+  }
+
   /** Describes a frame in which something matters. Later frames never change the result. */
   at(frame: FrameNumber): KeyEvent | undefined {
     return this.#events.get(frame);

@@ -20,6 +20,10 @@ export const MOMENTS = {
   /** A command line, and what it printed. */
   typed: { weight: 4, hold: 1.6 },
   printed: { weight: 4, hold: 1.6 },
+  /** In the store of an etcd leader. */
+  expiry: { weight: 4, hold: 1.6 },
+  alarm: { weight: 4, hold: 1.6 },
+  'store-compaction': { weight: 3, hold: 1.6 },
   restart: { weight: 4, hold: 1.6 },
   repair: { weight: 4, hold: 1.6 },
   installed: { weight: 4, hold: 1.6 },

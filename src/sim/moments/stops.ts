@@ -14,7 +14,10 @@ const REPEATS_SKIPPED_AFTER = { sameNode: 12, anyNode: 16 } as const;
 const NEVER_SKIPPED: ReadonlySet<string> = new Set<EventKind>([
   ...(['violation', 'win', 'crash', 'stop', 'partition', 'heal', 'typed', 'printed', 'configuration'] as const),
   ...(['read', 'read-phase', 'transfer', 'transfer-phase'] as const),
+  ...(['split', 'expiry', 'alarm', 'store-compaction', 'watch-event'] as const),
 ]);
+
+export type StopEvents = Pick<KeyEvents, 'at' | 'isIdleRound' | 'last' | 'stopAfter' | 'stopBefore'>;
 
 /** What lies between a stop and the one before it. */
 export interface Skipped {
@@ -24,11 +27,11 @@ export interface Skipped {
 }
 
 export class Stops {
-  readonly #events: KeyEvents;
+  readonly #events: StopEvents;
   readonly #scenes: readonly FrameNumber[];
 
   /** `scenes` ascend, and may lie beyond the frames that the run has reached. */
-  constructor(events: KeyEvents, scenes: readonly FrameNumber[]) {
+  constructor(events: StopEvents, scenes: readonly FrameNumber[]) {
     this.#events = events;
     this.#scenes = scenes;
   }
@@ -57,7 +60,7 @@ export class Stops {
 
   /** True if a scene or a known key event follows the frame. */
   hasSubjectAfter(frame: FrameNumber): boolean {
-    return Math.max(this.#scenes.at(-1) ?? 0, this.#events.frames().at(-1) ?? 0) > frame;
+    return Math.max(this.#scenes.at(-1) ?? 0, this.#events.last()) > frame;
   }
 
   /** Returns what a step to this scene or key event skips; undefined if it skips nothing. */

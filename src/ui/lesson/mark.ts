@@ -29,10 +29,10 @@ export function useStepView(step: Partial<LessonStep> | undefined, isHere: boole
     return () => setScenes(session, { lessonScene: undefined });
   }, [session, frame, points]);
   useEffect(() => {
-    if (region === undefined) return undefined;
-    session.chooseRegion(region);
-    return () => session.chooseRegion(1);
-  }, [session, region]);
+    if (frame === undefined) return undefined;
+    session.chooseRegion(region ?? 1);
+    return () => session.chooseRegion(null);
+  }, [session, frame, region]);
   const shown = useRef(key);
   useEffect(() => {
     // The end of a lesson keeps the view of its last step.

@@ -37,8 +37,8 @@ describe.each(PRESETS.map(({ id }) => id))('%s', (id) => {
 
   test('the Text view has the sentences of the stage, and a scene its name and note', () => {
     for (const text of [EN, ZH]) {
-      const { run, stops, scenes } = played(text.language);
-      for (const step of [...scenes.map(({ frame }) => frame), ...stops.slice(0, MAX_STOPS)].map((stop) => stepAt(run, stop))) {
+      const { run, runAt, stops, scenes } = played(text.language);
+      for (const step of [...scenes.map(({ frame }) => frame), ...stops.slice(0, MAX_STOPS)].map((stop) => stepAt(runAt(stop), stop))) {
         const lines = linesOf(step.sentences(text));
         const [happened] = textView({ frame: step.frame, step, upcoming: undefined, now: step.frame.time, setup: run.setup(), text });
         expect(happened.lines.slice(0, lines.length).map((line) => line.text)).toEqual(lines);

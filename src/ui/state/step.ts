@@ -3,7 +3,7 @@
 import { useCallback, useMemo } from 'react';
 import type { Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
-import { type EventSentences, eventSentences, type Mark, type NarratedRun, type Step, stepAt, TOPICS } from '#view/step';
+import { type EventSentences, eventSentences, type Mark, type NarratedRun, requestMarks, type Step, stepAt, TOPICS } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useSession } from '../context/use-session.ts';
 import { features } from '../installed-features.ts';
@@ -17,7 +17,7 @@ interface StepCache {
   readonly scenes: object;
   readonly run: NarratedRun;
   /** The steps that were described last. Several components ask for the same ones. */
-  recent: readonly { readonly step: Step; readonly isDetailed: boolean }[];
+  recent: readonly { readonly step: Step; readonly frame: Frame; readonly isDetailed: boolean }[];
 }
 
 const RECENT_STEPS = 6;
@@ -29,6 +29,7 @@ function cacheOf(session: Session): StepCache {
   const run: NarratedRun = {
     frame: (number) => session.frame(number),
     keyEvents: () => session.keyEvents(),
+    stopEvents: () => session.stopEvents(),
     moments: () => session.moments(),
     setup: () => session.setup(),
     scenes: scenes.lessonScene === undefined ? scenes.scenes : [scenes.lessonScene],
@@ -46,12 +47,18 @@ export function narratedRun(session: Session): NarratedRun {
 /** Describes a step as the stage does. An event of another region stands for the latest one of the region shown, unless a scene is there. */
 export function describeStep(session: Session, number: FrameNumber, isDetailed: boolean = hasMoreDetail()): Step {
   const cache = cacheOf(session);
-  const frame = describedFrame(session, number);
-  const cached = cache.recent.find((each) => each.step.frame === frame && each.isDetailed === isDetailed);
+  const frame = session.frame(number);
+  const cached = cache.recent.find((each) => each.frame === frame && each.isDetailed === isDetailed);
   if (cached !== undefined) return cached.step;
-  const step = stepAt(cache.run, frame.number, isDetailed);
-  cache.recent = [{ step, isDetailed }, ...cache.recent.slice(0, RECENT_STEPS)];
+  const step = withRequestsAt(frame, stepAt(cache.run, describedFrame(session, number).number, isDetailed));
+  cache.recent = [{ step, frame, isDetailed }, ...cache.recent.slice(0, RECENT_STEPS)];
   return step;
+}
+
+/** Other regions may have answered a client since the step. */
+function withRequestsAt(frame: Frame, step: Step): Step {
+  if (step.frame === frame) return step;
+  return { ...step, marks: [...step.marks.filter(({ shape }) => shape !== 'request'), ...requestMarks({ ...step, frame })] };
 }
 
 function describedFrame(session: Session, number: FrameNumber): Frame {
@@ -63,7 +70,9 @@ function describedFrame(session: Session, number: FrameNumber): Frame {
 export function useStep(at?: FrameNumber): Step {
   const session = useSession();
   useScenes();
-  const { number } = useSessionState(({ cursor }) => describedFrame(session, at ?? cursor));
+  const { number } = useSessionState(({ cursor, playing }) =>
+    playing ? describedFrame(session, at ?? cursor) : session.frame(at ?? cursor),
+  );
   return describeStep(session, number, useMoreDetail());
 }
 

@@ -19,7 +19,7 @@ export function SceneLoader() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
   useLayoutEffect(() => {
     setScenes(session, { scenes: beats, tells, openingView: loadedPreset(name)?.head().view });
-    session.setPlay({ from: beats[0]?.frame ?? 0, scenes: beats.map(({ frame }) => frame) });
+    session.setPlay({ from: beats[0]?.frame ?? 0, scenes: beats });
   }, [session, key]);
   const points = useSessionState(({ cursor, playing }) => (playing ? undefined : beats.find(({ frame }) => frame === cursor)?.points));
   // A lesson marks its own scenes.

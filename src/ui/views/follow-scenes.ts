@@ -1,13 +1,12 @@
-/** Lets the scenes direct the stage: a scene with a new view ends the user's choice, and a scene selects the region that it is about. */
+/** Lets the scenes direct the stage: a scene with a new view ends the user's choice. */
 
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import { isEmbedded, pageParameter } from '#page/address.ts';
 import { formatView, isViewAvailable, parseView } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '../current-view.ts';
 import { useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
-import { useScenes } from '../state/scene.ts';
 
 /** The page's `?view=` parameter. Unlike a choice in the link, it stays when the scenes change. */
 const VIEW_PARAMETER = pageParameter('view');
@@ -28,7 +27,6 @@ export function endViewChoice(session: Session): void {
 export function useFollowScenes(): void {
   const session = useSession();
   useViewParameter(session);
-  useSceneRegion(session);
   useEffect(
     () =>
       session.store.subscribe(({ cursor, view }, before) => {
@@ -50,18 +48,4 @@ function useViewParameter(session: Session): void {
     isParameterApplied = !isEmbedded() && lesson === null;
     if (session.store.getState().view === null) session.chooseView(FIXED_VIEW);
   }, [session, name, lesson]);
-}
-
-function useSceneRegion(session: Session): void {
-  const { scenes, tells } = useScenes();
-  const scene = useSessionState(({ cursor }) => (cursor > tells ? undefined : scenes.findLast(({ frame }) => frame <= cursor)));
-  const previous = useRef(scene);
-  useEffect(() => {
-    const before = previous.current;
-    previous.current = scene;
-    if (scene === undefined) return;
-    // A link keeps its own region when its scenes arrive.
-    const hasChanged = before === undefined ? session.store.getState().isAtStart : before.region !== scene.region;
-    if (hasChanged) session.chooseRegion(scene.region ?? 1);
-  }, [session, scene]);
 }

@@ -1,4 +1,5 @@
 /** The description of a step: its kind, subject, sentences and marks. */
+export { requestMarks } from './clients/marks.ts';
 export { type Clauses, type Context, factOf, type RunEvent, say } from './context.ts';
 export type { RequestState, Tone } from './mark.ts';
 export { type Mark, type MarkOf, marksOf, markTexts, note } from './mark.ts';

@@ -6,6 +6,7 @@ import type { SnapshotContent } from '../log/contents.ts';
 import type { TagColumn } from '../log/geometry.ts';
 import { tallyText } from '../stage/tally.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { RegionCall } from './regions/calls.ts';
 import type { AppendCheck } from './replication/append-check.ts';
 
 /** The shapes, each with its anchor. */
@@ -20,6 +21,7 @@ export type Shape =
   | {
       readonly shape: 'request';
       readonly node: NodeId;
+      readonly call: RegionCall;
       readonly state: RequestState;
       readonly wordings: (text: FirstPageCatalogue) => readonly RequestLines[];
       readonly arrow: 'request' | 'response' | undefined;

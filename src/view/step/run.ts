@@ -1,12 +1,14 @@
 /** The parts of a run that the description of a step reads. */
 
-import type { ClusterSetup, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart } from '#sim';
+import type { ClusterSetup, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart, StopEvents } from '#sim';
 import { RunHistory } from '#sim';
 import type { Topic } from './topic.ts';
 
 export interface NarratedRun {
   frame(number: FrameNumber): Frame;
   keyEvents(): KeyEvents;
+  /** The events at which the step buttons stop. The default is `keyEvents`. */
+  stopEvents?(): StopEvents;
   moments(): readonly Moment[];
   setup(): ClusterSetup;
   /** Ascending by frame. */

@@ -65,10 +65,15 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   };
 }
 
-function sentencesOf(run: NarratedRun, { frame, previous, scene, event, isDetailed }: MarkContext, text: Catalogue): StepSentences {
+function sentencesOf(
+  run: NarratedRun,
+  { frame, previous, scene, event, subject, isDetailed }: MarkContext,
+  text: Catalogue,
+): StepSentences {
   const tagged = withReferences(text);
   const own = isDetailed ? eventSentences(frame, previous, tagged, true, run.topics) : keyEventSentences(run, frame.number, tagged);
-  const headline = isStartingPoint(frame) ? text.story.state.start : own.headline;
+  const named = subject.region === undefined ? own.headline : tagged.events.inRegion(subject.region, own.headline);
+  const headline = isStartingPoint(frame) ? text.story.state.start : named;
   const skipped = isDetailed ? undefined : skippedText(run, frame, text);
   const optional = (sentence: string | undefined): Sentence | undefined => (sentence ? sentenceOf(sentence) : undefined);
   if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
@@ -94,7 +99,7 @@ function skippedText(run: NarratedRun, { number, time }: Frame, { story, screen 
 }
 
 export function stopsOf(run: NarratedRun): Stops {
-  return new Stops(run.keyEvents(), run.scenes?.map(({ frame }) => frame) ?? []);
+  return new Stops(run.stopEvents?.() ?? run.keyEvents(), run.scenes?.map(({ frame }) => frame) ?? []);
 }
 
 /** Returns all sentences of a step in reading order, as the Text view lists them and the live region speaks them. */

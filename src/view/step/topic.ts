@@ -26,7 +26,7 @@ export interface Subject {
   readonly messages: readonly MessageId[];
   /** The numbers of clients' calls. */
   readonly requests: readonly number[];
-  /** Undefined in a cluster with one group. */
+  /** Undefined in a cluster with one group, and for an event of several regions, such as a crash. */
   readonly region: number | undefined;
 }
 

@@ -3,11 +3,12 @@
 import { CLIENTS } from './clients/topic.ts';
 import { CONFIGURATIONS } from './configurations/topic.ts';
 import { ELECTIONS } from './elections/topic.ts';
+import { ETCD_STORE } from './etcd/store.ts';
 import { ETCD_SERVERS } from './etcd/topic.ts';
 import { FAULTS } from './faults/topic.ts';
 import { narrateHandlers } from './programs/trace.ts';
 import { READS } from './reads/topic.ts';
-import { REGIONS } from './regions/topic.ts';
+import { REGIONS, SPLITS } from './regions/topic.ts';
 import { REPLICATION } from './replication/topic.ts';
 import { SNAPSHOTS } from './snapshots/topic.ts';
 import type { Topic } from './topic.ts';
@@ -23,4 +24,7 @@ export const TOPICS: readonly Topic[] = [
   CONFIGURATIONS,
   REPLICATION,
   CLIENTS,
+  // These replace the headlines of the topics above.
+  ETCD_STORE,
+  SPLITS,
 ];

@@ -19,12 +19,12 @@ const isLasting = ({ isTransient }) => !isTransient;
 
 /** Lists each stop with the marks that appear (+) and the lasting ones that go (-). */
 function transcriptOf(id) {
-  const { run, stops, last } = presetRun(id);
+  const { run, runAt, stops, last } = presetRun(id);
   const lines = stops.flatMap((number, position) => {
-    const { sentences, marks } = stepAt(run, number);
+    const { sentences, marks } = stepAt(runAt(number), number);
     const [headline, ...others] = linesOf(sentences(EN));
-    const [was, is] = [position === 0 ? [] : stepAt(run, stops[position - 1]).marks.filter(isLasting), marks].map((each) =>
-      markTexts(each, EN),
+    const [was, is] = [position === 0 ? [] : stepAt(runAt(stops[position - 1]), stops[position - 1]).marks.filter(isLasting), marks].map(
+      (each) => markTexts(each, EN),
     );
     const changes = [
       ...is.filter((mark) => !was.includes(mark)).map((mark) => `+ ${mark}`),

@@ -114,11 +114,11 @@ export class StageLink {
 
   /** Replaces the run, and keeps the author's view of it. */
   async #open(scenario: Scenario, frame: FrameNumber): Promise<void> {
-    const { view, region, playing } = this.#session.store.getState();
+    const { view, chosenRegion, playing } = this.#session.store.getState();
     await this.#session.openScenario(scenario, frame, { addsBrowserEntry: false });
     this.#seen = this.#session.scenario();
     await startGivenNodes(this.#session);
-    this.#session.chooseRegion(region);
+    this.#session.chooseRegion(chosenRegion);
     this.#session.chooseView(view);
     if (playing) this.#session.play();
   }

@@ -13,12 +13,14 @@ interface RevisionsProps {
   readonly onChoose: (revision: number, entry: EntryId | undefined) => void;
   /** Who is at that revision. */
   readonly thereAt?: (revision: number) => readonly string[];
-  /** What stands behind the newest revision. */
+  /** Returns what stands at the end of a key's row. */
+  readonly noteOf?: (row: StoreScene['rows'][number]) => ReactNode;
+  /** The table's footer. */
   readonly children?: ReactNode;
 }
 
 /** Keys down, revisions to the right. */
-export function Revisions({ scene, chosen, onChoose, thereAt = () => [], children }: RevisionsProps) {
+export function Revisions({ scene, chosen, onChoose, thereAt = () => [], noteOf, children }: RevisionsProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const [box, { width }] = useBox();
   const newest = scene.columns.at(-1)?.revision;
@@ -29,7 +31,7 @@ export function Revisions({ scene, chosen, onChoose, thereAt = () => [], childre
       <table>
         <thead>
           <tr>
-            <td />
+            <td>{words.revisions}</td>
             {scene.columns.map(({ revision, entry, isCompacted }) => {
               const there = thereAt(revision);
               return (
@@ -47,7 +49,6 @@ export function Revisions({ scene, chosen, onChoose, thereAt = () => [], childre
                 </th>
               );
             })}
-            {children}
           </tr>
         </thead>
         <tbody>
@@ -69,9 +70,11 @@ export function Revisions({ scene, chosen, onChoose, thereAt = () => [], childre
                   />
                 );
               })}
+              <td className={styles.note}>{noteOf?.({ key, cells })}</td>
             </tr>
           ))}
         </tbody>
+        {children}
       </table>
     </div>
   );

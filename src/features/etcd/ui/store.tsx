@@ -1,14 +1,26 @@
 /** The store of a member: all revisions that it keeps, its leases, and its database file. */
-import { useMemo, useState } from 'react';
+import { type CSSProperties, useMemo, useState } from 'react';
 import type { EntryId } from '#raft';
-import { leaderOf, type NodeView } from '#sim';
+import type { NodeView } from '#sim';
+import { alongRun } from '#ui/along-run.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { useFrame, useSession, useSessionState, useShownTime, useText } from '#ui/session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { failureText } from '#view/narrate';
 import { ETCD_WORDS } from '../text/index.ts';
-import { bytesText, cellLabel, leftOf, readAt, storeHistoryOf, storeScene, type Write } from '../view/index.ts';
+import {
+  bytesText,
+  cellLabel,
+  extendExpiries,
+  readAt,
+  type StoreScene,
+  storeHistoryOf,
+  storeScene,
+  type Write,
+  watchMarks,
+} from '../view/index.ts';
 import styles from './etcd.module.css';
 import { LostWrites } from './lost-writes.tsx';
+import { Lease, RevisionSpans } from './revision-marks.tsx';
 import { Read, Revisions } from './revisions.tsx';
 import { useEtcdHistory } from './use-etcd.ts';
 import layout from './workbench.module.css';
@@ -16,18 +28,17 @@ import layout from './workbench.module.css';
 type Server = NonNullable<NodeView['server']>;
 
 const NO_WRITES: readonly Write[] = [];
+const useExpiries = alongRun(extendExpiries);
 
 interface StoreProps {
   readonly node: NodeView;
-  /** Several terminals need the space, so that a small stage shows the current values without their history. */
-  readonly isBrief: boolean;
 }
 
-export function Store({ node, isBrief }: StoreProps) {
+export function Store({ node }: StoreProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const text = useText();
   const { server, failure } = node;
-  if (server !== undefined) return <Running node={node} server={server} isBrief={isBrief} />;
+  if (server !== undefined) return <Running node={node} server={server} />;
   return (
     <div className={`${styles.store} ${layout.store}`}>
       <p>{words.noStore(node.id)}</p>
@@ -36,7 +47,7 @@ export function Store({ node, isBrief }: StoreProps) {
   );
 }
 
-function Running({ node, server, isBrief }: StoreProps & { readonly server: Server }) {
+function Running({ node, server }: StoreProps & { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
   const cluster = storeHistoryOf(useEtcdHistory(), node);
@@ -59,91 +70,82 @@ function Running({ node, server, isBrief }: StoreProps & { readonly server: Serv
     setWanted(of);
     session.select(made === undefined ? null : { type: 'entry', node: node.id, ...made });
   };
+  const watches = watchMarks(nodes, (number) => session.frame(number), frame.number);
+  const lines = scene.rows.length + 0.75 * watches.length + (compacted > 1 ? 0.5 : 0);
   return (
     <section
       className={`${styles.store} ${layout.store}`}
       aria-label={words.store(node.id, revision)}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
       tabIndex={0}
-      data-brief={isBrief || recovery !== undefined || alarms.length + server.leases.length > 0 || scene.rows.length > 2}
+      style={{ '--lines': lines, '--columns': scene.columns.length } as CSSProperties}
     >
-      <h3>{words.store(node.id, revision)}</h3>
-      {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
-      {recovery !== undefined && <LostWrites recovery={recovery} />}
-      {scene.rows.length === 0 ? (
-        <p className={styles.hint}>
-          {words.noKeys} <span className={layout.optional}>{words.storeMeans}</span>
-        </p>
-      ) : (
-        <>
-          <div className={layout.history}>
-            <Revisions scene={scene} chosen={at} onChoose={choose} thereAt={thereAt}>
-              <Watches server={server} />
-            </Revisions>
-          </div>
-          <div className={isRedundant ? layout.repeated : undefined}>
+      <div className={layout.history}>
+        {scene.rows.length + watches.length > 0 && (
+          <Revisions
+            scene={scene}
+            chosen={at}
+            onChoose={choose}
+            thereAt={thereAt}
+            noteOf={(row) => <KeyLease row={row} scene={scene} node={node} nodes={nodes} />}
+          >
+            <RevisionSpans scene={scene} watches={watches} />
+          </Revisions>
+        )}
+        {scene.rows.length === 0 && (
+          <p className={styles.hint}>
+            {words.noKeys} <span className={layout.optional}>{words.storeMeans}</span>
+          </p>
+        )}
+      </div>
+      <div className={layout.facts} data-wide={recovery !== undefined}>
+        <h3>{words.store(node.id, revision)}</h3>
+        {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
+        {recovery !== undefined && <LostWrites recovery={recovery} />}
+        {scene.rows.length > 0 && (
+          <div className={isRedundant ? layout.optional : undefined}>
             <Read revision={at} isRefused={at < compacted} isCurrent={at === revision} table={table} />
           </div>
-          {compacted > 1 && <p className={styles.hint}>{words.compacted(compacted)}</p>}
-          {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
-          {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
-        </>
-      )}
-      <Leases server={server} nodes={nodes} />
-      <Database server={server} />
+        )}
+        {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
+        {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
+        <OtherLeases scene={scene} node={node} nodes={nodes} />
+        <Database server={server} />
+      </div>
     </section>
   );
 }
 
-/** Those that are up to date wait for the next revision. */
-function Watches({ server: { watches, revision } }: { readonly server: Server }) {
-  const { etcd: words } = useWords(ETCD_WORDS);
-  const waiting = watches.filter(({ next }) => next > revision);
-  if (waiting.length === 0) return null;
-  const keys = [...new Set(waiting.map(({ key }) => key))].join(', ');
-  return (
-    <td className={styles.watches} title={words.watching(keys)}>
-      <span className="hidden-text">{words.watching(keys)}</span>
-      <span aria-hidden="true">◉</span>
-    </td>
-  );
+interface LeasesProps extends StoreProps {
+  readonly scene: StoreScene;
+  /** The members of the node's cluster. */
+  readonly nodes: readonly NodeView[];
 }
 
-/** The leases of a member, with the time left as the leader counts it: no other member does. */
-function Leases({ server: { leases }, nodes }: { readonly server: Server; readonly nodes: readonly NodeView[] }) {
+/** The lease of a key, or the expiry that deleted it. */
+function KeyLease({ row, scene, node, nodes }: LeasesProps & { readonly row: StoreScene['rows'][number] }) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const frame = useFrame();
-  const time = useShownTime(frame);
-  const leader = leaderOf({ nodes });
+  const expired = useExpiries(({ keys }) => keys);
+  const lease = node.server?.leases.find(({ keys }) => keys.includes(row.key));
+  if (lease !== undefined) return <Lease lease={lease} nodes={nodes} />;
+  const latest = scene.columns[row.cells.findLastIndex(({ kind }) => kind !== 'none')]?.revision;
+  const hasExpired = expired.some(({ cluster, key, revision }) => cluster === node.cluster && key === row.key && revision === latest);
+  return hasExpired && <b className={styles.expired}>{words.leaseExpired}</b>;
+}
+
+/** The leases that have no row in the table. */
+function OtherLeases({ scene, node, nodes }: LeasesProps) {
+  const { etcd: words } = useWords(ETCD_WORDS);
+  const leases = node.server?.leases.filter(({ keys }) => !scene.rows.some(({ key }) => keys.includes(key))) ?? [];
   if (leases.length === 0) return null;
-  const { leases: counted = [], clock = 0, toldAt = 0 } = leader?.server ?? {};
   return (
     <ul className={styles.leases} aria-label={words.leases}>
-      {leases.map(({ id, ttl, keys }) => {
-        const left = leftOf(counted.find((lease) => lease.id === id)?.end, clock, (time - toldAt) / 1_000);
-        return (
-          <li key={id} title={words.lease(id, ttl)}>
-            <Ring part={left === undefined ? undefined : left / (ttl * 1_000)} />
-            <span>
-              {words.leaseOf(keys.join(', '))}{' '}
-              <small>{left === undefined ? words.notCounted : words.left(Math.ceil(left / 1_000), leader?.id ?? 0)}</small>
-            </span>
-          </li>
-        );
-      })}
+      {leases.map((lease) => (
+        <li key={lease.id}>
+          {words.leaseOf(lease.keys.join(', '))} <Lease lease={lease} nodes={nodes} />
+        </li>
+      ))}
     </ul>
-  );
-}
-
-/** How much of a lease's time is left, 0 to 1. */
-function Ring({ part }: { readonly part: number | undefined }) {
-  return (
-    <svg viewBox="0 0 20 20" aria-hidden="true" data-unknown={part === undefined}>
-      <circle cx={10} cy={10} r={7} />
-      {part !== undefined && (
-        <circle cx={10} cy={10} r={7} pathLength={1} strokeDasharray={`${Math.min(1, part)} 1`} transform="rotate(-90 10 10)" />
-      )}
-    </svg>
   );
 }
 
@@ -157,7 +159,7 @@ function Database({ server: { database } }: { readonly server: Server }) {
   const share = (bytes: number) => `${(100 * bytes) / Math.max(size, quota)}%`;
   return (
     <div className={isFilling ? styles.database : `${styles.database} ${layout.optional}`}>
-      <h4 className={layout.history}>{words.database}</h4>
+      <h4 className={layout.optional}>{words.database}</h4>
       <div className={styles.bar} aria-hidden="true">
         <i style={{ width: share(inUse) }} />
         <i style={{ width: share(size - inUse) }} />

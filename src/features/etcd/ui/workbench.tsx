@@ -80,7 +80,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
             <Prompt node={id} told={told} until={until} onRun={run} onEdit={() => onChoose(id)} />
           </div>
         </div>
-        {chosen !== undefined && !showsLog && <Store node={chosen} isBrief={shown.length > 1} />}
+        {chosen !== undefined && !showsLog && <Store node={chosen} />}
       </div>
     </section>
   );

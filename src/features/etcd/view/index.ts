@@ -14,6 +14,7 @@ export { recordingOf, termsOf, toldOf, votedOf } from './recording.ts';
 export type { StoreCell, StoreColumn, StoreScene } from './scene.ts';
 export { bytesText, cellLabel, clipped, leftOf, readAt, storeScene } from './scene.ts';
 export { escapeControls, factsOf, printable, warningsOf } from './store-files.ts';
+export { extendExpiries, type WatchMark, watchMarks } from './store-marks.ts';
 export { foldTable, outputRuns } from './table.ts';
 export type { CommandBlock, TerminalPart, TerminalView } from './terminal.ts';
 export { commandBlocks, terminalAt } from './terminal.ts';

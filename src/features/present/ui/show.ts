@@ -34,7 +34,7 @@ export function upcomingBeat(session: Session): Beat | undefined {
   const { beats, until } = roadNow(session);
   const named = beats.find(({ frame }) => frame > cursor);
   if (named !== undefined) return named;
-  const frame = until < Number.MAX_SAFE_INTEGER ? session.keyEvents().stopAfter(cursor) : undefined;
+  const frame = until < Number.MAX_SAFE_INTEGER ? session.stopEvents().stopAfter(cursor) : undefined;
   return frame === undefined ? undefined : { frame, name: '' };
 }
 
@@ -58,7 +58,7 @@ async function previous(session: Session): Promise<void> {
   await beatsKnown(session);
   const { cursor } = session.store.getState();
   const { beats, until } = roadNow(session);
-  if (session.keyEvents().stopBefore(cursor) > until) await session.stepToKeyEvent(-1);
+  if (session.stopEvents().stopBefore(cursor) > until) await session.stepToKeyEvent(-1);
   else session.seek(beats.findLast(({ frame }) => frame < cursor)?.frame ?? 0);
 }
 

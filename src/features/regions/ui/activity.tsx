@@ -7,7 +7,7 @@ import { sentByAll } from '../view/index.ts';
 import styles from './regions-view.module.css';
 import { useTraffic } from './use-traffic.ts';
 
-/** Operators that are named; the key range marks all of them. */
+/** Operators that are named; the rows mark all of them. */
 const NAMED_OPERATORS = 2;
 
 interface ActivityProps {
@@ -20,23 +20,28 @@ export function Activity({ frame, isAsleep }: ActivityProps) {
   const { overview } = useWords(REGIONS_WORDS);
   const unsupported = [...new Set(frame.support?.ended.map(([, node]) => node))];
   return (
-    <p className={styles.activity}>
+    <p>
       {frame.placement === undefined ? <Traffic frame={frame} isAsleep={isAsleep} /> : <Scheduling placement={frame.placement} />}{' '}
       {unsupported.length > 0 && <b>{overview.unsupported(unsupported)}</b>}
     </p>
   );
 }
 
-function Scheduling({ placement: { operators, refusals, reach } }: { readonly placement: NonNullable<Frame['placement']> }) {
+function Scheduling({ placement: { operators, refusals, reach, ended } }: { readonly placement: NonNullable<Frame['placement']> }) {
   const { placement: words, overview } = useWords(REGIONS_WORDS);
   const named = operators
     .slice(0, NAMED_OPERATORS)
     .map((operator) => `${words.goal(operator)}${operator.step === undefined ? '' : ` (${words.steps[operator.step.name]})`}`);
   const more = operators.length > NAMED_OPERATORS ? ['…'] : [];
-  const waiting = refusals.repair === undefined || refusals.repair.type === 'nothing' ? words.idle : words.refusal(refusals.repair);
+  const last = ended.at(-1);
+  const idle = last === undefined ? words.idle : overview.lastOrder(words.goal(last.operator), words.outcome[last.outcome]);
+  const waiting = refusals.repair === undefined || refusals.repair.type === 'nothing' ? idle : words.refusal(refusals.repair);
   return (
     <>
-      <b>{overview.placement(reach === 'on' ? '' : words.reaches[reach])}</b> {named.length > 0 ? [...named, ...more].join(' · ') : waiting}
+      <b className={styles.driver} data-active={named.length > 0}>
+        {overview.placement(reach === 'on' ? '' : words.reaches[reach])}
+      </b>{' '}
+      {named.length > 0 ? [...named, ...more].join(' · ') : waiting}
     </>
   );
 }

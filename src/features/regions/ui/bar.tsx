@@ -9,6 +9,7 @@ import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { REGIONS } from '../about.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { keyLabel, type Region } from '../view/index.ts';
+import { FollowButton } from './follow-button.tsx';
 import { Mark } from './mark.tsx';
 import styles from './regions.module.css';
 import { useCalmFrame } from './use-calm-frame.ts';
@@ -28,6 +29,7 @@ export function Bar() {
           <Segment key={region} region={region} from={from} to={to} leader={leader} isShown={region === shown} />
         ))}
       </div>
+      <FollowButton />
       <Button kind="icon" label={words.all} onClick={() => chooseView(session, { name: 'regions' })}>
         <Icon path={REGIONS.icon} />
       </Button>
@@ -53,6 +55,7 @@ const Segment = memo(function Segment({ region, from, to, leader, isShown }: Seg
         name="region"
         checked={isShown}
         aria-label={`${words.region(region)}, ${words.keys(from, to)}, ${words.leader(leader)}`}
+        onClick={() => session.chooseRegion(region)}
         onChange={() => session.chooseRegion(region)}
       />
       <span className={styles.border}>{text}</span>

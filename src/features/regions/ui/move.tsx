@@ -37,6 +37,8 @@ export function Move({ region: { region, members }, own }: { readonly region: Re
   );
   const go = () => {
     setChosen([from, to]);
+    // The steps of a move belong to one region, which must stay in the panel.
+    session.chooseRegion(region);
     if (next?.command !== undefined) void giveCommand(session, next.command);
   };
   return (

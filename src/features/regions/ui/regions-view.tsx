@@ -1,25 +1,24 @@
-/** The Regions view of the stage: the key range, and under it every node as a column that holds its replicas. */
-import { useCallback, useMemo } from 'react';
-import type { Frame } from '#sim';
+/** The Regions view of the stage: a row for each region and a column for each node, with the client above and the packets below. */
+import { type CSSProperties, type RefObject, useLayoutEffect, useMemo } from 'react';
+import { type Frame, paceOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
-import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { describeStep, useScenes } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
+import { type MarkOf, marksOf, pointsAt, type Step } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { columnLayout, newRegions, type Overview, overviewOf, rangeLayout } from '../view/index.ts';
+import { type GridLayout, gridLayout, newRegions, overviewOf, stepDetail } from '../view/index.ts';
 import { Activity } from './activity.tsx';
+import { Client, ClientArrow } from './client.tsx';
+import { FollowButton } from './follow-button.tsx';
 import { HeatGrid, useHeat } from './heat-map.tsx';
-import { KeyRange } from './key-range.tsx';
-import { Legend } from './legend.tsx';
-import { NodeColumns } from './node-columns.tsx';
+import { NodeBoxes, NodeHeaders, Syncs } from './node-columns.tsx';
+import { PacketLane } from './packet-lane.tsx';
+import { RegionRow } from './region-row.tsx';
 import styles from './regions-view.module.css';
 import { useCalmFrame } from './use-calm-frame.ts';
 import { useWrites } from './use-traffic.ts';
 
-/** Pixels of a column that its replicas cannot use. */
-const HEIGHTS = { header: 28, zone: 18, syncs: 24, wrappedHeader: 16 } as const;
-/** Below this width in pixels, the state of a node takes a second line of its header. */
-const NARROW_COLUMN = 140;
 /** Microseconds of an fsync from which writes queue up behind it, so that the columns show their fsyncs. */
 const SLOW_DISK = 5_000;
 
@@ -29,53 +28,95 @@ export function RegionsView() {
   const { zones, regionKeys } = useSetup();
   const frame = useCalmFrame();
   const shown = useSessionState((state) => state.region);
-  const overview = useMemo(() => overviewOf(frame, zones), [frame, zones]);
-  const fresh = newRegions(useWrites(frame), frame);
-  const [box, { width, height }] = useBox<HTMLElement>();
-  const open = useCallback(
-    (region: number) => {
-      session.chooseRegion(region);
-      chooseView(session, { name: 'cluster' });
-    },
-    [session],
-  );
-  const { regions, columns } = overview;
-  const [rangeBox, range] = useBox();
-  const segments = rangeLayout(range.width, regions.length);
+  const isPlaying = useSessionState((state) => state.playing);
+  useScenes();
+  const step = describeStep(session, frame.number);
+  const { regions, columns } = useMemo(() => overviewOf(frame, zones), [frame, zones]);
+  const newest = newRegions(useWrites(frame), frame).at(-1);
+  const [box, size] = useBox<HTMLElement>();
   const hasSyncs = frame.nodes.some(({ faults }) => faults.flushLatency >= SLOW_DISK);
-  const isNarrow = width / columns.length < NARROW_COLUMN;
-  const reserved =
-    HEIGHTS.header + (isNarrow ? HEIGHTS.wrappedHeader : 0) + (zones.length > 0 ? HEIGHTS.zone : 0) + (hasSyncs ? HEIGHTS.syncs : 0);
-  const mostReplicas = Math.max(0, ...columns.map(({ replicas }) => replicas.length));
-  const layout = columnLayout({ width, height: height - reserved }, columns.length, regions.length, mostReplicas);
+  const layout = gridLayout(size, columns.length, regions.length, { hasZones: zones.length > 0, hasSyncs, hasHeat: regionKeys > 0 });
+  const rowOf = (wanted: number | undefined): number => regions.findIndex(({ region }) => region === wanted);
+  useRevealRow(box, rowOf(shown), layout);
+  const request = currentRequest(step, frame);
+  const asked = columns.findIndex(({ node }) => node === request?.node);
+  const detail = isPlaying ? undefined : stepDetail(step);
   return (
-    <section className={styles.view} aria-label={words.title}>
-      <div ref={rangeBox}>
-        <KeyRange regions={regions} layout={segments} shown={shown} fresh={fresh} onOpen={open} />
+    <section
+      className={styles.view}
+      aria-label={words.title}
+      style={variablesOf(layout)}
+      data-tall={layout.isTall}
+      data-narrow={layout.isNarrow}
+    >
+      <Client frame={frame} request={request} x={layout.label + asked * layout.column} width={size.width} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard. */}
+      <section ref={box} className={styles.scroller} aria-label={words.nodes} tabIndex={0}>
+        {size.width > 0 && (
+          <div className={styles.grid} style={{ width: layout.width }}>
+            <NodeHeaders columns={columns} frame={frame} hasHeat={regionKeys > 0} />
+            <div className={styles.body}>
+              <NodeBoxes columns={columns} />
+              <ol className={styles.rows} aria-label={words.keyRange}>
+                {regions.map((summary) => (
+                  <RegionRow
+                    key={summary.region}
+                    summary={summary}
+                    replicas={columns.map(({ replicas }) => replicas.find(({ region }) => region === summary.region))}
+                    layout={layout}
+                    isShown={summary.region === shown}
+                    isNew={summary.region === newest}
+                    detail={summary.region === shown || detail?.isForAll ? detail?.kind : undefined}
+                  />
+                ))}
+              </ol>
+              {regionKeys > 0 && <Load frame={frame} />}
+            </div>
+            {request !== undefined && (request.arrow !== undefined || pointsAt(step.scene, 'client')) && (
+              <ClientArrow request={request} row={rowOf(request.call.region)} column={asked} layout={layout} />
+            )}
+            <div className={styles.foot}>
+              {hasSyncs && <Syncs columns={columns} frame={frame} isNarrow={layout.column < 200} />}
+              <PacketLane frame={frame} columns={columns} layout={layout} showsDelivered={pointsAt(step.scene, 'messages')} />
+            </div>
+          </div>
+        )}
+      </section>
+      <div className={styles.status}>
+        <Activity frame={frame} isAsleep={regions.every(({ isAsleep }) => isAsleep)} />
+        <FollowButton />
       </div>
-      <div className={styles.middle}>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard. */}
-        <section ref={box} className={styles.nodes} aria-label={words.nodes} tabIndex={0} data-narrow={isNarrow}>
-          {width > 0 && (
-            <NodeColumns columns={columns} layout={layout} shown={shown} syncsAt={hasSyncs ? frame : undefined} onOpen={open} />
-          )}
-        </section>
-        {regionKeys > 0 && <Load frame={frame} overview={overview} />}
-      </div>
-      <Activity frame={frame} isAsleep={regions.every(({ isAsleep }) => isAsleep)} />
-      <Legend overview={overview} hasSymbols={!segments.isRoomy} hasProgress={layout.detail === 'state'} hasSyncs={hasSyncs} />
     </section>
   );
 }
 
-/** The heat map of writes, for clusters whose regions split as they are written to. */
-function Load({ frame, overview }: { readonly frame: Frame; readonly overview: Overview }) {
-  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
-  const heat = useHeat(frame);
+/** Returns the latest request. Its outcome stays for one heartbeat interval, or while a scene points at the client. */
+function currentRequest({ marks, scene, setup }: Step, { time }: Frame): MarkOf<'request'> | undefined {
+  return marksOf(marks, 'request').findLast(
+    ({ state, call }) => state === 'waiting' || time - call.endedAt < paceOf(setup).heartbeat || pointsAt(scene, 'client'),
+  );
+}
+
+function variablesOf({ label, column, gap, row, cell, header, heat, font }: GridLayout): CSSProperties {
+  return Object.fromEntries(
+    Object.entries({ label, column, gap, row, cell, header, heat, font }).map(([name, pixels]) => [`--${name}`, `${pixels}px`]),
+  );
+}
+
+/** Scrolls a row into sight. Unlike `scrollIntoView`, it moves no ancestor. */
+function useRevealRow(box: RefObject<HTMLElement | null>, position: number, { row, rowsHeight }: GridLayout): void {
+  useLayoutEffect(() => {
+    if (box.current === null || rowsHeight <= 0) return;
+    const offset = position * row - box.current.scrollTop;
+    if (offset < 0 || offset + row > rowsHeight) box.current.scrollTop += offset - (rowsHeight - row) / 2;
+  }, [box, position, row, rowsHeight]);
+}
+
+/** The heat map of writes, for clusters whose regions split as they are written to. Its rows continue those of the regions. */
+function Load({ frame }: { readonly frame: Frame }) {
   return (
-    <figure className={styles.load}>
-      <figcaption>{words.heat}</figcaption>
-      <HeatGrid heat={heat} labels={overview.regions.map(({ region }) => names.short(region))} />
-    </figure>
+    <div className={styles.load}>
+      <HeatGrid heat={useHeat(frame)} labels={[]} />
+    </div>
   );
 }

@@ -1,63 +1,87 @@
-/** Fits the Regions view into its box: replicas shrink first, then lose their fixed slots, and only then does the view scroll. */
+/** Fits the Regions view into its box: rows and columns shrink to the least size that holds a word, and then the view scrolls. */
 
 interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** Pixels. `replica` and `row` are the smallest width and height of a replica, including the gap to the next one. */
-export const SIZES = { replica: 26, row: 20, comfortableRow: 26, column: 58, columnGap: 4, padding: 3 } as const;
-
-export interface ColumnLayout {
-  /** Replicas side by side in one column. */
-  readonly perRow: number;
-  readonly rows: number;
-  /** True: each region has the same slot in every column. False: the replicas are packed to save space. */
-  readonly hasSlots: boolean;
-  /** The level of detail of a replica. Each adds to the one before: its name, its mark, the shape of its role, its term, its applied index. */
-  readonly detail: 'name' | 'mark' | 'role' | 'term' | 'state';
+/** All lengths are pixels. */
+export interface GridLayout {
+  readonly width: number;
+  /** The widths of the regions' labels, of one node's column, and of the heat map. */
+  readonly label: number;
+  readonly column: number;
+  readonly heat: number;
+  /** From the edge of a column to its replicas. */
+  readonly gap: number;
+  /** The heights of the nodes' names, of a row, of a replica, and of the rows that are in sight. */
+  readonly header: number;
+  readonly row: number;
+  readonly cell: number;
+  readonly rowsHeight: number;
+  /** The height of the packets' lane, its number of tracks, and the height of one. */
+  readonly lane: number;
+  readonly tracks: number;
+  readonly track: number;
+  readonly font: number;
+  readonly packetFont: number;
+  /** A replica has room for two lines. */
+  readonly isTall: boolean;
+  readonly isNarrow: boolean;
 }
 
-/** The least width of a replica, in pixels, for each level of detail. */
-const DETAILS = [
-  ['state', 120],
-  ['term', 90],
-  ['role', 60],
-  ['mark', 44],
-] as const;
+export type GridParts = Partial<Record<'hasZones' | 'hasSyncs' | 'hasHeat', boolean>>;
 
-/** `size`: the space for the replicas of all columns. `mostReplicas`: the number of replicas on the fullest node. */
-export function columnLayout(size: Size, nodes: number, regions: number, mostReplicas: number): ColumnLayout {
-  const columnWidth = Math.max(SIZES.column, (size.width - (nodes - 1) * SIZES.columnGap) / nodes);
-  const width = columnWidth - 2 * SIZES.padding;
-  const mostPerRow = Math.max(1, Math.floor(width / SIZES.replica));
-  const perRowFor = (count: number, rowHeight: number) => Math.max(1, Math.ceil(count / Math.max(1, Math.floor(size.height / rowHeight))));
-  const slotsPerRow = [SIZES.comfortableRow, SIZES.row].map((height) => perRowFor(regions, height)).find((count) => count <= mostPerRow);
-  const perRow = slotsPerRow ?? Math.min(mostPerRow, perRowFor(mostReplicas, SIZES.row));
-  const hasSlots = slotsPerRow !== undefined;
-  const replicaWidth = width / perRow;
+const ROW = { least: 14, scrolling: 24, tall: 38, tallOnLarge: 56, most: 150 } as const;
+const LEAST_COLUMN = 52;
+const ARROWHEAD = 9;
+const SYNCS = 20;
+
+function clamp(least: number, value: number, most: number): number {
+  return Math.floor(Math.max(least, Math.min(most, value)));
+}
+
+export function gridLayout(
+  { width, height }: Size,
+  nodes: number,
+  regions: number,
+  { hasZones, hasSyncs, hasHeat }: GridParts = {},
+): GridLayout {
+  const [isLarge, isNarrow] = [width >= 760 && height >= 300, width < 480];
+  const label = isLarge ? 196 : isNarrow ? 66 : 108;
+  const heat = hasHeat ? Math.floor(width * 0.2) : 0;
+  const column = clamp(LEAST_COLUMN, (width - label - heat) / nodes, width);
+  const header = (isLarge || column < 105 ? 30 : 17) + (hasZones ? (isLarge ? 28 : 18) : 0);
+  const track = isLarge ? 29 : 21;
+  const space = height - header - ARROWHEAD - (hasSyncs ? SYNCS : 0) - 1;
+  const scrolls = regions * ROW.least + track > space;
+  const tracks = scrolls && isLarge ? 2 : clamp(1, (space - regions * (regions > 4 ? ROW.scrolling : 50)) / track, 3);
+  const rowsHeight = space - tracks * track;
+  const row = scrolls && isLarge ? ROW.scrolling : clamp(ROW.least, rowsHeight / regions, ROW.most);
+  const isTall = row >= (isLarge ? ROW.tallOnLarge : ROW.tall);
+  const cell = isTall ? clamp(32, row * 0.62, 80) : Math.max(ROW.least - 1, Math.round(row * 0.8));
+  const font = clamp(12, Math.min(isTall ? cell / 2.5 : cell * 0.7, column / 9.5), isLarge ? (isTall ? 22 : 16) : 14);
+  const gap = clamp(2, (column - 44) / 8, 28);
+  const lane = ARROWHEAD + tracks * track;
+  const packetFont = isLarge ? 15 : 12;
   return {
-    perRow,
-    rows: Math.max(1, Math.ceil((hasSlots ? regions : mostReplicas) / perRow)),
-    hasSlots,
-    detail: DETAILS.find(([, least]) => replicaWidth >= least)?.[0] ?? 'name',
+    width: label + nodes * column + heat,
+    label,
+    column,
+    heat,
+    gap,
+    header,
+    row,
+    cell,
+    rowsHeight,
+    lane,
+    tracks,
+    track,
+    font,
+    packetFont,
+    isTall,
+    isNarrow,
   };
-}
-
-/** Pixels of a segment of the key range: its least width, and the width from which it has room for words. */
-const SEGMENT = { least: 30, roomy: 136 } as const;
-
-export interface RangeLayout {
-  readonly perRow: number;
-  /** Segments show words instead of symbols, and their keys and epoch. */
-  readonly isRoomy: boolean;
-}
-
-/** The key range takes two rows if that avoids scrolling. */
-export function rangeLayout(width: number, regions: number): RangeLayout {
-  const fitting = Math.floor(width / SEGMENT.least);
-  const perRow = regions > fitting && regions <= 2 * fitting ? Math.ceil(regions / 2) : regions;
-  return { perRow, isRoomy: width / perRow >= SEGMENT.roomy };
 }
 
 /** Characters of a key that the key range shows. */

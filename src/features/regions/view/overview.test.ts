@@ -2,8 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readScenarioFile, runScenarioFile } from '#scenario';
 import { type Frame, LIMITS } from '#sim';
-import { columnLayout, extendWrites, keyLabel, newRegions, type Overview, overviewOf, rangeLayout } from './index.ts';
-import { SIZES } from './overview-layout.ts';
+import { extendWrites, gridLayout, keyLabel, newRegions, type Overview, overviewOf, packetsAt, refusalsBefore } from './index.ts';
 
 async function play(id: string) {
   const read = readScenarioFile(readFileSync(new URL(`../../../scenario/presets/${id}.raft`, import.meta.url), 'utf8'));
@@ -62,6 +61,7 @@ test('a move by hand shows the uninitialized replica, the joint configuration an
   expect(replicasOf(first(hasState('uninitialized')), 1)).toContain('4 uninitialized');
   const joint = first(({ regions }) => regions[0]?.isJoint === true);
   expect(replicasOf(joint, 1)).toEqual(['1 leader', '2 follower removing', '3 follower', '4 learner adding']);
+  expect(joint.regions.map(({ move }) => move)).toEqual([[2, 4], undefined]);
   expect(replicasOf(first(hasState('tombstone')), 1)).toContain('2 tombstone');
 });
 
@@ -107,30 +107,40 @@ test('columns are ordered by zone, and a node without replicas is still running'
   ]);
 });
 
+test('a packet lists one region while heartbeats travel alone, and several once they are collected', async () => {
+  const { frames } = await play('region-heartbeats');
+  const mostRegions = (step) =>
+    Math.max(...packetsAt((number) => frames[number], frames[step], 1, 200_000).map(({ regions }) => regions.length));
+  expect(mostRegions(435)).toBe(1);
+  expect(mostRegions(833)).toBeGreaterThan(1);
+});
+
+test('liveness requests to a crashed node are lost', async () => {
+  const { frames } = await play('region-liveness');
+  const packets = packetsAt((number) => frames[number], frames[415], 1).map(
+    ({ type, from, to, status }) => `${type} ${from} ${to} ${status}`,
+  );
+  expect(packets).toEqual(['liveness 1 2 lost', 'liveness 1 3 flying', 'liveness 3 2 lost']);
+});
+
+test('a retried request is traced back to the region that refused it first', async () => {
+  const { frames } = await play('region-epochs');
+  const [first] = refusalsBefore((number) => frames[number], frames[171].regions[2].calls.at(-1));
+  expect(first).toMatchObject({ region: 1, refusal: { reason: 'epoch-not-match' } });
+});
+
 describe('layout', () => {
-  test('regions keep one slot in every column while they fit', () => {
-    expect(columnLayout({ width: 1050, height: 320 }, 4, 12, 9)).toEqual({ perRow: 1, rows: 12, hasSlots: true, detail: 'state' });
-    expect(columnLayout({ width: 577, height: 200 }, 4, 12, 9)).toEqual({ perRow: 2, rows: 6, hasSlots: true, detail: 'role' });
-    expect(columnLayout({ width: 577, height: 200 }, 3, 8, 8)).toEqual({ perRow: 2, rows: 4, hasSlots: true, detail: 'term' });
-    expect(columnLayout({ width: 380, height: 90 }, 4, 12, 9)).toEqual({ perRow: 3, rows: 4, hasSlots: true, detail: 'name' });
+  const STAGE = { width: 1050, height: 420 };
+
+  test.each([2, 3, 8, 12])('%i regions fill the stage without scrolling', (regions) => {
+    const { header, row, lane, width } = gridLayout(STAGE, 4, regions);
+    expect(header + regions * row + lane).toBeGreaterThan(0.95 * STAGE.height);
+    expect(header + regions * row + lane).toBeLessThanOrEqual(STAGE.height);
+    expect(width).toBeLessThanOrEqual(STAGE.width);
   });
 
-  test('replicas are packed before the view scrolls, and never shrink below their least size', () => {
-    expect(columnLayout({ width: 1050, height: 300 }, 16, LIMITS.regions, 12)).toMatchObject({ perRow: 1, rows: 12, hasSlots: false });
-    for (const nodes of [1, 3, 9, 25, LIMITS.machines]) {
-      const { perRow, rows } = columnLayout({ width: 374, height: 100 }, nodes, LIMITS.regions, LIMITS.regions);
-      expect(perRow * rows).toBeGreaterThanOrEqual(LIMITS.regions);
-      expect(perRow * SIZES.replica).toBeLessThanOrEqual(Math.max(SIZES.column, 374 / nodes));
-    }
-  });
-
-  test('the key range takes a second row only if all regions then fit', () => {
-    expect([3, 12, 20, 64].map((regions) => rangeLayout(450, regions))).toEqual([
-      { perRow: 3, isRoomy: true },
-      { perRow: 12, isRoomy: false },
-      { perRow: 10, isRoomy: false },
-      { perRow: 64, isRoomy: false },
-    ]);
+  test('the largest cluster scrolls, and keeps room for words', () => {
+    expect(gridLayout(STAGE, LIMITS.machines, LIMITS.regions)).toMatchObject({ row: 24, column: 52, font: 12 });
   });
 
   test('long keys are shortened without splitting a character', () => {

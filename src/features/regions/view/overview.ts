@@ -1,6 +1,6 @@
 /** The model of the Regions view: the health of each region, and the replicas on each node. */
 import type { ConfState, Index, NodeId, Term } from '#raft';
-import { type Frame, leaderOf, type NodeView, nodeOf, type Operator } from '#sim';
+import { type Frame, lastIndexOf, leaderOf, type NodeView, nodeOf, type Operator } from '#sim';
 import { roleOf } from '#view/frame';
 import { pendingSplit } from '#view/log';
 import { groupsOf } from '#view/network';
@@ -11,30 +11,31 @@ import { type Region, regionsOf } from './region.ts';
  * created yet. `stale`: removed from the configuration, but still running. `removed`: removed while its node is down.
  * `tombstone`: removed and deleted.
  */
-export const REPLICA_STATES = [
-  'leader',
-  'follower',
-  'candidate',
-  'learner',
-  'uninitialized',
-  'missing',
-  'down',
-  'stale',
-  'removed',
-  'tombstone',
-] as const;
-export type ReplicaState = (typeof REPLICA_STATES)[number];
+export type ReplicaState =
+  | 'leader'
+  | 'follower'
+  | 'pre-candidate'
+  | 'candidate'
+  | 'learner'
+  | 'uninitialized'
+  | 'missing'
+  | 'down'
+  | 'stale'
+  | 'removed'
+  | 'tombstone';
 
 export interface Replica {
   readonly region: number;
-  /** The position of the region in key order, from 0. */
-  readonly position: number;
+  readonly node: NodeId;
   readonly state: ReplicaState;
   /** Set while an operator or a joint configuration adds or removes this replica. */
   readonly change: 'adding' | 'removing' | undefined;
   readonly isAsleep: boolean;
   readonly term: Term;
+  readonly vote: NodeId;
+  readonly last: Index;
   readonly applied: Index;
+  readonly epoch: Region['epoch'];
 }
 
 export interface NodeColumn {
@@ -55,6 +56,8 @@ export interface RegionSummary extends Pick<Region, 'region' | 'from' | 'to' | '
   readonly isJoint: boolean;
   readonly isAsleep: boolean;
   readonly operator: Operator | undefined;
+  /** The nodes between which a replica or the leadership is moving. */
+  readonly move: readonly [from: NodeId, to: NodeId] | undefined;
   /** The key of a split that is in the leader's log and not applied yet. */
   readonly splitKey: string | undefined;
   /** The keys stored by the leader, or else by the replica that has applied the most. */
@@ -73,7 +76,7 @@ type Partitions = readonly (readonly NodeId[])[];
 export function overviewOf(frame: Frame, zones: readonly number[]): Overview {
   const partitions = groupsOf(frame.nodes.length, frame.links);
   const replicas = frame.nodes.map((): Replica[] => []);
-  const regions = regionsOf(frame).map((region, position) => {
+  const regions = regionsOf(frame).map((region) => {
     const group = frame.regions?.[region.region - 1] as Frame;
     const newest = newestReplica(group);
     const conf = newest?.conf ?? initialConf(region);
@@ -81,9 +84,20 @@ export function overviewOf(frame: Frame, zones: readonly number[]): Overview {
     for (const node of group.nodes) {
       const state = replicaState(node, region, conf, operator);
       if (state === undefined) continue;
-      const { id, term, applied } = node;
+      const { id, term, vote, applied, log, member } = node;
       const isAsleep = region.members[id - 1]?.isAsleep ?? false;
-      replicas[id - 1]?.push({ region: region.region, position, state, change: changeOf(id, conf, operator), isAsleep, term, applied });
+      replicas[id - 1]?.push({
+        region: region.region,
+        node: id,
+        state,
+        change: changeOf(id, conf, operator),
+        isAsleep,
+        term,
+        vote,
+        last: lastIndexOf(log),
+        applied,
+        epoch: member?.info?.epoch,
+      });
     }
     const { from, to, leader, epoch, members } = region;
     const running = members.filter((member) => member !== undefined && nodeOf(group.nodes, member.node)?.health === 'up');
@@ -97,6 +111,7 @@ export function overviewOf(frame: Frame, zones: readonly number[]): Overview {
       isJoint: conf.votersOutgoing.length > 0,
       isAsleep: running.length > 0 && running.every((member) => member?.isAsleep),
       operator,
+      move: moveOf(leader, conf, operator),
       splitKey: leader === 0 ? undefined : newest && pendingSplit(newest),
       keys: [...(newest?.pairs.keys() ?? [])].sort(),
     };
@@ -137,11 +152,19 @@ function replicaState(node: NodeView, region: Region, conf: ConfState, operator:
     case 'down':
     case 'stopped':
       return 'down';
-    case 'pre-candidate':
-      return 'candidate';
     default:
       return member.role;
   }
+}
+
+function moveOf(leader: NodeId, { voters, votersOutgoing }: ConfState, operator: Operator | undefined): RegionSummary['move'] {
+  const {
+    remove = votersOutgoing.find((id) => !voters.includes(id)),
+    add = voters.find((id) => votersOutgoing.length > 0 && !votersOutgoing.includes(id)),
+    lead,
+  } = operator?.goal ?? {};
+  if (lead !== undefined) return [leader, lead];
+  return remove === undefined || add === undefined ? undefined : [remove, add];
 }
 
 function changeOf(node: NodeId, { voters, votersOutgoing }: ConfState, operator: Operator | undefined): Replica['change'] {

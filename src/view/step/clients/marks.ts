@@ -9,6 +9,7 @@ import { valueLines } from '../../log/contents.ts';
 import type { FirstPageCatalogue } from '../../text/catalogue.ts';
 import { factOf } from '../context.ts';
 import { type Mark, type RequestLines, type RequestState, tag } from '../mark.ts';
+import { callsOfAllRegions, type RegionCall } from '../regions/calls.ts';
 import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
 
@@ -22,7 +23,7 @@ export function requestState({ status, result }: ClientCall): RequestState {
 const MAX_REQUESTS = 2;
 
 /** Returns the requests for the client, oldest first: those that wait and the one that ended last, as far as there is room. */
-export function shownRequests(calls: readonly ClientCall[]): readonly ClientCall[] {
+export function shownRequests(calls: readonly RegionCall[]): readonly RegionCall[] {
   const ended = calls.filter(({ status }) => status !== 'pending');
   const latest = ended.reduce((best, call) => (best === undefined || call.endedAt >= best.endedAt ? call : best), ended[0]);
   const waiting = calls.filter(({ status }) => status === 'pending');
@@ -33,18 +34,22 @@ export function shownRequests(calls: readonly ClientCall[]): readonly ClientCall
 }
 
 export function requestMarks({ frame, scene, subject, history, setup }: MarkContext): readonly Mark[] {
-  return shownRequests(frame.calls).map((call) => {
-    const state = history.isStale(call.call) ? 'stale' : requestState(call);
+  return shownRequests(callsOfAllRegions(frame, setup.callTimeout)).map((call) => {
+    const own = frame.regions?.[(call.region ?? 1) - 1] ?? frame;
+    const isShown = own.calls === frame.calls;
+    const state = isShown && history.isStale(call.call) ? 'stale' : requestState(call);
     // The response stays for as long as a message is in flight, so that playback shows it.
     const isFresh =
       subject.requests.includes(call.call) || pointsAt(scene, 'client') || frame.time - call.endedAt < paceOf(setup).flight / 2;
-    const arrow = state === 'waiting' ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
-    const wordings = (text: FirstPageCatalogue): readonly RequestLines[] => requestWordings(text, frame, call, state);
+    const arrow =
+      call.status === 'pending' && call.result === undefined ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
+    const wordings = (text: FirstPageCatalogue): readonly RequestLines[] => requestWordings(text, own, call, state);
     return {
       shape: 'request',
       node: call.node,
       state,
-      arrow,
+      call,
+      arrow: isShown ? arrow : undefined,
       wordings,
       describe: (text) => text.marks.request.at(call.node, wordings(text)[0]?.join(' ') ?? ''),
     };
@@ -59,7 +64,7 @@ function requestWordings(text: FirstPageCatalogue, frame: Frame, call: ClientCal
   const name = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, REQUEST_LETTERS) : shorten(op.key, REQUEST_LETTERS)}`;
   if (state === 'waiting')
     return [
-      [`${name}:`, waitText(text, frame, call)],
+      [`${name}:`, result !== undefined ? words.retries : waitText(text, frame, call)],
       [`${name}:`, words.waits],
     ];
   if (state === 'failed' || state === 'unknown') return [[name, `→ ${words[state]}`]];

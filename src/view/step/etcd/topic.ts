@@ -7,6 +7,7 @@ import { failureText } from '../../narrate/failure.ts';
 import { type Clauses, type Context, factOf, say, sentences, withOutcomes } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import type { StepGroup, Topic } from '../topic.ts';
+import { outputText } from './store.ts';
 
 const MESSAGES: MessageNarrators = { gRPC: ({ t, id, text }, { from, type }) => say(t.receives(id, type, from), text.reasons.aboveRaft()) };
 
@@ -48,7 +49,7 @@ function narrateEtcdProcess(context: Context): Clauses | undefined {
 
 /** A client that goes on, or has its answer, has more to tell than the clock that let it. `way`: the endpoints that it tried. */
 function narrateClient(context: Context, way: readonly string[]): Clauses | undefined {
-  const { frame, text, id } = context;
+  const { frame, text } = context;
   const isTimer = frame.event.type === 'timer';
   // A client may go on in the same event as a heartbeat that changes nothing.
   const isIdleBeat =
@@ -57,8 +58,8 @@ function narrateClient(context: Context, way: readonly string[]): Clauses | unde
     (['term', 'lead', 'commit'] as const).every((field) => context.before?.[field] === context.after?.[field]);
   if (!isTimer && !isIdleBeat) return undefined;
   if (isTimer && way[0] !== undefined) return say(way[0], text.reasons.endpointsInTurn());
-  const printed = factOf(context, 'Printed');
-  return printed && say(text.story.headline.printed(id, printed.text.trim().replaceAll(/\s*\n\s*/g, ' · ')));
+  const output = outputText(context);
+  return output === undefined ? undefined : say(output);
 }
 
 /** Words and letters of a command or an answer that a headline has room for. */

@@ -1,8 +1,9 @@
 /** Multi-Raft: replicas that come and go, splits, and redirected clients. */
 
 import type { ClientCall, Refused } from '#sim';
+import { factSentences } from '../../narrate/facts.ts';
 import { opText } from '../../narrate/request.ts';
-import { type Clauses, type Context, factOf, say } from '../context.ts';
+import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
 import type { Topic } from '../topic.ts';
 
 export const REGIONS: Topic = {
@@ -25,8 +26,23 @@ export const REGIONS: Topic = {
         : undefined)
     );
   },
-  subject: ({ frame: { regions, number } }) => regions && { region: regions.findIndex((each) => each.number === number) + 1 || undefined },
+  subject: ({ frame: { regions, number } }) => {
+    const acting = regions?.flatMap((each, position) => (each.number === number ? position + 1 : []));
+    return acting?.length === 1 && number > 0 ? { region: acting[0] } : undefined;
+  },
   summaries: { split: ({ run, words, first }) => words.split(factOf({ frame: run.frame(first.frame) }, 'SplitOff')?.key ?? '') },
+};
+
+/** A split, and a write that it made void, matter more than the commit that applied them. */
+export const SPLITS: Topic = {
+  amend: (context, clauses) => {
+    const { t, text, id } = context;
+    const [split, passed] = [factOf(context, 'SplitOff'), factOf(context, 'EpochPassed')];
+    const fact = split ?? passed;
+    if (fact === undefined || context.frame.event.type !== 'deliver') return clauses;
+    const result = fact.type === 'SplitOff' ? t.appliesSplit(id, fact.key) : t.skipsStaleEntry(id, fact.index);
+    return { ...clauses, result, cause: sentences(context, ...factSentences(text, [fact]), clauses.result ?? clauses.what) };
+  },
 };
 
 /** Tells a liveness round from a round of the placement driver: only the former replaces `support`. */

@@ -209,6 +209,9 @@ export const EVENTS_EN = {
     region === 0
       ? 'The placement driver receives reports.'
       : `${ref.Node(node)} handles an event of region ${region}. This region is not affected.`,
+  inRegion: (region: number, sentence: string) => `Region ${region}: ${sentence}`,
+  appliesSplit: (node: NodeId, key: string) => `${ref.Node(node)} applies the split at ${key}.`,
+  skipsStaleEntry: (node: NodeId, index: Index) => `${ref.Node(node)} skips ${ref.entry(index)}, whose epoch is stale.`,
   supports: () => 'The nodes exchange liveness support messages.',
   splitsItself: (node: NodeId, key: string) => `${ref.Node(node)} splits the region at ${key}.`,
   splitsItselfBecause: (keys: number, most: number) => `The region has ${keys} keys, above the limit of ${most}.`,

@@ -62,6 +62,7 @@ export const MARKS_EN = {
     majority: 'waits for a majority',
     apply: (index: Index) => `waits for entry ${index}`,
     leader: 'waits for the leader',
+    retries: 'will retry',
     silence: 'no response yet',
     ok: 'ok',
     notFound: 'not found',

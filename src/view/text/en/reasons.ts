@@ -1,6 +1,7 @@
 /** English: why a member did what it did, and what that changed. Each is a sentence that stands behind one of events.ts. */
 
 import type { ConfState, EntryId, Index, NodeId, ProgressState, SnapshotRefusal, Term } from '#raft';
+import type { StoreChange } from '#sim';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
 
@@ -186,6 +187,27 @@ export const REASONS_EN = {
     `In etcd, a heartbeat reply only shows that ${ref.node(from)} is reachable. The leader then sends entries that are still unacknowledged.`,
   aliveSo: () => 'Nothing else changes.',
   unpaused: (to: NodeId) => `Replication to ${ref.node(to)} resumes.`,
+  store: {
+    newRevision: (node: NodeId, revision: number) => `${ref.Node(node)} creates revision ${revision}.`,
+    reachesRevision: (node: NodeId, revision: number) => `${ref.Node(node)} reaches revision ${revision}.`,
+    watchStarts: (key: string, revision: number) => `A client watches ${key || 'all keys'} from revision ${revision}.`,
+    watchReplays: (from: number, to: number) => `The watch replays ${from === to ? `revision ${to}` : `revisions ${from} to ${to}`}.`,
+    watchReceives: (revision: number) => `The watch receives revision ${revision}.`,
+    grant: (node: NodeId, ttl: number) => `${ref.Node(node)} stores a lease of ${ttl} s.`,
+    expiry: (node: NodeId, keys: string) => `${keys === '' ? 'A lease' : `The lease of ${keys}`} expires on ${ref.node(node)}.`,
+    revoke: (node: NodeId, keys: string) => `${ref.Node(node)} revokes a lease${keys === '' ? '' : ` and deletes ${keys}`}.`,
+    compaction: (node: NodeId, revision: number) => `${ref.Node(node)} compacts the revisions before ${revision}.`,
+    alarm: (node: NodeId, name: string) => `${ref.Node(node)} raises the alarm ${name}.`,
+    disarm: (node: NodeId, name: string) => `${ref.Node(node)} disarms the alarm ${name}.`,
+    readServed: 'The leader has sent the read index, and this member has applied that far.',
+    output: 'This is the output of a command in its terminal.',
+    why: {
+      'watch-start': 'A member serves a watch from its own store, without a log entry.',
+      'watch-event': 'A watch gets the changes of its keys in the order of their revisions.',
+      expiry: 'It was not renewed in time, so the leader proposes to revoke it.',
+      'store-compaction': 'They can no longer be read or watched.',
+    } as Partial<Record<StoreChange['kind'], string>>,
+  },
   aboveRaft: () => 'This is an RPC between etcd servers, outside Raft: a client request or its response.',
   readNeedsCommit: (term: Term) =>
     `It has not committed an entry from its current term ${term} yet, so it does not know which entries are committed.`,

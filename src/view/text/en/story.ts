@@ -50,6 +50,9 @@ export const STORY_EN = {
     write: (what: string, node: NodeId) => `A client writes ${what} to ${ref.node(node)}`,
     typed: (node: NodeId, line: string) => `At ${ref.node(node)}: ${line}`,
     printed: (node: NodeId, line: string) => `${ref.Node(node)} responds: ${line}`,
+    leaseExpires: 'A lease expires',
+    alarm: 'An alarm is raised',
+    storeCompacted: 'Old revisions are compacted',
     printedTable: (node: NodeId) => `${ref.Node(node)} responds with a table`,
     /** A broken rule can commit without a majority, and a program may hide its count. */
     commit: (what: string, have: number, of: number) => `${what} is committed${2 * have > of ? ': a majority has it' : ''}`,

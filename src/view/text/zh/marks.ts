@@ -63,6 +63,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
     majority: '等待多数派',
     apply: (index) => `等待条目 ${index}`,
     leader: '等待领导者',
+    retries: '即将重试',
     silence: '尚无响应',
     ok: '成功',
     notFound: '不存在',

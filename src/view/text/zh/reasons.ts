@@ -136,6 +136,27 @@ const APPENDS = {
 } satisfies Partial<Reasons>;
 
 const READS = {
+  store: {
+    newRevision: (node, revision) => `${ref.node(node)} 生成修订版本 ${revision}。`,
+    reachesRevision: (node, revision) => `${ref.node(node)} 到达修订版本 ${revision}。`,
+    watchStarts: (key, revision) => `客户端从修订版本 ${revision} 开始 watch ${key || '所有键'}。`,
+    watchReplays: (from, to) => `watch 重放修订版本 ${from === to ? to : `${from} 到 ${to}`}。`,
+    watchReceives: (revision) => `watch 收到修订版本 ${revision}。`,
+    grant: (node, ttl) => `${ref.node(node)} 保存一个 ${ttl} 秒的租约。`,
+    expiry: (node, keys) => `${keys === '' ? '一个' : `${keys} 的`}租约在${ref.node(node)} 上过期。`,
+    revoke: (node, keys) => `${ref.node(node)} 撤销租约${keys === '' ? '' : `并删除 ${keys}`}。`,
+    compaction: (node, revision) => `${ref.node(node)} 压缩 ${revision} 之前的修订版本。`,
+    alarm: (node, name) => `${ref.node(node)} 触发告警 ${name}。`,
+    disarm: (node, name) => `${ref.node(node)} 解除告警 ${name}。`,
+    readServed: '领导者已发来读索引，该成员也已应用到该位置。',
+    output: '这是其终端中一条命令的输出。',
+    why: {
+      'watch-start': '成员用自己的存储处理 watch，不需要日志条目。',
+      'watch-event': 'watch 按修订版本的顺序收到其键的变更。',
+      expiry: '租约没有及时续期，因此领导者提议撤销它。',
+      'store-compaction': '这些版本不能再被读取或 watch。',
+    },
+  },
   aboveRaft: () => '这是 etcd 服务器之间的 RPC，不经过 Raft：客户端请求或其响应。',
   readNeedsCommit: (term) => `它尚未提交当前任期 ${term} 的条目，因此不知道哪些条目已提交。`,
   readParked: () => '读请求等待这次提交。',

@@ -26,7 +26,7 @@ function fragmentOf({ of }: CourseRun, { scenario, frame, step: { view, inside, 
   const preset = PRESETS.find(({ text }) => text === of.source);
   const named = { ...scenario, name: preset?.id ?? scenario.name };
   const shown = inside === undefined ? view : ({ name: 'inside', target: inside.node } as const);
-  return encodeLink({ scenario: named, step: frame, ...(shown && { view: shown }), ...(region && { region }) }, () => preset && named);
+  return encodeLink({ scenario: named, step: frame, ...(shown && { view: shown }), region: region ?? 1 }, () => preset && named);
 }
 
 export function HandoutLesson({ source, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {

@@ -43,7 +43,7 @@ export class Shown {
     const parts: unknown[] = [replica.store.revision, replica.store.compacted, file.size, file.inUse, quota];
     for (const { alarm } of replica.alarms.get()) parts.push(alarm);
     for (const { id, ttl, keys } of replica.leases.first(MOST)) {
-      parts.push(id, ttl, lessor.endOf(id));
+      parts.push(id, ttl, Number(lessor.isRevoking(id)), lessor.endOf(id));
       for (const key of first(keys)) parts.push(key);
     }
     for (const { key, rangeEnd, next } of first(watches)) parts.push(key, rangeEnd, next);
@@ -61,9 +61,14 @@ export class Shown {
         id: id.toString(16).padStart(16, '0'),
         ttl,
         end: lessor.endOf(id),
+        isExpired: lessor.isRevoking(id),
         keys: first(keys).map(textOfBytes),
       })),
-      watches: first(watches).map(({ key, rangeEnd, next }) => ({ key: textOfBytes(key), rangeEnd: textOfBytes(rangeEnd), next })),
+      watches: first(watches).map(({ key, rangeEnd, ...revisions }) => ({
+        key: textOfBytes(key),
+        rangeEnd: textOfBytes(rangeEnd),
+        ...revisions,
+      })),
       clock,
       electionTick: this.electionTick,
       acknowledged: this.server.acknowledged.splice(0),

@@ -44,6 +44,11 @@ export class Lessor {
     return (this.ends.get(id) ?? Number.POSITIVE_INFINITY) <= now;
   }
 
+  /** True once this member has proposed to revoke the expired lease. */
+  isRevoking(id: LeaseId): boolean {
+    return this.askedAt.has(id);
+  }
+
   /** Gives the seconds that it lives from now on; 0: there is no such lease. */
   renew(id: LeaseId, now: number): number {
     this.follow(id, now);

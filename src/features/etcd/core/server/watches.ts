@@ -45,6 +45,9 @@ export interface WatchResponse {
 export interface WatchPlace extends Span {
   /** The first revision that it has not seen. */
   readonly next: Revision;
+  readonly start: Revision;
+  /** The revision of its latest event; 0 if it has had none. */
+  readonly sent: Revision;
 }
 
 interface Watch {
@@ -52,6 +55,8 @@ interface Watch {
   readonly id: number;
   /** The first revision that it has not seen. */
   next: Revision;
+  readonly start: Revision;
+  sent: Revision;
   isSynced: boolean;
   /** Cancelled by a compaction, and not yet by the client: it keeps its id. */
   isLost: boolean;
@@ -102,7 +107,13 @@ export class WatchStream {
 
   /** What is watched, and how far each watch is. */
   get places(): readonly WatchPlace[] {
-    return [...this.watches.values()].map(({ request, next }) => ({ key: request.key, rangeEnd: request.rangeEnd, next }));
+    return [...this.watches.values()].map(({ request, next, start, sent }) => ({
+      key: request.key,
+      rangeEnd: request.rangeEnd,
+      next,
+      start,
+      sent,
+    }));
   }
 
   create(request: WatchRequest): void {
@@ -116,7 +127,7 @@ export class WatchStream {
     const { startRevision } = request;
     const isSynced = startRevision === 0 || startRevision > revision;
     const next = isSynced ? Math.max(startRevision, revision + 1) : startRevision;
-    this.watches.set(id, { request, id, next, isSynced, isLost: false, heardAt: this.now });
+    this.watches.set(id, { request, id, next, start: next, sent: 0, isSynced, isLost: false, heardAt: this.now });
     this.send({ ...NOTHING, watchId: id, revision, created: true });
   }
 
@@ -196,6 +207,7 @@ export class WatchStream {
       .map((change) => this.eventOf(change, prevKv));
     if (events.length === 0) return;
     watch.heardAt = this.now;
+    watch.sent = events.at(-1)?.kv.modRevision ?? revision;
     const pieces = request.fragment ? inPieces(events, this.mostBytes) : [events];
     for (const [i, piece] of pieces.entries()) {
       this.send({ ...NOTHING, watchId: id, revision, fragment: i < pieces.length - 1, events: piece });

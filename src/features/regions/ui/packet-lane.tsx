@@ -1,0 +1,102 @@
+/** The packets under the columns. Each travels along an arrow from its sender to its receiver, and lists its regions. */
+import type { CSSProperties } from 'react';
+import type { NodeId } from '#raft';
+import { type Frame, paceOf } from '#sim';
+import { useWords } from '#ui/feature-text.ts';
+import { useSession, useSessionState, useSetup, useShownTime } from '#ui/session-context.tsx';
+import { messageKind } from '#view/frame';
+import { REGIONS_WORDS } from '../text/index.ts';
+import { type GridLayout, type NodeColumn, onTracks, type Packet, packetsAt } from '../view/index.ts';
+import styles from './regions-view.module.css';
+
+/** Regions that a packet lists before it counts the rest. */
+const LISTED_REGIONS = 4;
+/** The most packets that are considered for the tracks. */
+const MAX_PACKETS = 24;
+/** Pixels between the vertical lines of two tracks. */
+const STAGGER = 9;
+
+interface LaneProps {
+  readonly frame: Frame;
+  readonly columns: readonly NodeColumn[];
+  readonly layout: GridLayout;
+  /** Also shows the packets of the last heartbeat interval. */
+  readonly showsDelivered: boolean;
+}
+
+export function PacketLane({ frame, columns, layout, showsDelivered }: LaneProps) {
+  const session = useSession();
+  const { overview: words, regions: names, messageName } = useWords(REGIONS_WORDS);
+  const shown = useSessionState((state) => state.region);
+  const now = useShownTime(frame);
+  const { heartbeat } = paceOf(useSetup());
+  const packets = packetsAt((number) => session.frame(number), frame, shown, showsDelivered ? heartbeat : 0);
+  const { track: height, tracks, packetFont: font } = layout;
+  const centerOf = (id: NodeId): number => layout.label + (columns.findIndex(({ node }) => node === id) + 0.5) * layout.column;
+  const candidates = packets.slice(0, MAX_PACKETS).map((packet) => {
+    const { type, status, regions } = packet;
+    const name = type === 'mixed' || type === 'liveness' ? words.packetTypes[type] : messageName(type);
+    const title = status === 'flying' ? name : status === 'delivered' ? `${name} ✓` : words.packetStatus[status](name);
+    const rest = regions.length - LISTED_REGIONS;
+    const chips = [...regions.slice(0, LISTED_REGIONS).map(names.short), ...(rest > 0 ? [`+${rest}`] : [])];
+    const width = font * (1 + textWidth(title) + chips.reduce((sum, chip) => sum + textWidth(chip) + 0.8, 0));
+    const [from, to] = [centerOf(packet.from), centerOf(packet.to)];
+    const travel = Math.max(0, Math.abs(to - from) - width - 2 * STAGGER * (tracks + 1));
+    const center = (from + to) / 2 + Math.sign(to - from) * travel * (progressOf(packet, now) - 0.5);
+    const x = Math.max(0, Math.min(layout.width - width, center - width / 2));
+    return { packet, title, chips, width, from, to, x, left: Math.min(from, to, x), right: Math.max(from, to, x + width) };
+  });
+  const placed = onTracks(candidates, tracks);
+  const hidden = packets.length - placed.length;
+  const hasRoomToCount = placed.every(({ left, track }) => track > 0 || left >= layout.label);
+  return (
+    <div className={styles.lane} style={{ height: layout.lane, fontSize: font }}>
+      <svg width={layout.width} height={layout.lane} aria-hidden="true">
+        {placed.map(({ packet, from, to, track }) => {
+          const inset = Math.sign(to - from) * STAGGER * (tracks - track - 0.4);
+          return (
+            <g key={packet.id} style={toneOf(packet)} data-status={packet.status}>
+              <path d={`M${from + inset} 0V${layout.lane - (tracks - track - 0.5) * height}H${to - inset}V6`} fill="none" />
+              {packet.status === 'lost' ? (
+                <path d={`M${to - inset - 4} 1l8 8m0-8l-8 8`} />
+              ) : (
+                <path d={`M${to - inset} 0l-5 9h10Z`} stroke="none" />
+              )}
+            </g>
+          );
+        })}
+      </svg>
+      {placed.map(({ packet, title, chips, width, x, track }) => (
+        <p
+          key={packet.id}
+          className={styles.packet}
+          style={{ ...toneOf(packet), left: x, bottom: (tracks - track - 1) * height + 1, width, height: height - 3 }}
+          title={words.packet(packet.from, packet.to, packet.regions.map(names.short).join(', ') || title)}
+          data-packet={packet.status}
+        >
+          {title}
+          {chips.map((chip) => (
+            <b key={chip}>{chip}</b>
+          ))}
+        </p>
+      ))}
+      {hidden > 0 && hasRoomToCount && <p className={styles.more}>{layout.isNarrow ? `+${hidden}` : words.morePackets(hidden)}</p>}
+    </div>
+  );
+}
+
+/** Estimates the width of a text, in ems. */
+function textWidth(text: string): number {
+  return [...text].reduce((sum, character) => sum + (character > '~' ? 1 : 0.56), 0);
+}
+
+function progressOf({ status, sentAt, due }: Packet, now: number): number {
+  if (status === 'held' || status === 'lost' || due === sentAt) return 0.5;
+  return status === 'flying' ? Math.max(0, Math.min(1, (now - sentAt) / (due - sentAt))) : 1;
+}
+
+function toneOf({ type, status }: Packet): CSSProperties {
+  const kind = type === 'mixed' ? 'append' : type === 'liveness' ? 'read' : messageKind(type);
+  const hasFailed = status === 'lost' || status === 'ignored';
+  return { '--tone': hasFailed ? 'var(--violation)' : `var(--message-${kind})` } as CSSProperties;
+}

@@ -1,0 +1,144 @@
+/** One region of the Regions view: its name and key range, its replicas, and a split or a move that is under way. */
+import { memo } from 'react';
+import { chooseView } from '#ui/current-view.ts';
+import { useWords } from '#ui/feature-text.ts';
+import { useSession } from '#ui/session-context.tsx';
+import { REGIONS_WORDS } from '../text/index.ts';
+import { type Detail, type GridLayout, keyLabel, type RegionSummary, type Replica } from '../view/index.ts';
+import styles from './regions-view.module.css';
+
+/** Characters of keys that a label lists before it only counts them. */
+const LISTED_KEYS = 14;
+/** Pixels of a replica that has room for a role and a number in one line. */
+const WIDE_REPLICA = 125;
+
+interface RowProps {
+  readonly summary: RegionSummary;
+  /** One for each column. */
+  readonly replicas: readonly (Replica | undefined)[];
+  readonly layout: GridLayout;
+  readonly isShown: boolean;
+  /** It has just been split off the row above. */
+  readonly isNew: boolean;
+  readonly detail: Detail | undefined;
+}
+
+/** Most events change one region or none, so a row is compared by its content. */
+export const RegionRow = memo(
+  function RegionRow(props: RowProps) {
+    const { overview: words } = useWords(REGIONS_WORDS);
+    const { summary, replicas, layout, isShown, isNew, detail } = props;
+    const splitKey = summary.splitKey ?? (isNew ? summary.from : undefined);
+    const isPending = summary.splitKey !== undefined;
+    return (
+      <li className={styles.row} data-shown={isShown}>
+        <Label {...props} />
+        <i className={styles.line} style={{ width: replicas.length * layout.column }} />
+        {replicas.map(
+          (replica, column) =>
+            replica && <ReplicaButton key={replica.node} replica={replica} column={column} layout={layout} detail={detail} />,
+        )}
+        <MoveArrow {...props} />
+        {splitKey !== undefined && (
+          <p className={styles.split} data-pending={isPending}>
+            {layout.row - layout.cell >= 14 && <b>{(isPending ? words.splitting : words.split)(keyLabel(splitKey).text)}</b>}
+          </p>
+        )}
+      </li>
+    );
+  },
+  (before, after) => JSON.stringify(before) === JSON.stringify(after),
+);
+
+function Label({ summary, layout, isShown }: RowProps) {
+  const session = useSession();
+  const { overview: words, regions: names, placement } = useWords(REGIONS_WORDS);
+  const { region, from, to, leader, available, voters, health, operator, keys, isJoint } = summary;
+  const description = [
+    names.region(region),
+    names.keys(from, to),
+    names.leader(leader),
+    words.available(available, voters),
+    ...(operator === undefined ? [] : [placement.goal(operator)]),
+  ].join(', ');
+  const contents = keys.length === 0 ? '' : keys.join(', ').length <= LISTED_KEYS ? words.keyList(keys) : words.keyCount(keys.length);
+  const status = isJoint ? words.joint : health === 'healthy' ? contents : words.up(available, voters);
+  const isBrief = layout.label < (layout.isTall ? 100 : 170);
+  return (
+    <button
+      type="button"
+      className={styles.label}
+      title={words.choose(description)}
+      aria-label={description}
+      aria-current={isShown}
+      data-low=""
+      data-health={health}
+      onClick={() => session.chooseRegion(session.store.getState().chosenRegion === region ? null : region)}
+    >
+      <b data-region={region}>{layout.isNarrow && !layout.isTall ? names.short(region) : names.region(region)}</b>
+      <span>{(isBrief ? words.briefRange : words.range)(keyLabel(from).text, keyLabel(to).text)}</span>
+      {layout.row >= 3.6 * layout.font && <span>{status}</span>}
+    </button>
+  );
+}
+
+/** Not a tab stop: the label chooses the same region by keyboard. */
+function ReplicaButton({
+  replica,
+  column,
+  layout,
+  detail,
+}: Pick<RowProps, 'layout' | 'detail'> & { readonly replica: Replica; readonly column: number }) {
+  const session = useSession();
+  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
+  const { region, node, state, change, isAsleep, term, vote, last, applied, epoch } = replica;
+  const mark = change ?? (isAsleep ? 'asleep' : undefined);
+  const exists = state !== 'missing' && state !== 'tombstone';
+  const description = [words.replica(region, node, words.states[state]), exists && words.progress(term, applied), mark && words.marks[mark]]
+    .filter(Boolean)
+    .join(', ');
+  const width = layout.column - 2 * layout.gap;
+  const numbers = {
+    term: words.term(term, layout.isTall && width >= 95 ? vote : 0),
+    last: words.last(last),
+    applied: words.applied(applied),
+    epoch: epoch && names.epoch(epoch.members, epoch.keys),
+  };
+  const note = (exists && detail && numbers[detail]) || (mark && words.marks[mark]);
+  return (
+    <button
+      type="button"
+      className={styles.replica}
+      style={{ left: layout.label + column * layout.column + layout.gap }}
+      tabIndex={-1}
+      data-low=""
+      title={words.open(description)}
+      aria-label={description}
+      data-state={state}
+      data-mark={mark}
+      onClick={() => {
+        session.chooseRegion(region);
+        chooseView(session, { name: 'cluster' });
+      }}
+    >
+      <b>{(width < 90 && words.briefStates[state]) || words.states[state]}</b>
+      {note && (layout.isTall || width >= WIDE_REPLICA) && <span>{note}</span>}
+    </button>
+  );
+}
+
+/** An arrow from the replica that leaves to the one that replaces it, or from the leader to its successor. It passes under the replicas between them. */
+function MoveArrow({ summary: { move }, replicas, layout: { label, column, gap, row, cell } }: RowProps) {
+  const [from = -1, to = -1] = move?.map((node) => replicas.findIndex((replica) => replica?.node === node)) ?? [];
+  if (from < 0 || to < 0 || from === to) return null;
+  const sign = Math.sign(to - from);
+  const [start, end] = [label + (from + 0.5 + sign / 2) * column, label + (to + 0.5 - sign / 2) * column];
+  const [middle, head] = [row / 2, Math.min(9, row / 3)];
+  const detour = start === end ? '' : `H${start}V${middle + cell / 2 + (row - cell) / 4}H${end - sign * 2}V${middle}`;
+  return (
+    <svg className={styles.move} width={label + replicas.length * column} height={row} data-move={move?.join(' ')} aria-hidden="true">
+      <path d={`M${start - sign * gap} ${middle}${detour}H${end + sign * (gap - head)}`} fill="none" />
+      <path d={`M${end + sign * (gap + 2)} ${middle}l${-sign * head * 1.6} ${-head}v${2 * head}Z`} stroke="none" />
+    </svg>
+  );
+}

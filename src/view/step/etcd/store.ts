@@ -1,0 +1,72 @@
+/** The store of an etcd member, and the results of commands. They become the headline; the Raft event that carried them is the reason. */
+
+import { type StoreChange, storeChanges } from '#sim';
+import { shorten } from '../../log/cell-text.ts';
+import { type Context, MAX_WRITE_LETTERS, sentences } from '../context.ts';
+import type { Topic } from '../topic.ts';
+
+export const ETCD_STORE: Topic = {
+  amend: (context, clauses) => {
+    const { before, after, command } = context;
+    const changes = storeChanges(before?.server, after?.server);
+    const output = command === undefined ? outputText(context) : undefined;
+    const texts = changes.slice(0, MAX_CHANGES).map((change) => changeText(context, change));
+    const [headline, ...others] = output === undefined || changes[0]?.kind === 'watch-event' ? texts : [...texts, output];
+    if (headline === undefined || headline === clauses.what) return clauses;
+    const effect = sentences(context, ...others, changes[0] && context.text.reasons.store.why[changes[0].kind]);
+    if (command !== undefined || before?.state !== after?.state || before?.health !== after?.health)
+      return { ...clauses, effect: sentences(context, clauses.effect, headline, effect) };
+    const raftEvent = clauses.result ?? clauses.what;
+    if (before?.commit !== after?.commit) return { ...clauses, result: headline, cause: sentences(context, effect, raftEvent) };
+    const isRead = context.message?.type === 'MsgReadIndexResp' && output !== undefined;
+    const because = effect ?? (isRead ? context.text.reasons.store.readServed : context.text.reasons.store.output);
+    return { ...clauses, what: headline, result: undefined, because, details: sentences(context, raftEvent, clauses.details) };
+  },
+  summaries: {
+    expiry: ({ words }) => words.leaseExpires,
+    alarm: ({ words }) => words.alarm,
+    'store-compaction': ({ words }) => words.storeCompacted,
+  },
+};
+
+const MAX_CHANGES = 3;
+const MAX_OUTPUT_LETTERS = 70;
+
+/** Returns what the event printed, as one sentence. */
+export function outputText({ frame, id, text: { story } }: Context): string | undefined {
+  const output = frame.facts
+    .flatMap((fact) => (fact.type === 'Printed' ? fact.text : []))
+    .join('')
+    .trim();
+  if (output === '') return undefined;
+  // etcdctl logs a line of JSON before its error message.
+  const line = (/^Error: .*/m.exec(output)?.[0] ?? output).replaceAll(/\s*\n\s*/g, ' · ').replace(/\.$/, '');
+  return story.sentence(
+    output.startsWith('+-') ? story.headline.printedTable(id) : story.headline.printed(id, shorten(line, MAX_OUTPUT_LETTERS)),
+  );
+}
+
+function changeText(context: Context, change: StoreChange): string {
+  const { id, text, after, previous } = context;
+  const words = text.reasons.store;
+  switch (change.kind) {
+    case 'alarm':
+    case 'disarm':
+      return words[change.kind](id, change.name);
+    case 'grant':
+      return words.grant(id, change.lease.ttl);
+    case 'expiry':
+    case 'revoke':
+      return words[change.kind](id, shorten(change.lease.keys.join(', '), 2 * MAX_WRITE_LETTERS));
+    case 'store-compaction':
+      return words.compaction(id, change.revision);
+    case 'watch-start':
+      return words.watchStarts(shorten(change.key, 2 * MAX_WRITE_LETTERS), change.from);
+    case 'watch-event':
+      return change.isReplay ? words.watchReplays(change.from, change.to) : words.watchReceives(change.to);
+    case 'revision': {
+      const isFirst = previous?.nodes.every(({ cluster, commit }) => cluster !== after?.cluster || commit < (after?.commit ?? 0));
+      return (isFirst ? words.newRevision : words.reachesRevision)(id, change.revision);
+    }
+  }
+}
