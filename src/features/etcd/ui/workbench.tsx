@@ -9,7 +9,7 @@ import { giveAndPlay } from '#ui/kit/run.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { runState } from '#ui/state/run-state.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { lastActiveMember, shownMembers, type Told } from '../view/index.ts';
+import { lastActiveMember, shownMembers, type Told, tallContent } from '../view/index.ts';
 import { MemberLog } from './member-log.tsx';
 import { Prompt } from './prompt.tsx';
 import { Store } from './store.tsx';
@@ -42,13 +42,14 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   const { showsLog } = logPane.useValue();
   const most = showsLog ? 1 : Math.min(PANES.most, Math.floor(width / PANES.width));
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
+  const tall = useMemo(() => tallContent(told, until, id), [told, until, id]);
   const run = (node: NodeId, line: string) => {
     onChoose(node);
     void giveAndPlay(session, { type: 'run', node, line });
   };
   return (
     <section className={styles.container} aria-label={words.workbench}>
-      <div className={styles.workbench} data-log={showsLog}>
+      <div className={styles.workbench} data-log={showsLog} data-tall={tall}>
         <div ref={box} className={styles.terminals}>
           <div className={styles.panes}>
             {shown.map((node) => (

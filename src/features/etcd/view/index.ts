@@ -6,7 +6,7 @@ export { foundingCommands, SIZES } from './founding.ts';
 export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
 export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } from './member-logs.ts';
-export { lastActiveMember, shownMembers } from './panes.ts';
+export { lastActiveMember, shownMembers, tallContent } from './panes.ts';
 export { pastedCommand, withoutPrompt } from './paste.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
 export type { NamedLog, RealMember } from './recording.ts';

@@ -30,3 +30,10 @@ export function shownMembers(told: readonly Told[], until: FrameNumber, chosen: 
   );
   return [chosen, ...others].slice(0, Math.max(1, most)).sort((a, b) => a - b);
 }
+
+/** Says whether a member's newest command has lines of input or has printed a table. Half of the stage's height would cut those off. */
+export function tallContent(told: readonly Told[], until: FrameNumber, member: NodeId): 'input' | 'table' | undefined {
+  const { command = '', output = [] } = commandBlocks(terminalAt(told, member, until).parts).at(-1) ?? {};
+  if (output.some(({ text }) => hasTable(text))) return 'table';
+  return command.includes('\n') ? 'input' : undefined;
+}

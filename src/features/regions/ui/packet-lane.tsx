@@ -1,12 +1,13 @@
 /** The packets under the columns. Each travels along an arrow from its sender to its receiver, and lists its regions. */
 import type { CSSProperties } from 'react';
 import type { NodeId } from '#raft';
-import { type Frame, paceOf } from '#sim';
+import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup, useShownTime } from '#ui/session-context.tsx';
 import { messageKind } from '#view/frame';
+import { pointsAt, type Scene } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { type GridLayout, type NodeColumn, onTracks, type Packet, packetsAt } from '../view/index.ts';
+import { type GridLayout, isRoutine, type NodeColumn, onTracks, type Packet, packetsAt } from '../view/index.ts';
 import styles from './regions-view.module.css';
 
 /** Regions that a packet lists before it counts the rest. */
@@ -20,23 +21,25 @@ interface LaneProps {
   readonly frame: Frame;
   readonly columns: readonly NodeColumn[];
   readonly layout: GridLayout;
-  /** Also shows the packets of the last heartbeat interval. */
-  readonly showsDelivered: boolean;
+  /** A scene about messages adds the packets of the last heartbeat interval. Any other scene only counts the routine ones. */
+  readonly scene: Scene | undefined;
 }
 
-export function PacketLane({ frame, columns, layout, showsDelivered }: LaneProps) {
+export function PacketLane({ frame, columns, layout, scene }: LaneProps) {
   const session = useSession();
   const { overview: words, regions: names, messageName } = useWords(REGIONS_WORDS);
   const shown = useSessionState((state) => state.region);
   const now = useShownTime(frame);
-  const { heartbeat } = paceOf(useSetup());
-  const packets = packetsAt((number) => session.frame(number), frame, shown, showsDelivered ? heartbeat : 0);
+  const { tick, heartbeatTick } = useSetup();
+  const showsDelivered = pointsAt(scene, 'messages');
+  const packets = packetsAt((number) => session.frame(number), frame, shown, showsDelivered ? tick * heartbeatTick : 0);
   const { track: height, tracks, packetFont: font } = layout;
   const centerOf = (id: NodeId): number => layout.label + (columns.findIndex(({ node }) => node === id) + 0.5) * layout.column;
-  const candidates = packets.slice(0, MAX_PACKETS).map((packet) => {
+  const drawn = scene === undefined || showsDelivered ? packets : packets.filter((packet) => !isRoutine(packet));
+  const candidates = drawn.slice(0, MAX_PACKETS).map((packet) => {
     const { type, status, regions } = packet;
     const name = type === 'mixed' || type === 'liveness' ? words.packetTypes[type] : messageName(type);
-    const title = status === 'flying' ? name : status === 'delivered' ? `${name} ✓` : words.packetStatus[status](name);
+    const title = status === 'flying' ? name : words.packetStatus[status](name);
     const rest = regions.length - LISTED_REGIONS;
     const chips = [...regions.slice(0, LISTED_REGIONS).map(names.short), ...(rest > 0 ? [`+${rest}`] : [])];
     const width = font * (1 + textWidth(title) + chips.reduce((sum, chip) => sum + textWidth(chip) + 0.8, 0));
@@ -47,7 +50,7 @@ export function PacketLane({ frame, columns, layout, showsDelivered }: LaneProps
     return { packet, title, chips, width, from, to, x, left: Math.min(from, to, x), right: Math.max(from, to, x + width) };
   });
   const placed = onTracks(candidates, tracks);
-  const hidden = packets.length - placed.length;
+  const hidden = packets.filter((each) => each.status !== 'delivered' && placed.every(({ packet }) => packet !== each)).length;
   const hasRoomToCount = placed.every(({ left, track }) => track > 0 || left >= layout.label);
   return (
     <div className={styles.lane} style={{ height: layout.lane, fontSize: font }}>
@@ -80,7 +83,9 @@ export function PacketLane({ frame, columns, layout, showsDelivered }: LaneProps
           ))}
         </p>
       ))}
-      {hidden > 0 && hasRoomToCount && <p className={styles.more}>{layout.isNarrow ? `+${hidden}` : words.morePackets(hidden)}</p>}
+      {hidden > 0 && hasRoomToCount && (
+        <p className={styles.more}>{layout.isNarrow && placed.length > 0 ? `+${hidden}` : words.morePackets(hidden)}</p>
+      )}
     </div>
   );
 }
@@ -97,6 +102,6 @@ function progressOf({ status, sentAt, due }: Packet, now: number): number {
 
 function toneOf({ type, status }: Packet): CSSProperties {
   const kind = type === 'mixed' ? 'append' : type === 'liveness' ? 'read' : messageKind(type);
-  const hasFailed = status === 'lost' || status === 'ignored';
+  const hasFailed = status === 'lost' || status === 'ignored' || status === 'rejected';
   return { '--tone': hasFailed ? 'var(--violation)' : `var(--message-${kind})` } as CSSProperties;
 }

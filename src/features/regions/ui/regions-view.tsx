@@ -1,6 +1,6 @@
 /** The Regions view of the stage: a row for each region and a column for each node, with the client above and the packets below. */
 import { type CSSProperties, type RefObject, useLayoutEffect, useMemo } from 'react';
-import { type Frame, paceOf } from '#sim';
+import type { Frame } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { describeStep, useScenes } from '#ui/kit/run.ts';
@@ -77,7 +77,7 @@ export function RegionsView() {
             )}
             <div className={styles.foot}>
               {hasSyncs && <Syncs columns={columns} frame={frame} isNarrow={layout.column < 200} />}
-              <PacketLane frame={frame} columns={columns} layout={layout} showsDelivered={pointsAt(step.scene, 'messages')} />
+              <PacketLane frame={frame} columns={columns} layout={layout} scene={isPlaying ? undefined : step.scene} />
             </div>
           </div>
         )}
@@ -93,7 +93,7 @@ export function RegionsView() {
 /** Returns the latest request. Its outcome stays for one heartbeat interval, or while a scene points at the client. */
 function currentRequest({ marks, scene, setup }: Step, { time }: Frame): MarkOf<'request'> | undefined {
   return marksOf(marks, 'request').findLast(
-    ({ state, call }) => state === 'waiting' || time - call.endedAt < paceOf(setup).heartbeat || pointsAt(scene, 'client'),
+    ({ state, call }) => state === 'waiting' || time - call.endedAt < setup.tick * setup.heartbeatTick || pointsAt(scene, 'client'),
   );
 }
 

@@ -8,7 +8,7 @@ export type { NodeColumn, Overview, RegionSummary, Replica, ReplicaState } from 
 export { overviewOf } from './overview.ts';
 export type { GridLayout } from './overview-layout.ts';
 export { gridLayout, keyLabel } from './overview-layout.ts';
-export { onTracks, type Packet, packetsAt } from './packets.ts';
+export { isRoutine, onTracks, type Packet, packetsAt } from './packets.ts';
 export { wouldStop } from './placement.ts';
 export { refusalsBefore } from './refusals.ts';
 export type { Member, Region } from './region.ts';

@@ -11,7 +11,7 @@ export interface Packet {
   readonly type: MessageType | 'mixed' | 'liveness';
   /** Ascending. A liveness message belongs to no region. */
   readonly regions: readonly number[];
-  readonly status: Flight['status'] | 'delivered' | 'ignored';
+  readonly status: Flight['status'] | 'delivered' | 'ignored' | 'rejected';
   readonly sentAt: VirtualTime;
   readonly due: VirtualTime;
 }
@@ -52,11 +52,16 @@ export function packetsAt(
     return { id, from, to, type: isUniform ? type : 'mixed', regions, status, sentAt: flight.sentAt, due: flight.due };
   });
   const rank = ({ status, type, regions, due }: Packet): number =>
-    (status === 'held' || status === 'ignored' || type === 'MsgSnap' ? 8 : 0) +
+    (isRoutine({ status, type }) ? 0 : 8) +
     (type === 'MsgHeartbeat' ? 0.5 : type === 'MsgHeartbeatResp' ? 0 : 2) +
     (regions.includes(region) ? (due === frame.time ? 6 : 1) : 0) +
-    2 * Math.min(4, regions.length);
+    3 * Math.min(4, regions.length);
   return [...packets.sort((a, b) => rank(b) - rank(a)), ...livenessPackets(frame)];
+}
+
+/** True for heartbeats and AppendEntries, and their replies, to which nothing has happened. */
+export function isRoutine({ status, type }: Pick<Packet, 'status' | 'type'>): boolean {
+  return (status === 'flying' || status === 'delivered') && /^(MsgApp|MsgHeartbeat|mixed)/.test(type);
 }
 
 function deliveredIn({ regions = [], number }: Frame): readonly Carried[] {
@@ -64,7 +69,13 @@ function deliveredIn({ regions = [], number }: Frame): readonly Carried[] {
   const own = regions[position];
   if (own?.event.type !== 'deliver') return [];
   const isIgnored = own.facts.some(({ type }) => type === 'LetterIgnored');
-  return [{ region: position + 1, flight: own.event.flight, status: isIgnored ? 'ignored' : 'delivered' }];
+  return [
+    {
+      region: position + 1,
+      flight: own.event.flight,
+      status: isIgnored ? 'ignored' : own.event.flight.message.reject ? 'rejected' : 'delivered',
+    },
+  ];
 }
 
 /** Returns one request of the latest round for each pair of nodes. A node that sent nothing in that round was not running. */

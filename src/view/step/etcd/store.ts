@@ -17,7 +17,8 @@ export const ETCD_STORE: Topic = {
     if (command !== undefined || before?.state !== after?.state || before?.health !== after?.health)
       return { ...clauses, effect: sentences(context, clauses.effect, headline, effect) };
     const raftEvent = clauses.result ?? clauses.what;
-    if (before?.commit !== after?.commit) return { ...clauses, result: headline, cause: sentences(context, effect, raftEvent) };
+    if (before?.commit !== after?.commit || context.frame.event.type === 'stored')
+      return { ...clauses, result: headline, cause: sentences(context, effect, raftEvent) };
     const isRead = context.message?.type === 'MsgReadIndexResp' && output !== undefined;
     const because = effect ?? (isRead ? context.text.reasons.store.readServed : context.text.reasons.store.output);
     return { ...clauses, what: headline, result: undefined, because, details: sentences(context, raftEvent, clauses.details) };
@@ -41,9 +42,9 @@ export function outputText({ frame, id, text: { story } }: Context): string | un
   if (output === '') return undefined;
   // etcdctl logs a line of JSON before its error message.
   const line = (/^Error: .*/m.exec(output)?.[0] ?? output).replaceAll(/\s*\n\s*/g, ' · ').replace(/\.$/, '');
-  return story.sentence(
-    output.startsWith('+-') ? story.headline.printedTable(id) : story.headline.printed(id, shorten(line, MAX_OUTPUT_LETTERS)),
-  );
+  if (output.startsWith('+-')) return story.sentence(story.headline.printedTable(id));
+  const headline = story.headline.printed(id, shorten(line, MAX_OUTPUT_LETTERS));
+  return headline.endsWith('…') ? headline : story.sentence(headline);
 }
 
 function changeText(context: Context, change: StoreChange): string {
@@ -65,7 +66,9 @@ function changeText(context: Context, change: StoreChange): string {
     case 'watch-event':
       return change.isReplay ? words.watchReplays(change.from, change.to) : words.watchReceives(change.to);
     case 'revision': {
-      const isFirst = previous?.nodes.every(({ cluster, commit }) => cluster !== after?.cluster || commit < (after?.commit ?? 0));
+      const isFirst =
+        after?.state === 'StateLeader' &&
+        previous?.nodes.every(({ cluster, server }) => cluster !== after?.cluster || (server?.revision ?? 0) < change.revision);
       return (isFirst ? words.newRevision : words.reachesRevision)(id, change.revision);
     }
   }

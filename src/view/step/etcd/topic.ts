@@ -37,7 +37,7 @@ function factTexts({ frame, text }: Context, type: AnyFact['type']): readonly st
 function narrateEtcdProcess(context: Context): Clauses | undefined {
   const { frame, before, after, text, t, id } = context;
   const { event } = frame;
-  if (after === undefined || after.health === 'up' || frame.told !== undefined) return undefined;
+  if (after === undefined || after.health === 'up' || frame.told !== undefined || frame.regions !== undefined) return undefined;
   const stopped = factOf(context, 'Stopped');
   if (stopped?.failure.code === 'member-removed') return say(t.stopped(id), failureText(text, stopped.failure));
   if (stopped !== undefined || (event.type !== 'timer' && event.type !== 'deliver')) return undefined;

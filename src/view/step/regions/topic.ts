@@ -37,6 +37,7 @@ export const REGIONS: Topic = {
 export const SPLITS: Topic = {
   amend: (context, clauses) => {
     const { t, text, id } = context;
+    if (campaignsAfterSplit(context)) return { ...clauses, because: t.campaignsAfterSplit() };
     const [split, passed] = [factOf(context, 'SplitOff'), factOf(context, 'EpochPassed')];
     const fact = split ?? passed;
     if (fact === undefined || context.frame.event.type !== 'deliver') return clauses;
@@ -44,6 +45,19 @@ export const SPLITS: Topic = {
     return { ...clauses, result, cause: sentences(context, ...factSentences(text, [fact]), clauses.result ?? clauses.what) };
   },
 };
+
+/** The term and the index after which the log of a region that has split off starts. */
+const SPLIT_START = 5;
+
+/** True if a new region's replica on the node that leads the region before it starts its first election. */
+function campaignsAfterSplit({ frame: { event, regions, keys = [], number }, before, after, id }: Context): boolean {
+  if (regions === undefined || event.type !== 'timer' || before?.state !== 'StateFollower' || after?.state === 'StateFollower')
+    return false;
+  const { term, log, incarnation, electionElapsed, member } = before;
+  const isNew = term === SPLIT_START && log.snapshot.index === SPLIT_START && incarnation === 1 && member?.info?.epoch.keys !== 1;
+  const parent = keys[keys.findIndex(({ region }) => regions[region - 1]?.number === number) - 1];
+  return isNew && electionElapsed === 0 && parent !== undefined && regions[parent.region - 1]?.nodes[id - 1]?.state === 'StateLeader';
+}
 
 /** Tells a liveness round from a round of the placement driver: only the former replaces `support`. */
 function isLivenessRound({ frame, previous }: Context): boolean {

@@ -210,6 +210,7 @@ export const EVENTS_EN = {
       ? 'The placement driver receives reports.'
       : `${ref.Node(node)} handles an event of region ${region}. This region is not affected.`,
   inRegion: (region: number, sentence: string) => `Region ${region}: ${sentence}`,
+  campaignsAfterSplit: () => 'It leads the region that has just split, so it does not wait for an election timeout.',
   appliesSplit: (node: NodeId, key: string) => `${ref.Node(node)} applies the split at ${key}.`,
   skipsStaleEntry: (node: NodeId, index: Index) => `${ref.Node(node)} skips ${ref.entry(index)}, whose epoch is stale.`,
   supports: () => 'The nodes exchange liveness support messages.',

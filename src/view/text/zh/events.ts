@@ -167,6 +167,7 @@ const REQUESTS = {
   stopped: (node) => `${ref.node(node)} 自行停止。`,
   elsewhere: (region, node) => (region === 0 ? '调度器收到上报。' : `${ref.node(node)} 处理 Region ${region} 的事件，本 Region 不受影响。`),
   inRegion: (region, sentence) => `Region ${region}：${sentence}`,
+  campaignsAfterSplit: () => '它是刚分裂的 Region 的领导者，因此不等待选举超时。',
   appliesSplit: (node, key) => `${ref.node(node)} 应用在 ${key} 处的分裂。`,
   skipsStaleEntry: (node, index) => `${ref.node(node)} 跳过 epoch 已过期的${ref.entry(index)}。`,
   supports: () => '节点之间交换存活支持消息。',

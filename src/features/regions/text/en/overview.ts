@@ -28,6 +28,8 @@ export const OVERVIEW_EN = {
   packetTypes: { mixed: 'Messages', liveness: 'Liveness' },
   packetStatus: {
     lost: (name: string): string => `${name}, lost`,
+    delivered: (name: string): string => `${name}, arrived`,
+    rejected: (name: string): string => `${name}: no`,
     held: (name: string): string => `${name}, held`,
     waiting: (name: string): string => `${name}, waiting`,
     ignored: (name: string): string => `${name}, ignored`,

@@ -25,6 +25,8 @@ export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
   packetTypes: { mixed: '多种消息', liveness: '存活消息' },
   packetStatus: {
     lost: (name) => `${name}，丢失`,
+    delivered: (name) => `${name}，已送达`,
+    rejected: (name) => `${name}：拒绝`,
     held: (name) => `${name}，被扣留`,
     waiting: (name) => `${name}，等待中`,
     ignored: (name) => `${name}，被忽略`,
