@@ -38,7 +38,7 @@ const CANVAS_RESULTS = { 'lovelaceada_101_5_r.json': ['007', 3], 'byronbob_LATE_
 test('Canvas gets a new column with its points possible, by the user id in the file names', async () => {
   const { written, out } = await fill(`${CANVAS.join('\n')}\n`, CANVAS_RESULTS);
   expect(written).toBe(CANVAS.map((row, at) => `${row},${['Week 3', '', 3, 3, 1, '', 2][at]}\n`).join(''));
-  expect(out).toContain('Byron, Bob (007): The typed id 007 belongs to Lovelace, Ada. The score goes to the submitter.');
+  expect(out).toContain('Byron, Bob (102): The typed id 007 belongs to Lovelace, Ada. The score goes to the submitter.');
   expect(out).toContain('Doe, Cy (103): no submission found');
   expect(out).toContain('3 results graded, 0 not counted.');
 });

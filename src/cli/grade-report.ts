@@ -73,7 +73,7 @@ function optionHints({ differences, warnings }: FilledList): readonly string[] {
 /** Everything but the scores. */
 export function remarksOf({ book, returned }: Grading): readonly string[] {
   const { grade, notes, classList } = WORDS;
-  const noteLine = (note: Note): string => `  ${notes.who(book.nameOf(note.result), note.result.student)}: ${noteText(WORDS, note)}`;
+  const noteLine = (note: Note): string => `  ${notes.who(book.nameOf(note.result), book.idOf(note.result))}: ${noteText(WORDS, note)}`;
   const carried = book.results.filter(({ changed }) => changed !== undefined).length;
   return [
     ...part(

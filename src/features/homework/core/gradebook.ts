@@ -126,6 +126,12 @@ export class Gradebook {
     return this.#rows.get(result)?.name || result.submitter?.name || result.name;
   }
 
+  /** The id to show beside the name. It is the typed one, unless that is known not to be the submitter's. */
+  idOf(result: GradedResult): string {
+    const isMistyped = this.notes.some((note) => note.kind === 'other-id' && note.result === result);
+    return (isMistyped && this.#rows.get(result)?.id) || result.student;
+  }
+
   #submissionNotes(result: GradedResult, submissions: readonly Submission[]): readonly Note[] {
     const changed = new Map(
       submissions.flatMap((each) => each.changed ?? []).map((question) => [`${question.key} ${question.text}`, question]),

@@ -126,3 +126,9 @@ test('a choice that 1.0.0 stored under the typed id still applies', () => {
   const files = [[SCHEMES.brightspace(PEOPLE[1], 'r.json'), '9999']];
   expect(filled(grade(files, 'brightspace', { decisions: { assigned: { 'typed 9999': '1002' } } }))).toEqual(['1002']);
 });
+
+test('a student who typed a classmate’s id is named with their own', () => {
+  const book = grade([[SCHEMES.blackboard(PEOPLE[0], 'result.json'), '1002']], 'blackboard');
+  expect(book.idOf(book.results[0])).toBe([...book.listed.keys()][0].id);
+  expect(filled(book)).toEqual(['1001']);
+});

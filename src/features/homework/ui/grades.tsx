@@ -146,11 +146,11 @@ export function Notes({ book, differences, decisions, onChoose }: NotesProps & D
         ))}
         <Differences book={book} differences={differences} onChoose={onChoose} />
         {notes.map((note) => {
-          const { source, student, conflict = [] } = note.result;
+          const { source, conflict = [] } = note.result;
           const others = preferred.filter((each) => !conflict.some((version) => version.source === each));
           return (
             <li key={`${conflict[0]?.source ?? source} ${needsRow(note) || note.kind} ${'key' in note && note.key}`}>
-              <strong>{words.who(book.nameOf(note.result), student)}</strong> {noteText(all, note)}
+              <strong>{words.who(book.nameOf(note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
               {needsRow(note) && <RowChoice note={note} book={book} decisions={decisions} onChoose={onChoose} />}
               {note.kind === 'conflict' && (
                 <div className={shared.row}>
@@ -197,7 +197,7 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
     <>
       {differences.map((note) => (
         <li key={note.result.source}>
-          <strong>{words.who(book.nameOf(note.result), note.result.student)}</strong> {noteText(all, note)}
+          <strong>{words.who(book.nameOf(note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
           {checkbox(words.replace, [note])}
         </li>
       ))}

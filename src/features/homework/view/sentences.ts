@@ -69,7 +69,8 @@ export function changedQuestionLines(words: HomeworkWords, book: Gradebook): rea
     (note) => noteText(words, note),
   );
   return [...groups].map(
-    ([text, notes]) => `${text} ${words.notes.affected(notes.map(({ result }) => words.notes.who(book.nameOf(result), result.student)))}`,
+    ([text, notes]) =>
+      `${text} ${words.notes.affected(notes.map(({ result }) => words.notes.who(book.nameOf(result), book.idOf(result))))}`,
   );
 }
 
