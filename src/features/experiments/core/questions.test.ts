@@ -5,7 +5,7 @@ import { DEFAULT_SETUP, entryAt } from '#sim';
 import { experimentOf } from '#testkit/scenario/experiment/experiment';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EXPERIMENTS_EN } from '../text/en.ts';
-import { questionSource, withComparison } from './questions.ts';
+import { questionSource, valueProblem, withComparison } from './questions.ts';
 
 function ask(question, option, values, runs, cluster = DEFAULT_SETUP) {
   return experimentOf(withComparison(questionSource(question, cluster, EXPERIMENTS_EN), cluster, option, values, EXPERIMENTS_EN), runs);
@@ -76,4 +76,17 @@ test('the crash is spread over the heartbeat interval of each variant, whose tic
     [50_000, true],
     [1_666_000, true],
   ]);
+});
+
+test.each([
+  ['electionTick', 1, 2, 'The minimum is 2 ms'],
+  ['electionSpread', 2.5, 1, 'tick, which is 1 ms'],
+  ['heartbeatTick', 150, 149, 'election timeout, 150 ms'],
+  ['loss', 150, 100, '0 to 100%'],
+  ['loss', 0.01, 0.3, 'steps of 0.1%'],
+])('%s %d is refused in the units of the menu, and %d is accepted', (option, bad, good, reason) => {
+  expect(valueProblem(option, bad, DEFAULT_SETUP, EXPERIMENTS_EN)).toContain(reason);
+  expect(valueProblem(option, good, DEFAULT_SETUP, EXPERIMENTS_EN)).toBeUndefined();
+  expect(() => ask('election', option, [bad], 1)).toThrow();
+  expect(() => ask('election', option, [good], 1)).not.toThrow();
 });

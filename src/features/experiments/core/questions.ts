@@ -109,6 +109,18 @@ export function valueIn(cluster: ClusterSetup, option: Comparable): number {
   return (option === 'latency' || option === 'flushLatency' ? value : value * cluster.tick) / 1_000;
 }
 
+/** Explains why a value of the menu is impossible. The errors of a file would speak of ticks and per mille, which the menu does not use. */
+export function valueProblem(option: Comparable, value: number, cluster: ClusterSetup, words: ExperimentWords): string | undefined {
+  if (option === 'loss') return value > 100 || Number(value.toFixed(1)) !== value ? words.badLoss(value) : undefined;
+  if (option !== 'electionTick' && option !== 'electionSpread' && option !== 'heartbeatTick') return undefined;
+  const ticks = Math.round(value * 1_000) / cluster.tick;
+  const leastTicks = option === 'electionTick' ? 2 : 1;
+  if (ticks < leastTicks) return words.tooShort(value, (leastTicks * cluster.tick) / 1_000);
+  if (!Number.isInteger(ticks)) return words.betweenTicks(value, cluster.tick / 1_000);
+  const isTooSlow = option === 'heartbeatTick' && ticks >= cluster.electionTick;
+  return isTooSlow ? words.slowHeartbeat(value, valueIn(cluster, 'electionTick')) : undefined;
+}
+
 /** `value` is in milliseconds for a time, and in percent for `loss`. */
 function variantLine(option: Comparable, value: number, cluster: ClusterSetup, words: ExperimentWords): string {
   const { tick, electionTick, heartbeatTick, electionSpread } = cluster;

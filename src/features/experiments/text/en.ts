@@ -148,8 +148,12 @@ export const EXPERIMENTS_EN = {
   badValues: {
     count: 'Write numbers with a comma and a space between them, as in “3, 5, 7”.',
     percent: 'Write percentages with a comma and a space between them, as in “0, 0.5, 20%”.',
-    ms: 'Write times with a comma and a space between them, as in “500us, 1500ms, 2s”. Leave out commas within a number, and give each its own unit.',
+    ms: 'Write times with a comma and a space between them, as in “50ms, 1500ms, 2s”. Leave out commas within a number, and give each its own unit.',
   },
+  badLoss: (value: number): string => `A loss of ${value}% is not possible. Choose 0 to 100%, in steps of 0.1%.`,
+  tooShort: (value: number, least: number): string => `${value} ms is too short. The minimum is ${least} ms.`,
+  betweenTicks: (value: number, tick: number): string => `${value} ms is not a multiple of the timers’ tick, which is ${tick} ms.`,
+  slowHeartbeat: (value: number, timeout: number): string => `${value} ms must be shorter than the election timeout, ${timeout} ms.`,
   heartbeatFollows: 'Each value is the shortest timeout. The heartbeat interval changes in proportion.',
   runsEach: (count: number): string => `${runs(count)} each`,
   logarithmic: 'Log axis',

@@ -125,8 +125,12 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   badValues: {
     count: '请输入数值，用逗号加空格分隔，例如“3, 5, 7”。',
     percent: '请输入百分比，用逗号加空格分隔，例如“0, 0.5, 20%”。',
-    ms: '请输入时间，用逗号加空格分隔，例如“500us, 1500ms, 2s”。数值内不要加逗号，每个值各带单位。',
+    ms: '请输入时间，用逗号加空格分隔，例如“50ms, 1500ms, 2s”。数值内不要加逗号，每个值各带单位。',
   },
+  badLoss: (value) => `丢失率不能是 ${value}%。请在 0 到 100% 之间选择，步长为 0.1%。`,
+  tooShort: (value, least) => `${value} ms 太短，最小值为 ${least} ms。`,
+  betweenTicks: (value, tick) => `${value} ms 不是计时器 tick（${tick} ms）的整数倍。`,
+  slowHeartbeat: (value, timeout) => `${value} ms 必须短于选举超时（${timeout} ms）。`,
   heartbeatFollows: '每个值是最短的超时。心跳间隔按比例变化。',
   runsEach: (count) => `各运行 ${count} 次`,
   logarithmic: '对数轴',

@@ -14,6 +14,7 @@ import {
   isVariantStep,
   unitOf,
   valueIn,
+  valueProblem,
   withComparison,
   withoutComparison,
 } from '../core/questions.ts';
@@ -60,8 +61,10 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
     const changed = option === undefined ? withoutComparison(source, words) : withComparison(source, cluster, option, values, words);
     const read = readExperiment(changed);
     const [problem] = read.ok ? [] : read.problems;
-    if (problem !== undefined)
-      return setError(words.chosen(changed.split('\n')[problem.line - 1]?.split(':')[0]?.trim() ?? '', fileProblemText(text, problem)));
+    if (problem !== undefined) {
+      const reason = values.map((value) => option && valueProblem(option, value, cluster, words)).find(Boolean);
+      return setError(reason ?? words.chosen(labelAt(changed, problem.line), fileProblemText(text, problem)));
+    }
     closeMenu();
     open(changed, { compared: option, typed: list });
   };
@@ -107,6 +110,10 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
       </div>
     </div>
   );
+}
+
+function labelAt(source: string, line: number): string {
+  return source.split('\n')[line - 1]?.split(':')[0]?.trim() ?? '';
 }
 
 function Notes({ option, source }: { readonly option: Comparable | undefined; readonly source: string }): ReactNode {
