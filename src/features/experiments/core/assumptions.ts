@@ -26,9 +26,20 @@ function settingsOf(cluster: ClusterSetup, { setting, nodes }: ExperimentWords):
   ]);
 }
 
+/** A compared latency is only the start of a range. Returns the random delays that all variants add to theirs. */
+function addedDelays(clusters: readonly ClusterSetup[], { setting, addedDelay }: ExperimentWords): readonly string[] {
+  const describe = (name: string, base: 'latency' | 'flushLatency', jitter: 'jitter' | 'flushJitter'): readonly string[] => {
+    const [width = 0, ...others] = new Set(clusters.map((each) => each[jitter]));
+    const isCompared = new Set(clusters.map((each) => each[base])).size > 1;
+    return isCompared && width > 0 && others.length === 0 ? [addedDelay(name, span(0, width))] : [];
+  };
+  return [...describe(setting.latency, 'latency', 'jitter'), ...describe(setting.sync, 'flushLatency', 'flushJitter')];
+}
+
 /** Names what differs between the variants, and then what they share. */
 export function assumptionsOf({ experiment: { variants } }: ExperimentFile, words: ExperimentWords): string {
-  const all = variants.map(({ cluster }) => settingsOf(cluster, words));
+  const clusters = variants.map(({ cluster }) => cluster);
+  const all = clusters.map((cluster) => settingsOf(cluster, words));
   const names = new Map(Object.entries(words.option));
   const [shared, varied]: [string[], string[]] = [[], []];
   for (const [option, text] of new Map(all.flatMap((each) => [...each]))) {
@@ -37,5 +48,5 @@ export function assumptionsOf({ experiment: { variants } }: ExperimentFile, word
   }
   varied.push(...new Set(variants.flatMap(({ parameters }) => [...parameters.keys()].map((name) => name.slice(1)))));
   if (new Set(variants.map(({ steps }) => steps?.map(({ line }) => line).join())).size > 1) varied.push(words.setting.steps);
-  return words.assumptions(varied, shared);
+  return words.assumptions(varied, [...shared, ...addedDelays(clusters, words)]);
 }

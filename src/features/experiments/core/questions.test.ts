@@ -5,6 +5,7 @@ import { DEFAULT_SETUP, entryAt } from '#sim';
 import { experimentOf } from '#testkit/scenario/experiment/experiment';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EXPERIMENTS_EN } from '../text/en.ts';
+import { assumptionsOf } from './assumptions.ts';
 import { questionSource, valueProblem, withComparison } from './questions.ts';
 
 function ask(question, option, values, runs, cluster = DEFAULT_SETUP) {
@@ -89,4 +90,11 @@ test.each([
   expect(valueProblem(option, good, DEFAULT_SETUP, EXPERIMENTS_EN)).toBeUndefined();
   expect(() => ask('election', option, [bad], 1)).toThrow();
   expect(() => ask('election', option, [good], 1)).not.toThrow();
+});
+
+test('the assumptions name the jitter that is added to a compared latency', () => {
+  const assumptions = (option) => assumptionsOf(ask('election', option, [1, 10], 1).file, EXPERIMENTS_EN);
+  expect(assumptions('latency')).toContain('a random 0–6 ms added to each one-way latency');
+  expect(assumptions('flushLatency')).toContain('a random 0–1 ms added to each disk sync');
+  expect(assumptions('loss')).not.toContain('added');
 });

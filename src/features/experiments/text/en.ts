@@ -104,6 +104,7 @@ export const EXPERIMENTS_EN = {
   assumptions: (varied: readonly string[], shared: readonly string[]): string =>
     (varied.length === 0 ? '' : `Compared: ${varied.map(lowered).join(', ')}. `) +
     (shared.length === 0 ? '' : `Initial settings: ${shared.join(', ')}.`),
+  addedDelay: (setting: string, range: string): string => `a random ${range} added to each ${setting}`,
   optionValue: (option: string, value: string): string => `${lowered(option)} ${value}`,
   lossIsFinal: 'A lost message is dropped, whereas TCP would resend a lost packet.',
   firstVariantSteps: 'A new comparison takes the steps of the first variant.',

@@ -81,6 +81,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   },
   assumptions: (varied, shared) =>
     (varied.length === 0 ? '' : `比较：${varied.join('、')}。`) + (shared.length === 0 ? '' : `初始设置：${shared.join('，')}。`),
+  addedDelay: (setting, range) => `${setting}另加随机的 ${range}`,
   optionValue: (option, value) => `${option} ${value}`,
   lossIsFinal: '丢失的消息被直接丢弃，而 TCP 会重传丢失的数据包。',
   firstVariantSteps: '新的比较使用第一个变体的步骤。',
