@@ -4,7 +4,18 @@
  */
 
 import { decodeRequest } from '#node';
-import { type ConfState, changeConfig, decodeConfChange, type Entry, type EntryId, type Index, type NodeId } from '#raft';
+import {
+  type BreakId,
+  brokenRules,
+  type ConfState,
+  changeConfig,
+  decodeConfChange,
+  type Entry,
+  type EntryId,
+  type Index,
+  type NodeId,
+  type Rules,
+} from '#raft';
 import type { FrameNumber } from './command.ts';
 import type { Frame, NodeView } from './frame.ts';
 import { entryAt, lastIndexOf } from './log-view.ts';
@@ -52,6 +63,11 @@ export class RunHistory {
   readonly #denials = new Versions<string, NodeId>();
   #hasRetries = false;
   #last: FrameNumber = 0;
+  readonly #rules: Rules;
+
+  constructor(broken: readonly BreakId[]) {
+    this.#rules = brokenRules(broken);
+  }
 
   /** Reads the frames up to `number` that it has not read yet. */
   at(number: FrameNumber, frameAt: (number: FrameNumber) => Frame): History {
@@ -107,7 +123,7 @@ export class RunHistory {
         each.index < index && (entryAt(log, each.index) ?? entryAt(before.log, each.index))?.term === each.term;
       const base = this.#configurations.findLast((each) => each.conf !== undefined && isEarlier(each))?.conf ?? before.conf;
       const change = decodeConfChange({ type: entry.type, data: entry.data });
-      const result = change && changeConfig(base, change);
+      const result = change && changeConfig(base, change, this.#rules);
       this.#configurations.push({ index, term: entry.term, conf: result?.ok ? result.config : undefined });
     }
   }

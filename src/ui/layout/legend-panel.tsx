@@ -53,7 +53,8 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
     const { carries } = contentOf(flight);
     if (status !== 'flying') return [screen.status[status], ring.legend.status[status]];
     if (messageShape(message.type) === 'reply') return [ring.legend.reply, ring.legend.replyMeans];
-    const hasPayload = message.type === 'MsgApp' || carries === 'commit';
+    // A lesson may hide the entries that a request carries.
+    const hasPayload = carries === 'commit' || (message.type === 'MsgApp' && (carries === 'entries' || message.entries.length === 0));
     return [
       messageName(namedType(message)),
       hasPayload ? ring.legend[carries === 'entries' ? carries : 'commit'] : layout.legend.kind[messageKind(message.type)],
@@ -110,7 +111,7 @@ function useLogRows(): readonly ReactNode[] {
   const [frame] = useShownFrame();
 
   if (useHidesLogs()) return [];
-  const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find(Boolean);
+  const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find((each) => each?.type === 'EntryNormal');
 
   return [
     entry && (

@@ -6,6 +6,7 @@ import { useRoute } from '#page/route.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
 import { usePresenting } from '../state/presenting.ts';
+import { useScenes } from '../state/scene.ts';
 import { SlideContext } from '../state/slide.ts';
 
 /** Lessons, presentations and embeds show logs as their author set them, and without answers. */
@@ -29,5 +30,6 @@ export function useIsEditingLogs(): boolean {
     const isStart = ['origin', 'boot'].includes(session.frame(cursor).event.type);
     return session.setup().given !== undefined && isStart && !playing && (isDraft || (acts === 0 && bookmarks.length === 0));
   });
-  return useMayEditLogs() && isAtStart;
+  const hasScenes = useScenes().scenes.length > 0;
+  return useMayEditLogs() && isAtStart && (isDraft || !hasScenes);
 }

@@ -98,7 +98,7 @@ export function LogRowView({
         ))}
       {row.last < seenFrom && row.last > 0 && <Earlier last={row.last} />}
       {progress && (progress.lags || showsAllProgress) && <ProgressRail mark={progress} grid={grid} />}
-      {check && <CheckMark check={check.check} grid={grid} history={history} />}
+      {check && <CheckMark check={check.check} compacted={node.log.snapshot.index} grid={grid} history={history} />}
       {geometry.stats > 0 && <RowEnd node={node} marks={marks} geometry={geometry} />}
     </div>
   );

@@ -31,9 +31,11 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   const { index, commit, canAsk } = useMajority(frame);
   const leader = leaderOf(frame);
   if (commit >= index) return null;
-  if (leader !== undefined && entryAt(leader.log, index)?.term === leader.term)
-    return <UncommittedHint frame={frame} left={view.left + geometry.names} />;
   const endOf = (last: number) => columnLeft(geometry, columnOf(axis, last) + 1) - 2;
+  if (leader !== undefined && entryAt(leader.log, index)?.term === leader.term) {
+    const left = Math.min(endOf(commit) + 2, view.left + view.width - geometry.stats - LABEL_WIDTH.alone);
+    return <UncommittedHint frame={frame} left={Math.max(view.left + geometry.names, left)} />;
+  }
   const at = endOf(index);
   if (columnOf(axis, index) < 0 || at - view.left < geometry.names || at > view.left + view.width) return null;
   const hasLink = canAsk && view.width > LABEL_WIDTH.withLink;

@@ -55,7 +55,7 @@ interface CheckProps {
 }
 
 /** Outlines the compared cell. With a lane, the request stands above it. In a small grid, only a failed check is marked. */
-export function CheckMark({ check, grid, history }: CheckProps): ReactNode {
+export function CheckMark({ check, grid, history, compacted }: CheckProps & { readonly compacted: number }): ReactNode {
   const { prevLogIndex: index, result } = check;
   const hasLane = grid.geometry.lane > 0;
   const compared = spanOf(grid, index, index);
@@ -64,7 +64,14 @@ export function CheckMark({ check, grid, history }: CheckProps): ReactNode {
     <>
       {hasLane && <Request {...{ check, grid, history }} />}
       {compared.width > 0 && (
-        <span className={styles.check} style={compared} data-check={result} data-index={index} aria-hidden="true">
+        <span
+          className={styles.check}
+          style={compared}
+          data-check={result}
+          data-in-snapshot={index <= compacted}
+          data-index={index}
+          aria-hidden="true"
+        >
           <b>{SIGNS[result]}</b>
         </span>
       )}

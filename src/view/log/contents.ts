@@ -1,7 +1,7 @@
 /** The contents of cells and snapshots that depend on the run's history: members, serial numbers and values. */
 import type { ConfState, Entry, EntryId } from '#raft';
 import type { History } from '#sim';
-import { type Frame, lastIndexOf, type NodeView } from '#sim';
+import { type Frame, lastIdOf, lastIndexOf } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import { cellText, commandText } from './cell-text.ts';
@@ -44,8 +44,10 @@ const RECENT = 3;
 
 /** Returns the length of the longest label among the last entries of the logs. */
 export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame, history?: History): number {
-  const longest = nodes.reduce((best, { log }) => (lastIndexOf(log) > lastIndexOf(best) ? log : best), (nodes[0] as NodeView).log);
-  const recent = longest.buffer.slice(Math.max(0, longest.length - RECENT), longest.length);
+  const end = Math.max(...nodes.map(({ log }) => lastIndexOf(log)));
+  // Logs that end in the same entry have the same last entries.
+  const logs = new Map(nodes.filter(({ log }) => lastIndexOf(log) === end).map(({ log }) => [lastIdOf(log).term, log]));
+  const recent = [...logs.values()].flatMap(({ buffer, length }) => buffer.slice(Math.max(0, length - RECENT), length));
   return Math.max(0, ...recent.map((entry) => lettersOf(entryLabel(text, entry, history, entry.type === 'EntryNormal' ? MAX_LETTERS : 0))));
 }
 

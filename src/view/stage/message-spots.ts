@@ -28,7 +28,7 @@ export interface Traveller {
   /** A smaller label, for where `label` has no room. */
   readonly short: Size | undefined;
   /** It is placed before all others. */
-  readonly isSelected: boolean;
+  readonly hasPriority: boolean;
 }
 
 export type MessageLook = 'label' | 'short' | 'sign';
@@ -142,7 +142,7 @@ function placeInTurn(space: Space, travellers: readonly Traveller[], fallback: '
   const spots = new Map<string, Spot>();
   const queue = lanesOf(travellers)
     .flatMap((lane) => lane.map((traveller, place) => ({ traveller, lane, place })))
-    .sort((a, b) => Number(b.traveller.isSelected) - Number(a.traveller.isSelected) || a.place - b.place);
+    .sort((a, b) => Number(b.traveller.hasPriority) - Number(a.traveller.hasPriority) || a.place - b.place);
   const pass = (free: () => Space, look: MessageLook, asides: readonly number[], keepsOrder: boolean): void => {
     for (const { traveller, lane, place } of queue) {
       if (spots.has(traveller.key) || (look !== 'sign' && traveller.label === undefined)) continue;

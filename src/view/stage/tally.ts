@@ -42,7 +42,9 @@ function neededText({ voters, needed }: Half, { marks }: FirstPageCatalogue, isS
 }
 
 function countText({ of, index }: Majority, half: Half & { readonly name: string }, text: FirstPageCatalogue): string {
-  return text.marks.tally(half.name, text.marks.counted[of](half.have.length, index), neededText(half, text));
+  // The logs may show copies that the leader has not heard of yet.
+  const counted = of === 'copies' ? text.marks.knownCopies : text.marks.counted[of];
+  return text.marks.tally(half.name, counted(half.have.length, index), neededText(half, text));
 }
 
 export function tallyText(majority: Majority, text: FirstPageCatalogue): string {
@@ -53,6 +55,7 @@ export function tallyText(majority: Majority, text: FirstPageCatalogue): string 
 
 export function tallyRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
   const { of, index, against = [] } = majority;
+  const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
   return namedHalves(majority, text).flatMap((half) => {
     const { voters, have, needed, name } = half;
     const bar = voters.length > TALLY.mostDots ? { filled: have.length / voters.length, tick: needed / voters.length } : undefined;
@@ -60,7 +63,8 @@ export function tallyRows(majority: Majority, length: TallyLength, text: FirstPa
       ? []
       : voters.map((id): TallyDot => ({ id, state: have.includes(id) ? 'filled' : against.includes(id) ? 'struck' : 'empty' }));
     if (length === 'wide') return tallyRow(countText(majority, half, text), dots, bar);
-    if (length === 'brief') return tallyRow(`${name} ${neededText(half, text, true)}`.trim(), dots, bar);
+    if (length === 'brief' || (length === 'long' && name !== ''))
+      return tallyRow(`${name || subject} · ${neededText(half, text, true)}`, dots, bar);
     const wrap = (length === 'narrow' || length === 'dots') && dots.length > 3 && name === '' ? Math.ceil(dots.length / 2) : dots.length;
     return [
       tallyRow(name, dots.slice(0, wrap), bar),

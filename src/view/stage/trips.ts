@@ -10,7 +10,8 @@ import { SIGN, spanOn } from './message-spots.ts';
 import type { Wall } from './walls.ts';
 import { wallPart } from './walls.ts';
 
-export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'isSelected'> {
+export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'hasPriority'> {
+  readonly isSelected: boolean;
   readonly label: MessageCard | undefined;
   readonly short: MessageCard | undefined;
   /** Where its trail leaves the sender. */
@@ -51,6 +52,7 @@ export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, 
     label: hasName ? cards?.label : cards?.short,
     short: hasName ? cards?.short : undefined,
     isSelected,
+    hasPriority: isSelected || flight.message.type === 'MsgSnap',
     reaches: flight.status === 'lost' && flight.waypoint === undefined ? flightPose(flight, flight.due, { still: true, lostAt }).part : 1,
     poseAt: (now, still) => (hasArrived ? ARRIVED : flightPose(flight, now, { still, lostAt })),
   };
@@ -70,10 +72,10 @@ const MARGIN = 0.4;
 const CLEARANCE = 0.12;
 
 /** The trip at `part` (0..1). Its ends are moved inwards, so that the label starts and ends beside the nodes, not on them. */
-export function travellerOf({ key, lane, curve, label, short, isSelected, reaches }: Trip, part: number): Traveller {
+export function travellerOf({ key, lane, curve, label, short, hasPriority, reaches }: Trip, part: number): Traveller {
   const margin = Math.min(MARGIN, spanOn(curve, label ?? SIGN) / 2 + CLEARANCE);
   const inside = (value: number): number => margin + value * (1 - 2 * margin);
   const end = reaches < 1 ? Math.max(margin, Math.min(reaches, 1 - margin)) : inside(1);
   const wanted = reaches < 1 ? margin + Math.min(1, part / (reaches || 1)) * (end - margin) : inside(part);
-  return { key, lane, curve, label, short, isSelected, progress: part, wanted, end, least: 0, most: reaches < 1 ? end : 1 };
+  return { key, lane, curve, label, short, hasPriority, progress: part, wanted, end, least: 0, most: reaches < 1 ? end : 1 };
 }

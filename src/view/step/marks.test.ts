@@ -144,3 +144,22 @@ test('messages name neither entries nor commits that a lesson hides', () => {
   expect(labels([])).toMatch(/no-op.*commit 1/);
   expect(labels(['commits', 'logs'])).not.toMatch(/no-op|commit/);
 });
+
+function sceneStep(id, name) {
+  const { run, scenes } = presetRun(id);
+  return stepAt(run, scenes.find((scene) => scene.name === name).frame);
+}
+
+test('the cell of a direct switch lists only the new members', () => {
+  const { frame, history } = sceneStep('figure-10', 'Two configurations');
+  expect(entryLabel(EN, entryAt(nodeOf(frame.nodes, 3).log, 2), history, 20)).toBe('1 2 3 4 5');
+});
+
+test('a row says how far its slow disk has synced', () => {
+  const { marks } = sceneStep('slow-disk', 'No added latency');
+  expect(
+    marksOf(marks, 'tag', 4)
+      .find(({ column }) => column === 'status')
+      .lines(EN),
+  ).toEqual(['slow disk', 'synced to 4']);
+});

@@ -34,7 +34,7 @@ export function pointsAt(scene: Pick<Scene, 'points'> | undefined, part: Pointed
 const HISTORIES = new WeakMap<KeyEvents, RunHistory>();
 
 export function historyAt(run: NarratedRun, number: FrameNumber): History {
-  const history = HISTORIES.get(run.keyEvents()) ?? new RunHistory();
+  const history = HISTORIES.get(run.keyEvents()) ?? new RunHistory(run.setup().brokenRules);
   HISTORIES.set(run.keyEvents(), history);
   return history.at(number, (each) => run.frame(each));
 }

@@ -21,8 +21,10 @@ export function electionMarks(context: MarkContext): readonly Mark[] {
   return [
     ...counts.map(({ node, majority }) => tally(node.id, majority)),
     ...comparisonMarks(context),
-    ...voteMarks(context, new Set(voting.map(({ term }) => term))),
-    ...(setup.checkQuorum ? frame.nodes.flatMap((node) => quorumCheckMarks(context, node)) : []),
+    // A row has room for its vote or its progress state.
+    ...(pointsAt(scene, 'progress') && !pointsAt(scene, 'votes') ? [] : voteMarks(context, new Set(voting.map(({ term }) => term)))),
+    // Broken rule M35 takes the effect from the check.
+    ...(setup.checkQuorum && !setup.brokenRules.includes('M35') ? frame.nodes.flatMap((node) => quorumCheckMarks(context, node)) : []),
     ...frame.nodes.flatMap(({ leadTransferee: target }) =>
       target === 0 ? [] : note(target, ({ marks }) => marks.transferTarget, { isProminent: true }),
     ),
@@ -30,15 +32,17 @@ export function electionMarks(context: MarkContext): readonly Mark[] {
 }
 
 /** Shows each node's vote during an election in one of these terms. */
-function voteMarks({ frame, history }: MarkContext, terms: ReadonlySet<Term>): readonly Mark[] {
+function voteMarks({ frame, history, scene }: MarkContext, terms: ReadonlySet<Term>): readonly Mark[] {
   return frame.nodes.flatMap((node) => {
     const { id, vote } = node;
     if (node.health !== 'up' || !terms.has(node.term)) return [];
     const denied = history.deniedBy(node);
     if (vote === 0)
-      return denied === undefined ? [] : tag(id, 'status', ({ marks }) => [marks.denies(denied)], { tone: 'bad', concepts: ['votes'] });
+      return denied === undefined
+        ? []
+        : tag(id, 'status', ({ marks }) => [marks.denies(denied)], { tone: 'bad', revealsAnswer: true, concepts: ['votes'] });
     const row = tag(id, 'status', ({ marks }) => [marks.votesFor(vote)], { tone: 'good', concepts: ['votes'] });
-    return vote === id || waitsForDisk(node)
+    return vote === id || (waitsForDisk(node) && !pointsAt(scene, 'votes'))
       ? row
       : [row, note(id, ({ screen }) => screen.stage.votedFor(vote), { describe: row.describe, concepts: ['votes'] })];
   });

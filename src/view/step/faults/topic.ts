@@ -8,8 +8,9 @@ import { recoverySteps } from '../../narrate/recovery.ts';
 import { groupsOf } from '../../network/partition.ts';
 import type { MessageNamer } from '../../text/message-names.ts';
 import { type Clauses, type Context, factOf, say } from '../context.ts';
+import { type Mark, note, tag } from '../mark.ts';
 import { restoreText } from '../snapshots/paper.ts';
-import type { StepGroup, Topic } from '../topic.ts';
+import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { reportSo } from './commands.ts';
 
 export const FAULTS: Topic = {
@@ -23,6 +24,7 @@ export const FAULTS: Topic = {
     return event.type === 'feedback' ? narrateFeedback(context, event) : undefined;
   },
   subject: ({ frame }) => (frame.event.type === 'boot' ? { nodes: [] } : undefined),
+  marks: restartMarks,
   summaries: {
     violation: ({ words, text, first: { property } }) =>
       property === undefined ? '' : words.violation(property, text.screen.property[property]),
@@ -37,6 +39,15 @@ export const FAULTS: Topic = {
     network: changeSummary,
   },
 };
+
+function restartMarks({ event }: MarkContext): readonly Mark[] {
+  const { before, after } = event ?? {};
+  if (before === undefined || after?.health !== 'up' || before.incarnation === 0 || before.incarnation === after.incarnation) return [];
+  return [
+    note(after.id, ({ marks }) => marks.restarted, { isTransient: true }),
+    tag(after.id, 'status', ({ marks }) => [marks.restarted], { tone: 'subject', isTransient: true }),
+  ];
+}
 
 function narrateBoot(context: Context): Clauses {
   const { t, id, after } = context;

@@ -3,12 +3,14 @@
 import type { ProgressView } from '#node';
 import { type Frame, lastIndexOf, leaderOf, type NodeView, nodeOf } from '#sim';
 import { type IndexRange, type Mark, tag } from '../mark.ts';
+import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
 
-export function progressMarks({ frame, setup }: MarkContext): readonly Mark[] {
+export function progressMarks({ frame, previous, scene, setup }: MarkContext): readonly Mark[] {
   const leader = leaderOf(frame);
   if (leader === undefined) return [];
   const last = lastIndexOf(leader.log);
+  const earlier = pointsAt(scene, 'progress') ? nodeOf(previous?.nodes, leader.id)?.progress : undefined;
   return leader.progress.flatMap((peer): readonly Mark[] => {
     const { id, match, next } = peer;
     if (id === leader.id || nodeOf(frame.nodes, id) === undefined) return [];
@@ -27,7 +29,8 @@ export function progressMarks({ frame, setup }: MarkContext): readonly Mark[] {
         views.logs.progress(leader.id, id, next, match, undefined) + (inFlight ? marks.inFlightRange(...inFlight) : ''),
       ...(lags && { legend: ({ marks: { legend } }) => [legend.progress, legend.progressMeans] }),
     };
-    return setup.algorithm === undefined ? [rail, stateTag(peer)] : [rail];
+    const hasChanged = earlier?.some((old) => old.id === id && old.state !== peer.state) ?? false;
+    return setup.algorithm === undefined ? [rail, stateTag(peer, hasChanged)] : [rail];
   });
 }
 
@@ -42,11 +45,12 @@ function entriesInFlight({ flights }: Frame, leader: NodeView, { id, match, next
   return request && end > match ? [Math.max(match, request.index) + 1, end] : undefined;
 }
 
-function stateTag({ id, state, paused }: ProgressView): Mark {
+function stateTag({ id, state, paused }: ProgressView, isSubject: boolean): Mark {
   return tag(id, 'status', ({ views, marks }) => [views.logs.states[state], ...(paused ? [marks.paused[state]] : [])], {
     // A full window or a snapshot explains why nothing is sent, so slides show it too.
     isProgress: !paused || state === 'StateProbe',
     legend: ({ marks, layout }) => [marks.columns.status, layout.legend.progressState],
+    ...(isSubject && { tone: 'subject' }),
     ...(paused && { tone: 'paused', describe: ({ views, marks }) => marks.pausedState(id, views.logs.states[state], marks.paused[state]) }),
   });
 }

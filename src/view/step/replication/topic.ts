@@ -9,7 +9,7 @@ import { refer } from '../../text/references.ts';
 import { committedAsLeader, MAX_WRITE_LETTERS, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { outputSummary } from '../etcd/topic.ts';
-import { type Mark, note, tally } from '../mark.ts';
+import { type Mark, note, tag, tally } from '../mark.ts';
 import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { narrateAppend, narrateHeartbeat } from './append.ts';
 import { checkMarks } from './append-check.ts';
@@ -37,7 +37,13 @@ export const REPLICATION: Topic = {
     const index = changedIndex(event);
     return index === undefined ? undefined : { entries: [{ node: event.id, index }] };
   },
-  marks: (context) => [...copyTallies(context), ...diskNotes(context), ...checkMarks(context), ...progressMarks(context)],
+  marks: (context) => [
+    ...copyTallies(context),
+    ...diskNotes(context),
+    ...checkMarks(context),
+    ...slowDiskTags(context),
+    ...progressMarks(context),
+  ],
   summaries: {
     write: (group) => group.words.write(writeOf(group), group.first.node),
     store: (group) => group.words.store(holdersOf(group), writeOf(group)),
@@ -79,6 +85,13 @@ function copyTallies({ frame, previous, setup }: MarkContext): readonly Mark[] {
 /** Marks the nodes at which a request has arrived and whose reply waits for the disk. */
 function diskNotes({ frame }: MarkContext): readonly Mark[] {
   return frame.nodes.filter(waitsForDisk).map(({ id }) => note(id, ({ ring }) => ring.writing));
+}
+
+/** Says how far a slow disk has got, which committed cells do not show. */
+function slowDiskTags({ frame, setup }: MarkContext): readonly Mark[] {
+  return frame.nodes
+    .filter(({ health, faults, stable, log }) => health === 'up' && faults.flushLatency > setup.flushLatency && stable < lastIndexOf(log))
+    .map(({ id, stable }) => tag(id, 'status', ({ trouble, marks }) => [trouble.word.slow, marks.syncedTo(stable)], { tone: 'bad' }));
 }
 
 function writeOf({ text, first: { op, index } }: StepGroup): string {
