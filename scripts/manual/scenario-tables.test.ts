@@ -1,9 +1,9 @@
 /** The reference tables of the scenario format list exactly what the reader accepts. */
-import { POINTED_PANELS, POINTED_PARTS } from '#sim';
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FILE_CLAIMS, FILE_VERBS, readScenarioFile } from '#scenario';
-import { DAMAGE_PLACES, DEFAULT_SETUP, HEARTBEAT_WAYS, PLACEMENT_REACHES, ROLES, SENT_TYPES } from '#sim';
+import { DAMAGE_PLACES, DEFAULT_SETUP, HEARTBEAT_WAYS, PLACEMENT_REACHES, POINTED_PANELS, POINTED_PARTS, ROLES, SENT_TYPES } from '#sim';
 import { EN } from '#view/text';
 import { STEP_KINDS } from '../../src/features/inside-node/core/step.ts';
 import { EXPRESSION_WORDS } from '../../src/scenario/condition/names.ts';

@@ -179,7 +179,10 @@ function entryColumns(isMain: boolean, free: number, commandColumn: number, cont
   const { columns, prefixColumns = 0 } = content;
   const termColumn = Math.max(14, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // A snapshot's block needs room for its text, also where its columns are folded.
-  const foldedColumn = Math.max(termColumn + (free < NARROW ? 2 : 4), content.snapshotColumns ? Math.min(40, Math.ceil(76 / content.snapshotColumns)) : 0);
+  const foldedColumn = Math.max(
+    termColumn + (free < NARROW ? 2 : 4),
+    content.snapshotColumns ? Math.min(40, Math.ceil(76 / content.snapshotColumns)) : 0,
+  );
   const uniform = (column: number): EntryColumns => ({ column, foldedColumns: 0, foldedColumn });
   const capacity = Math.max(1, Math.floor(free / commandColumn));
   if (columns <= capacity) {

@@ -68,7 +68,7 @@ const PROBLEMS = {
 const TROUBLES = {
   'not-recorded': (last: string) =>
     `This run is a recording that ends at step ${last}. Its cluster, seed and commands cannot change, and students cannot give commands.`,
-  failed: (reason: string) => reason,
+  failed: (message: string) => message,
   'request-failed': () =>
     'The request fails: it is dropped, or its client gives up. With the option “clientRetries”, the client tries again after each “callTimeout”.',
   'timed-out': (time: string) => `The condition of this step does not become true within ${time}.`,

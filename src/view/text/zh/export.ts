@@ -71,7 +71,7 @@ const PROBLEMS: Exports['problem'] = {
 
 const TROUBLES: Exports['trouble'] = {
   'not-recorded': (last) => `这次运行是一份录制，到第 ${last} 步结束。它的集群、种子和命令不能更改，学生也不能发出命令。`,
-  failed: (reason) => reason,
+  failed: (message) => message,
   'request-failed': () => '请求失败：它被丢弃，或客户端已放弃。设置选项“clientRetries”后，客户端会在每次“callTimeout”之后重试。',
   'timed-out': (time) => `该步骤的条件在 ${time} 内未满足。`,
   'undefined-name': (name) => `“${name}”没有值，因为它的“let”步骤被跳过了。`,
