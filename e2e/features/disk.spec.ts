@@ -9,7 +9,7 @@ test('a node’s menu opens its disk, where a record shows its bytes and the vie
   await cluster.node(2).click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Show the disk' }).click();
   const disk = page.getByRole('region', { name: 'Disk of node 2' });
-  await expect(disk).toContainText('Bytes still in memory');
+  await expect(disk).toContainText('Simulated in memory');
   await disk.getByRole('button', { name: /^entry 1 / }).click();
   await expect(disk).toContainText(/wal\/0{16}-0{16}\.wal · \d+ bytes at \d+ · checksum [\da-f]{8}/);
   await expect(disk.getByText('running crc')).toBeVisible();

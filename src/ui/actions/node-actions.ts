@@ -94,6 +94,7 @@ const SHOW_DETAILS: Action = {
 
 export const SHOW_DISK: Action = {
   label: ({ views }) => views.showDisk,
+  applies: ({ session }) => session.setup().algorithm === undefined,
   run: ({ session, node = 1, page }) => page.chooseView(session, { name: 'disk', target: node }),
 };
 

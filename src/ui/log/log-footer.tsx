@@ -15,6 +15,8 @@ import styles from './log-panel.module.css';
 /** Pixels before scaling: the height of the footer, and the gap between its items. */
 const HEIGHT = 36;
 const GAP = 14;
+/** Pixels from the middle to each of two lines. */
+const STACKED = 10;
 
 interface Item {
   readonly width: number;
@@ -38,21 +40,29 @@ export function LogFooter(): ReactNode {
       ),
     }),
   );
-  const layouts = (['wide', 'brief'] as const).map((length) => [...tallies.map((mark) => tallyItem(mark, length, text)), ...clients]);
-  const items =
-    layouts.find((each) => widthOf(each) <= room) ?? layouts[1]?.filter((_, i, all) => widthOf(all.slice(0, i + 1)) <= room) ?? [];
-  const width = Math.max(1, widthOf(items));
+  const rowOf = (length: 'wide' | 'brief', most: number, requests: readonly Item[]): readonly Item[] => [
+    ...tallies.slice(0, most).map((mark) => tallyItem(mark, length, text)),
+    ...requests,
+  ];
+  const latest = clients.slice(0, 1);
+  const shortest = rowOf('brief', 1, latest);
+  const rows = [rowOf('wide', Infinity, clients), rowOf('brief', Infinity, clients), rowOf('brief', Infinity, latest), shortest];
+  const items = rows.find((each) => widthOf(each) <= room) ?? shortest.slice(0, 1).filter(({ width }) => width <= room);
+  // Where the request has no room beside a tally of one row, it stands below it.
+  const below = items.length === 1 && tallies[0]?.majority.halves.length === 1 ? latest.find(({ width }) => width <= room) : undefined;
+  const width = Math.max(1, widthOf(items), below?.width ?? 0);
   return (
     <div ref={box} className={styles.footer}>
-      <svg width={width * scale} height={HEIGHT * scale} viewBox={`0 0 ${width} ${HEIGHT}`} aria-hidden="true">
+      <svg width={width * scale} height={HEIGHT * scale} viewBox={`0 0 ${width} ${HEIGHT}`} overflow="visible" aria-hidden="true">
         {items.map(({ content }, position) => {
           const left = widthOf(items.slice(0, position)) + GAP;
           return (
-            <g key={left} transform={`translate(${left} 0)`}>
+            <g key={left} transform={`translate(${left} ${below ? -STACKED : 0})`}>
               {content}
             </g>
           );
         })}
+        {below && <g transform={`translate(0 ${STACKED})`}>{below.content}</g>}
       </svg>
     </div>
   );

@@ -3,6 +3,7 @@
 import { useCallback } from 'react';
 import type { Index, NodeId } from '#raft';
 import type { History, NodeView } from '#sim';
+import { lastIndexOf } from '#sim';
 import type { Lit, Role } from '#view/frame';
 import { isLit, roleOf, shownRole } from '#view/frame';
 import type { LogRow } from '#view/log';
@@ -75,7 +76,12 @@ export function LogRowView({
     >
       <Name row={row} role={shownRole(node, leader)} stale={stale} />
       {snapshot && (
-        <SnapshotBlock mark={snapshot} grid={grid} isSubject={[...outlines.keys()].some((index) => index <= snapshot.compacted)} />
+        <SnapshotBlock
+          mark={snapshot}
+          last={lastIndexOf(node.log)}
+          grid={grid}
+          isSubject={[...outlines.keys()].some((index) => index <= snapshot.compacted)}
+        />
       )}
       {row.cells
         .filter(({ type }) => type !== 'compacted')

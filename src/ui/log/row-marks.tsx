@@ -23,6 +23,9 @@ export function endOf({ axis, geometry }: GridPlace, index: Index): number {
   return columnLeft(geometry, columnOf(axis, index) + 1);
 }
 
+/** Pixels of the mark between a snapshot and the first entry in sight. */
+const GAP_MARK = 13;
+
 function spanOf(grid: GridPlace, from: Index, to: Index): { readonly left: number; readonly width: number } {
   return { left: endOf(grid, from - 1), width: Math.max(0, endOf(grid, to) - endOf(grid, from - 1) - 2) };
 }
@@ -121,8 +124,11 @@ export function SnapshotBlock({
   mark,
   grid,
   isSubject,
+  last,
 }: {
   readonly mark: MarkOf<'snapshot'>;
+  /** The last index of the row's log. */
+  readonly last: Index;
   readonly grid: GridPlace;
   readonly isSubject: boolean;
 }): ReactNode {
@@ -130,7 +136,9 @@ export function SnapshotBlock({
   const { snapshot, compacted } = mark;
   const { geometry, view } = grid;
   const left = geometry.names + view.left;
-  const width = Math.max(geometry.snapshots, endOf(grid, compacted) - left) - 2;
+  // In a grid that scrolls, entries after the snapshot can lie behind its block.
+  const hasGap = geometry.snapshots > 0 && last > snapshot.index && endOf(grid, snapshot.index + 1) <= left + geometry.snapshots + 2;
+  const width = Math.max(geometry.snapshots, endOf(grid, compacted) - left) - (hasGap ? GAP_MARK : 2);
   const fontSize = Math.max(12, Math.min(20, Math.floor(Math.min(geometry.cell * 0.34, width / 16))));
   const lines = snapshotLines(text, snapshot, (width - 4) / (fontSize * 0.6));
   const isShown = (line: string): boolean => codeWidth(line, fontSize) <= width;
@@ -138,6 +146,11 @@ export function SnapshotBlock({
   return (
     <>
       {snapshot.index > compacted && <span className={styles.kept} style={spanOf(grid, compacted + 1, snapshot.index)} />}
+      {hasGap && (
+        <span className={styles.gap} style={{ left: left + width, width: GAP_MARK }} aria-hidden="true">
+          …
+        </span>
+      )}
       {width > 0 && (
         // biome-ignore lint/a11y/useSemanticElements: part of the grid.
         <span

@@ -7,6 +7,7 @@ import type { Session } from '#session';
 import { scriptedView } from '../current-view.ts';
 import { useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
+import { scenesOf } from '../state/scene.ts';
 
 /** The page's `?view=` parameter. Unlike a choice in the link, it stays when the scenes change. */
 const VIEW_PARAMETER = pageParameter('view');
@@ -30,7 +31,7 @@ export function useFollowScenes(): void {
   useEffect(
     () =>
       session.store.subscribe(({ cursor, view }, before) => {
-        if (view === null || cursor === before.cursor) return;
+        if (view === null || cursor === before.cursor || cursor > scenesOf(session).tells) return;
         if (formatView(scriptedView(session, cursor)) !== formatView(scriptedView(session, before.cursor))) endViewChoice(session);
       }),
     [session],

@@ -96,6 +96,10 @@ const MIN_ENTRIES = [100, 120, 190];
 const LANE_FROM = 36;
 /** Below this width of all entries, folded columns have less padding. */
 const NARROW = 240;
+/** In a narrower grid, a snapshot that stays in sight would hide every entry. */
+const PINNED_SNAPSHOTS_FROM = 200;
+/** From this width for entries, as on a slide, whole logs without commands are preferred to logs that scroll. */
+const SLIDE_ENTRIES = 330;
 
 const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
@@ -104,7 +108,10 @@ export function logGeometry(place: LogPlace, box: Size, content: LogContent): Lo
   const roomy = measure(place, box, content, true);
   const geometry = roomy.width > box.width ? measure(place, box, content, false) : roomy;
   // In a grid that scrolls, the snapshots get room of their own, so that they stay in sight.
-  return content.snapshotColumns && geometry.width > box.width ? measure(place, box, { ...content, snapshotColumns: 0 }, false) : geometry;
+  const hasRoom = box.width >= PINNED_SNAPSHOTS_FROM;
+  return content.snapshotColumns && geometry.width > box.width && hasRoom
+    ? measure(place, box, { ...content, snapshotColumns: 0 }, false)
+    : geometry;
 }
 
 /** `isRoomy`: the main view may spend width on columns of numbers and on large tags. */
@@ -193,7 +200,8 @@ function entryColumns(isMain: boolean, free: number, commandColumn: number, cont
   const suffix = columns - prefixColumns;
   const fitting = Math.floor((free - columns * foldedColumn) / (commandColumn - foldedColumn));
   // Logs that diverge over many indexes, as in Figure 7, are compared by their terms.
-  if (isMain && suffix > Math.max(3, fitting) && columns * termColumn <= free) return uniform(Math.floor(free / columns));
+  const showsOnlyTerms = suffix > Math.max(3, fitting) || (fitting < 2 && free >= SLIDE_ENTRIES);
+  if (isMain && showsOnlyTerms && columns * termColumn <= free) return uniform(Math.floor(free / columns));
   const required = suffix <= capacity ? Math.max(2, suffix) : 2;
   const unfolded = fitting >= required ? fitting : Math.max(required, Math.round(capacity * 0.7));
   return { column: commandColumn, foldedColumns: columns - unfolded, foldedColumn };

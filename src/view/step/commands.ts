@@ -27,13 +27,20 @@ export function narrateCommand(context: Context, event: CommandEvent): Clauses {
   if (campaign !== undefined) return { ...campaign, what, result: campaign.what };
   if (command.type === 'restart') return say(what, snapshotRestartText(context) ?? restartReason(context), SO.restart?.(context));
   const isRefused = isFigure2(context) && factOf(context, 'RequestDropped') !== undefined;
-  const because = isRefused ? context.text.reasons.onlyLeaderAccepts() : (dropReason(context) ?? (event.by && context.t.byPlacement()));
+  const because = isRefused
+    ? context.text.reasons.onlyLeaderAccepts()
+    : (dropReason(context) ?? droppedReadReason(context, command) ?? (event.by && context.t.byPlacement()));
   const clauses = say(what, because, SO[command.type]?.(context));
   const proposal = context.before?.state === 'StateLeader' ? proposalResult(context) : undefined;
   if (proposal === undefined) return clauses;
   if (command.type === 'request')
     return { ...clauses, ...proposal, cause: context.text.reasons.fromClient(opText(context.text, command.op)) };
   return { ...clauses, effect: proposal.result };
+}
+
+function droppedReadReason(context: Context, command: Command): string | undefined {
+  const isDropped = command.type === 'request' && command.op.type === 'get' && factOf(context, 'RequestDropped') !== undefined;
+  return isDropped && context.before?.lead === 0 ? context.text.reasons.readNeedsLeader(context.id) : undefined;
 }
 
 /** What a command led to at once, where that is worth a sentence. */

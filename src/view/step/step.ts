@@ -81,11 +81,13 @@ function sentencesOf(
   return { headline: sentenceOf(scene.name), reason: optional(scene.note), event: event && optional(eventText), skipped };
 }
 
-function skippedText(run: NarratedRun, { number, time }: Frame, { story, screen }: Catalogue): string | undefined {
+function skippedText(run: NarratedRun, { number, time, regions }: Frame, { story, screen }: Catalogue): string | undefined {
   const skipped = stopsOf(run).skippedBefore(number);
   if (skipped === undefined) return undefined;
   const duration = time - run.frame(skipped.from).time;
-  if (skipped.kinds.length === 0 && duration < paceOf(run.setup()).heartbeat) return undefined;
+  // The stops of one chosen region say nothing about the others.
+  const isPartial = regions !== undefined && run.stopEvents?.() === run.keyEvents();
+  if (skipped.kinds.length === 0 && (isPartial || duration < paceOf(run.setup()).heartbeat)) return undefined;
   const words = story.skipped;
   const count = (kind: EventKind): number => skipped.kinds.filter((each) => each === kind).length;
   const counts = [

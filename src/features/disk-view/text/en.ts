@@ -2,7 +2,7 @@
 export const DISK_VIEW_EN = {
   title: (node: number): string => `Node ${node}’s write-ahead log`,
   order: 'in the order of writing',
-  storage: { memory: 'Bytes still in memory', indexeddb: 'Synced bytes in IndexedDB', past: 'Earlier bytes, replayed in memory' },
+  storage: { memory: 'Simulated in memory', indexeddb: 'Synced bytes in IndexedDB', past: 'Earlier bytes, replayed in memory' },
   empty: 'The disk holds no log.',
   segment: (sequence: number): string => `segment ${sequence}`,
   entry: (index: number): string => `entry ${index}`,

@@ -5,7 +5,7 @@ import type { DISK_VIEW_EN } from './en.ts';
 export const DISK_VIEW_ZH: Words<typeof DISK_VIEW_EN> = {
   title: (node) => `节点 ${node} 的预写日志`,
   order: '按写入顺序排列',
-  storage: { memory: '字节仍在内存中', indexeddb: '已落盘的字节在 IndexedDB 中', past: '较早的字节，在内存中重放' },
+  storage: { memory: '在内存中模拟', indexeddb: '已落盘的字节在 IndexedDB 中', past: '较早的字节，在内存中重放' },
   empty: '磁盘上没有日志。',
   segment: (sequence) => `段 ${sequence}`,
   entry: (index) => `条目 ${index}`,

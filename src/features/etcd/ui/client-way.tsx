@@ -14,12 +14,14 @@ export function OnStage(): null {
   const { told } = useEtcdHistory();
   const frameAt = (number: number) => session.frame(number);
   const tries = clientWay(told, frame, frameAt);
-  const { port = 2379, speaks = 'gRPC' } = typedLast(told, frame, frameAt)?.address ?? {};
+  const typed = typedLast(told, frame, frameAt);
+  const { port = 2379, speaks = 'gRPC' } = typed?.address ?? {};
   const attempts = tries.map(({ node, number, state }) => ({
     node,
     number,
     hasFailed: state === 'unreachable' || state === 'silent',
-    hasResponded: state === 'answered',
+    // The arrow of a response is green, and a timeout has no response at all.
+    hasResponded: state === 'answered' && !typed?.hasError,
   }));
   const name = `${speaks} :${port}`;
   useShowClientRoute(tries.length === 0 ? undefined : { name, description: words.way(tries, speaks, port), attempts });

@@ -102,6 +102,7 @@ function Running({ node, server }: StoreProps & { readonly server: Server }) {
         <h3>{words.store(node.id, revision)}</h3>
         {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
         {recovery !== undefined && <LostWrites recovery={recovery} />}
+        <Database server={server} />
         {scene.rows.length > 0 && (
           <div className={isRedundant ? layout.optional : undefined}>
             <Read revision={at} isRefused={at < compacted} isCurrent={at === revision} table={table} />
@@ -110,7 +111,6 @@ function Running({ node, server }: StoreProps & { readonly server: Server }) {
         {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
         {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
         <OtherLeases scene={scene} node={node} nodes={nodes} />
-        <Database server={server} />
       </div>
     </section>
   );

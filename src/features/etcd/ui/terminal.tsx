@@ -4,6 +4,7 @@ import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useScenes } from '#ui/kit/run.ts';
+import { useSessionState } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
 import { type CommandBlock, commandBlocks, foldTable, outputRuns, type TerminalPart, type Told, terminalAt } from '../view/index.ts';
 import styles from './workbench.module.css';
@@ -21,12 +22,13 @@ interface TerminalProps {
 
 export function Terminal({ node, told, until, status, isChosen, onRun }: TerminalProps) {
   const { etcd: words, screen } = useWords(ETCD_WORDS);
+  const isPlaying = useSessionState(({ playing }) => playing);
   const { parts, running } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
   return (
     <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen}>
       <p className={styles.title}>
         <b>n{node}</b> {status !== undefined && screen.role[status]}
-        {running.length > 0 && ` · ${words.running(running.length)}`}
+        {running.length > 0 && ` · ${isPlaying ? words.running(running.length) : words.waitsForPlay}`}
       </p>
       {parts.length > 0 ? (
         <Transcript node={node} parts={parts} isWhole={isChosen} />

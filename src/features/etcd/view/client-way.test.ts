@@ -53,6 +53,7 @@ test('gRPC and HTTP come to the same port of a member; members have another one'
   expect(asked('ETCDCTL_API=3 etcdctl --endpoints=n3:2379 get a')).toBe('3 2379 gRPC');
   expect(asked('curl -s http://localhost:2379/health')).toBe('2 2379 HTTP');
   expect(asked('curl n1:2380/members | jq .')).toBe('1 2380 HTTP');
+  expect(asked('etcdctl member add n4 --peer-urls=http://n4:2380')).toBe('2 2379 gRPC');
   expect(addressOf('echo 1', 2)).toBeUndefined();
 });
 

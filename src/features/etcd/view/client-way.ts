@@ -29,7 +29,8 @@ export function addressOf(line: string, own: NodeId): Address | undefined {
   if (program === undefined) return undefined;
   // Only the member knows who listens at any other address.
   if (/--endpoints[= ]/.test(line) && !ENDPOINT.test(line)) return undefined;
-  const [address = 'localhost:2379', port = '2379'] = ENDPOINT.exec(line) ?? [];
+  const [address = 'localhost:2379', port = '2379'] =
+    ENDPOINT.exec(line.replace(/--[\w-]*(?:peer-urls|initial-cluster)[= ]\S+/g, '')) ?? [];
   const node = nodeAt(address, port === '2379' ? 'client' : 'peer', own) ?? own;
   return { node, port: Number(port), speaks: program === 'curl' ? 'HTTP' : 'gRPC' };
 }
@@ -44,7 +45,14 @@ export function typedLast(told: readonly Told[], frame: Frame, frameAt: (number:
   const isGone = end !== undefined && (end.fact === undefined || frame.time - frameAt(end.frame).time > AFTERWARDS);
   const address = isGone ? undefined : addressOf(fact.line, node);
   const isTold = told.slice(from, until + 1).some((each) => each.node === node && each.fact?.type === 'EndpointTried');
-  return address && { address, hasEnded: end !== undefined, hasSeveral: isTold || /--endpoints[= ]\S*,/.test(fact.line) };
+  return (
+    address && {
+      address,
+      hasEnded: end !== undefined,
+      hasError: end?.fact?.type === 'JobEnded' && end.fact.exit !== 0,
+      hasSeveral: isTold || /--endpoints[= ]\S*,/.test(fact.line),
+    }
+  );
 }
 
 /** One for each endpoint, the last try at it. Empty: no client is on its way at this frame. */

@@ -89,13 +89,13 @@ steps:
   measure latency = time - start`;
 }
 
-const HEALTHY = '3 healthy nodes';
+const HEALTHY = EXPERIMENT_WORDS.en.experiments.healthyNodes(3);
 const SLOW_FOLLOWER = commitLatency(
   `\n  only ${SIZES.map((size) => `"${size} nodes"`).join(', ')}: link leader <-> follower latency 50ms`,
   `\n  "${HEALTHY}": voters 3`,
 );
 
-const FAILURES = ['0 failed nodes', '1 failed node', '2 failed nodes'] as const;
+const FAILURES = [0, 1, 2].map(EXPERIMENT_WORDS.en.experiments.failedNodes);
 const WAN_ELECTIONS = `cluster:
   algorithm: paper
   electionTick: 300
@@ -173,12 +173,12 @@ export const BUILT_IN: readonly BuiltIn[] = [
     splitVotes: LATENCIES.map((ms) => splitVoteProbability(5, 4, ms / SPREAD)),
   },
   {
-    ...builtIn('wan-elections', WAN_ELECTIONS, Object.fromEntries(FAILURES.map((label, count) => [label, `${count} 个故障节点`]))),
+    ...builtIn('wan-elections', WAN_ELECTIONS, Object.fromEntries(FAILURES.map((label, count) => [label, ZH.failedNodes(count)]))),
     subject: 'election',
     published: [430, 470, 630].map((value, count) => ({ variant: FAILURES[count] ?? '', statistic: 'mean', value })),
   },
   { ...builtIn('commit-latency', commitLatency(), SIZE_LABELS), subject: 'write' },
-  builtIn('slow-follower', SLOW_FOLLOWER, { ...SIZE_LABELS, [HEALTHY]: '3 个正常节点' }),
+  builtIn('slow-follower', SLOW_FOLLOWER, { ...SIZE_LABELS, [HEALTHY]: ZH.healthyNodes(3) }),
   { ...builtIn('pre-vote', PRE_VOTE, { 'PreVote off': `PreVote ${ZH.off}`, 'PreVote on': `PreVote ${ZH.on}` }), subject: 'rejoin' },
 ];
 

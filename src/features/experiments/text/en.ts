@@ -25,6 +25,8 @@ export const EXPERIMENTS_EN = {
   },
   lostWrite: 'The write is lost: a later leader commits another entry in its place.',
   builtInTitle: 'Built-in experiments',
+  failedNodes: (count: number) => `${count} failed ${count === 1 ? 'node' : 'nodes'}`,
+  healthyNodes: (count: number) => `${count} healthy nodes`,
   builtIn: {
     'figure-16-top': {
       title: 'Figure 16: random election timeouts',

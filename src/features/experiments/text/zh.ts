@@ -15,6 +15,8 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   },
   lostWrite: '写入丢失：之后的领导者在它的位置提交了另一个条目。',
   builtInTitle: '内置实验',
+  failedNodes: (count) => `${count} 个故障节点`,
+  healthyNodes: (count) => `${count} 个正常节点`,
   builtIn: {
     'figure-16-top': {
       title: '图 16：随机的选举超时',

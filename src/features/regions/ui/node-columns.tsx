@@ -1,6 +1,8 @@
 /** The columns of the Regions view: each node's name, state and zone, the box behind its replicas, and its fsyncs. */
+
 import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
+import { useSession } from '#ui/session-context.tsx';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { diskOf, type NodeColumn } from '../view/index.ts';
 import { together } from '../view/together.ts';
@@ -61,12 +63,21 @@ export function NodeBoxes({ columns }: Pick<ColumnsProps, 'columns'>) {
 /** Each box is one fsync, the newest last, and counts the regions whose writes it covers. */
 export function Syncs({ columns, frame, isNarrow }: ColumnsProps & { readonly isNarrow: boolean }) {
   const { overview: words, regions: names } = useWords(REGIONS_WORDS);
+  const previous = useSession().frame(Math.max(0, frame.number - 1));
   const traffic = useTraffic(frame);
   return (
     <div className={styles.syncs}>
       <b>{words.fsync}</b>
       {columns.map(({ node }) => {
         const { done, waiting } = diskOf(traffic, frame, node);
+        const hasCrashed = frame.nodes[node - 1]?.health !== 'up';
+        const interrupted = new Set(hasCrashed ? diskOf(traffic, previous, node).waiting.flatMap(({ regions }) => regions) : []);
+        if (interrupted.size > 0)
+          return (
+            <p key={node}>
+              <span data-interrupted="">{isNarrow ? `✕ ${interrupted.size}` : words.interrupted(words.regionCount(interrupted.size))}</span>
+            </p>
+          );
         return (
           <p key={node}>
             {[...done, ...waiting].slice(-3).map((sync) => {

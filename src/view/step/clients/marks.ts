@@ -61,7 +61,8 @@ const REQUEST_LETTERS = 14;
 function requestWordings(text: FirstPageCatalogue, frame: Frame, call: ClientCall, state: RequestState): readonly RequestLines[] {
   const words = text.marks.request;
   const { op, result } = call;
-  const name = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, REQUEST_LETTERS) : shorten(op.key, REQUEST_LETTERS)}`;
+  const request = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, REQUEST_LETTERS) : shorten(op.key, REQUEST_LETTERS)}`;
+  const name = call.attempts > 1 ? words.retry(request) : request;
   if (state === 'waiting')
     return [
       [`${name}:`, result !== undefined ? words.retries : waitText(text, frame, call)],

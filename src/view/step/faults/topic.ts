@@ -1,7 +1,8 @@
 /** Starts, crashes, faults of disks, clocks and links, and violated properties. */
 
-import type { Message } from '#raft';
+import type { Message, NodeId } from '#raft';
 import type { Command, Frame } from '#sim';
+import { nodeOf } from '#sim';
 import { namedType } from '../../frame/looks.ts';
 import { failureText } from '../../narrate/failure.ts';
 import { recoverySteps } from '../../narrate/recovery.ts';
@@ -24,13 +25,14 @@ export const FAULTS: Topic = {
     return event.type === 'feedback' ? narrateFeedback(context, event) : undefined;
   },
   subject: ({ frame }) => (frame.event.type === 'boot' ? { nodes: [] } : undefined),
-  marks: restartMarks,
+  marks: (context) => [...restartMarks(context), ...reconnectionMarks(context)],
   summaries: {
     violation: ({ words, text, first: { property } }) =>
       property === undefined ? '' : words.violation(property, text.screen.property[property]),
     crash: ({ words, ids, first }) => (first.other > 0 && ids.length === 1 ? words.leaderCrash(first.node) : words.crash(ids)),
     stop: ({ words, first }) => words.stop(first.node),
-    restart: ({ words, first }) => words.restart(first.node),
+    restart: ({ run, words, first: { frame, node } }) =>
+      nodeOf(run.frame(frame).nodes, node)?.failure === undefined ? words.restart(node) : words.stop(node),
     pause: ({ words, first }) => words.pause(first.node),
     resume: ({ words, first }) => words.resume(first.node),
     partition: ({ run, words, last }) => words.partition(groupsOf(run.frame(last.frame).nodes.length, run.frame(last.frame).links)),
@@ -43,9 +45,24 @@ export const FAULTS: Topic = {
 function restartMarks({ event }: MarkContext): readonly Mark[] {
   const { before, after } = event ?? {};
   if (before === undefined || after?.health !== 'up' || before.incarnation === 0 || before.incarnation === after.incarnation) return [];
+  return recoveryMarks(after.id, 'restarted');
+}
+
+/** When a partition heals, marks the nodes that were outside its largest group. */
+function reconnectionMarks({ frame: { nodes, links }, previous }: MarkContext): readonly Mark[] {
+  if (previous === undefined || previous.links === links || links.some(({ cut }) => cut)) return [];
+  const groups = groupsOf(nodes.length, previous.links).toSorted((a, b) => b.length - a.length);
+  return groups
+    .slice(1)
+    .flat()
+    .filter((id) => nodeOf(nodes, id)?.health === 'up')
+    .flatMap((id) => recoveryMarks(id, 'reconnected'));
+}
+
+function recoveryMarks(node: NodeId, word: 'restarted' | 'reconnected'): readonly Mark[] {
   return [
-    note(after.id, ({ marks }) => marks.restarted, { isTransient: true }),
-    tag(after.id, 'status', ({ marks }) => [marks.restarted], { tone: 'subject', isTransient: true }),
+    note(node, ({ marks }) => marks[word], { isTransient: true }),
+    tag(node, 'status', ({ marks }) => [marks[word]], { tone: 'subject', isTransient: true }),
   ];
 }
 

@@ -51,6 +51,7 @@ export const MARKS_EN = {
   learners: (ids: readonly NodeId[]) => `${ids.length === 1 ? 'learner' : 'learners'} ${ids.join(' ')}`,
   voterCount: (count: number) => `${count} voters`,
   restarted: 'restarted',
+  reconnected: 'reconnected',
   joining: 'joining',
   readIndex: (index: Index) => `read index ${index}`,
   stillLeader: 'still leader?',
@@ -63,6 +64,7 @@ export const MARKS_EN = {
   },
   request: {
     at: (node: NodeId, what: string) => `Client, at node ${node}: ${what}`,
+    retry: (what: string) => `retry ${what}`,
     waits: 'waiting',
     commit: 'waits for a commit',
     majority: 'waits for a majority',

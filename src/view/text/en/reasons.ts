@@ -304,6 +304,7 @@ export const REASONS_EN = {
   timerDue: () => 'One of its timers has fired.',
   timerOf: () => 'There is nothing to send.',
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
+  readNeedsLeader: (node: NodeId) => `${ref.Node(node)} knows no leader that could confirm the read.`,
   waitsForDisk: (node: NodeId) => `${ref.Node(node)} is still writing to its disk.`,
   stillWriting: {
     vote: (ids: readonly NodeId[]) =>

@@ -51,6 +51,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   learners: (ids) => `学习者 ${ids.join(' ')}`,
   voterCount: (count) => `${count} 个成员`,
   restarted: '已重启',
+  reconnected: '已重新连通',
   joining: '正在加入',
   readIndex: (index) => `读索引 ${index}`,
   stillLeader: '仍是领导者？',
@@ -63,6 +64,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   },
   request: {
     at: (node, what) => `客户端，在节点 ${node}：${what}`,
+    retry: (what) => `重试 ${what}`,
     waits: '等待中',
     commit: '等待提交',
     majority: '等待多数派',

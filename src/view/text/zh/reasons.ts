@@ -233,6 +233,7 @@ const REQUESTS = {
   timerDue: () => '它的一个计时器已到期。',
   timerOf: () => '没有需要发送的消息。',
   heartbeatsWait: () => '已到发送心跳的时间，但要等磁盘写入完成。',
+  readNeedsLeader: (node) => `${ref.node(node)} 不知道谁是领导者，无法确认这次读取。`,
   waitsForDisk: (node) => `${ref.node(node)} 仍在写盘。`,
   stillWriting: {
     vote: (ids) => tight(`同时，${some(ids)} 正在把投票写入磁盘。`),

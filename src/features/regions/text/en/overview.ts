@@ -69,5 +69,6 @@ export const OVERVIEW_EN = {
   unsupported: (nodes: readonly NodeId[]): string =>
     `Support for ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')} has expired.`,
   fsync: 'fsyncs',
+  interrupted: (what: string): string => `interrupted: ${what}`,
   heat: 'Writes over time',
 };

@@ -62,5 +62,6 @@ export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
   placement: (reach) => (reach === '' ? '调度器' : `调度器（${reach}）`),
   unsupported: (nodes) => `对节点 ${nodes.join('、')} 的存活支持已过期。`,
   fsync: 'fsync',
+  interrupted: (what) => `被中断：${what}`,
   heat: '写入随时间变化',
 };
