@@ -3,13 +3,16 @@
 import { memo, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
 import type { Frame } from '#sim';
 import { concerns } from '#view/frame';
+import { stepAt } from '#view/step';
 import { placeAtMost } from '#view/timeline';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useCauses } from '../stage/flight/causes.ts';
 import type { Cause } from '../stage/flight/flight-mark.tsx';
 import { useHeartbeats } from '../state/heartbeats.ts';
+import { useMoreDetail } from '../state/layout.ts';
 import { useIsAsking } from '../state/open-lesson.ts';
-import { describeEvent, useStep } from '../state/step.ts';
+import { useScenes } from '../state/scene.ts';
+import { describeEvent, narratedRun } from '../state/step.ts';
 import { NotYet } from '../why/not-yet.tsx';
 import styles from './events-panel.module.css';
 
@@ -146,8 +149,10 @@ const EventRow = memo(function EventRow({ frame, isKeyEvent, place, current, ahe
   const text = useText();
   const { number } = frame;
   const { event } = frame;
-  const { headline, event: atScene } = useStep(number).sentences(text);
-  const what = isKeyEvent ? [headline.text, atScene?.text ?? []].flat().join(' · ') : describeEvent(session, number, text).headline;
+  useScenes();
+  const isDetailed = useMoreDetail();
+  const step = isKeyEvent ? stepAt(narratedRun(session), number, isDetailed).sentences(text) : undefined;
+  const what = step ? [step.headline.text, step.event?.text ?? []].flat().join(' · ') : describeEvent(session, number, text).headline;
   return (
     <li className={styles.row} style={{ top: place * ROW, height: ROW }}>
       <button

@@ -20,7 +20,7 @@ import {
   recentCommandLetters,
   rowMembers,
 } from '#view/log';
-import { type Mark, marksOf, pointsAt } from '#view/step';
+import { type Mark, marksOf, pointsAt, type Step } from '#view/step';
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
@@ -60,7 +60,7 @@ export function LogGrid({ place, view, box }: LogGridProps) {
   const isBroken = useMemo(() => brokenAt(frame), [frame]);
   const axis = useMemo(() => logAxis(frame), [frame]);
   const isFolded = frame.nodes.length >= FOLD_FROM;
-  const geometry = useGeometry(marks, axis, place, view);
+  const geometry = useGeometry({ frame, history }, marks, axis, place, view);
   const grid = { axis, geometry, view };
   const { names, stats, width } = geometry;
   const firstColumn = columnFrom(geometry, view.left);
@@ -129,8 +129,13 @@ function sizesOf(geometry: LogGeometry, boxWidth: number): CSSProperties {
   return { ...variables, width: width + padding(width - boxWidth, geometry) };
 }
 
-function useGeometry(marks: readonly Mark[], axis: LogAxis, place: LogPlace, view: LogGridProps['view']): LogGeometry {
-  const { frame, history } = useStep();
+function useGeometry(
+  { frame, history }: Pick<Step, 'frame' | 'history'>,
+  marks: readonly Mark[],
+  axis: LogAxis,
+  place: LogPlace,
+  view: LogGridProps['view'],
+): LogGeometry {
   const text = useFirstPageText();
   const slide = useContext(SlideContext);
   const blocks = marksOf(marks, 'snapshot').map(({ compacted }) => columnOf(axis, compacted) + 1);

@@ -29,7 +29,7 @@ export function tagWidths(
   const isStatusNews = tags.some(({ column, isProgress }) => column === 'status' && !isProgress);
   const order: readonly TagColumn[] = isStatusNews ? ['members', 'status', 'values'] : ['members', 'values', 'status'];
   return order.flatMap((column) => {
-    const lines = tags.flatMap((tag) => (tag.column === column ? tag.lines(text) : []));
+    const lines = [...new Set(tags.flatMap((tag) => (tag.column === column ? tag.lines(text) : [])))];
     const width = Math.max(MIN_WIDTH[column], ...lines.map((line) => textWidth(line, 12)));
     return lines.length > 0 || (column === 'status' && reservesStatus) ? [[column, width] as const] : [];
   });

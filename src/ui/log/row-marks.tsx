@@ -137,7 +137,8 @@ export function SnapshotBlock({
   const { geometry, view } = grid;
   const left = geometry.names + view.left;
   // In a grid that scrolls, entries after the snapshot can lie behind its block.
-  const hasGap = geometry.snapshots > 0 && last > snapshot.index && endOf(grid, snapshot.index + 1) <= left + geometry.snapshots + 2;
+  const isHidden = (index: Index): boolean => endOf(grid, index) <= left + geometry.snapshots + 2;
+  const hasGap = geometry.snapshots > 0 && isHidden(snapshot.index + 1) && !isHidden(last);
   const width = Math.max(geometry.snapshots, endOf(grid, compacted) - left) - (hasGap ? GAP_MARK : 2);
   const fontSize = Math.max(12, Math.min(20, Math.floor(Math.min(geometry.cell * 0.34, width / 16))));
   const lines = snapshotLines(text, snapshot, (width - 4) / (fontSize * 0.6));

@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Flight, Frame } from '#sim';
-import { partitionGroups } from '#view/network';
+import { groupsOf, partitionGroups } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stage';
 import { magnified } from '../controls/magnified.ts';
@@ -202,7 +202,9 @@ function useFlightsDrawn({ level }: StageLayout): (frame: Frame) => readonly Fli
 }
 
 function usePartition(frame: Frame, layout: StageLayout): Partition {
-  const current = partitionGroups(frame, useSetup());
+  const setup = useSetup();
+  // The forecast for a group is costly, and an undivided cluster shows none.
+  const current = groupsOf(frame.nodes.length, frame.links).length > 1 ? partitionGroups(frame, setup) : [];
   // biome-ignore lint/correctness/useExhaustiveDependencies: keeps the same array while its content is equal, so the badges are not redrawn.
   const groups = useMemo(() => current, [JSON.stringify(current)]);
   const walls = useMemo(() => {

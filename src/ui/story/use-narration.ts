@@ -1,5 +1,6 @@
 /** Chooses the headline and the reason under the stage. */
 
+import { useMemo } from 'react';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { isStartingPoint, lostWriteBefore, lostWriteSentences, momentSentences, type StepSentences } from '#view/step';
@@ -28,13 +29,19 @@ export function useNarration(): ShownNarration {
   const held = useSessionState((state) => (isHolding(state) ? state.telling : undefined));
   const current = useFrame();
   const step = useStep(held?.moment?.frame);
+  const chosenRegion = useSessionState((state) => state.chosenRegion);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: what a step has skipped depends on the chosen region.
+  const sentences = useMemo(
+    () => (text === undefined || held !== undefined ? undefined : step.sentences(text)),
+    [step, text, held, chosenRegion],
+  );
   const substep = useSubstep();
   const run = narratedRun(session);
   const about = (state: string): ShownNarration => ({ headline: sentenceOf(state), step: 0 });
   if (isOpening) return about(firstPage.story.state.opening);
   if (held === undefined) {
-    if (text === undefined) return about(isStartingPoint(current) ? firstPage.story.state.start : '');
-    return { ...withSubstep(step.sentences(text), substep), step: step.frame.number };
+    if (sentences === undefined) return about(isStartingPoint(current) ? firstPage.story.state.start : '');
+    return { ...withSubstep(sentences, substep), step: step.frame.number };
   }
   if (held.isPrelude) return about(firstPage.story.state.prelude);
   const loss = lostWriteBefore(run, current.number);

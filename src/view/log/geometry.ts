@@ -98,7 +98,7 @@ const LANE_FROM = 36;
 const NARROW = 240;
 /** In a narrower grid, a snapshot that stays in sight would hide every entry. */
 const PINNED_SNAPSHOTS_FROM = 200;
-/** From this width for entries, as on a slide, whole logs without commands are preferred to logs that scroll. */
+/** A slide cannot scroll. From this width for entries it shows whole logs, if need be without commands. */
 const SLIDE_ENTRIES = 330;
 
 const digitsOf = (value: number): number => String(value).length;
@@ -200,7 +200,7 @@ function entryColumns(isMain: boolean, free: number, commandColumn: number, cont
   const suffix = columns - prefixColumns;
   const fitting = Math.floor((free - columns * foldedColumn) / (commandColumn - foldedColumn));
   // Logs that diverge over many indexes, as in Figure 7, are compared by their terms.
-  const showsOnlyTerms = suffix > Math.max(3, fitting) || (fitting < 2 && free >= SLIDE_ENTRIES);
+  const showsOnlyTerms = suffix > Math.max(3, fitting) || (fitting < 2 && content.hidesProgress && free >= SLIDE_ENTRIES);
   if (isMain && showsOnlyTerms && columns * termColumn <= free) return uniform(Math.floor(free / columns));
   const required = suffix <= capacity ? Math.max(2, suffix) : 2;
   const unfolded = fitting >= required ? fitting : Math.max(required, Math.round(capacity * 0.7));

@@ -2,8 +2,7 @@
 
 import type { NodeId } from '#raft';
 import { curvePoint, extentOf, type Point, placeOf, type StageLayout } from './layout.ts';
-import type { Size } from './space.ts';
-import { type Area, distanceTo } from './space.ts';
+import type { Area, Size } from './space.ts';
 
 /** Pixels: the width of the figure, and the height of a tag with its gap. */
 export const CLIENT = { figure: 24, tag: 24 } as const;
@@ -31,15 +30,15 @@ export function clientArrow(
   const length = Math.hypot(dx, dy) || 1;
   const controls = BENDS.map((bend) => ({ x: client.x + dx / 2 - (bend * dy) / length, y: client.y + dy / 2 + (bend * dx) / length }));
   const gap = extentOf(layout, node);
+  const others = layout.places.flatMap(({ x, y }, i) => (i + 1 === node ? [] : { x, y, radius: extentOf(layout, i + 1) + CLEARANCE }));
   const cost = (control: Point): number => {
     const points = SAMPLES.map((t) => curvePoint({ from: client, control, to: target }, t));
     const reach = (gap + 6) / (Math.hypot(control.x - target.x, control.y - target.y) || 1);
     const head = { x: target.x + (control.x - target.x) * reach, y: target.y + (control.y - target.y) * reach };
     const hitsNode = ({ x, y }: Point): boolean =>
-      x < 0 ||
-      y < 0 ||
-      layout.places.some((place, i) => i + 1 !== node && Math.hypot(place.x - x, place.y - y) < extentOf(layout, i + 1) + CLEARANCE);
-    const hitsLabel = (point: Point): boolean => labels.some((area) => distanceTo(area, point) < 3);
+      x < 0 || y < 0 || others.some((other) => Math.abs(other.x - x) < other.radius && Math.hypot(other.x - x, other.y - y) < other.radius);
+    const hitsLabel = (point: Point): boolean =>
+      labels.some(({ x, y, width, height }) => Math.abs(point.x - x) < width / 2 + 3 && Math.abs(point.y - y) < height / 2 + 3);
     return 10 * points.filter(hitsNode).length + points.filter(hitsLabel).length + 3 * Number(hitsLabel(head));
   };
   const costs = controls.map(cost);

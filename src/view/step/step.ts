@@ -56,11 +56,16 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
     history: historyAt(run, number),
     isDetailed,
   };
+  let marks: readonly Mark[] | undefined;
   return {
     ...context,
     kind: key?.kind ?? 'routine',
     decision,
-    marks: [...subjectMarks(subject, scene), ...topics.flatMap(({ marks }) => marks?.(context) ?? [])],
+    // Lists of steps need only their sentences.
+    get marks(): readonly Mark[] {
+      marks ??= [...subjectMarks(subject, scene), ...topics.flatMap((topic) => topic.marks?.(context) ?? [])];
+      return marks;
+    },
     sentences: (text) => sentencesOf(run, context, text),
   };
 }

@@ -25,7 +25,7 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   run: '运行',
   interrupt: 'Ctrl-C',
   interruptMeans: '中断正在运行的命令',
-  waitsForPlay: '运行中；时间已暂停',
+  waitsForPlay: '命令等待播放',
   running: (count) => `${count} 条命令正在运行`,
   printedBy: (line) => `来自 ${line}：`,
   exit: (code) => `退出码 ${code}`,

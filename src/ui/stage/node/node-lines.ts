@@ -15,6 +15,8 @@ import type { FirstPageCatalogue } from '#view/text';
 
 /** A node as the picture shows it. */
 export interface NodeModel {
+  /** The step is about this node. */
+  readonly acting: boolean;
   readonly node: NodeView;
   readonly role: Role;
   /** It has crashed and has no replica of the region that is shown. */

@@ -35,7 +35,12 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
   const isAsking = useIsAsking();
   const rivals = isAsking ? undefined : rivalLeaders(frame, setup);
   const leader = leaderOf(frame);
-  const [tallies, notes, countdowns] = [marksOf(marks, 'tally'), marksOf(marks, 'note'), marksOf(marks, 'countdown')];
+  const [tallies, notes, countdowns, halos] = [
+    marksOf(marks, 'tally'),
+    marksOf(marks, 'note'),
+    marksOf(marks, 'countdown'),
+    marksOf(marks, 'halo'),
+  ];
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
@@ -49,6 +54,7 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
       notes: marksOf(notes, 'note', node.id),
       countdown: marksOf(countdowns, 'countdown', node.id)[0],
       news,
+      acting: halos.some((halo) => halo.node === node.id),
     };
   });
 }
@@ -59,7 +65,7 @@ export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
   const picks = usePicks();
 
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
-  const halos = marksOf(useMarks(), 'halo');
+
   return models.map(({ node, notes: _notes, ...model }, i) => (
     <NodeMark
       key={node.id}
@@ -72,7 +78,6 @@ export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
       selected={selection?.type === 'node' && selection.node === node.id}
       lit={lit.nodes.includes(node.id)}
       picked={picks.includes(node.id) || inside.includes(node.id)}
-      acting={halos.some((halo) => halo.node === node.id)}
       tabStop={node.id === Math.min(tabStop, frame.nodes.length)}
       onSelect={select}
       onSelectTerm={selectTerm}

@@ -36,10 +36,17 @@ export function configurationMarks({ frame, event, scene, setup }: MarkContext):
   return [...notes, ...tags];
 }
 
+/** Every step compares the configurations of all nodes, and they rarely change. */
+const KEYS = new WeakMap<ConfState, string>();
+
+function keyOf(conf: ConfState): string {
+  const key = KEYS.get(conf) ?? [conf.voters, conf.votersOutgoing, conf.learners].join('/');
+  KEYS.set(conf, key);
+  return key;
+}
+
 function isSame(a: ConfState, b: ConfState): boolean {
-  return (['voters', 'votersOutgoing', 'learners'] as const).every(
-    (set) => a[set].length === b[set].length && a[set].every((id, i) => id === b[set][i]),
-  );
+  return keyOf(a) === keyOf(b);
 }
 
 /** True for a follower whose own configuration leaves it out. A node that has none yet does not know. */

@@ -2,7 +2,7 @@
 
 import { type StoreChange, storeChanges } from '#sim';
 import { shorten } from '../../log/cell-text.ts';
-import { type Context, MAX_WRITE_LETTERS, sentences } from '../context.ts';
+import { type Context, factOf, MAX_WRITE_LETTERS, sentences } from '../context.ts';
 import type { Topic } from '../topic.ts';
 
 export const ETCD_STORE: Topic = {
@@ -15,6 +15,9 @@ export const ETCD_STORE: Topic = {
     if (headline === undefined || headline === clauses.what) return clauses;
     const effect = sentences(context, ...others, changes[0] && context.text.reasons.store.why[changes[0].kind]);
     if (command !== undefined || before?.state !== after?.state || before?.health !== after?.health)
+      return { ...clauses, effect: sentences(context, clauses.effect, headline, effect) };
+    // Why the client gave up matters more than its error message.
+    if (context.frame.event.type === 'timer' && factOf(context, 'EndpointTried') !== undefined)
       return { ...clauses, effect: sentences(context, clauses.effect, headline, effect) };
     const raftEvent = clauses.result ?? clauses.what;
     if (before?.commit !== after?.commit || context.frame.event.type === 'stored')

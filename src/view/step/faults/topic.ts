@@ -24,7 +24,10 @@ export const FAULTS: Topic = {
     if (event.type === 'boot') return { ...narrateBoot(context), effect: restoreText(context) };
     return event.type === 'feedback' ? narrateFeedback(context, event) : undefined;
   },
-  subject: ({ frame }) => (frame.event.type === 'boot' ? { nodes: [] } : undefined),
+  subject: ({ frame, command }) => {
+    if (command?.type === 'add-machine') return { nodes: [frame.nodes.length] };
+    return frame.event.type === 'boot' ? { nodes: [] } : undefined;
+  },
   marks: (context) => [...restartMarks(context), ...reconnectionMarks(context)],
   summaries: {
     violation: ({ words, text, first: { property } }) =>
