@@ -20,7 +20,7 @@ async function click(page: Page, name: string | RegExp): Promise<void> {
 /** The parts that docs/screen.md explains, in the order of their numbers, each with the place of its number as fractions of its box. */
 const PARTS: readonly (readonly [selector: string, x: number, y: number])[] = [
   ['main > header', 0.58, 0.5],
-  ['[data-part="stage-bar"]', 0.3, 0.55],
+  ['[data-part="stage-bar"]', 0.268, 0.9],
   ['[data-part="ring"]', 0.5, 0.5],
   ['[data-part="sentence"]', 0.7, 0.25],
   ['#transport', 0.8, 0.5],
@@ -92,8 +92,8 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   },
   'calm-election': { address: '?embed=1#calm-election?step=7' },
   'calm-election-zh': { address: '?embed=1&lang=zh#calm-election?step=7' },
-  'minority-partition': { address: '?embed=1#minority-partition?step=135' },
-  'minority-partition-zh': { address: '?embed=1&lang=zh#minority-partition?step=135' },
+  'minority-partition': { address: '?embed=1#minority-partition?step=103&view=cluster' },
+  'minority-partition-zh': { address: '?embed=1&lang=zh#minority-partition?step=103&view=cluster' },
   'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, /^Next/) },
   'figure-8': { address: '?embed=1#paper-figure-8?step=37' },
   'figure-8-zh': { address: '?embed=1&lang=zh#paper-figure-8?step=37' },
