@@ -39,7 +39,7 @@ class Versions<Key, Value> {
   }
 }
 
-/** What is known at one frame. */
+/** The facts that are known at one frame. */
 export interface History {
   /** The configuration that results from a membership entry; undefined if the change is impossible. */
   configurationOf(entry: EntryId): ConfState | undefined;

@@ -35,7 +35,7 @@ export class KeyEvents {
   readonly #frames: FrameNumber[] = [0];
   /** The frames in which an idle cluster starts a round of heartbeats, or a round makes the leader resend entries; ascending. */
   readonly #rounds: FrameNumber[] = [];
-  /** Those of the rounds in which nothing is resent. */
+  /** The rounds in which nothing is resent. */
   readonly #idleRounds = new Set<FrameNumber>();
   /** For each node, the decision that it is writing to disk. */
   readonly #waiting = new Map<NodeId, FrameNumber>();

@@ -1,4 +1,4 @@
-/** What one event has changed in the store of an etcd member. */
+/** The changes that one event has made to the store of an etcd member. */
 
 import type { ServerView } from '#node';
 

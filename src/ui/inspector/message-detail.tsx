@@ -87,7 +87,7 @@ function Entries({ entries }: { readonly entries: readonly Entry[] }): ReactNode
               // biome-ignore lint/suspicious/noArrayIndexKey: the entries of a proposal have no index yet.
               key={position}
               title={text.screen.details.entryId(entry.index, entry.term)}
-              style={{ background: `var(--term-${slot})`, color: `var(--term-${slot}-ink)` }}
+              style={{ background: `color-mix(in srgb, var(--term-${slot}) 30%, var(--surface))` }}
             >
               <strong>{entry.term}</strong> {cellText(text, entry, LETTERS)}
             </li>

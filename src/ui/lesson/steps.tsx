@@ -173,7 +173,7 @@ interface SaidProps {
   /** The question that this step answers, while its verdict is shown. */
   readonly asked: Question | undefined;
   readonly step: LessonStep;
-  /** What the learner is asked to do, or the question with its choices. */
+  /** The learner's task, or the question with its choices. */
   readonly prompt: string | undefined;
   readonly place: Place;
   readonly isHere: boolean;

@@ -96,6 +96,8 @@ const MIN_ENTRIES = [100, 120, 190];
 const LANE_FROM = 36;
 /** Below this width of all entries, folded columns have less padding. */
 const NARROW = 240;
+/** The grid beside another view keeps room for two entries with their commands, even if that leaves none for tags. */
+const INSET_BELOW = 310;
 /** In a narrower grid, a snapshot that stays in sight would hide every entry. */
 const PINNED_SNAPSHOTS_FROM = 200;
 /** A slide cannot scroll. From this width for entries it shows whole logs, if need be without commands. */
@@ -169,7 +171,11 @@ function fixedColumns(isRoomy: boolean, { width, height }: Size, content: LogCon
   let stats = 0;
   for (const [column, textWidth] of content.tags ?? []) {
     const needed = Math.ceil((textWidth * tagFont) / 12) + (isCompact ? 10 : 22);
-    if (names + stats + needed + (MIN_ENTRIES[Object.keys(tags).length] ?? 0) + snapshots / 2 > width) continue;
+    const entries = Math.max(
+      MIN_ENTRIES[Object.keys(tags).length] ?? 0,
+      width < INSET_BELOW ? 2 * (content.commandLetters * LETTER + 12) : 0,
+    );
+    if (names + stats + needed + entries + snapshots / 2 > width) continue;
     tags[column] = needed;
     stats += needed;
   }

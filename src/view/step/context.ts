@@ -79,7 +79,7 @@ export function committedAsLeader({ before, after }: RunEvent): boolean {
   return after?.state === 'StateLeader' || (before?.state === 'StateLeader' && before.term === after?.term);
 }
 
-/** What the event did to the node's commit index, in words; undefined when it did not move. */
+/** Describes the change of the node's commit index; undefined when it did not move. */
 export function commitText(context: Context): string | undefined {
   const { before, after, t } = context;
   if (before === undefined || after === undefined || after.commit <= before.commit) return undefined;
@@ -118,7 +118,7 @@ export function isFigure2({ frame }: RunEvent): boolean {
   return frame.handled !== undefined;
 }
 
-/** What was appended to the node's log: first and last index, or undefined. */
+/** Returns the first and the last index that the node has appended, or undefined. */
 export function appended({ before, after }: Context): { readonly from: Index; readonly to: Index } | undefined {
   if (before === undefined || after === undefined || before.log === after.log) return undefined;
   const from = lastIndexOf(before.log) + 1;

@@ -92,3 +92,11 @@ test('a machine that is not a member yet does not stand', () => {
   const { because, so } = narrate(frame, world.frames[frame.number - 1], EN);
   expect(`${because} ${so}`).toContain('It is not a voting member.');
 });
+
+test('a read at a node that knows no leader says so', () => {
+  const { world, leader } = settledRun();
+  const node = next(leader);
+  world.act({ type: 'campaign', node });
+  const frame = world.act({ type: 'request', node, op: { type: 'get', key: 'x' } });
+  expect(narrate(frame, world.frames[frame.number - 1], EN).because).toBe(`Node ${node} knows no leader that could confirm the read.`);
+});

@@ -30,7 +30,7 @@ export interface StepSentences {
   readonly reason?: Sentence | undefined;
   /** At a scene, the sentence of its event if that is a key event. */
   readonly event?: Sentence | undefined;
-  /** What the step buttons skip on their way here. */
+  /** The time and the events that the step buttons skip on their way here. */
   readonly skipped?: string | undefined;
 }
 

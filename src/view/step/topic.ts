@@ -19,7 +19,7 @@ export interface Topic {
   readonly summaries?: Partial<Record<MomentType, (group: StepGroup) => string>>;
 }
 
-/** What a step is about. */
+/** The nodes, entries and requests that a step is about. */
 export interface Subject {
   readonly nodes: readonly NodeId[];
   readonly entries: readonly { readonly node: NodeId; readonly index: Index }[];

@@ -1,4 +1,4 @@
-/** What a restart would recover after a power failure. Recovery itself computes it, and ordinary records then extend the result. */
+/** The state that a restart would recover after a power failure. Recovery itself computes it, and ordinary records then extend the result. */
 import { believed, foreignDisk, logFailure, type NodeConfig, type NodeFailure } from '#node';
 import type { Entry, EntryId, HardState, Rules } from '#raft';
 import { type Disk, type GroupLog, type RecordContent, recover, SharedLog } from '#wal';

@@ -181,6 +181,7 @@ test.each(['one-disk', 'region-split', 'etcd-restore', 'follower-far-behind'])(
   '%s: the bytes agree with the node’s durable state at every step',
   async (id) => {
     const { session } = await open(presetSource(id).file());
+    session.chooseRegion(1);
     const readingAt = historyOf(session, 2);
     for (let number = 1; number <= session.store.getState().head; number += 1) {
       const { event, nodes } = session.frame(number);

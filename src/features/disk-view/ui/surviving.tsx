@@ -1,4 +1,4 @@
-/** What is certain to survive a power failure, or why the node cannot start; and beside it the snapshot files. */
+/** Draws the state that is certain to survive a power failure, or why the node cannot start; and beside it the snapshot files. */
 import type { ReactNode } from 'react';
 import type { NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';

@@ -1,4 +1,4 @@
-/** What is drawn on the table of revisions: compaction and watches under the columns, and leases at the ends of the rows. */
+/** The marks on the table of revisions: compaction and watches under the columns, and leases at the ends of the rows. */
 import { leaderOf, type NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useShownTime } from '#ui/session-context.tsx';

@@ -135,7 +135,7 @@ export class Roster {
     const suggestions = [
       this.#mentionedIn(submitter?.system === 'blackboard' ? submitter.id : (submitter?.name ?? '')),
       ...submittersIn(source).flatMap((guess) => [this.#mentionedIn(guess.name), (isPersonal(guess) && this.#rowsById(guess)) || []]),
-      // Serial numbers and dates could equal an id by chance.
+      // Serial numbers and dates could equal an id by coincidence.
       ...(submitter === undefined ? partsOf(source).slice(this.#sharedFolders).map(this.#mentionedIn) : []),
     ];
     return suggestions.find((rows) => rows.length > 0) ?? [];

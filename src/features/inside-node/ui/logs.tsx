@@ -44,6 +44,11 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
           </g>
         );
       })}
+      {indexes.length === 0 && (
+        <text className={styles.lostText} x={columns.x} y={disk.y + disk.height / 2} dy="0.35em">
+          {words.vote(scene.synced.term, scene.synced.vote)}
+        </text>
+      )}
       {free > LOST_WIDTH && (
         <text className={styles.lostText} textAnchor="end">
           {words.lost.map((line, i) => (

@@ -25,6 +25,8 @@ export interface Travelling {
 }
 
 export interface InsideScene {
+  /** The term and the vote that are synced to disk. */
+  readonly synced: Pick<NodeView['durable'], 'term' | 'vote'>;
   readonly places: Places;
   readonly inner: Inner;
   readonly isUp: boolean;
@@ -90,6 +92,7 @@ export function insideScene({ frame, previous, node, steps, at, written, size }:
   return {
     places,
     inner,
+    synced: now.durable,
     isUp,
     lit: step === undefined ? [] : stationsOf(step),
     ways: step === undefined ? [] : waysOf(step, places, (index) => within(xOf(index)), peerAt),

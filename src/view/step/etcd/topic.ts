@@ -80,7 +80,7 @@ export function outputSummary({ run, words, last: { frame, node } }: StepGroup):
   return output.startsWith('+-') ? words.printedTable(node) : words.printed(node, oneLine(output));
 }
 
-/** Of an answer that a node has printed; undefined: it was typed before the moments that are known. */
+/** Returns the command line that led to an output; undefined if it was typed before the moments that are known. */
 export function lineAsked(answer: Moment, moments: readonly Moment[], frameAt: (number: FrameNumber) => Frame): string | undefined {
   const last = answer.parts.at(-1);
   if (answer.type !== 'printed' || last === undefined) return undefined;

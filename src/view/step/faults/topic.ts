@@ -99,7 +99,7 @@ function narrateFeedback(context: Context, event: Extract<Frame['event'], { read
 
 type Change = (command: Command, message: Message | undefined, nameOf: MessageNamer) => string;
 
-/** What was done to a disk, a clock, a link or a message. */
+/** Summarizes a change to a disk, a clock, a link or a message. */
 function changeSummary({ run, parts, last: { command, frame }, text: { changes, messageName } }: StepGroup): string {
   if (command === undefined) return '';
   // The same on all links to one node is one thing.

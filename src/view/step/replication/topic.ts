@@ -91,7 +91,9 @@ function diskNotes({ frame }: MarkContext): readonly Mark[] {
 function slowDiskTags({ frame, setup }: MarkContext): readonly Mark[] {
   return frame.nodes
     .filter(({ health, faults, stable, log }) => health === 'up' && faults.flushLatency > setup.flushLatency && stable < lastIndexOf(log))
-    .map(({ id, stable }) => tag(id, 'status', ({ trouble, marks }) => [trouble.word.slow, marks.syncedTo(stable)], { tone: 'bad' }));
+    .map(({ id, stable }) =>
+      tag(id, 'status', ({ trouble, marks }) => [trouble.word.slow, marks.syncedTo(stable)], { tone: 'bad', revealsAnswer: true }),
+    );
 }
 
 function writeOf({ text, first: { op, index } }: StepGroup): string {

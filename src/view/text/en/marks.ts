@@ -12,7 +12,7 @@ export const MARKS_EN = {
     confirmations: (count: number) => `still leader? ${count} yes`,
     contacts: (count: number) => `${count} active`,
   },
-  /** What a tally counts, where its count has no room. */
+  /** The name of a tally, for where its count has no room. */
   entry: (index: Index) => `entry ${index}`,
   subjects: { votes: 'votes', 'pre-votes': 'pre-votes', confirmations: 'read', contacts: 'active' },
   knownCopies: (count: number, index: Index) => `entry ${index}: ${count} known ${count === 1 ? 'copy' : 'copies'}`,
