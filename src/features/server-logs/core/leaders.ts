@@ -218,11 +218,15 @@ function changesOf(members: Members, lives: readonly (readonly Life[])[], voters
   const changes = members.all.flatMap((member, i): readonly Change[] => [
     ...(hasEarlierProcess(lives[i] ?? []) ? [{ at: Number.NEGATIVE_INFINITY, member, isAlive: true, silence: 'absent' } as const] : []),
     // Changes with equal times keep this order. An unlogged end has the time of the process's last line, which may be its election.
-    ...(lives[i] ?? []).flatMap(({ from, to, facts }) => [
-      ...(from === Number.NEGATIVE_INFINITY ? alreadyAlive(member, facts, members, begin) : [{ at: from, member, isAlive: true }]),
-      ...loggedBy(member, facts),
-      ...(to === undefined ? [] : [{ at: to, member, isAlive: false, leader: undefined }]),
-    ]),
+    // That line counts only for a sole voter: in a larger cluster, the logs of the others must show the leadership.
+    ...(lives[i] ?? []).flatMap(({ from, to, facts }) => {
+      const end = to === undefined ? [] : [{ at: to, member, isAlive: false, leader: undefined }];
+      const isSole = to !== undefined && voters.findLast(({ at }) => at <= to)?.voters.size === 1;
+      return [
+        ...(from === Number.NEGATIVE_INFINITY ? alreadyAlive(member, facts, members, begin) : [{ at: from, member, isAlive: true }]),
+        ...(isSole ? [...loggedBy(member, facts), ...end] : [...end, ...loggedBy(member, facts)]),
+      ];
+    }),
   ]);
   return [...voters, ...changes].sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
 }
