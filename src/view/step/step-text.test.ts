@@ -19,6 +19,19 @@ const sent = (frame, type) => frame.flights.filter(({ sentIn, message }) => sent
 /** For each form of headline with a count, a term or an index: what the frame must then show. */
 const CLAIMS = [
   [
+    /^Node (\d+) (?:creates|reaches) revision (\d+)/,
+    ({ node, was }, [id, revision]) => node(id).server.revision === revision && was(id).server.revision < revision,
+  ],
+  [/^Node (\d+) compacts the revisions before (\d+)/, ({ node }, [id, revision]) => node(id).server.compacted === revision],
+  [/^Node (\d+) stores a lease of (\d+) s/, ({ node }, [id, ttl]) => node(id).server.leases.some((lease) => lease.ttl === ttl)],
+  [
+    /^The lease of .* expires on node (\d+)/,
+    ({ id, was, shown }, [named]) => id === named && was(id).server.leases.some(({ keys }) => shown.includes(keys[0]?.slice(0, 12))),
+  ],
+  [/^Node (\d+) revokes a lease/, ({ node, was }, [id]) => node(id).server.leases.length < was(id).server.leases.length],
+  [/^A client watches .* from revision (\d+)/, ({ node, id }, [from]) => node(id).server.watches.some((watch) => watch.start === from)],
+  [/^The watch (?:receives|replays) .*?(\d+)\.$/, ({ node, id }, [revision]) => node(id).server.revision === revision],
+  [
     /^Node (\d+) becomes a candidate and starts term (\d+)/,
     ({ node }, [id, term]) => node(id).state === 'StateCandidate' && node(id).term === term,
   ],
