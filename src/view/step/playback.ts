@@ -23,7 +23,7 @@ export function momentHeadline(run: NarratedRun, moment: Moment, cursor: FrameNu
   const [first, last] = [parts[0] as Happening, parts.at(-1) as Happening];
   const ids = [...new Set(parts.map(({ node }) => node))].sort((a, b) => a - b);
   const summarize = (run.topics ?? TOPICS).map(({ summaries }) => summaries?.[moment.type]).find(Boolean);
-  return summarize?.({ run, now: run.frame(cursor), parts, first, last, ids, text, words: text.story.headline }) ?? '';
+  return summarize?.({ run, now: run.frame(cursor), parts, first, last, ids, text, headline: text.story.headline }) ?? '';
 }
 
 /** `text` is undefined while the complete catalogue loads. */

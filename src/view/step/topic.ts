@@ -54,5 +54,5 @@ export interface StepGroup {
   /** The nodes of all parts, ascending. */
   readonly ids: readonly NodeId[];
   readonly text: FirstPageCatalogue;
-  readonly words: FirstPageCatalogue['story']['headline'];
+  readonly headline: FirstPageCatalogue['story']['headline'];
 }

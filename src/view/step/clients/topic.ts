@@ -22,7 +22,7 @@ export const CLIENTS: Topic = {
   subject: ({ frame: { calls }, previous }) =>
     calls === previous?.calls ? undefined : { requests: calls.filter((call) => !previous?.calls.includes(call)).map(({ call }) => call) },
   marks: (context) => [...requestMarks(context), ...valueMarks(context), ...duplicateMarks(context)],
-  summaries: { retry: ({ words, first }) => words.retry(first.node), 'gave-up': ({ words }) => words.gaveUp },
+  summaries: { retry: ({ headline, first }) => headline.retry(first.node), 'gave-up': ({ headline }) => headline.gaveUp },
 };
 
 /** The response to a read is left out if it is the headline already. */

@@ -14,11 +14,11 @@ export const CONFIGURATIONS: Topic = {
     withOutcomes(context, clauses, membershipText(context), factOf(context, 'AutoLeaveProposed') && proposalResult(context)?.result),
   marks: configurationMarks,
   summaries: {
-    machine: ({ words }) => words.machine,
-    'change-proposed': ({ words, first }) => words.changeProposed(first.node),
-    configuration: ({ run, words, first }) => {
+    machine: ({ headline }) => headline.machine,
+    'change-proposed': ({ headline, first }) => headline.changeProposed(first.node),
+    configuration: ({ run, headline, first }) => {
       const { voters = [], learners = [], votersOutgoing = [] } = nodeOf(run.frame(first.frame).nodes, first.node)?.conf ?? {};
-      return words.configuration(voters, learners, votersOutgoing.length > 0);
+      return headline.configuration(voters, learners, votersOutgoing.length > 0);
     },
   },
 };

@@ -34,20 +34,20 @@ export const ELECTIONS: Topic = {
       : { ...withTransfer(context, clauses), details: sentences(context, clauses.details, timerText(context)) },
   marks: electionMarks,
   summaries: {
-    'pre-candidate': ({ words, first }) => words.preCandidate(first.node),
-    candidate: ({ words, ids }) => words.candidate(ids),
+    'pre-candidate': ({ headline, first }) => headline.preCandidate(first.node),
+    candidate: ({ headline, ids }) => headline.candidate(ids),
     vote: voteSummary,
-    refusal: ({ words, ids, first }) => words.refusal(ids, first.other),
-    'split-vote': ({ words, first }) => words.splitVote(first.term),
-    'no-majority': ({ words, last }) => words.noMajority(last.term),
-    win: ({ run, words, first: { frame, node, other, have, of } }) => {
+    refusal: ({ headline, ids, first }) => headline.refusal(ids, first.other),
+    'split-vote': ({ headline, first }) => headline.splitVote(first.term),
+    'no-majority': ({ headline, last }) => headline.noMajority(last.term),
+    win: ({ run, headline, first: { frame, node, other, have, of } }) => {
       // A row of given logs can start as the leader, without an election.
-      if (run.frame(frame).event.type === 'boot') return words.startsAsLeader(node);
-      return other > 0 ? words.twoLeaders(node) : words.win(node, have, of);
+      if (run.frame(frame).event.type === 'boot') return headline.startsAsLeader(node);
+      return other > 0 ? headline.twoLeaders(node) : headline.win(node, have, of);
     },
-    'step-down': ({ run, words, first: { frame, node, term } }) =>
-      factOf({ frame: run.frame(frame) }, 'QuorumLost') ? words.noQuorum(node) : words.stepDown(node, term),
-    transfer: ({ words, first: { command, node } }) => words.transfer(command?.type === 'transfer-leader' ? command.to : node),
+    'step-down': ({ run, headline, first: { frame, node, term } }) =>
+      factOf({ frame: run.frame(frame) }, 'QuorumLost') ? headline.noQuorum(node) : headline.stepDown(node, term),
+    transfer: ({ headline, first: { command, node } }) => headline.transfer(command?.type === 'transfer-leader' ? command.to : node),
   },
 };
 
@@ -62,12 +62,12 @@ function narrateLostQuorum(context: Context): Clauses | undefined {
 }
 
 /** While the candidate's tally is on the stage, the headline gives the same count. */
-function voteSummary({ run, now, words, ids, first: { other, term } }: StepGroup): string {
+function voteSummary({ run, now, headline, ids, first: { other, term } }: StepGroup): string {
   const candidate = nodeOf(now.nodes, other);
   const isCounting = candidate?.term === term && candidate.state === 'StateCandidate';
   const [half, outgoing] = (isCounting && majorityOf(now, undefined, candidate, run.setup().brokenRules)?.halves) || [];
-  if (half === undefined) return words.vote(ids, other);
-  return outgoing === undefined ? words.votesCounted(other, half.have.length, half.needed) : words.votesJoint(other);
+  if (half === undefined) return headline.vote(ids, other);
+  return outgoing === undefined ? headline.votesCounted(other, half.have.length, half.needed) : headline.votesJoint(other);
 }
 
 /** From the leader of its term. */

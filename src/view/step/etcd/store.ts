@@ -27,9 +27,9 @@ export const ETCD_STORE: Topic = {
     return { ...clauses, what: headline, result: undefined, because, details: sentences(context, raftEvent, clauses.details) };
   },
   summaries: {
-    expiry: ({ words }) => words.leaseExpires,
-    alarm: ({ words }) => words.alarm,
-    'store-compaction': ({ words }) => words.storeCompacted,
+    expiry: ({ headline }) => headline.leaseExpires,
+    alarm: ({ headline }) => headline.alarm,
+    'store-compaction': ({ headline }) => headline.storeCompacted,
   },
 };
 

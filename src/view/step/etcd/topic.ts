@@ -21,7 +21,7 @@ export const ETCD_SERVERS: Topic = {
     details: sentences(context, clauses.details, ...factTexts(context, 'EndpointTried').filter((sentence) => sentence !== clauses.what)),
   }),
   summaries: {
-    typed: ({ words, first: { command, node } }) => (command?.type === 'run' ? words.typed(node, commandLine(command.line)) : ''),
+    typed: ({ headline, first: { command, node } }) => (command?.type === 'run' ? headline.typed(node, commandLine(command.line)) : ''),
     printed: outputSummary,
   },
 };
@@ -75,9 +75,9 @@ function oneLine(lines: string): string {
 const commandLine = (line: string): string =>
   oneLine(oneLine(line) === line ? line : line.replace(/etcdctl( +--(endpoints |[\w-]+=)\S+)+/, 'etcdctl …'));
 
-export function outputSummary({ run, words, last: { frame, node } }: StepGroup): string {
+export function outputSummary({ run, headline, last: { frame, node } }: StepGroup): string {
   const output = factOf({ frame: run.frame(frame) }, 'Printed')?.text ?? '';
-  return output.startsWith('+-') ? words.printedTable(node) : words.printed(node, oneLine(output));
+  return output.startsWith('+-') ? headline.printedTable(node) : headline.printed(node, oneLine(output));
 }
 
 /** Returns the command line that led to an output; undefined if it was typed before the moments that are known. */

@@ -30,16 +30,16 @@ export const FAULTS: Topic = {
   },
   marks: (context) => [...restartMarks(context), ...reconnectionMarks(context)],
   summaries: {
-    violation: ({ words, text, first: { property } }) =>
-      property === undefined ? '' : words.violation(property, text.screen.property[property]),
-    crash: ({ words, ids, first }) => (first.other > 0 && ids.length === 1 ? words.leaderCrash(first.node) : words.crash(ids)),
-    stop: ({ words, first }) => words.stop(first.node),
-    restart: ({ run, words, first: { frame, node } }) =>
-      nodeOf(run.frame(frame).nodes, node)?.failure === undefined ? words.restart(node) : words.stop(node),
-    pause: ({ words, first }) => words.pause(first.node),
-    resume: ({ words, first }) => words.resume(first.node),
-    partition: ({ run, words, last }) => words.partition(groupsOf(run.frame(last.frame).nodes.length, run.frame(last.frame).links)),
-    heal: ({ run, words, last }) => words.heal(run.frame(last.frame).links.every(({ cut }) => !cut)),
+    violation: ({ headline, text, first: { property } }) =>
+      property === undefined ? '' : headline.violation(property, text.screen.property[property]),
+    crash: ({ headline, ids, first }) => (first.other > 0 && ids.length === 1 ? headline.leaderCrash(first.node) : headline.crash(ids)),
+    stop: ({ headline, first }) => headline.stop(first.node),
+    restart: ({ run, headline, first: { frame, node } }) =>
+      nodeOf(run.frame(frame).nodes, node)?.failure === undefined ? headline.restart(node) : headline.stop(node),
+    pause: ({ headline, first }) => headline.pause(first.node),
+    resume: ({ headline, first }) => headline.resume(first.node),
+    partition: ({ run, headline, last }) => headline.partition(groupsOf(run.frame(last.frame).nodes.length, run.frame(last.frame).links)),
+    heal: ({ run, headline, last }) => headline.heal(run.frame(last.frame).links.every(({ cut }) => !cut)),
     fault: changeSummary,
     network: changeSummary,
   },

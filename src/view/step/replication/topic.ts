@@ -45,20 +45,20 @@ export const REPLICATION: Topic = {
     ...progressMarks(context),
   ],
   summaries: {
-    write: (group) => group.words.write(writeOf(group), group.first.node),
-    store: (group) => group.words.store(holdersOf(group), writeOf(group)),
-    commit: (group) => group.words.commit(writeOf(group), group.first.have, group.first.of),
+    write: (group) => group.headline.write(writeOf(group), group.first.node),
+    store: (group) => group.headline.store(holdersOf(group), writeOf(group)),
+    commit: (group) => group.headline.commit(writeOf(group), group.first.have, group.first.of),
     writes: (group) => {
       const committed = group.parts.filter(({ type }) => type === 'commit').length;
-      return committed > 0 || group.last.type !== 'printed' ? group.words.writes(committed) : outputSummary(group);
+      return committed > 0 || group.last.type !== 'printed' ? group.headline.writes(committed) : outputSummary(group);
     },
-    'term-commit': ({ words, first }) => words.termCommit(first.term),
-    mismatch: ({ words, first }) => words.mismatch(first.node),
-    repair: ({ run, parts, text, words, ids }) =>
+    'term-commit': ({ headline, first }) => headline.termCommit(first.term),
+    mismatch: ({ headline, first }) => headline.mismatch(first.node),
+    repair: ({ run, parts, text, headline, ids }) =>
       discardedHeadline(
         text,
         parts.flatMap(({ frame }) => discardedWrites(run.frame(frame), run.frame(frame - 1))),
-      ) ?? words.repair(ids),
+      ) ?? headline.repair(ids),
   },
 };
 

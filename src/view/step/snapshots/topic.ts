@@ -23,9 +23,9 @@ export const SNAPSHOTS: Topic = {
   },
   marks: snapshotMarks,
   summaries: {
-    compaction: ({ words }) => words.compaction,
-    'snapshot-sent': ({ words, first }) => words.snapshotSent(first.other),
-    installed: ({ words, first }) => words.installed(first.node),
+    compaction: ({ headline }) => headline.compaction,
+    'snapshot-sent': ({ headline, first }) => headline.snapshotSent(first.other),
+    installed: ({ headline, first }) => headline.installed(first.node),
   },
 };
 
