@@ -1,6 +1,6 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
 
-import { type CSSProperties, type RefObject, useContext, useEffect, useId, useMemo } from 'react';
+import { type CSSProperties, type ReactNode, type RefObject, useContext, useEffect, useId, useMemo } from 'react';
 import type { Index, NodeId } from '#raft';
 import { leaderOf } from '#sim';
 import { lettersOf } from '#view/drawing';
@@ -21,6 +21,7 @@ import {
   rowMembers,
 } from '#view/log';
 import { type Mark, marksOf, pointsAt, type Step } from '#view/step';
+import { useThrottled } from '../controls/use-throttled.ts';
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
@@ -49,14 +50,29 @@ interface LogGridProps {
   readonly box: RefObject<HTMLDivElement | null>;
 }
 
-export function LogGrid({ place, view, box }: LogGridProps) {
-  const { screen } = useFirstPageText();
-  const { frame, decision, history, isDetailed, scene } = useStep();
-  const slide = useContext(SlideContext);
-  const marks = useMarks().filter(({ isProgress }) => !isProgress || slide?.showsProgress !== false);
-  const id = useId();
+/** Milliseconds between updates during the playback of a large cluster, whose shared rows regroup faster than they can be read. */
+const FOLDED_UPDATE = 250;
+
+export function LogGrid(props: LogGridProps): ReactNode {
+  const step = useStep();
   const playing = useSessionState((state) => state.playing);
-  const lit = useHighlight();
+  const sheet = <LogSheet {...props} step={step} playing={playing} allMarks={useMarks()} lit={useHighlight()} />;
+  return useThrottled(sheet, playing && step.frame.nodes.length >= FOLD_FROM ? FOLDED_UPDATE : undefined);
+}
+
+interface LogSheetProps extends LogGridProps {
+  readonly step: Step;
+  readonly playing: boolean;
+  readonly allMarks: readonly Mark[];
+  readonly lit: ReturnType<typeof useHighlight>;
+}
+
+function LogSheet({ place, view, box, step, playing, allMarks, lit }: LogSheetProps): ReactNode {
+  const { screen } = useFirstPageText();
+  const { frame, decision, history, isDetailed, scene } = step;
+  const slide = useContext(SlideContext);
+  const marks = allMarks.filter(({ isProgress }) => !isProgress || slide?.showsProgress !== false);
+  const id = useId();
   const isBroken = useMemo(() => brokenAt(frame), [frame]);
   const axis = useMemo(() => logAxis(frame), [frame]);
   const isFolded = frame.nodes.length >= FOLD_FROM;

@@ -5,7 +5,6 @@ import type { NodeId } from '#raft';
 import type { Point } from '#sim';
 import { useSession } from '../context/use-session.ts';
 import { closeSidePanel, openTab } from '../tabs.ts';
-import './pointing.css';
 
 export function useGuess(node: NodeId | undefined): void {
   useMark('guess', node === undefined ? undefined : nodeMark(node));

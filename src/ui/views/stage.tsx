@@ -17,6 +17,8 @@ import { useFollowScenes } from './follow-scenes.ts';
 import { usePaper } from './print.ts';
 import { RegionBar } from './region-bar.tsx';
 import styles from './stage.module.css';
+// A style sheet of its own would cost every link another round trip.
+import '../stage/pointing.css';
 import { StageNotices } from './stage-notices.tsx';
 
 // Playing a preset's scenes needs the presets and the parser of scenario files.
