@@ -20,9 +20,10 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
     const { frames } = runScenario(scenario, 400);
     const session = new RecordedSession({ name: 'random', setup: scenario.cluster, frames });
     const host = document.body.appendChild(document.createElement('div'));
+    host.style.cssText = 'display: grid; width: 2400px; height: 700px';
     const root = createRoot(host);
     flushSync(() => root.render(createElement(SessionContext, { value: session }, createElement(LogsView))));
-    // The columns with the commit index and the progress load on demand.
+    // The columns with the commit index and the progress appear once the grid is measured.
     await expect
       .poll(() => host.querySelector('[role="row"][data-of]')?.lastElementChild?.children.length, { timeout: 30_000 })
       .toBeGreaterThan(2);
@@ -42,7 +43,7 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
         }
         const leader = leaderOf(frame);
         const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
-        drawn.push([...rows[i].lastElementChild.children].slice(0, 3).map(({ textContent }) => textContent));
+        drawn.push([...rows[i].lastElementChild.children].slice(-3).map(({ textContent }) => textContent));
         own.push([`${node.commit}`, `${progress?.next ?? ''}`, `${progress?.match ?? ''}`]);
         if (progress !== undefined) seen.progress += 1;
       }

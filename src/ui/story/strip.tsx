@@ -67,7 +67,9 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
       )}
       <Suspense>{!isDetailed && <WaysOn />}</Suspense>
       <div className={styles.told}>
-        <p className={styles.scene}>{position.filter(Boolean).join(' · ')}</p>
+        <p className={styles.scene} data-sentence={!playing && skipped !== undefined}>
+          {position.filter(Boolean).join(' · ')}
+        </p>
         <h2 className={styles.headline}>
           <Sentence>{headline}</Sentence>
         </h2>

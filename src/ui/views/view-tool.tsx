@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { chooseView, useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
-import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { toggleDiagramBelow, useIsNarrow, useLayoutName } from '../state/layout.ts';
 import { openTab } from '../tabs.ts';
 
@@ -14,6 +14,7 @@ export function ViewTool(): ReactNode {
   const { layout, language } = useFirstPageText();
   const { name } = useView();
   const isNarrow = useIsNarrow();
+  const hasRegions = useSetup().regions.length > 0;
   const isDiagramBelow = useLayoutName() === 'debug';
   if (name === 'space-time' && !isNarrow) {
     const toggle = (): void => {
@@ -26,12 +27,15 @@ export function ViewTool(): ReactNode {
       </Button>
     );
   }
-  const feature = features().list.find(({ view }) => view?.name === name);
+  // The ring and the logs of a region belong to the Regions view.
+  const owner = hasRegions ? 'regions' : name;
+  const isIcon = isNarrow || owner !== name;
+  const feature = features().list.find(({ view }) => view?.name === owner);
   if (feature === undefined || isNodeView(name)) return null;
   const title = layout.menus.toolsOf(feature.view?.title[language] ?? '');
   return (
-    <Button kind={isNarrow ? 'icon' : 'quiet'} label={title} data-low="" data-tool={feature.id} onClick={() => openTab(feature.id)}>
-      {isNarrow ? <Icon path={feature.icon} size={20} /> : title}
+    <Button kind={isIcon ? 'icon' : 'quiet'} label={title} data-low="" data-tool={feature.id} onClick={() => openTab(feature.id)}>
+      {isIcon ? <Icon path={feature.icon} size={20} /> : title}
     </Button>
   );
 }

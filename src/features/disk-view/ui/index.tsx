@@ -4,7 +4,7 @@ import { type NodeView, nodeOf } from '#sim';
 import { EtcdOnly } from '#ui/controls/etcd-only.tsx';
 import { useView } from '#ui/current-view.ts';
 import { CrashMenu, InForce, NodeFaults } from '#ui/kit/disk.ts';
-import { useFrame, useSessionState } from '#ui/session-context.tsx';
+import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
 import { FAULT_OFFERS } from '#view/inspector';
 import { DiskView } from './disk-view.tsx';
 
@@ -27,10 +27,12 @@ export function View(): ReactNode {
 export function Panel(): ReactNode {
   const node = useDiskNode();
   const frame = useFrame();
+  const { screen } = useText();
   const playing = useSessionState((state) => state.playing);
   if (node === undefined) return null;
   return (
     <EtcdOnly isPanel>
+      <h3>{screen.node(node.id)}</h3>
       <InForce node={node} frame={frame} />
       {node.health === 'up' && !playing && <CrashMenu node={node} />}
       <NodeFaults node={node} frame={frame} offers={DISK_FAULTS} />
