@@ -60,7 +60,7 @@ test('a message has one label in the ring and in the diagram, and the legend fol
   await cluster.open('#leader-crash?step=113', 'lab');
   const legend = page.getByRole('region', { name: 'Legend' });
   await expect(page.locator('[data-message] text').getByText('AppendEntries').first()).toBeVisible();
-  await expect(legend).toContainText(/AppendEntries carries these entries.*majority/);
+  await expect(legend).toContainText(/AppendEntries carries these entries.*tally one dot for each voter/);
   await expect(legend).not.toContainText(/RequestVote|candidate/);
   await expect(legend.getByRole('listitem')).toHaveCount(6);
   await expect(legend).not.toContainText('completes a disk write');
