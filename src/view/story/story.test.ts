@@ -125,5 +125,5 @@ test('scene counters and vote counts have different forms', () => {
   expect([EN.story.scene(2, 5), EN.present.beat(2, 5)]).toEqual(['Scene 2/5', 'Scene 2/5']);
   expect([ZH.story.scene(2, 5), ZH.present.beat(2, 5)]).toEqual(['场景 2/5', '场景 2/5']);
   expect([0, 1].map((granted) => EN.marks.counted.votes(granted))).toEqual(['0 votes', '1 vote']);
-  expect(EN.textView.votes(2, 3, true)).toBe('pre-votes: 2 of 3 needed');
+  expect(EN.marks.counted['pre-votes'](2)).toBe('2 pre-votes');
 });
