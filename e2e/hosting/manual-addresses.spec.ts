@@ -16,6 +16,8 @@ const editor = (text: string) => (page: Page) => page.getByRole('textbox', { nam
 const PROMISES = {
   '#leader-crash': run('Leader crash'),
   '#figure-7': run('Figure 7'),
+  '#torn-entry': run('Torn write'),
+  '#torn-record': run('Torn commit index'),
   '#figure-7?step=352&view=cluster': run('Figure 7', 352, 'cluster'),
   '?view=logs#figure-8': run('Figure 8', undefined, 'logs'),
   '?layout=lab&tab=leader#leader-crash?seed=7&step=120': (page: Page) =>
