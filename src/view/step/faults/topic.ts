@@ -48,7 +48,7 @@ export const FAULTS: Topic = {
 function restartMarks({ event }: MarkContext): readonly Mark[] {
   const { before, after } = event ?? {};
   if (before === undefined || after?.health !== 'up' || before.incarnation === 0 || before.incarnation === after.incarnation) return [];
-  return recoveryMarks(after.id, 'restarted');
+  return [recoveryTag(after.id, 'restarted')];
 }
 
 /** When a partition heals, marks the nodes that were outside its largest group. */
@@ -59,14 +59,11 @@ function reconnectionMarks({ frame: { nodes, links }, previous }: MarkContext): 
     .slice(1)
     .flat()
     .filter((id) => nodeOf(nodes, id)?.health === 'up')
-    .flatMap((id) => recoveryMarks(id, 'reconnected'));
+    .flatMap((id) => [note(id, ({ marks }) => marks.reconnected, { isTransient: true }), recoveryTag(id, 'reconnected')]);
 }
 
-function recoveryMarks(node: NodeId, word: 'restarted' | 'reconnected'): readonly Mark[] {
-  return [
-    note(node, ({ marks }) => marks[word], { isTransient: true }),
-    tag(node, 'status', ({ marks }) => [marks[word]], { tone: 'subject', isTransient: true }),
-  ];
+function recoveryTag(node: NodeId, word: 'restarted' | 'reconnected'): Mark {
+  return tag(node, 'status', ({ marks }) => [marks[word]], { tone: 'subject', isTransient: true });
 }
 
 function narrateBoot(context: Context): Clauses {
