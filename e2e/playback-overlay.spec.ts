@@ -69,7 +69,8 @@ test('playback starts with each message where it was, and a click near a moving 
   };
   await expect.poll(() => page.locator(OVERLAY).evaluate(opacityAt, point)).toBe(255);
   await expect(message).toHaveAttribute('opacity', '0');
-  await page.mouse.click(point.x, box.y - 10);
+  // The box includes the arrowhead, so its top is already outside the label.
+  await page.mouse.click(point.x, box.y - 1);
   await expect(cluster.button('Play')).toBeVisible();
   await expect(page.locator(`[data-message="${id}"]`)).toHaveAttribute('aria-pressed', 'true');
 });
