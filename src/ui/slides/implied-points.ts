@@ -1,6 +1,6 @@
 /**
  * Keeps the slides of users' scenes from before 1.1, when `point` could not name messages or progress and the scene's words chose the layout.
- * Of the built-in files only lesson 5 depends on this, because its text is part of the released homework.
+ * Lesson 5 is the only built-in file that depends on this, because its text is part of the released homework.
  */
 import type { PointedPart } from '#sim';
 import type { SlideScene } from './slide-layout.ts';

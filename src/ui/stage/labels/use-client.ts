@@ -44,7 +44,7 @@ export function useClient(): ClientModel | undefined {
   const { isAsking, hidden } = useLesson();
   if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeModel(route);
   if (requests.length === 0) return undefined;
-  // What a request waits for may answer the lesson's question, or name what it has not introduced.
+  // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
   const isBrief = isAsking || hidden.includes('logs') || hidden.includes('commits');
   const tags = (position: number): readonly ClientTag[] =>
     requests.map(({ wordings, state }) => ({ lines: wordings(text).at(position) ?? [], state }));

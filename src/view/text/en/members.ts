@@ -26,7 +26,7 @@ export const MEMBERS_EN = {
   },
 };
 
-/** What a leader knows of its followers' logs. */
+/** Texts for the leader's view of its followers' logs. */
 export const PROGRESS_EN = {
   of: (id: NodeId) => `Follower progress at node ${id}`,
   stale: 'Stale leader: a higher term has another leader.',

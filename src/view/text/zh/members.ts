@@ -25,7 +25,7 @@ export const MEMBERS_ZH: Words<typeof MEMBERS_EN> = {
   },
 };
 
-/** What a leader knows of its followers' logs. */
+/** Texts for the leader's view of its followers' logs. */
 export const PROGRESS_ZH: Words<typeof PROGRESS_EN> = {
   of: (id) => `节点 ${id} 记录的跟随者进度`,
   stale: '过期的领导者：更高的任期已有其他领导者。',
