@@ -19,6 +19,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'own-raft', target: 'node', summary: 'checking a user’s Raft: passing, finding planted bugs, and the sandbox' },
   { name: 'own-pass', target: 'node', summary: 'the elapsed time of a full pass of `flotilla own` on all cores', isLong: true },
   { name: 'open-link', target: 'node', summary: 'replaying a link' },
+  { name: 'decision-round', target: 'node', summary: 'making a round of decisions against replaying a link' },
   { name: 'link-lengths', target: 'node', summary: 'lengths of links' },
   { name: 'links', target: 'node', summary: 'the costliest event in random links with extreme options' },
   { name: 'recovery', target: 'node', summary: 'recovering a WAL' },

@@ -100,7 +100,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   // Practice: one question after another; what has been done is kept, until it is forgotten.
   await courseButton(page).click();
   await expect(page.getByRole('link', { name: /Leader election.*in progress/ })).toBeVisible();
-  await page.getByRole('link', { name: /^Practice/ }).click();
+  await page.goto('./#?lesson=practice/1');
   for (const again of ['Another question', 'Another question']) {
     await expect(lesson.getByRole('heading')).toHaveText('Practice');
     await lesson.getByRole('button', { name: 'Show me' }).click();

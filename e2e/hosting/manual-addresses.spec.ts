@@ -33,6 +33,12 @@ const PROMISES = {
   '#?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
   '#figure-8?screen=present': (page: Page) => page.getByRole('region', { name: 'Presentation' }),
   '#experiment': (page: Page) => page.getByRole('radio', { name: 'The first election' }),
+  '#?lesson=decide/2': (page: Page) =>
+    page
+      .getByRole('region', { name: 'Lesson', exact: true })
+      .getByText(/^You are node \d/)
+      .first(),
+  '#practice?question=repair&number=7': (page: Page) => page.getByRole('heading', { name: /^Trace the repair/ }),
   '#learn': heading('Learn'),
   '#teach': heading('Teach'),
   '#lecture?unit=lecture-1': (page: Page) => page.getByRole('heading', { name: 'Raft 1: Elections and replication' }),

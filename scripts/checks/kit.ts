@@ -32,6 +32,7 @@ const SHARED = [
 /** The interfaces to the laboratory. Each exports only the names that features use. */
 const INTERFACES = [
   'kit/app.ts',
+  'kit/decision.ts',
   'kit/disk.ts',
   'kit/editing.ts',
   'kit/files.ts',

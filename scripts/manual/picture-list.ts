@@ -77,6 +77,7 @@ async function gradeResults(page: Page): Promise<void> {
 }
 
 export const PICTURES: Readonly<Record<string, Picture>> = {
+  'be-the-node': { address: '#?lesson=decide/2', prepare: (page) => click(page, 'Step 9 of 10') },
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
   experiment: {

@@ -25,6 +25,10 @@ export function isEmbedded(): boolean {
   return location.search.includes('embed') && pageParameter('embed') !== null;
 }
 
+export function goBack(): void {
+  history.back();
+}
+
 export function reloadPage(): void {
   location.reload();
 }

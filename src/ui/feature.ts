@@ -158,6 +158,8 @@ export interface Screen {
   readonly Picture?: ComponentType<TakeProps>;
   /** Its exercises, as a section of the course's list. */
   readonly CourseSection?: ComponentType;
+  /** Its generated questions, as cards under Practice. */
+  readonly PracticeCards?: ComponentType;
   /** The rules of the paper's algorithm, shown in place of the rulebook. */
   readonly Rules?: ComponentType;
   /** The feature's main view. It fills the stage. */

@@ -8,7 +8,7 @@ const SUBMISSION = /_\d+_assignsubmission_|(?:^|\/)submissions[^/]*\/[^/]*_\d+_/
 /** Documents in which a result does not show before they are unpacked or decoded. */
 const DOCUMENT = /\.(?:docx|xlsx|pptx|od[tsp]|rtf|eml|mbox)$/i;
 
-/** In all of these screens, the parameter `homework` holds the assignment. */
+/** In these screens, the parameter `homework` holds the assignment. */
 export const HOMEWORK = {
   id: 'homework',
   claimsText: /"format"\s*:\s*"flotilla-(?:assignment|result)"|(?:[?&;]|%3F|%26)homework(?:=|%3D)/i,
@@ -45,6 +45,15 @@ export const HOMEWORK = {
       parent: 'teach',
       listedAs: { en: 'Grade the results of homework', zh: '为作业结果评分' },
       load,
+    },
+    // The parameters `question` and `number` choose a generated question.
+    {
+      name: 'practice',
+      manual: 'be-the-node',
+      title: { en: 'Practice', zh: '练习' },
+      showsRun: false,
+      parent: 'learn',
+      load: async () => (await import('./ui/practice.tsx')).PracticeScreen,
     },
     { name: 'print', manual: 'guide-homework', title: { en: 'Print', zh: '打印' }, showsRun: false, parent: 'teach', load },
   ],

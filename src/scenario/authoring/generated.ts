@@ -4,7 +4,9 @@
  * A question's conditions say what it is about. It counts as generated while it has the generated wording, or while the scene that
  * answers it has `{explanation}` or a generated sentence, as earlier releases wrote it.
  */
+
 import { type ClusterSetup, entryAt, type Frame, type GivenLogs, regionFrame } from '#sim';
+import { decisionWords, ruleOf } from '../decision/sentences.ts';
 import type { Ask, Question } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
 import type { FileRun, LessonStep, RunTrouble } from '../file/run-result.ts';
@@ -143,6 +145,8 @@ function review(
   language: Language,
 ): { readonly note: string; readonly fits: boolean } | undefined {
   const { ask, question } = asked;
+  const { decision } = question;
+  if (decision !== undefined) return { note: note.replaceAll(EXPLANATION, () => ruleOf(decisionWords(language), decision)), fits: true };
   const rules = [ask.condition, ...ask.choices.map(({ rule }) => rule)];
   const kind = KINDS.find(({ condition }) => rules.some((rule) => condition.test(rule)));
   if (kind === undefined) return undefined;

@@ -19,7 +19,7 @@ export interface ChoiceText {
 
 export interface QuestionText {
   readonly text: string;
-  /** Present if the question is answered by clicking a node. */
+  /** Present if the question is answered by clicking a node, or by deciding for one. */
   readonly condition?: string;
   readonly choices: readonly ChoiceText[];
 }
@@ -121,7 +121,7 @@ function scenesOf(file: ScenarioFile, run: FileRun, openingView: StageView): rea
     if (action.type === 'beat') index += 1;
     if (action.type !== 'ask') continue;
     const choices = action.choices.map(({ text, rule, reply }) => ({ text, rule, reply }));
-    questions.set(index, { text: action.question, ...(action.node && { condition: action.condition }), choices });
+    questions.set(index, { text: action.question, ...(action.condition !== '' && { condition: action.condition }), choices });
   }
   const written = file.steps.flatMap(({ action }) => (action.type === 'beat' ? [action] : []));
   return run.steps.map(({ frame, note: shownNote, view = openingView, region = 1, question: played, you, inside }, i) => {

@@ -5,10 +5,10 @@ import { TEXTS } from './texts.ts';
 export const COURSE_KINDS = ['lessons', 'challenges', 'misconceptions'] as const;
 export type CourseKind = (typeof COURSE_KINDS)[number];
 
-/** Identifies an item to open: a file of the course, an exercise by its number, or a user's own lesson. */
+/** Identifies an item to open: a file of the course, an exercise or a round of decisions by its number, the harm of a mistake, or a user's own lesson. */
 export interface CourseId {
   readonly id: string;
-  readonly kind: CourseKind | 'practice';
+  readonly kind: CourseKind | 'practice' | 'decide' | 'harm';
   /** The text of a user's own lesson or challenge. Absent for the built-in course. */
   readonly source?: string;
 }

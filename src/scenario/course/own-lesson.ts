@@ -1,7 +1,9 @@
 /** Plays a lesson or a challenge from its source text. The result is the same `CourseRun` that a built-in lesson gives. */
+
 import type { ProgramLoader } from '#node';
 import type { FrameNumber, RunOptions } from '#sim';
 import { reviewQuestions } from '../authoring/generated.ts';
+import { wordDecisions } from '../decision/choices.ts';
 import type { Question } from '../file/lesson.ts';
 import { isChallenge } from '../file/lesson-checks.ts';
 import type { FileProblem } from '../file/problem.ts';
@@ -41,7 +43,10 @@ export function* playLesson(source: string, language = 'en', options?: RunOption
     of: ownLessonId(source, isChallenge(file)),
     file,
     misfits,
-    steps: steps.map((step) => stepIn(step, file, language)),
+    steps: wordDecisions(
+      steps.map((step) => stepIn(step, file, language)),
+      language,
+    ),
     next: COURSE.filter(({ id }) => id === next).map(({ id, kind }) => ({ id, kind }))[0],
   };
   const isEmpty = run.steps.length === 0 && run.start === undefined;

@@ -1,5 +1,7 @@
 /** A lesson being taken: where the run rests at each step, and what comes next. Pure: the screen keeps a `Place` and plays to its frame. */
+
 import type { FrameNumber, RunOptions } from '#sim';
+import { wordDecisions } from '../decision/choices.ts';
 import type { Choice } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
 import { type FileRun, type LessonStep, playScenarioFile, type RunTrouble } from '../file/run.ts';
@@ -36,7 +38,10 @@ export function* playCourse(id: string, language: string, options?: RunOptions):
     ...run,
     of: { id, kind },
     file,
-    steps: run.steps.map((step) => stepIn(step, file, language)),
+    steps: wordDecisions(
+      run.steps.map((step) => stepIn(step, file, language)),
+      language,
+    ),
     next: next === undefined ? undefined : { kind: 'lessons', id: next },
   };
 }

@@ -10,6 +10,8 @@
  *   choice old: That one is off.
  *   choice else: Another node has less time left.
  *
+ *   ask "What does node 3 do?": decision of 3                 the learner makes that node's next decision
+ *
  *   inside append "In memory": The core makes it entry 2.     the first small step of that kind in the frame of the scene above it
  *   inside send 2 "The answer": …                             the second
  *
@@ -20,9 +22,11 @@
  *     "A write is committed" once commit >= 2
  *     "No node is the leader" if leaders == 0: A leader keeps its role even without followers.
  */
+
 import type { NodeId } from '#raft';
 import { type ClusterSetup, entryAt, type Frame, type FrameNumber, isSplitVote, lastIdOf, type VirtualTime } from '#sim';
 import type { DefinedNames } from '../condition/names.ts';
+import type { Decision } from '../decision/decision.ts';
 import { isPlain } from '../plain-text.ts';
 import { type Claim, readClaim, type WhoIs } from './expect.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
@@ -31,6 +35,8 @@ import { FileTrouble } from './problem.ts';
 /** UTF-16 units, so that a lesson fits on a phone. */
 export const LONGEST = { ask: 200, choice: 80, you: 60, reply: 200, part: 50 } as const;
 export const MOST_CHOICES = 4;
+/** The start of the condition of a question in which the learner decides for a node. */
+export const DECISION_CONDITION = /^\s*decision\s+of\b/i;
 const MOST_PARTS = 4;
 /** Text up to and including the first colon outside double quotes. */
 const UP_TO_COLON = /^(?:[^":]|"(?:[^"\\]|\\.)*")*:/;
@@ -78,7 +84,9 @@ export interface Ask {
   readonly question: string;
   /** It is answered with a node: true of those that are right. */
   readonly node: Claim | undefined;
-  /** The text of `node`; empty for a question with choices. */
+  /** The node whose next decision the learner makes. */
+  readonly decider?: NodeRef;
+  /** The text after the colon; empty for a question with choices. */
   readonly condition: string;
   readonly choices: readonly FileChoice[];
 }
@@ -89,6 +97,8 @@ export interface Question {
   /** The frame at which it is asked. */
   readonly frame: FrameNumber;
   readonly choices: readonly Choice[];
+  /** Present if the learner decides for a node. `wordDecisions` then supplies the choices. */
+  readonly decision?: Decision;
 }
 
 export interface Choice {
@@ -133,6 +143,13 @@ export function readInside(text: string, at: number): { readonly step: InsideRef
 export function readAsk(text: string, at: number, names: DefinedNames, choices: readonly FileChoice[]): Ask {
   const { said, rest, restAt } = quotedIn(text, at, LONGEST.ask);
   if (rest !== '' && !rest.startsWith(':')) throw new FileTrouble('expected', restAt, ':');
+  const [keyword] = DECISION_CONDITION.exec(rest.slice(1)) ?? [];
+  if (keyword !== undefined) {
+    const line = new LineReader(rest.slice(1 + keyword.length), restAt + 1 + keyword.length, names);
+    const decider = line.node();
+    line.end();
+    return { type: 'ask', question: said, node: undefined, decider, condition: rest.slice(1).trim(), choices };
+  }
   const numbers = new Set([...(names.numbers ?? [])].filter((name) => name !== ASKED_NODE));
   const node = rest === '' ? undefined : readClaim(rest.slice(1), restAt + 1, Object.assign(new Set([...names, ASKED_NODE]), { numbers }));
   return { type: 'ask', question: said, node, condition: rest.slice(1).trim(), choices };
@@ -147,7 +164,7 @@ export function readYou(text: string, at: number): string {
 
 /** After `choice`: with a question that has `place` of them already. */
 export function readChoice(text: string, at: number, names: ReadonlySet<string>, ask: Ask): Omit<FileChoice, 'line'> {
-  if (ask.choices.length >= MOST_CHOICES) throw new FileTrouble('unexpected', at, 'choice');
+  if (ask.choices.length >= MOST_CHOICES || ask.decider !== undefined) throw new FileTrouble('unexpected', at, 'choice');
   // The colon is optional if no reply follows.
   const colon = UP_TO_COLON.exec(text)?.[0].length ?? text.length + 1;
   const reply = replyOf(text.slice(colon).trim());

@@ -388,7 +388,7 @@ class FileReader {
     const { ask, choices, line } = this.#asked;
     this.#asked = undefined;
     if (!isAnswered) throw new FileTrouble('expected', 1, 'scene "…": …', { onLine: line.number });
-    if (ask.node === undefined && choices.length < 2) throw new FileTrouble('expected', 1, 'choice "…" if …: …', { onLine: line.number });
+    if (ask.condition === '' && choices.length < 2) throw new FileTrouble('expected', 1, 'choice "…" if …: …', { onLine: line.number });
   }
 }
 

@@ -38,6 +38,8 @@ export type RunTroubleCode =
   | 'answers'
   /** A reply is written for a node that is right. */
   | 'right-reply'
+  /** The node `found` decides nothing between the question and the next scene. */
+  | 'no-decision'
   /** A generated question is about something that no longer happens in the run. */
   | 'stale-question'
   /** A scene has `found` in its text, but answers no generated question. */

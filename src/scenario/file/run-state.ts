@@ -13,6 +13,7 @@ export interface OpenQuestion {
   readonly line: number;
   readonly frame: FrameNumber;
   readonly scene: number;
+  readonly decider?: NodeId;
 }
 
 /** Work for a given frame, with the names and the region of the step that asked for it. */

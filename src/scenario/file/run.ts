@@ -23,12 +23,13 @@ import {
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import { isNodeView, type StageView } from '../stage-view.ts';
+import { answerQuestion } from './answer.ts';
 import { Bindings } from './bindings.ts';
 import { type Cast, exceedsLegacyChange, type MessageRef } from './command.ts';
 import type { Definition } from './definitions.ts';
 import type { Claim } from './expect.ts';
 import { findMessage } from './find-message.ts';
-import { answered, GoalWatch } from './lesson.ts';
+import { GoalWatch } from './lesson.ts';
 import { type NodeRef, writeTime } from './line.ts';
 import { labelName } from './logs-block.ts';
 import type { Action, FileStep, Moment, ScenarioFile } from './read.ts';
@@ -194,15 +195,8 @@ class FilePlayer implements Cast {
       this.#deferred.push({ line, frame, names: new Map(this.#names), region: this.#region, work });
   }
 
-  #answer({ ask, line, frame, scene }: OpenQuestion): void {
-    const question = answered(ask, frame, this.#head, this.#find, this.#file.cluster);
-    const right = question.choices.filter(({ isRight }) => isRight).length;
-    const isFair = ask.node === undefined ? right === 1 : right > 0 && right < question.choices.length;
-    if (!isFair) throw new Trouble('answers', `${right}`, line);
-    const replied = ask.choices.map(({ who }) => who && this.#find(who));
-    if (question.choices.some(({ isRight, node }) => isRight && node !== NONE && replied.includes(node)))
-      throw new Trouble('right-reply', '', line);
-    this.#addToStep({ question }, scene);
+  #answer(asked: OpenQuestion): void {
+    this.#addToStep({ question: answerQuestion(asked, this.#run.frames, this.#head, this.#find, this.#file.cluster) }, asked.scene);
   }
 
   /** The node in which something has just happened. */
@@ -334,6 +328,7 @@ class FilePlayer implements Cast {
         return;
       case 'ask':
         this.#asked = { ask: action, line, frame: this.#sceneFrame ?? this.#head.number, scene: this.#steps.length - 1 };
+        if (action.decider !== undefined) this.#asked = { ...this.#asked, decider: this.node(action.decider) };
         return;
       case 'you':
         return this.#addToStep({ you: { text: action.text, frame: this.#sceneFrame ?? this.#head.number } });

@@ -39,14 +39,14 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   useFollowTabs(session);
   useFeatureOfRun(mode === 'panels');
   const root = useMarks(session);
-  const { open: lesson } = useLesson();
+  const { open: lesson, isDeciding } = useLesson();
   const layout = useLayoutName();
   const isNarrow = useIsNarrow();
   useEffect(() => {
     // A lesson sets its own pace.
     if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
   }, [session, layout, lesson]);
-  const parts = useParts(mode === 'panels', aside !== undefined);
+  const parts = useParts(mode === 'panels' && !isDeciding, aside !== undefined);
   const isLarge = useIsLargeCluster();
   const withCommands = mode === 'panels' && (lesson === null || lesson.kind === 'challenges');
   return (
@@ -59,6 +59,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       data-layout={layout}
       data-lesson={lesson?.kind}
       data-mode={mode}
+      data-deciding={isDeciding || undefined}
       data-aside={aside !== undefined || undefined}
       data-panels={parts.hasSide}
       data-controls={embed?.controls.join(' ')}
@@ -68,15 +69,17 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
           <MayWait>{header}</MayWait>
           <MayWait>
             <div className={styles.middle} data-part="middle">
-              <ViewHeading />
-              <Stage
-                bar={
-                  embed?.controls.length !== 0 || mode === 'panels' ? (
-                    <StageBar withCommands={withCommands} opensSide={mode === 'panels' && !parts.hasSide} />
-                  ) : undefined
-                }
-                withLogs={!parts.hasSide}
-              />
+              {!isDeciding && <ViewHeading />}
+              {!isDeciding && (
+                <Stage
+                  bar={
+                    embed?.controls.length !== 0 || mode === 'panels' ? (
+                      <StageBar withCommands={withCommands} opensSide={mode === 'panels' && !parts.hasSide} />
+                    ) : undefined
+                  }
+                  withLogs={!parts.hasSide}
+                />
+              )}
               <Caption tells={layout === 'learn' ? 'story' : 'events'} />
               {parts.hasDiagram && (
                 <div className={styles.below} data-part="below">

@@ -17,7 +17,7 @@ interface CourseCardProps {
   readonly onOpen?: () => void;
   readonly number?: string | number | undefined;
   readonly title: string;
-  readonly about: string;
+  readonly about: ReactNode;
   /** The learner's progress. */
   readonly children: ReactNode;
 }

@@ -1,14 +1,19 @@
 /** A file of the course as it is played on the page: beforehand in the background, and then by the session, up to where a step rests. */
+
 import { useEffect, useMemo, useState } from 'react';
 import {
   type CourseRun,
   courseFile,
+  harmSource,
   loadLessonOptions,
   loadRunOptions,
   type PlayedLesson,
   playCourse,
   playLesson,
   playPractice,
+  ROUND_CLUSTER,
+  readRoundSeed,
+  roundSource,
   type Scenario,
 } from '#scenario';
 import type { Session } from '#session';
@@ -52,7 +57,9 @@ export function useCourseRun(open: OpenLesson | null): { readonly run?: OpenRun;
 }
 
 /** Undefined if the course has no such lesson, or if `stop` aborts. */
-async function play({ id, kind, source }: OpenLesson, language: string, stop: AbortSignal): Promise<PlayedLesson | undefined> {
+async function play(open: OpenLesson, language: string, stop: AbortSignal): Promise<PlayedLesson | undefined> {
+  const { id, kind } = open;
+  const source = await sourceOf(open, language);
   if (source !== undefined) {
     const options = await loadLessonOptions(source, features().loadProgram);
     return inPieces(playLesson(source, language, options), () => {}, stop);
@@ -61,6 +68,13 @@ async function play({ id, kind, source }: OpenLesson, language: string, stop: Ab
   const options = file && (await loadRunOptions(file, features().loadProgram));
   const run = await inPieces(kind === 'practice' ? playPractice(Number(id), language) : playCourse(id, language, options), () => {}, stop);
   return run && { ok: true, run };
+}
+
+/** Undefined for the files of the course, and for an unknown address. */
+async function sourceOf({ id, kind, source }: OpenLesson, language: string): Promise<string | undefined> {
+  const seed = kind === 'decide' ? readRoundSeed(id) : undefined;
+  if (seed !== undefined) return roundSource(seed, language, await loadRunOptions({ cluster: ROUND_CLUSTER }, features().loadProgram));
+  return kind === 'harm' ? harmSource(id) : source;
 }
 
 function failureText(text: Catalogue, { problems: [problem], trouble }: PlayedLesson & { readonly ok: false }): string {
@@ -76,12 +90,15 @@ export function openLessonRun(session: Session, scenario: Scenario, frame: Frame
 
 /** Seconds in which the run comes from one step to the next. */
 const PLAYED_IN = 4;
+/** Simulated microseconds per second. Decisions can be one disk write apart, which must not take that long. */
+const SLOWEST_WITH_DECISIONS = 8_000;
 
 /** At an even pace; for who wants no motion at once, and then it waits until it is there. */
-export async function playTo(session: Session, { frames }: CourseRun, frame: FrameNumber): Promise<void> {
+export async function playTo(session: Session, { frames, steps }: CourseRun, frame: FrameNumber): Promise<void> {
   // An author may put a scene before one that happens earlier.
   if (frame <= session.store.getState().cursor || matchMedia('(prefers-reduced-motion: reduce)').matches) return session.runTo(frame);
-  session.setSpeed(((frames[frame]?.time ?? 0) - session.now()) / PLAYED_IN);
+  const speed = ((frames[frame]?.time ?? 0) - session.now()) / PLAYED_IN;
+  session.setSpeed(steps.some(({ question }) => question?.decision) ? Math.max(speed, SLOWEST_WITH_DECISIONS) : speed);
   session.play(frame);
 }
 

@@ -2,7 +2,7 @@
 
 import { isEmbedded } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
-import { COURSE, editableCopy } from '#scenario';
+import { COURSE, COURSE_KINDS, editableCopy } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useText } from '../session-context.tsx';
@@ -12,7 +12,7 @@ import styles from './lesson.module.css';
 /** `inHead`: the small form for the lesson's header. There is no button in an embed, in practice, or where a host has opened the lesson. */
 export function EditCopy({ of, inHead = false }: { readonly of: OpenLesson; readonly inHead?: boolean }) {
   const { course: words, language } = useText();
-  const isOffered = of.host === undefined && of.kind !== 'practice' && !isEmbedded();
+  const isOffered = of.host === undefined && COURSE_KINDS.some((kind) => kind === of.kind) && !isEmbedded();
   if (!isOffered) return null;
   return (
     <Button

@@ -1,10 +1,11 @@
 /** After the last step: what one can do now, and what comes next. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
 import { linkForStudents } from '#page/student-address.ts';
 import type { CourseId } from '#scenario';
+import { decisionWords, roleOfRound } from '#scenario';
 import { reportRefusal } from '#session';
 import { Button } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
@@ -17,15 +18,17 @@ import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
-import { answerKept, nextExercise } from './progress.ts';
+import { answerKept, nextRound, useProgress } from './progress.ts';
 import { lessonLink, nextTitleOf } from './titles.ts';
 
 export function End({ run }: { readonly run: OpenRun }) {
-  const { course: words } = useText();
+  const { course, language } = useText();
   const { file, of, steps } = run;
+  const round = decisionWords(language);
+  const words = of.kind === 'decide' ? { ...course, done: round.roundDone, score: round.score } : course;
   const { closing, next } = of.host ?? {};
   // A built-in file without a goal is a misconception, which leads on to a lesson.
-  const isComplete = file.course.goal !== undefined || of.source !== undefined;
+  const isComplete = file.course.goal !== undefined || of.source !== undefined || of.kind === 'decide' || of.kind === 'harm';
   const answers = steps.flatMap(({ question }, i) => (question === undefined ? [] : [answerKept(of, i)]));
   const score = answers.length === 0 ? '' : words.score(answers.filter((answer) => answer === 'right').length, answers.length);
   const said = isComplete ? score : words.explained;
@@ -44,7 +47,9 @@ export function End({ run }: { readonly run: OpenRun }) {
             {next.title}
           </Button>
         )}
-        {closing === undefined ? (
+        {of.kind === 'decide' ? (
+          <AfterRound of={of} />
+        ) : closing === undefined ? (
           <WaysOn run={run} />
         ) : (
           <Button kind={next === undefined ? 'strong' : 'quiet'} onClick={closing.onClick}>
@@ -52,6 +57,22 @@ export function End({ run }: { readonly run: OpenRun }) {
           </Button>
         )}
       </Next>
+    </>
+  );
+}
+
+const openPractice = (): void => navigate({ screen: 'learn', parameters: { part: 'practice' } });
+
+function AfterRound({ of }: { readonly of: CourseId }): ReactNode {
+  const { course: words, language } = useText();
+  const progress = useProgress();
+  return (
+    <>
+      <Button kind="strong" onClick={() => openLesson(nextRound(progress, roleOfRound(Number(of.id))))}>
+        {decisionWords(language).nextRound}
+      </Button>
+      <Button onClick={openPractice}>{words.kinds.practice}</Button>
+      <CopyLink of={of} />
     </>
   );
 }
@@ -79,7 +100,7 @@ function WaysOn({ run }: { readonly run: OpenRun }) {
           {words.challenges}
         </Button>
       )}
-      {isBuiltIn && of.kind === 'lessons' && <Button onClick={() => openLesson(nextExercise())}>{words.practice}</Button>}
+      {isBuiltIn && of.kind === 'lessons' && <Button onClick={openPractice}>{words.kinds.practice}</Button>}
       {of.kind === 'misconceptions' && <CopyLink of={of} />}
       <Button onClick={leaveLesson}>{words.try}</Button>
       {!isBuiltIn && <EditCopy of={of} />}

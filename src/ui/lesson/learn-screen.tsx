@@ -2,7 +2,7 @@
 
 import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
-import { COURSE, COURSE_KINDS, type CourseId, type CourseText, courseFile, saidIn } from '#scenario';
+import { COURSE, type CourseId, type CourseText, courseFile, saidIn } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
@@ -12,8 +12,11 @@ import { useText } from '../session-context.tsx';
 import { openLesson } from '../state/open-lesson.ts';
 import { CourseCard } from './course-list.tsx';
 import styles from './learn-screen.module.css';
-import { forgetProgress, isDone, nextExercise, type Progress, useProgress } from './progress.ts';
+import { PracticeCards } from './practice-cards.tsx';
+import { forgetProgress, isDone, type Progress, useProgress } from './progress.ts';
 import { lessonLink } from './titles.ts';
+
+const PARTS = ['lessons', 'practice', 'challenges', 'misconceptions'] as const;
 
 const FEATURE_SECTIONS = features()
   .all.filter(({ inCourse }) => inCourse)
@@ -39,18 +42,14 @@ export function LearnScreen(): ReactNode {
         </Button>
       </div>
       <FeatureSections first />
-      {COURSE_KINDS.map((kind) => (
+      {PARTS.map((kind) => (
         <section key={kind} ref={kind === part ? wanted : undefined} aria-label={words.kinds[kind]}>
           <h2>{words.kinds[kind]}</h2>
           <ol className={styles.list}>
             {COURSE.filter((each) => each.kind === kind).map((each) => (
               <Line key={each.id} of={each} done={done} />
             ))}
-            {kind === 'lessons' && (
-              <Card of={nextExercise()} title={words.practice} about={words.practiceAbout}>
-                <Icon name="dice" />
-              </Card>
-            )}
+            {kind === 'practice' && <PracticeCards />}
           </ol>
         </section>
       ))}

@@ -1,12 +1,12 @@
 /** What the course shows on the picture: a ring around nodes, and what has not been explained yet is hidden. */
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import { type CourseRun, formatView, type LessonStep, parseView } from '#scenario';
 import { setLessonView } from '../current-view.ts';
 import { useSession } from '../session-context.tsx';
 import { useOnPage } from '../stage/pointing.ts';
 import { leadInside } from '../stage/zoom/inside.ts';
-import { setAsking, setHidden } from '../state/open-lesson.ts';
+import { setAsking, setDeciding, setHidden } from '../state/open-lesson.ts';
 import { setScenes } from '../state/scene.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
@@ -65,6 +65,13 @@ export function useAsking(isAsking: boolean): void {
     setAsking(isAsking);
     return () => setAsking(false);
   }, [isAsking]);
+}
+
+export function useDeciding(isDeciding: boolean): void {
+  useLayoutEffect(() => {
+    setDeciding(isDeciding);
+    return () => setDeciding(false);
+  }, [isDeciding]);
 }
 
 /** A position in a lesson. `step` is undefined before the first step and at the end. */

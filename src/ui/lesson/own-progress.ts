@@ -1,4 +1,4 @@
-/** Progress in a user's own lesson. It belongs to one opening of the lesson; the tab stores the latest, so that it survives a reload. */
+/** Progress in a user's own lesson or in a round of decisions. It belongs to one opening of the lesson; the tab stores the latest, so that it survives a reload. */
 import { json, tabValue } from '#page/storage.ts';
 import type { OpenLesson } from '../state/open-lesson.ts';
 
@@ -26,15 +26,19 @@ const latest = tabValue(KEY, json(validStoredProgress), undefined);
 const openings = new WeakMap<OpenLesson, Progress>();
 
 export function ownProgress(lesson: OpenLesson): Progress {
-  const progress = openings.get(lesson) ?? (lesson.resumes ? stored(lesson.source) : {});
+  const progress = openings.get(lesson) ?? (lesson.resumes ? stored(identityOf(lesson)) : {});
   openings.set(lesson, progress);
   return progress;
 }
 
 export function writeOwnProgress(lesson: OpenLesson, progress: Progress): void {
   openings.set(lesson, progress);
-  if (lesson.host === undefined || lesson.host.keepsPlace) latest.set({ version: 1, source: lesson.source, progress });
+  // The harm of a mistake must not displace the lesson that it returns to.
+  if (lesson.kind !== 'harm' && (lesson.host === undefined || lesson.host.keepsPlace))
+    latest.set({ version: 1, source: identityOf(lesson), progress });
 }
+
+const identityOf = ({ source, kind, id }: OpenLesson): string => source ?? `${kind}/${id}`;
 
 function stored(source: string | undefined): Progress {
   const found = latest.get();

@@ -1,9 +1,12 @@
 /**
  * What has been done of the course, on this device only. By the name of each lesson the step reached; once it has been taken to the end, or solved,
- * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `practice` the last exercise.
+ * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `decide` the last round,
+ * and by `decision/KIND` that this kind was right at the first try.
  */
+
 import { json, preference } from '#page/storage.ts';
 import type { Choice, CourseId } from '#scenario';
+import { DECISION_KINDS, type DecisionKind, type DecisionRole, nextRoundSeed } from '#scenario';
 import { ownProgress, validProgress, writeOwnProgress } from './own-progress.ts';
 
 const KEY = 'flotilla/course';
@@ -18,13 +21,17 @@ const course = preference(KEY, json(validProgress), {});
 
 export const useProgress: () => Progress = course.use;
 
-/** A user's own lesson never reads or writes the progress of the course. */
+/** The steps of a user's own lesson, and of a round, are not part of the course's progress. */
+function isInCourse({ source, kind }: CourseId): boolean {
+  return source === undefined && kind !== 'decide' && kind !== 'harm';
+}
+
 function progressIn(of: CourseId): Progress {
-  return of.source === undefined ? course.get() : ownProgress(of);
+  return isInCourse(of) ? course.get() : ownProgress(of);
 }
 
 function record(of: CourseId, key: string, value: number): void {
-  if (of.source === undefined) course.update((progress) => ({ ...progress, [key]: value }));
+  if (isInCourse(of)) course.update((progress) => ({ ...progress, [key]: value }));
   else writeOwnProgress(of, { ...ownProgress(of), [key]: value });
 }
 
@@ -42,8 +49,7 @@ export function stepReached(of: CourseId): number {
 
 export function reach(of: CourseId, step: number, isEnd: boolean): void {
   const { id, kind } = of;
-  if (kind === PRACTICE) record(of, PRACTICE, Number(id));
-  else record(of, id, isEnd ? DONE : isDone(progressIn(of), id) ? DONE - step : step);
+  if (kind !== PRACTICE) record(of, id, isEnd ? DONE : isDone(progressIn(of), id) ? DONE - step : step);
 }
 
 /** `guess`: undefined where the answer was only looked at. */
@@ -57,8 +63,24 @@ export function answerKept(of: CourseId, step: number): Answer | undefined {
   return ANSWERS[progressIn(of)[`${of.id}/${step}`] ?? DONE];
 }
 
-export function nextExercise(): CourseId {
-  return { kind: PRACTICE, id: `${(course.get()[PRACTICE] ?? 0) + 1}` };
+/** Stores the result of a decision, unless it has been tried before. */
+export function keepFirstTry(of: CourseId, step: number, kind: DecisionKind, isRight: boolean): void {
+  if (answerKept(of, step) !== undefined) return;
+  record(of, `${of.id}/${step}`, ANSWERS.indexOf(isRight ? 'right' : 'guessed'));
+  if (of.kind === 'decide')
+    course.update((progress) => ({
+      ...progress,
+      decide: Math.max(progress.decide ?? 0, Number(of.id)),
+      ...(isRight && { [`decision/${kind}`]: 1 }),
+    }));
+}
+
+export function masteredKinds(progress: Progress, role: DecisionRole): readonly DecisionKind[] {
+  return DECISION_KINDS[role].filter((kind) => progress[`decision/${kind}`] === 1);
+}
+
+export function nextRound(progress: Progress, role: DecisionRole): CourseId {
+  return { kind: 'decide', id: `${nextRoundSeed(role, Math.max(0, progress.decide ?? 0), masteredKinds(progress, role))}` };
 }
 
 export function forgetProgress(): void {

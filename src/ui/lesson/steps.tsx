@@ -1,24 +1,25 @@
 /** A lesson, step by step: a text over the picture, a question, a guess; then the run plays the answer. */
 
-import { useEffect, useState } from 'react';
-import type { NodeId } from '#raft';
-import { type Choice, type LessonStep, type Place, placeAt, type Question, wantedAct } from '#scenario';
-import { nodeOf } from '#sim';
-import { roleOf, timerMillis } from '#view/frame';
+import { useState } from 'react';
+import { decisionWords, type LessonStep, type Place, placeAt, type Question, situationText, wantedAct } from '#scenario';
+import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
+import { DecisionBoard } from '../decision/board.tsx';
+import { useText } from '../session-context.tsx';
 import { useGuess, useOnPage, usePoints } from '../stage/pointing.ts';
 import { leaveLesson, openLesson } from '../state/open-lesson.ts';
 import { openTab } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
+import { Choices } from './choices.tsx';
 import type { OpenRun } from './course-run.ts';
+import { BackToQuestion, DecisionStep } from './decision-step.tsx';
 import { EditCopy } from './edit-copy.tsx';
 import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
-import { useAsking, useHidden, useStepView } from './mark.ts';
+import { useAsking, useDeciding, useHidden, useStepView } from './mark.ts';
 import { Next } from './next.tsx';
 import { answerKept } from './progress.ts';
 import { titleOf } from './titles.ts';
@@ -28,7 +29,8 @@ import { verdictOf } from './verdict.ts';
 
 export function Steps({ run }: { readonly run: OpenRun }) {
   const { steps, file, of, next } = run;
-  const { course: words, views, screen } = useText();
+  const text = useText();
+  const { course: words, views } = text;
   const taking = useTaking(run);
   const { place, state, goOn, goTo } = taking;
   const isHere = state === 'here';
@@ -46,6 +48,9 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   const isCorrecting = asked !== undefined && place.guess?.isRight === false;
   const question = isCorrecting ? undefined : nextQuestion;
   const wanted = isCorrecting ? undefined : nextCommand;
+  const decision = question?.decision;
+  const isGraded = of.host?.onAnswer !== undefined;
+  useDeciding(decision !== undefined);
   useStepView(step, isHere);
   usePoints(wanted !== undefined && 'node' in wanted ? [wanted.node] : step?.points);
   useGuess(place.guess?.node || undefined);
@@ -55,7 +60,8 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   // Of an exercise only its answer is said, and the next one can be asked for.
   const following = of.kind === 'practice' && isHere && shown === steps.length - 1 ? next : undefined;
   const proceed = !isHere ? taking.resume : isCorrecting && (nextQuestion ?? nextCommand) !== undefined ? () => setCorrected(place) : goOn;
-  const isAsked = question !== undefined || wanted !== undefined || step === undefined;
+  const isHarmShown = of.returnsTo !== undefined && shown === steps.length - 1;
+  const isAsked = isHarmShown || question !== undefined || wanted !== undefined || step === undefined;
   useLessonKeys({
     onGoOn: isAsked || following !== undefined ? undefined : () => proceed(),
     onBack: () => goTo(placeAt(Math.max(0, shown - 1))),
@@ -71,47 +77,51 @@ export function Steps({ run }: { readonly run: OpenRun }) {
           <Said
             asked={asked}
             step={step}
-            prompt={
-              wanted
-                ? step.you?.text
-                : question &&
-                  [question.text, ...question.choices.map(({ node, text }) => (node === 0 ? text : screen.node(node)))].join('\n')
-            }
+            prompt={wanted ? step.you?.text : question && promptOf(text, question, isGraded)}
             place={place}
             isHere={isHere}
             onAgain={taking.again}
             onStay={() => setStaying(true)}
           />
-          <Next key={`${shown} ${place.hasActed} ${state} ${isStaying} ${isCorrecting}`}>
-            {state === 'coming' && <p className={styles.watch}>{words.watch}</p>}
-            {wanted !== undefined && <p className={styles.question}>{step.you?.text}</p>}
-            {question !== undefined ? (
-              <Choices
-                question={question}
-                isGraded={of.host?.onAnswer !== undefined}
-                submitted={submittedAnswer(run, shown)}
-                onChoose={goOn}
-              />
-            ) : following !== undefined ? (
-              <Button kind="strong" onClick={() => openLesson(following)}>
-                {words.another}
-                <Icon name="forward" />
-              </Button>
-            ) : (
-              state !== 'coming' && (
-                <GoOn
-                  label={wanted !== undefined ? words.doIt : shown === 0 && isHere ? views.start : words.goOn}
-                  text={goesOnAlone ? textOf(step) : undefined}
-                  onGoOn={() => proceed()}
-                  onStay={() => setStaying(true)}
-                />
-              )
-            )}
-          </Next>
+          {decision !== undefined && isGraded && <DecisionBoard situation={decision} />}
+          {question?.decision !== undefined && !isGraded ? (
+            <DecisionStep run={run} step={shown} question={question} onGoOn={goOn} />
+          ) : (
+            <Next key={`${shown} ${place.hasActed} ${state} ${isStaying} ${isCorrecting}`}>
+              {state === 'coming' && <p className={styles.watch}>{words.watch}</p>}
+              {wanted !== undefined && <p className={styles.question}>{step.you?.text}</p>}
+              {question !== undefined ? (
+                <Choices question={question} isGraded={isGraded} submitted={submittedAnswer(run, shown)} onChoose={goOn} />
+              ) : following !== undefined ? (
+                <Button kind="strong" onClick={() => openLesson(following)}>
+                  {words.another}
+                  <Icon name="forward" />
+                </Button>
+              ) : (
+                state !== 'coming' &&
+                !isHarmShown && (
+                  <GoOn
+                    label={wanted !== undefined ? words.doIt : shown === 0 && isHere ? views.start : words.goOn}
+                    text={goesOnAlone ? textOf(step) : undefined}
+                    onGoOn={() => proceed()}
+                    onStay={() => setStaying(true)}
+                  />
+                )
+              )}
+              {state !== 'coming' && <BackToQuestion of={of} isMain={isHarmShown} />}
+            </Next>
+          )}
         </>
       )}
     </section>
   );
+}
+
+/** A question as it is spoken. A decision has choices only where it is graded. */
+function promptOf({ screen, language }: Catalogue, { text, choices, decision }: Question, isGraded: boolean): string {
+  const offered =
+    decision !== undefined && !isGraded ? [] : choices.map((choice) => (choice.node === 0 ? choice.text : screen.node(choice.node)));
+  return [...(decision === undefined ? [] : [situationText(decisionWords(language), decision)]), text, ...offered].join('\n');
 }
 
 /** A scene without a note shows its name instead. */
@@ -129,8 +139,10 @@ function Head({ run, shown, onGo }: HeadProps) {
   const text = useText();
   const { course: words } = text;
   const { steps, of } = run;
-  // What is seen inside a node belongs to the scene before it.
-  const scenes = steps.flatMap(({ inside }, i) => (inside === undefined ? [i] : []));
+  // What is seen inside a node belongs to the scene before it. A round has one dot for each decision.
+  const scenes = steps.flatMap(({ inside, question }, i) =>
+    (of.kind === 'decide' ? question !== undefined : inside === undefined) ? [i] : [],
+  );
   // The scene after a question reveals its answer.
   const unanswered = of.host?.onAnswer === undefined ? -1 : steps.findIndex(({ question }, i) => question && !answerKept(of, i));
   return (
@@ -191,7 +203,7 @@ function Said({ asked, step, prompt, place: { guess, step: number, hasActed }, i
   const reply = asked === undefined || guess === undefined || guess.isRight ? '' : guess.reply;
   return (
     <div className={styles.said}>
-      {asked !== undefined && !guess?.isRight && <p className={styles.asked}>{asked.text}</p>}
+      {asked !== undefined && asked.decision === undefined && !guess?.isRight && <p className={styles.asked}>{asked.text}</p>}
       <p>
         {verdict !== '' && <strong>{verdict} </strong>}
         {reply !== '' && `${reply} `}
@@ -220,95 +232,5 @@ function Said({ asked, step, prompt, place: { guess, step: number, hasActed }, i
         step={2 * number}
       />
     </div>
-  );
-}
-
-interface ChoicesProps {
-  readonly question: Question;
-  /** The learner picks a choice and then submits it, so that no single click or key costs a point. */
-  readonly isGraded: boolean;
-  /** The answer that counts, if the question has been answered before. */
-  readonly submitted: { readonly choice: Choice | undefined } | undefined;
-  /** Without a choice the answer is only shown. */
-  readonly onChoose: (choice?: Choice) => void;
-}
-
-function Choices({ question, isGraded, submitted, onChoose }: ChoicesProps) {
-  const { course: words } = useText();
-  const { text, choices } = question;
-  const nodeName = useNodeName();
-  const [picked, setPicked] = useState<Choice>();
-  const pick = isGraded ? setPicked : onChoose;
-  useNodeAsAnswer(submitted === undefined ? question : undefined, pick);
-  if (submitted !== undefined) {
-    return (
-      <>
-        <p className={styles.question}>
-          {text} <span className={styles.pick}>{words.answeredBefore}</span>
-        </p>
-        <Button kind="strong" onClick={() => onChoose(submitted.choice)}>
-          {words.goOn}
-        </Button>
-      </>
-    );
-  }
-  return (
-    <fieldset className={styles.choices} aria-label={text}>
-      <legend className={styles.question}>
-        {text} {choices.some(({ node }) => node !== 0) && <span className={styles.pick}>{words.pick}</span>}{' '}
-        {!isGraded && (
-          <span className={styles.more}>
-            <Button kind="plain" data-low="" onClick={() => onChoose()}>
-              {words.show}
-            </Button>
-          </span>
-        )}
-      </legend>
-      {choices.map((choice) => (
-        <Button
-          key={`${choice.node} ${choice.text}`}
-          aria-label={choice.node === 0 ? undefined : nodeName(choice.node)}
-          aria-pressed={isGraded ? choice === picked : undefined}
-          onClick={() => pick(choice)}
-        >
-          {choice.node === 0 ? choice.text : choice.node}
-        </Button>
-      ))}
-      {isGraded && (
-        <Button kind="strong" disabled={picked === undefined} onClick={() => onChoose(picked)}>
-          {words.submit}
-        </Button>
-      )}
-    </fieldset>
-  );
-}
-
-/** What the eye sees of a node: its role, and how much of its election timeout is left. */
-function useNodeName(): (id: NodeId) => string {
-  const { screen, textView } = useText();
-  const frame = useFrame();
-  const session = useSession();
-  const setup = useSetup();
-  return (id) => {
-    const node = nodeOf(frame.nodes, id);
-    if (node === undefined) return screen.node(id);
-    const left = timerMillis(node, session.now(), setup);
-    return [screen.node(id), screen.role[roleOf(node)], ...(left === undefined ? [] : [textView.timer(left)])].join(', ');
-  };
-}
-
-/** A node that is selected, by a click or its key, is the answer. */
-function useNodeAsAnswer(question: Question | undefined, onChoose: (choice: Choice) => void): void {
-  const session = useSession();
-  useEffect(
-    () =>
-      session.store.subscribe(({ selection }, before) => {
-        if (selection === before.selection || selection?.type !== 'node') return;
-        const choice = question?.choices.find(({ node }) => node === selection.node);
-        if (choice === undefined) return;
-        session.select(null);
-        onChoose(choice);
-      }),
-    [session, question, onChoose],
   );
 }

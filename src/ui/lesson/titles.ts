@@ -4,7 +4,7 @@ import type { Catalogue } from '#view/text';
 import type { OpenLesson } from '../state/open-lesson.ts';
 
 export function titleOf({ course, language }: Catalogue, { of, file }: Pick<CourseRun, 'of' | 'file'>): string {
-  return of.kind === 'practice' ? course.practice : course.title(file.course.lesson, saidIn(file.title, file, language));
+  return of.kind === 'practice' ? course.kinds.practice : course.title(file.course.lesson, saidIn(file.title, file, language));
 }
 
 /** Undefined: nothing follows. */

@@ -35,7 +35,14 @@ export function useTaking(run: OpenRun): Taking {
   useLessonPace();
   useEffect(() => {
     let isWanted = true;
-    void session.idle().then(() => (isWanted ? openLessonRun(session, scenario, first.current).then(() => setOpen(true)) : undefined));
+    void session.idle().then(async () => {
+      if (!isWanted) return;
+      const frame = first.current;
+      await openLessonRun(session, scenario, frame);
+      // The learner can choose another step while the run opens.
+      if (first.current !== frame) await session.runTo(first.current);
+      setOpen(true);
+    });
     return () => {
       isWanted = false;
     };
@@ -80,7 +87,8 @@ export function useTaking(run: OpenRun): Taking {
     goOn,
     goTo: (to) => {
       setPlace(to);
-      void session.runTo(restOf(steps, to));
+      first.current = restOf(steps, to);
+      if (isOpen) void session.runTo(first.current);
     },
     again: () => {
       session.seek(restOf(steps, { step: place.step - 1, hasActed: true }));
@@ -115,7 +123,7 @@ function firstPlace(run: OpenRun): Place {
 function recordAnswer({ of, steps }: OpenRun, step: number, guess: Choice | undefined): void {
   const question = steps[step]?.question;
   const isFirst = answerKept(of, step) === undefined;
-  keepAnswer(of, step, guess);
+  if (isFirst || question?.decision === undefined) keepAnswer(of, step, guess);
   if (!isFirst || question === undefined || guess === undefined) return;
   const index = questionsOf({ steps: steps.slice(0, step) }).length;
   of.host?.onAnswer?.({ index, question, choice: question.choices.indexOf(guess) });

@@ -5,6 +5,7 @@ import { type CourseRun, type LessonStep, type Place, restOf, type Scenario } fr
 import { openEmbeddedSession, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { stampOf } from '#view/rulebook';
+import { DecisionPicture } from '../decision/board.tsx';
 import { features } from '../installed-features.ts';
 import { useAsking, useHidden, useStepView } from '../lesson/mark.ts';
 import type { Picture } from '../picture/picture.ts';
@@ -78,7 +79,7 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
   return (
     <div ref={box} className={styles.still} inert>
       <SlideContext value={layout}>
-        <Stage withLogs={true} />
+        {step.question?.decision ? <DecisionPicture situation={step.question.decision} /> : <Stage withLogs={true} />}
       </SlideContext>
     </div>
   );

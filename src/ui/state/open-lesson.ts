@@ -19,6 +19,8 @@ export interface OpenLesson extends CourseId {
   readonly host?: LessonHost;
   /** The lesson comes from the address, so it continues where this tab left it, and a challenge keeps the run that came with it. */
   readonly resumes?: true;
+  /** The lesson with the question whose mistake this one shows. */
+  readonly returnsTo?: OpenLesson;
 }
 
 interface State {
@@ -28,6 +30,8 @@ interface State {
   readonly left: OpenLesson | null;
   /** A question is open. Until it is answered, the picture does not show what follows from the current state. */
   readonly isAsking: boolean;
+  /** The learner decides for a node. The lesson then replaces the stage and the panels, which show the other nodes. */
+  readonly isDeciding: boolean;
   /** The concepts that the lesson has not introduced yet. */
   readonly hidden: readonly string[];
   readonly challengeRule: ChallengeRule | null;
@@ -37,7 +41,7 @@ const SCREEN = 'lesson';
 /** The data of a route that asks a host to open its lesson again, in Present. */
 const RESUME_PRESENTATION = Symbol('resume presentation');
 
-const store = create<State>(() => ({ open: null, left: null, isAsking: false, hidden: [], challengeRule: null }));
+const store = create<State>(() => ({ open: null, left: null, isAsking: false, isDeciding: false, hidden: [], challengeRule: null }));
 
 export function useLesson(): State {
   return store();
@@ -53,6 +57,10 @@ export function useIsAsking(): boolean {
 
 export function setAsking(isAsking: boolean): void {
   store.setState({ isAsking });
+}
+
+export function setDeciding(isDeciding: boolean): void {
+  store.setState({ isDeciding });
 }
 
 export function useHidesLogs(): boolean {

@@ -190,11 +190,12 @@ export const CREATE_EN = {
     label: 'Questions about this step',
     waiting: 'Pause the run to see the questions that it can answer.',
     another: (subject: string) => `Ask about another ${subject}`,
-    subjects: { vote: 'vote', committed: 'entry', fate: 'entry’s future', log: 'log' } as Readonly<Record<string, string>>,
+    subjects: { vote: 'vote', committed: 'entry', fate: 'entry’s future', log: 'log', decision: 'log' } as Readonly<Record<string, string>>,
     node: (node: number) => `Node ${node}`,
     entry: (index: number, term: number) => `Entry ${index}, term ${term}`,
     /** When a kind of question is offered. */
     missing: {
+      decision: 'To let students decide for a node, use the paper’s algorithm and pause before a message arrives.',
       winner: 'To ask who wins, pause before an election.',
       vote: 'To ask about a vote, pause while a node is a candidate.',
       committed: 'To ask about an entry, write a value first.',

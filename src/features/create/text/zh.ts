@@ -178,10 +178,11 @@ export const CREATE_ZH: CreateWords = {
     label: '关于当前步骤的问题',
     waiting: '暂停运行后，这里会列出可由运行结果判定的问题。',
     another: (subject) => `换一个${subject}`,
-    subjects: { vote: '投票', committed: '条目', fate: '条目的去向', log: '日志' },
+    subjects: { vote: '投票', committed: '条目', fate: '条目的去向', log: '日志', decision: '日志' },
     node: (node) => `节点 ${node}`,
     entry: (index, term) => `条目 ${index}，任期 ${term}`,
     missing: {
+      decision: '要让学生替节点做决定，请使用论文的算法，并在消息到达之前暂停。',
       winner: '要问谁会当选，请在选举之前暂停。',
       vote: '要问投票结果，请在有候选者时暂停。',
       committed: '要问某个条目，请先写入一个值。',

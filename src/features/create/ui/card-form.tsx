@@ -5,6 +5,7 @@ import {
   BOOKMARK_LENGTH,
   type CardText,
   type ChoiceText,
+  DECISION_CONDITION,
   EXPLANATION,
   LESSON_TEXT_LIMITS,
   MOST_CHOICES,
@@ -126,7 +127,9 @@ function QuestionFields({ question, correctRules, onChange }: QuestionFieldsProp
         onChange={(value) => onChange({ ...question, text: value })}
       />
       {condition !== undefined ? (
-        <Field label={words.nodeReply} value={otherReply} max={LESSON_TEXT_LIMITS.reply} onChange={setOtherReply} />
+        !DECISION_CONDITION.test(condition) && (
+          <Field label={words.nodeReply} value={otherReply} max={LESSON_TEXT_LIMITS.reply} onChange={setOtherReply} />
+        )
       ) : (
         <fieldset className={styles.choices}>
           <legend>{isFree ? words.markCorrect : words.decidedByRun}</legend>

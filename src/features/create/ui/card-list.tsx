@@ -94,8 +94,7 @@ function CardItem({ card, index, outline, findings, tools }: CardItemProps) {
   const { name, question, scene } = card;
   const open = tools.open?.index === index ? tools.open : undefined;
   const correct = scene.played?.choices.filter(({ isRight }) => isRight) ?? [];
-  const answer =
-    question?.condition === undefined || correct.length === 0 ? correct[0]?.text : course.anyNode(correct.map(({ node }) => node));
+  const answer = !correct[0]?.node ? correct[0]?.text : course.anyNode(correct.map(({ node }) => node));
   const number = index + 1;
   const lines = outline.rows.flatMap((row) =>
     row.scene !== undefined && [scene, card.answer].includes(row.scene) ? [row.step?.line] : [],

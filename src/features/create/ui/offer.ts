@@ -2,7 +2,7 @@
 import type { QuestionText } from '#scenario';
 import type { FrameNumber } from '#sim';
 
-export const QUESTION_KINDS = ['electable', 'fate', 'possible', 'winner', 'vote', 'committed', 'log'] as const;
+export const QUESTION_KINDS = ['decision', 'electable', 'fate', 'possible', 'winner', 'vote', 'committed', 'log'] as const;
 export type QuestionKind = (typeof QUESTION_KINDS)[number];
 
 export interface Offer {

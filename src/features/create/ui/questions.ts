@@ -1,11 +1,12 @@
 /** The questions that Create offers at the step shown. */
+
 import { type CardText, loadRunOptions, runScenario, suggestionsAt } from '#scenario';
 import type { Session } from '#session';
 import { features } from '#ui/installed-features.ts';
 import type { CreateText } from '../text/index.ts';
 import { logOffersOf } from './log-questions.ts';
 import type { Offer } from './offer.ts';
-import { offerOf } from './run-questions.ts';
+import { decisionOffersOf, offerOf } from './run-questions.ts';
 
 /** How far the run is played ahead: enough for a few elections and the repair of the logs. */
 const FRAMES_PER_NODE = 120;
@@ -24,7 +25,9 @@ export async function offersOf(session: Session, text: CreateText): Promise<read
   const { frames } = runScenario(scenario, last, await loadRunOptions(scenario, features().loadProgram));
   const aboutRun = suggestionsAt(frames, cursor, region).map((suggestion) => offerOf(text, suggestion));
   // The answers about logs assume the unchanged rules.
-  return code === undefined ? [...aboutRun, ...logOffersOf(text, session.frame(cursor), given, algorithm)] : aboutRun;
+  return code === undefined
+    ? [...decisionOffersOf(text, frames, cursor), ...aboutRun, ...logOffersOf(text, session.frame(cursor), given, algorithm)]
+    : aboutRun;
 }
 
 export function multipleChoiceCard({ create: { questions: words } }: CreateText): CardText {

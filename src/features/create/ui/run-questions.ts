@@ -1,5 +1,7 @@
 /** Words the questions that a run can answer, in the author's language. */
-import { conditionsOf, QUESTION_WORDS, type Suggestion, wordingOf } from '#scenario';
+
+import { conditionsOf, decisionsIn, decisionWords, outcomeFrame, QUESTION_WORDS, ruleOf, type Suggestion, wordingOf } from '#scenario';
+import type { Frame, FrameNumber } from '#sim';
 import type { CreateText } from '../text/index.ts';
 import type { Offer } from './offer.ts';
 
@@ -23,4 +25,22 @@ export function offerOf(
   }));
   const question = kind === 'winner' ? { text, condition: conditions[0] ?? '', choices: [] } : { text, choices };
   return { kind, subject, question, explanation, answerFrame };
+}
+
+/** Offers the next decision of each node, the earliest first. */
+export function decisionOffersOf(
+  { create, language }: Pick<CreateText, 'create' | 'language'>,
+  frames: readonly Frame[],
+  now: FrameNumber,
+): readonly Offer[] {
+  const words = decisionWords(language);
+  return decisionsIn(frames, now)
+    .filter(({ node }, at, all) => all.findIndex((other) => other.node === node) === at)
+    .map((decision) => ({
+      kind: 'decision',
+      subject: create.questions.node(decision.node),
+      question: { text: words.questionAbout(decision.node), condition: `decision of ${decision.node}`, choices: [] },
+      explanation: ruleOf(words, decision),
+      answerFrame: outcomeFrame(frames, decision),
+    }));
 }

@@ -1,6 +1,7 @@
 /** The two stored formats of homework: an assignment and a student's result. Both are JSON, in a file or packed into a link. */
+
 import * as v from 'valibot';
-import { FILE_LIMIT, RULE_CHANGE_OUTCOMES } from '#scenario';
+import { DECISION_ROLES, FILE_LIMIT, RULE_CHANGE_OUTCOMES } from '#scenario';
 
 export const HOMEWORK_LIMITS = {
   items: 30,
@@ -69,6 +70,9 @@ const QUESTION_IDENTITY = v.strictObject({
 });
 const QUESTIONS = v.record(KEY, QUESTION_IDENTITY);
 
+/** The fingerprint and the item number with which a generated item was first handed out. They seed its variants. */
+const VARIANTS = v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{16} \d\d?$/)));
+
 const ITEM = v.variant('type', [
   // The text of a lesson or challenge. A built-in one is copied in, so that a later release cannot change what is graded.
   v.strictObject({
@@ -85,10 +89,11 @@ const ITEM = v.variant('type', [
     count: wholeNumber(1, HOMEWORK_LIMITS.count),
     /** With 2, entry questions include the trap of Figure 8. Items without it keep the variants that they were handed out with. */
     generator: v.optional(v.literal(2)),
-    /** The fingerprint and the item number with which the item was first handed out. They seed its variants. */
-    variants: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{16} \d\d?$/))),
+    variants: VARIANTS,
     points: POINTS,
   }),
+  // One decision of each kind that the role has.
+  v.strictObject({ type: v.literal('decisions'), role: v.picklist(DECISION_ROLES), variants: VARIANTS, points: POINTS }),
   // "Is Raft still correct with this change?" `link` opens the changed program, relative to the page.
   v.strictObject({
     type: v.literal('change'),
@@ -100,12 +105,12 @@ const ITEM = v.variant('type', [
   }),
 ]);
 
-export const ASSIGNMENT_VERSION = 3;
+export const ASSIGNMENT_VERSION = 4;
 export const RESULT_VERSION = 2;
 
 export const ASSIGNMENT = v.strictObject({
   format: v.literal('flotilla-assignment'),
-  version: v.picklist([1, 2, ASSIGNMENT_VERSION]),
+  version: v.picklist([1, 2, 3, ASSIGNMENT_VERSION]),
   title: SHORT_TEXT,
   instructions: v.optional(v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions))),
   /** Only shown; a late result is graded like any other. */
@@ -153,6 +158,7 @@ export function withVersion(assignment: Assignment): Assignment {
     item.type === 'lesson' ? item.draft : item.type === 'logs' ? item.generator : undefined,
   ]);
   const isCorrected = earlier !== undefined || items.some((item) => item.type === 'logs' && item.variants !== undefined);
-  const version = isCorrected ? ASSIGNMENT_VERSION : [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : 2;
+  const lowest = isCorrected ? 3 : [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : 2;
+  const version = items.some(({ type }) => type === 'decisions') ? ASSIGNMENT_VERSION : lowest;
   return version === assignment.version ? assignment : { ...assignment, version };
 }

@@ -207,7 +207,7 @@ export class Gradebook {
     return { result, kind: 'assigned', row };
   }
 
-  /** The chart of one task. A lesson's question has a bar per choice. Variants differ, so other tasks have one per verdict. */
+  /** The chart of one task. A lesson's question has a bar per choice, a decision per set of wrong parts, and other tasks per verdict. */
   answersTo(task: Task): readonly AnswerCount[] {
     const index = this.sheet.tasks.indexOf(task);
     const marks = this.results.flatMap((result) => result.marks[index] ?? []);
@@ -217,10 +217,21 @@ export class Gradebook {
       const answer = choiceLabel(choice);
       return { answer, verdict: choice.isRight ? 'right' : 'wrong', count: marks.filter((mark) => mark.answer === answer).length };
     });
-    const others = marks.filter(({ answer }) => !labels.includes(answer));
+    const mistaken = groupBy(
+      marks.filter(({ mistakes }) => mistakes?.length),
+      ({ mistakes = [] }) => mistakes.join(' '),
+    );
+    const byMistake = [...mistaken].map(([answer, { length }]): AnswerCount => ({ answer, verdict: 'wrong', count: length }));
+    const others = marks.filter(({ answer, mistakes }) => !labels.includes(answer) && !mistakes?.length);
     const byVerdict = (['right', 'wrong', 'unanswered'] as const).map(
       (verdict): AnswerCount => ({ answer: '', verdict, count: others.filter((mark) => mark.verdict === verdict).length }),
     );
-    return [...byChoice, ...byVerdict.filter(({ verdict, count }) => count > 0 || (choices.length === 0 && verdict !== 'unanswered'))];
+    const isAlwaysShown = (verdict: Mark['verdict']): boolean =>
+      choices.length === 0 && (verdict === 'right' || (verdict === 'wrong' && byMistake.length === 0));
+    return [
+      ...byChoice,
+      ...byVerdict.filter(({ verdict, count }) => count > 0 || isAlwaysShown(verdict)),
+      ...byMistake.sort((a, b) => b.count - a.count),
+    ];
   }
 }

@@ -1,9 +1,10 @@
 /** An assignment with every kind of item, and results for it. Used by tests and by the grading benchmark. */
+
 import { fetchProgram } from '#programs';
-import { COURSE, judgeSolution, toCompact } from '#scenario';
+import { COURSE, judgeSolution, toCompact, writeAction } from '#scenario';
 import type { Assignment, Result } from './format.ts';
 import { pointsOf } from './marks.ts';
-import { emptyResult, variantOf, type Worksheet, worksheetOf } from './worksheet.ts';
+import { decisionOf, emptyResult, variantOf, type Worksheet, worksheetOf } from './worksheet.ts';
 
 const builtIn = (id: string) => ({ type: 'lesson', source: COURSE.find((each) => each.id === id)?.text ?? '' }) as const;
 
@@ -29,6 +30,7 @@ export function perfectResult(sheet: Worksheet, student: string, name = ''): Res
   for (const task of sheet.tasks) {
     if (task.type === 'choice') result.answers[task.key] = `${task.question.choices.findIndex(({ isRight }) => isRight) + 1}`;
     if (task.type === 'logs') result.answers[task.key] = variantOf(sheet, task, student).answer;
+    if (task.type === 'decision') result.answers[task.key] = writeAction(decisionOf(sheet, task, student).decision.key);
     if (task.type === 'change') result.answers[task.key] = task.item.outcome;
     if (task.type !== 'challenge') continue;
     const verdict = judgeSolution(task.run, task.run.scenario);

@@ -1,5 +1,6 @@
 /** Homework without a screen: its formats, generated questions and grading. `intake.ts` is imported directly, because its parsers are large. */
 
+export { type ActionPart, decisionWords } from '#scenario';
 export type { ClassList, ListChoices, ListProblem } from './class-list.ts';
 export { ClassListError, readClassList, vendorOf } from './class-list.ts';
 export type { DocumentProblem, HomeworkDocument, ReadDocument } from './documents.ts';
@@ -25,4 +26,4 @@ export { readOutOf } from './score-column.ts';
 export type { Versions } from './versions.ts';
 export { carryResult, keepVariants, versionsOf, withEarlier } from './versions.ts';
 export type { Section, Task, Worksheet } from './worksheet.ts';
-export { BrokenLessonError, emptyResult, sectionOf, variantOf, worksheetOf } from './worksheet.ts';
+export { BrokenLessonError, decisionOf, emptyResult, sectionOf, tasksInOrder, variantOf, worksheetOf } from './worksheet.ts';

@@ -1,9 +1,22 @@
 /** Marks one result by replaying it against the assignment. The student's page and the lecturer's grading both use it. */
-import { attemptOf, type Choice, type CourseRun, encodeLink, fromCompact, judgeSolution, presetScenario, type Scenario } from '#scenario';
+import {
+  type ActionPart,
+  attemptOf,
+  type Choice,
+  type CourseRun,
+  encodeLink,
+  fromCompact,
+  type GeneratedDecision,
+  judgeSolution,
+  presetScenario,
+  readAction,
+  type Scenario,
+  wrongParts,
+} from '#scenario';
 import { DEFAULT_SETUP, LIMITS } from '#sim';
 import { HOMEWORK_LIMITS, type Result } from './format.ts';
 import type { LogQuestion } from './log-question.ts';
-import { type Task, variantOf, type Worksheet } from './worksheet.ts';
+import { decisionOf, type Task, variantOf, type Worksheet } from './worksheet.ts';
 
 export interface Mark {
   readonly verdict: 'right' | 'wrong' | 'unanswered';
@@ -11,6 +24,8 @@ export interface Mark {
   readonly answer: string;
   /** The number of commands of a solution that reaches the goal. */
   readonly commands?: number;
+  /** The wrong parts of a decision. */
+  readonly mistakes?: readonly ActionPart[];
   /** The fragment of a link that shows the solution, or the student's variant. */
   readonly fragment?: string;
 }
@@ -44,11 +59,19 @@ export async function markOf(
     return { verdict: verdictOf(choice?.isRight === true), answer: choice === undefined ? answer : choiceLabel(choice) };
   }
   if (task.type === 'change') return { verdict: verdictOf(answer === task.item.outcome), answer };
+  if (task.type === 'decision') return markDecision(decisionOf({ questions }, task, student), answer, task.key);
   const question = variantOf({ questions }, task, student);
   // The first frames start the nodes.
   const running = question.logs.filter(({ down }) => !down).length;
   const fragment = await encodeLink({ scenario: scenarioOf(question, task.key), step: running, view: { name: 'logs' } }, presetScenario);
   return { verdict: verdictOf(answer === question.answer), answer, fragment };
+}
+
+async function markDecision({ decision, scenario }: GeneratedDecision, answer: string, name: string): Promise<Mark> {
+  const action = readAction(answer);
+  const mistakes = action && wrongParts(decision, action);
+  const fragment = await encodeLink({ scenario: { ...scenario, name }, step: decision.frame, view: { name: 'logs' } }, presetScenario);
+  return { verdict: verdictOf(mistakes?.length === 0), answer, fragment, ...(mistakes && { mistakes }) };
 }
 
 /** Decided before the replay, whose cost grows with its commands, and with its events times its nodes. */

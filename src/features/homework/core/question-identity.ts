@@ -1,5 +1,5 @@
 /** Recognises a question in another version of its assignment, whatever its position, its points and the prose around it. */
-import { type CourseRun, editDistance, questionsOf, toCompact } from '#scenario';
+import { type CourseRun, type DecisionKind, editDistance, questionsOf, toCompact } from '#scenario';
 import { finish, mixText } from '#sim';
 import type { ChangeItem, LogsItem, QuestionIdentity, Questions } from './format.ts';
 
@@ -12,6 +12,10 @@ const digestOf = (...facts: readonly unknown[]): string => (finish(mixText(0, JS
 
 export function logsIdentity({ question, nodes, generator }: LogsItem, variant: string): QuestionIdentity {
   return { about: digestOf('logs', question, nodes, generator), variant };
+}
+
+export function decisionIdentity(kind: DecisionKind, variant: string): QuestionIdentity {
+  return { about: digestOf('decision', kind), variant };
 }
 
 export function changeIdentity({ link, outcome, text }: ChangeItem): QuestionIdentity {

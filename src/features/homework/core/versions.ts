@@ -1,7 +1,7 @@
 /** The versions of one assignment. They share its seed, and an answer counts in each that has its question. */
 import { type ProgramLoader, plainOf } from '#scenario';
 import { fingerprintOf } from './documents.ts';
-import { type Assignment, type Item, type LogsItem, type QuestionIdentity, type Questions, type Result, withVersion } from './format.ts';
+import { type Assignment, type Item, type QuestionIdentity, type Questions, type Result, withVersion } from './format.ts';
 import { movedAnswer, pairQuestions } from './question-identity.ts';
 import { BrokenLessonError, emptyResult, type Worksheet, worksheetOf } from './worksheet.ts';
 
@@ -37,7 +37,7 @@ export function keepVariants(handedOut: Assignment, edited: Assignment): Assignm
   const fingerprint = fingerprintOf(handedOut);
   const gone = new Set(handedOut.items.flatMap((item, at) => (edited.items.includes(item) ? [] : at)));
   const pin = (item: Item, at: number): Item => {
-    if (item.type !== 'logs' || item.variants !== undefined) return item;
+    if ((item.type !== 'logs' && item.type !== 'decisions') || item.variants !== undefined) return item;
     // Undo gives copies of the items, and a change of points replaces one in place.
     const origin = [handedOut.items.indexOf(item), at, ...gone].find(
       (position) => handedOut.items[position] === item || (asksSame(handedOut.items[position], item) && gone.delete(position)),
@@ -47,8 +47,9 @@ export function keepVariants(handedOut: Assignment, edited: Assignment): Assignm
   return fingerprintOf(edited) === fingerprint ? edited : { ...edited, items: edited.items.map(pin) };
 }
 
-function asksSame(item: Item | undefined, { question, nodes }: LogsItem): boolean {
-  return item?.type === 'logs' && item.question === question && item.nodes === nodes;
+function asksSame(item: Item | undefined, other: Item): boolean {
+  if (other.type === 'decisions') return item?.type === 'decisions' && item.role === other.role;
+  return item?.type === 'logs' && other.type === 'logs' && item.question === other.question && item.nodes === other.nodes;
 }
 
 /** An answered question that the other version has changed or removed. `key` is its number in the student's version. */

@@ -1,20 +1,28 @@
 /** An assignment ready to be answered or graded: its lessons are played, and its questions have keys. */
+import { Random } from '#raft';
 import {
   type CourseRun,
+  DECISION_KINDS,
+  type DecisionKind,
   type FileProblem,
+  type GeneratedDecision,
+  generateDecision,
   loadLessonOptions,
+  loadRunOptions,
   logsOfFrame,
   type ProgramLoader,
   type Question,
+  ROUND_CLUSTER,
   type RunOptions,
   type RunTrouble,
   runLesson,
+  shuffled,
 } from '#scenario';
 import { finish, type GivenLogs, mixText } from '#sim';
 import { fingerprintOf, studentKey } from './documents.ts';
 import type { Assignment, ChangeItem, Item, LogsItem, QuestionIdentity, Questions, Result } from './format.ts';
 import { generateQuestion, type LogQuestion } from './log-question.ts';
-import { changeIdentity, lessonIdentities, logsIdentity } from './question-identity.ts';
+import { changeIdentity, decisionIdentity, lessonIdentities, logsIdentity } from './question-identity.ts';
 
 /** A lesson's question, with what a printed sheet shows in place of the stage. */
 interface LessonQuestion {
@@ -32,6 +40,7 @@ type Content =
   | ({ readonly type: 'choice' } & LessonQuestion)
   | { readonly type: 'challenge'; readonly source: string; readonly run: CourseRun; readonly options: RunOptions }
   | { readonly type: 'logs'; readonly item: LogsItem }
+  | { readonly type: 'decision'; readonly kind: DecisionKind; readonly options: RunOptions }
   | { readonly type: 'change'; readonly item: ChangeItem; readonly text: string };
 
 /** One question or challenge. `key` is `ITEM.QUESTION`, both counted from 1. */
@@ -101,6 +110,16 @@ export async function sectionOf(
     const identities = Array.from({ length: item.count }, (_, at) => logsIdentity(item, `${origin}.${at + 1}`));
     return section('', Array(item.count).fill({ type: 'logs', item }), identities);
   }
+  if (item.type === 'decisions') {
+    const origin = item.variants ?? `${fingerprint} ${number}`;
+    const options = await loadRunOptions({ cluster: ROUND_CLUSTER }, loadProgram);
+    const kinds = DECISION_KINDS[item.role];
+    return section(
+      '',
+      kinds.map((kind) => ({ type: 'decision', kind, options })),
+      kinds.map((kind, at) => decisionIdentity(kind, `${origin}.${at + 1}`)),
+    );
+  }
   if (item.type === 'change')
     return section('', [{ type: 'change', item, text: (language === 'zh' && item.zh) || item.text }], [changeIdentity(item)]);
   const { source } = item;
@@ -130,16 +149,29 @@ function lessonQuestions({ steps, frames, scenario }: CourseRun): readonly Conte
   });
 }
 
-/** The student's own variant of a generated question, as a worksheet asks it or as a result has answered it. */
-export function variantOf(
-  { questions }: { readonly questions?: Questions | undefined },
-  { key, item, identity }: Task & { type: 'logs' },
-  student: string,
-): LogQuestion {
-  return generateQuestion(item, finish(mixText(0, `${questions?.[key]?.variant ?? identity.variant} ${studentKey(student)}`)));
+/** A worksheet that asks a generated question, or a result that has answered it. */
+type Variants = { readonly questions?: Questions | undefined };
+
+function seedOf({ questions }: Variants, { key, identity }: Task, student: string): number {
+  return finish(mixText(0, `${questions?.[key]?.variant ?? identity.variant} ${studentKey(student)}`));
 }
 
-/** Only a corrected assignment needs version 2, which earlier releases cannot grade. */
+/** The student's own variant of a question about logs. */
+export function variantOf(variants: Variants, task: Task & { type: 'logs' }, student: string): LogQuestion {
+  return generateQuestion(task.item, seedOf(variants, task, student));
+}
+
+/** The student's own decision, from a run that is played for it. */
+export function decisionOf(variants: Variants, task: Task & { type: 'decision' }, student: string): GeneratedDecision {
+  return generateDecision(task.kind, seedOf(variants, task, student), task.options);
+}
+
+/** A section's tasks as the student gets them. Decisions are shuffled, because their position would tell their kind. */
+export function tasksInOrder({ item, tasks }: Section, student: string): readonly Task[] {
+  return item.type === 'decisions' ? shuffled(tasks, new Random(seedOf({}, tasks[0] as Task, student), 1)) : tasks;
+}
+
+/** Only an assignment of version 3 or later needs version 2, which earlier releases cannot grade. */
 export function emptyResult(
   { fingerprint, questions, assignment: { title, version, seed } }: Worksheet,
   student: string,

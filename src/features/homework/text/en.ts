@@ -2,6 +2,7 @@
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export const HOMEWORK_EN = {
+  language: 'en',
   title: 'Homework',
   untitled: 'Untitled assignment',
   noAssignment: 'No assignment is open. Open its link, or drop its file here.',
@@ -37,7 +38,18 @@ export const HOMEWORK_EN = {
   generated: (kind: string, nodes: number) => `${kind} (${nodes} nodes)`,
   due: (date: string) => `Due ${date}`,
   points: (count: number) => plural(count, 'point'),
-  itemTypes: { lesson: 'Lesson', challenge: 'Challenge', logs: 'Generated for each student', change: 'Changed rule' },
+  itemTypes: {
+    lesson: 'Lesson',
+    challenge: 'Challenge',
+    logs: 'Generated for each student',
+    decisions: 'Generated for each student',
+    change: 'Changed rule',
+  },
+  wrongParts: (parts: string) => `wrong ${parts}`,
+  practice: {
+    about: 'New logs each time, with the reason for the answer.',
+    unknown: 'This address names no practice question. Choose one under Learn.',
+  },
   spec: { question: 'Question', nodes: 'Nodes', count: 'Number of questions' },
   compose: {
     about: 'Collect lessons, challenges and generated questions. Students open the link, answer, and hand in a result file or link.',

@@ -2,6 +2,7 @@
 import type { HomeworkWords } from './en.ts';
 
 export const HOMEWORK_ZH: HomeworkWords = {
+  language: 'zh',
   title: '作业',
   untitled: '未命名作业',
   noAssignment: '尚未打开作业。请打开作业链接，或将作业文件拖到此处。',
@@ -32,7 +33,9 @@ export const HOMEWORK_ZH: HomeworkWords = {
   generated: (kind, nodes) => `${kind}（${nodes} 个节点）`,
   due: (date) => `截止日期：${date}`,
   points: (count) => `${count} 分`,
-  itemTypes: { lesson: '课程', challenge: '挑战', logs: '为每位学生生成', change: '修改规则' },
+  itemTypes: { lesson: '课程', challenge: '挑战', logs: '为每位学生生成', decisions: '为每位学生生成', change: '修改规则' },
+  wrongParts: (parts) => `答错：${parts}`,
+  practice: { about: '每次都是新的日志，并给出答案的理由。', unknown: '这个地址没有指向任何练习题。请在“学习”中选择一道。' },
   spec: { question: '题型', nodes: '节点数', count: '题目数' },
   compose: {
     about: '选入课程、挑战和自动生成的题目。学生打开链接作答，然后提交结果文件或链接。',

@@ -1,7 +1,15 @@
 /** The picker that adds an item to the assignment, with its forms for a pasted lesson and for the lecturer's own changed rule. */
 
 import { type ReactNode, useState } from 'react';
-import { decodeLink, RULE_CHANGE_OUTCOMES, RULE_CHANGES, type RuleChangeOutcome, repairFragment } from '#scenario';
+import {
+  DECISION_ROLES,
+  decisionWords,
+  decodeLink,
+  RULE_CHANGE_OUTCOMES,
+  RULE_CHANGES,
+  type RuleChangeOutcome,
+  repairFragment,
+} from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry, useUnsavedInput } from '#ui/kit/editing.ts';
@@ -30,6 +38,13 @@ export function AddItem({ onClose }: AddItemProps): ReactNode {
       title: kinds[question],
       about: compose.generated[question],
       add: () => addItem({ type: 'logs', question, nodes: 5, count: 2, ...(question === 'entry' && { generator: 2 }) }),
+    })),
+    ...DECISION_ROLES.map((role) => ({
+      id: role,
+      group: itemTypes.decisions,
+      title: decisionWords(text.language).titles[role],
+      about: decisionWords(text.language).about[role],
+      add: () => addItem({ type: 'decisions', role }),
     })),
     ...courseEntries(text, ['lessons', 'challenges'], (item) => void addLesson(item.text)),
     ...RULE_CHANGES.map(({ id, outcome, ...words }) => ({

@@ -4,7 +4,7 @@ import { type ReactNode, useId, useMemo, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useText } from '#ui/session-context.tsx';
+import type { LogQuestion } from '../core/index.ts';
 import { type Mark, nodesAnswer, type Result, type Task, variantOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
@@ -19,13 +19,26 @@ interface LogTaskProps {
   readonly onAnswer: (answer: string) => void;
 }
 
-export function LogTask({ task, work, answer, mark, onAnswer }: LogTaskProps): ReactNode {
-  const text = useText();
-  const language = useText().language;
+export function LogTask({ task, work: { student, questions }, answer, mark, onAnswer }: LogTaskProps): ReactNode {
   const words = useWords(HOMEWORK_WORDS).homework;
-  const id = useId();
-  const { student, questions } = work;
   const question = useMemo(() => variantOf({ questions }, task, student), [questions, task, student]);
+  return (
+    <LogQuestionForm title={words.question.number(task.key)} note={words.solve.firstCounts} {...{ question, answer, mark, onAnswer }} />
+  );
+}
+
+interface LogQuestionFormProps extends Pick<LogTaskProps, 'answer' | 'onAnswer'> {
+  readonly title: string;
+  readonly question: LogQuestion;
+  /** Stands beside the button. */
+  readonly note?: string;
+  readonly mark?: Mark | undefined;
+}
+
+export function LogQuestionForm({ title, note, question, answer, mark, onAnswer }: LogQuestionFormProps): ReactNode {
+  const text = useWords(HOMEWORK_WORDS);
+  const { homework: words, language } = text;
+  const id = useId();
   const [picked, setPicked] = useState<readonly string[]>([]);
   const isMultiple = question.kind === 'electable';
   const chosen = answer?.split(' ') ?? picked;
@@ -34,7 +47,7 @@ export function LogTask({ task, work, answer, mark, onAnswer }: LogTaskProps): R
   const reasons = useMemo(() => (answer === undefined ? [] : explanationOf(language, question)), [answer, language, question]);
   return (
     <section className={styles.question} aria-labelledby={id}>
-      <h3 id={id}>{words.question.number(task.key)}</h3>
+      <h3 id={id}>{title}</h3>
       <LogsTable logs={question.logs} asked={question.kind === 'entry' ? question : undefined} />
       <div>
         <fieldset disabled={answer !== undefined}>
@@ -60,7 +73,7 @@ export function LogTask({ task, work, answer, mark, onAnswer }: LogTaskProps): R
             {words.solve.submit}
           </Button>
         )}
-        {answer === undefined && <span className={styles.final}>{words.solve.firstCounts}</span>}
+        {answer === undefined && <span className={styles.final}>{note}</span>}
         <div role="status" className={styles.feedback} data-right={answer === question.answer}>
           {answer !== undefined && (
             <strong>{answer === question.answer ? words.solve.right : words.solve.wrong(answerText(words, question))}</strong>

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { DecisionBoard } from '#ui/kit/decision.ts';
 import {
   type Assignment,
   fingerprintOf,
@@ -11,6 +12,7 @@ import {
   pointsOf,
   type QuestionSpec,
   seriesOf,
+  tasksInOrder,
   type Worksheet,
 } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
@@ -53,7 +55,9 @@ function useVariants(source: Worksheet | QuestionSpec | undefined, series: numbe
     const generated = 'tasks' in source ? undefined : seriesOf(source, series);
     const questionsOf = (number: number): readonly PrintedQuestion[] =>
       'tasks' in source
-        ? source.tasks.map((task) => printedTask(language, source, task, `${series}-${number}`))
+        ? source.sections
+            .flatMap((section) => tasksInOrder(section, `${series}-${number}`))
+            .map((task) => printedTask(language, source, task, `${series}-${number}`))
         : [generated?.next().value ?? []].flat().map((question) => printedVariant(language, question));
     let timer: ReturnType<typeof setTimeout> | undefined;
     const extend = (variants: readonly Variant[]): void => {
@@ -174,12 +178,17 @@ interface QuestionProps {
   readonly children: ReactNode;
 }
 
-function Question({ label, question: { logs, asked, prompt, options }, Heading = 'h3', children }: QuestionProps): ReactNode {
+function Question({
+  label,
+  question: { logs, decision, blanks, asked, prompt, options },
+  Heading = 'h3',
+  children,
+}: QuestionProps): ReactNode {
   const { homework: words, screen } = useWords(HOMEWORK_WORDS);
   return (
     <section className={styles.question} aria-label={label}>
       <Heading>{children}</Heading>
-      {logs !== undefined && <LogsTable logs={logs} asked={asked} />}
+      {decision !== undefined ? <DecisionBoard situation={decision} /> : logs !== undefined && <LogsTable logs={logs} asked={asked} />}
       <div>
         <p>{screen.sentences(prompt)}</p>
         <ul className={styles.boxes}>
@@ -187,6 +196,11 @@ function Question({ label, question: { logs, asked, prompt, options }, Heading =
             <li key={option}>{option}</li>
           ))}
         </ul>
+        {blanks?.map((name) => (
+          <p key={name} className={styles.line}>
+            {name}
+          </p>
+        ))}
         <p className={styles.why}>{words.print.why}</p>
       </div>
     </section>
@@ -203,7 +217,11 @@ function AnswerKey({ variants, sheet }: { readonly variants: readonly Variant[];
           if (task === undefined) return [{ name, ...question }];
           // Only generated questions differ between the copies.
           const number = words.question.number(task.key);
-          return task.type === 'logs' ? [{ name: `${name} · ${number}`, ...question }] : copy === 0 ? [{ name: number, ...question }] : [];
+          return task.identity.variant !== undefined
+            ? [{ name: `${name} · ${number}`, ...question }]
+            : copy === 0
+              ? [{ name: number, ...question }]
+              : [];
         }),
       ),
     [variants, sheet, words],

@@ -1,8 +1,20 @@
 /** Questions as they are printed, each with its entry in the answer key. */
-import { attemptOf, type Choice, RULE_CHANGE_OUTCOMES, RULE_CHANGES, saidIn, writeCommand } from '#scenario';
+import {
+  ACTION_PARTS,
+  actionText,
+  attemptOf,
+  type Choice,
+  type Decision,
+  decisionWords,
+  RULE_CHANGE_OUTCOMES,
+  RULE_CHANGES,
+  ruleOf,
+  saidIn,
+  writeCommand,
+} from '#scenario';
 import type { GivenLogs } from '#sim';
 import type { Language } from '#view/text';
-import { type LogQuestion, type Task, variantOf, type Worksheet } from '../core/index.ts';
+import { decisionOf, type LogQuestion, type Task, variantOf, type Worksheet } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
 
@@ -10,6 +22,10 @@ export interface PrintedQuestion {
   readonly logs?: GivenLogs | undefined;
   /** The entry that the question is about. */
   readonly asked?: { readonly node: number; readonly index: number };
+  /** Replaces `logs`. */
+  readonly decision?: Decision | undefined;
+  /** The names of the values that the student writes down. */
+  readonly blanks?: readonly string[];
   readonly prompt: readonly string[];
   readonly options: readonly string[];
   readonly answer: string;
@@ -34,13 +50,27 @@ export function printedTask(language: Language, sheet: Worksheet, task: Task, st
   switch (task.type) {
     case 'logs':
       return printedVariant(language, variantOf(sheet, task, student));
+    case 'decision': {
+      const { decision } = decisionOf(sheet, task, student);
+      const own = decisionWords(language);
+      const blanks = ACTION_PARTS[decision.input.type].map((part) => own.parts[part]);
+      return {
+        decision,
+        blanks,
+        prompt: [own.question],
+        options: [],
+        answer: actionText(own, decision, decision.key),
+        reasons: [ruleOf(own, decision)],
+      };
+    }
     case 'choice': {
       const { question, intro, explanation, logs, isAboutGivenLogs } = task;
       const labelOf = ({ text, node }: Choice): string => text || words.question.node(node);
-      const prompt = [intro, question.text, isAboutGivenLogs ? '' : words.print.seeLesson].filter(Boolean);
+      const prompt = [intro, question.text, isAboutGivenLogs || question.decision ? '' : words.print.seeLesson].filter(Boolean);
       const answer = question.choices.filter(({ isRight }) => isRight).map(labelOf);
       return {
         logs,
+        decision: question.decision,
         prompt,
         options: question.choices.map(labelOf),
         answer: answer.join(words.question.separator),

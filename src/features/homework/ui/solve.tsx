@@ -7,11 +7,12 @@ import { useWords } from '#ui/feature-text.ts';
 import { leaveLesson, openLessonSource } from '#ui/kit/lesson.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import type { Assignment, Mark, Result, Section, Task, Versions, Worksheet } from '../core/index.ts';
-import { HOMEWORK_LIMITS, marksOf, pointsOf, scoreOf, studentKey } from '../core/index.ts';
+import { HOMEWORK_LIMITS, marksOf, pointsOf, scoreOf, studentKey, tasksInOrder } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
 import { ChooseResult } from './continue-work.tsx';
+import { DecisionTask } from './decision-task.tsx';
 import { dueText } from './due-text.ts';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
@@ -99,8 +100,15 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
             <p>{all.points(pointsOf(section.tasks))}</p>
           </div>
           <LessonRow number={at + 1} sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} />
-          {section.tasks.map((task) => (
-            <TaskForm key={`${work.student} ${task.key}`} sheet={sheet} task={task} work={work} mark={markOf(task.key)} />
+          {tasksInOrder(section, work.student).map((task, position) => (
+            <TaskForm
+              place={[position + 1, section.tasks.length]}
+              key={`${work.student} ${task.key}`}
+              sheet={sheet}
+              task={task}
+              work={work}
+              mark={markOf(task.key)}
+            />
           ))}
         </section>
       ))}
@@ -121,6 +129,7 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
 }
 
 interface TaskFormProps {
+  readonly place: readonly [number, number];
   readonly sheet: Worksheet;
   readonly task: Task;
   readonly work: Result;
@@ -128,12 +137,14 @@ interface TaskFormProps {
 }
 
 /** Every task counts towards the score, so a new type of task does not compile until it has a case here. */
-function TaskForm({ sheet, task, work, mark }: TaskFormProps): ReactElement | null {
+function TaskForm({ sheet, place, task, work, mark }: TaskFormProps): ReactElement | null {
   const answer = work.answers[task.key];
   const onAnswer = (given: string): void => recordAnswer(sheet, task.key, given);
   switch (task.type) {
     case 'change':
       return <ChangeTask task={task} answer={answer} onAnswer={onAnswer} />;
+    case 'decision':
+      return <DecisionTask task={task} place={place} work={work} answer={answer} mark={mark} onAnswer={onAnswer} />;
     case 'logs':
       return <LogTask task={task} work={work} answer={answer} mark={mark} onAnswer={onAnswer} />;
     case 'choice':

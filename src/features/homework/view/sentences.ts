@@ -1,4 +1,5 @@
 /** The sentences of homework that the page, the printed sheets and the command line share. */
+
 import { INPUT_WORDS } from '#input';
 import type { Language } from '#view/text';
 import type {
@@ -13,7 +14,17 @@ import type {
   Section,
   Task,
 } from '../core/index.ts';
-import { FATES, groupBy, HOMEWORK_LIMITS, POSSIBILITIES, reasonsOf, repairSteps, vendorOf } from '../core/index.ts';
+import {
+  type ActionPart,
+  decisionWords,
+  FATES,
+  groupBy,
+  HOMEWORK_LIMITS,
+  POSSIBILITIES,
+  reasonsOf,
+  repairSteps,
+  vendorOf,
+} from '../core/index.ts';
 import { HOMEWORK_WORDS, type HomeworkWords } from '../text/index.ts';
 
 export function problemText(words: HomeworkWords, problem: DocumentProblem): string {
@@ -58,6 +69,14 @@ export function rejectionText(language: Language, rejection: Rejection): string 
 
 /** Returns an answer as the student saw it. Marks name the choice of a node `n1`. */
 export function answerLabel(words: HomeworkWords, task: Task, answer: string): string {
+  const { parts, comma } = decisionWords(words.language);
+  if (task.type === 'decision' && answer !== '')
+    return words.wrongParts(
+      answer
+        .split(' ')
+        .map((part) => parts[part as ActionPart])
+        .join(comma),
+    );
   const choice = task.type === 'choice' ? task.question.choices.find(({ text, node }) => text === '' && `n${node}` === answer) : undefined;
   return choice === undefined ? answer : words.question.node(choice.node);
 }
@@ -136,12 +155,14 @@ export function listProblemText({ classList: words }: HomeworkWords, problem: Li
 
 export function sectionTitle(words: HomeworkWords, { item, title }: Section): string {
   if (item.type === 'change') return words.change.title;
+  if (item.type === 'decisions') return decisionWords(words.language).titles[item.role];
   return item.type === 'logs' ? words.generated(words.kinds[item.question], item.nodes) : title;
 }
 
 export function taskTitle(words: HomeworkWords, task: Task): string {
   if (task.type === 'logs') return words.generated(words.kinds[task.item.question], task.item.nodes);
   if (task.type === 'change') return task.text;
+  if (task.type === 'decision') return decisionWords(words.language).kinds[task.kind];
   return task.type === 'choice' ? task.question.text : task.run.scenario.name;
 }
 

@@ -1,6 +1,7 @@
 /** The text of a presented lesson: a scene with its note, or a question with its choices. */
+
 import type { ReactNode } from 'react';
-import { type CourseRun, type HallAnswer, saidIn } from '#scenario';
+import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
 import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
 import { useNarration } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
@@ -39,9 +40,10 @@ function Narration(): ReactNode {
 }
 
 function Asked({ question, answers }: HallScene) {
-  const { present } = useText();
+  const { present, language } = useText();
   return (
     <>
+      {question?.decision && <p className="hidden-text">{situationText(decisionWords(language), question.decision)}</p>}
       <p className={styles.question}>{keepEquations(question?.text)}</p>
       {question?.choices.some(({ node }) => node !== 0) ? <p className={styles.sentence}>{present.fingers}</p> : <Answers of={answers} />}
     </>

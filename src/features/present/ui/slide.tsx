@@ -1,6 +1,8 @@
 /** Chooses what the stage shows on a slide. */
+
 import type { ReactNode } from 'react';
 import { useView } from '#ui/current-view.ts';
+import { DecisionPicture } from '#ui/kit/decision.ts';
 import { useScene, useScenes } from '#ui/kit/run.ts';
 import { slideLayoutOf } from '#ui/kit/slides.ts';
 import { Stage } from '#ui/kit/stage.tsx';
@@ -17,5 +19,6 @@ export function Slide(): ReactNode {
   // Where no scene has asked for the Logs view, the presenter has, and gets all of it.
   const showsFullLogs = useView().name === 'logs' && (isViewChosen || scenes.length === 0);
   const layout = showsFullLogs ? { showsProgress: true, hasLargeRing: false } : slideLayoutOf(scenes, scene);
+  if (lesson?.isAsked && lesson.isAtStop && lesson.question?.decision) return <DecisionPicture situation={lesson.question.decision} />;
   return <Stage variant="slide" {...layout} />;
 }

@@ -2,7 +2,7 @@
 export const COURSE_EN = {
   course: 'Learn Raft',
   about: 'Short lessons on a running cluster. Predict what happens next, then watch the cluster do it.',
-  kinds: { lessons: 'Lessons', challenges: 'Challenges', misconceptions: 'Common misconceptions' },
+  kinds: { lessons: 'Lessons', practice: 'Practice', challenges: 'Challenges', misconceptions: 'Common misconceptions' },
   begun: 'in progress',
   forget: 'Reset my progress',
   peopleSay: (wrong: string) => `“${wrong}”`,
@@ -45,9 +45,7 @@ export const COURSE_EN = {
   done: 'Lesson complete.',
   score: (right: number, of: number) => `Correct answers: ${right} of ${of}.`,
   explained: 'This lesson explains the topic in full:',
-  practice: 'Practice',
   another: 'Another question',
-  practiceAbout: 'Unlimited questions about elections and logs, each on a new cluster.',
   challenges: 'Challenges',
   try: 'Try it yourself',
   copy: 'Copy the link',

@@ -92,6 +92,8 @@ const TROUBLES = {
     command === 'snapshot'
       ? 'With “algorithm: paper”, “snapshot” needs the cluster option “snapshots: on”.'
       : `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.${['conf-change', 'add-machine'].includes(command) ? ' For section 6, write “membership: paper” instead.' : ''}`,
+  'no-decision': (node: string) =>
+    `Node ${node} makes no decision between this question and the next scene. Decisions need “algorithm: paper”, unchanged rules, and a node without a snapshot.`,
   'stale-question': () => 'This question no longer fits the run. Delete it and ask it again, or undo the change to the run.',
   'no-explanation': (mark: string) => `${mark} works only in the scene that answers a generated question. Write the explanation here.`,
   'no-scene': () => 'A lesson needs at least one scene or question.',

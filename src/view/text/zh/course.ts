@@ -4,7 +4,7 @@ import type { Catalogue } from '../catalogue.ts';
 export const COURSE_ZH: Catalogue['course'] = {
   course: '学习 Raft',
   about: '在运行中的集群上学习：先预测接下来会发生什么，再看集群的实际表现。',
-  kinds: { lessons: '课程', challenges: '挑战', misconceptions: '常见误解' },
+  kinds: { lessons: '课程', practice: '练习', challenges: '挑战', misconceptions: '常见误解' },
   begun: '学习中',
   forget: '重置学习进度',
   peopleSay: (wrong) => `“${wrong}”`,
@@ -36,9 +36,7 @@ export const COURSE_ZH: Catalogue['course'] = {
   done: '本课完成。',
   score: (right, of) => `共 ${of} 题，答对 ${right} 题。`,
   explained: '下面这一课有完整的讲解：',
-  practice: '练习',
   another: '再来一题',
-  practiceAbout: '关于选举和日志的练习，题量不限，每题使用一个新集群。',
   challenges: '挑战',
   try: '自己试试',
   copy: '复制链接',

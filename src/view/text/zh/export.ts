@@ -94,6 +94,8 @@ const TROUBLES: Exports['trouble'] = {
     command === 'snapshot'
       ? '使用“algorithm: paper”时，“snapshot”需要集群选项“snapshots: on”。'
       : `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。${['conf-change', 'add-machine'].includes(command) ? '如需第 6 节的成员变更，请改用“membership: paper”。' : ''}`,
+  'no-decision': (node) =>
+    `从这个问题到下一个场景，节点 ${node} 没有做任何决定。决定题需要“algorithm: paper”、未修改的规则，且该节点没有快照。`,
   'stale-question': () => '这个问题已与运行不符。请删除后重新提问，或撤销对运行的修改。',
   'no-explanation': (mark) => `${mark} 只能用在回答自动生成的问题的场景中。请在此写出讲解。`,
   'no-scene': () => '课程至少需要一个场景或问题。',

@@ -1,0 +1,91 @@
+/** A student decides for a node: in a round, on a slide, and as homework. */
+import { lessonArea, pick } from './support/authoring.ts';
+import { expectNoViolation } from './support/axe.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
+
+test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
+
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
+
+test('a correct first try sends the reply, and Learn ticks its kind', { tag: '@default' }, async ({ page }) => {
+  await page.goto('./#learn');
+  await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
+  await expect(lessonArea(page)).toContainText('You are node 2.');
+  await button(lessonArea(page), 'Start').click();
+  await button(page, 'Raise term').click();
+  await expect(page.locator('[data-mark="node"]')).toHaveCount(0);
+  await button(page, 'Grant').click();
+  await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for nobody else in term 3');
+  await expect(page.locator('[data-message][data-status="flying"][data-arrived="false"]')).toHaveCount(1);
+  await page.goBack();
+  await expect(page.locator('[data-mastered="true"]')).toHaveText(['Grant a vote']);
+});
+
+test('a mistake gets its rule and its harm, and Back returns to the question', async ({ page }) => {
+  await page.goto('./#?lesson=decide/2');
+  await button(page, 'Step 10 of 10').click();
+  await button(page, /^Delete entry 7/).click();
+  await button(page, 'Reply success').click();
+  await expect(lessonArea(page)).toContainText('Not quite. Keep your whole log, including entry 7');
+  await expect(page.locator('[data-part="decision"] [data-broken="true"]')).toHaveAccessibleName(/entry 7/);
+  await expectNoViolation(page, ['light', 'dark'], 'a wrong decision', 'main');
+  await button(page, 'Show a run where this mistake does harm').click();
+  await button(page, 'Step 4 of 4').click();
+  await expect(lessonArea(page)).toContainText('This violates Leader Completeness.');
+  await page.goBack();
+  await button(page, 'Reply success').click();
+  await button(page, 'Continue').click();
+  await expect(lessonArea(page)).toContainText('Right at the first try: 0 of 10.');
+});
+
+test('a decision is spoken, and made by keyboard at 200% zoom', async ({ page }) => {
+  await page.setViewportSize({ width: 683, height: 330 });
+  await page.goto('./#?lesson=decide/1');
+  await expect(button(lessonArea(page), 'Start')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(lessonArea(page).getByRole('status').first()).toContainText('Your log has entry 1 of term 2. RequestVote from node 1.');
+  for (const key of ['Tab', 'ArrowUp', 'Tab', 'Tab', 'Tab', 'Tab']) {
+    await page.keyboard.press(key);
+    await expect(page.locator(':focus')).toBeInViewport({ ratio: 0.9 });
+  }
+  await page.keyboard.press('Enter');
+  await expect(lessonArea(page)).toContainText('Correct. Grant');
+});
+
+test('a slide shows only the deciding node, with four choices', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#?screen=present&from=lesson&lesson=decide/1');
+  const slide = page.getByRole('region', { name: 'Presentation' });
+  await expect(slide).toContainText('Be the node: a voter');
+  await page.keyboard.press('PageDown');
+  await expect(slide).toContainText('The run stops');
+  await page.keyboard.press('PageDown');
+  await expect(slide.getByRole('listitem')).toHaveText([/Deny, term 2/, /Grant, term 3/, /Grant, term 2/, /Deny, term 3/]);
+  await expect(slide.locator('[data-mark="node"]')).toHaveCount(0);
+});
+
+test('a decision in homework keeps its first answer after a reload', async ({ page }) => {
+  await page.goto('./#assignment');
+  await pick(page, /^Be the node: a leader/);
+  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  await expect(link).toHaveValue(/homework=/);
+  await page.goto(await link.inputValue());
+  await page.getByRole('textbox', { name: 'Student id' }).fill('1001');
+  await button(page, 'Begin').click();
+  const timeout = page.getByRole('region', { name: /^Decision \d of 6/ }).filter({ hasText: 'Your election timeout elapses' });
+  const [you] = /node \d/.exec(await timeout.innerText());
+  for (const name of ['Raise term', 'candidate', you, 'Done']) await button(timeout, name).click();
+  await page.reload();
+  await expect(timeout).toContainText('Start an election');
+  await expect(page.getByRole('region', { name: 'Hand in' })).toContainText('Your score: 1 of 6.');
+});
+
+test('Practice offers one generated question after another', async ({ page }) => {
+  await page.goto('./#learn');
+  await page.getByRole('link', { name: /^Can these logs occur/ }).click();
+  await page.getByRole('radio').first().check();
+  await button(page, 'Submit answer').click();
+  await expect(page.getByRole('radio').first()).toBeDisabled();
+  await button(page, 'Another question').click();
+  await expect(page.getByRole('radio').first()).toBeEnabled();
+});

@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readAction, writeAction } from '#scenario';
+import { readDocuments } from './documents.ts';
+import { entryOf } from './entry.ts';
+import { withVersion } from './format.ts';
+import { Gradebook } from './gradebook.ts';
+import { perfectResult, SAMPLE, sheetOf } from './homework.testkit.ts';
+import { marksOf, scoreOf } from './marks.ts';
+import { keepVariants } from './versions.ts';
+import { decisionOf, tasksInOrder } from './worksheet.ts';
+
+const golden = (name) => readDocuments(readFileSync(new URL(`golden/${name}`, import.meta.url), 'utf8'))[0].document;
+const ASSIGNMENT = golden('assignment-v4.json');
+const sheet = await sheetOf(ASSIGNMENT);
+const entry = (document, of = sheet) => entryOf(of, { ok: true, source: document.student, document });
+
+test('a stored result for an assignment of version 4 keeps its full score', async () => {
+  expect(scoreOf((await entry(golden('result-for-v4.json'))).marks, sheet.tasks)).toBe(21);
+});
+
+test('only an assignment with decisions needs version 4', () => {
+  const versions = [ASSIGNMENT, { ...SAMPLE, earlier: {} }, SAMPLE].map((each) => withVersion({ ...each, version: 2 }).version);
+  expect(versions).toEqual([4, 3, 1]);
+});
+
+test('students get the same kinds in different orders', () => {
+  const [a, b] = ['1001', '1002'].map((student) =>
+    tasksInOrder(sheet.sections[1], student).map((task) => decisionOf(sheet, task, student).decision.kind),
+  );
+  expect(a).not.toEqual(b);
+  expect(a.toSorted()).toEqual(b.toSorted());
+});
+
+test('a classmate’s answers earn under half', async () => {
+  expect(scoreOf(await marksOf(sheet, { ...perfectResult(sheet, '1001'), student: '1002' }), sheet.tasks)).toBeLessThan(21 / 2);
+});
+
+test('a corrected assignment keeps each student’s decisions', async () => {
+  const corrected = await sheetOf(keepVariants(ASSIGNMENT, { ...ASSIGNMENT, items: ASSIGNMENT.items.toReversed() }));
+  expect(decisionOf(corrected, corrected.sections[2].tasks[0], '1')).toEqual(decisionOf(sheet, sheet.tasks[0], '1'));
+  expect(scoreOf((await entry(perfectResult(sheet, '1'), corrected)).marks, corrected.tasks)).toBe(21);
+});
+
+test('the chart of a rule counts the students by their wrong parts', async () => {
+  const results = [{}, { term: 0 }, { term: 0 }, { accepts: false }].map((mistake, student) => {
+    const result = perfectResult(sheet, `${student}`);
+    return { ...result, answers: { 1.1: writeAction({ ...readAction(result.answers['1.1']), ...mistake }) } };
+  });
+  const book = new Gradebook(sheet, await Promise.all(results.map((each) => entry(each))));
+  expect(book.answersTo(sheet.tasks[0]).map(({ answer, verdict, count }) => `${count} ${verdict} ${answer}`)).toEqual([
+    '1 right ',
+    '2 wrong term',
+    '1 wrong accepts',
+  ]);
+});

@@ -1,0 +1,58 @@
+/** One decision for a student. The first answer is final; its rule is shown after it. */
+import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
+import { pageAddress } from '#page/address.ts';
+import { actionOf, correctionsOf, decisionWords, readAction, ruleOf, writeAction } from '#scenario';
+import { useWords } from '#ui/feature-text.ts';
+import { DecisionForm } from '#ui/kit/decision.ts';
+import { decisionOf, type Mark, type Result, type Task } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
+import styles from './question.module.css';
+
+interface DecisionTaskProps {
+  readonly task: Task & { readonly type: 'decision' };
+  /** The task's position in the student's order, and the number of tasks in its section. */
+  readonly place: readonly [number, number];
+  readonly work: Result;
+  readonly answer: string | undefined;
+  readonly mark: Mark | undefined;
+  readonly onAnswer: (answer: string) => void;
+}
+
+export function DecisionTask({ task, place, work: { student, questions }, answer, mark, onAnswer }: DecisionTaskProps): ReactNode {
+  const { homework, language } = useWords(HOMEWORK_WORDS);
+  const words = decisionWords(language);
+  const id = useId();
+  const feedback = useRef<HTMLDivElement>(null);
+  const { decision } = useMemo(() => decisionOf({ questions }, task, student), [questions, task, student]);
+  const [draft, setDraft] = useState(() => actionOf(decision));
+  const submitted = answer === undefined ? undefined : readAction(answer);
+  const corrections = submitted === undefined ? [] : correctionsOf(words, decision, submitted);
+  const isRight = submitted !== undefined && corrections.length === 0;
+  return (
+    <section className={`${styles.question} ${styles.decision}`} aria-labelledby={id}>
+      <h3 id={id}>{words.place(...place)}</h3>
+      <DecisionForm
+        decision={decision}
+        question={words.question}
+        action={submitted ?? draft}
+        isJudged={answer !== undefined}
+        onChange={setDraft}
+        onSubmit={(action) => {
+          feedback.current?.focus();
+          onAnswer(writeAction(action));
+        }}
+      />
+      <div ref={feedback} tabIndex={-1} role="status" className={styles.feedback} data-right={isRight}>
+        {answer === undefined ? homework.solve.firstCounts : <strong>{isRight ? homework.solve.right : words.wrong}</strong>}
+        {(isRight ? [ruleOf(words, decision)] : corrections).map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+        {mark?.fragment !== undefined && (
+          <a href={pageAddress() + mark.fragment} target="_blank" rel="noopener">
+            {homework.solve.explore}
+          </a>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,67 @@
+/** The generated questions about logs, for practice: no student id, no score, and one after another. */
+import { type ReactNode, useMemo, useState } from 'react';
+import { type Destination, hrefOf, navigate, useRoute } from '#page/route.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { CourseCard, ScreenPage } from '#ui/kit/screens.ts';
+import { generateQuestion, QUESTION_KINDS, type QuestionKind } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
+import styles from './homework.module.css';
+import { LogQuestionForm } from './log-task.tsx';
+
+const practiceOf = (question: QuestionKind, number: number): Destination => ({
+  screen: 'practice',
+  parameters: { question, number: `${number}` },
+});
+
+export function PracticeCards(): ReactNode {
+  const { kinds, practice } = useWords(HOMEWORK_WORDS).homework;
+  const [number] = useState(() => 1 + Math.floor(Math.random() * 99_999));
+  return QUESTION_KINDS.map((kind) => (
+    <CourseCard
+      key={kind}
+      href={hrefOf(practiceOf(kind, number))}
+      onOpen={() => navigate(practiceOf(kind, number))}
+      title={kinds[kind]}
+      about={practice.about}
+    >
+      <Icon name="dice" />
+    </CourseCard>
+  ));
+}
+
+export function PracticeScreen(): ReactNode {
+  const { homework: words, course } = useWords(HOMEWORK_WORDS);
+  const { question = QUESTION_KINDS[0], number = '1' } = useRoute().parameters;
+  const kind = QUESTION_KINDS.find((each) => each === question);
+  return (
+    <ScreenPage label={course.kinds.practice}>
+      {kind === undefined || !/^\d{1,10}$/.test(number) ? (
+        <p role="alert">{words.practice.unknown}</p>
+      ) : (
+        <Exercise key={`${kind} ${number}`} kind={kind} number={Number(number)} />
+      )}
+    </ScreenPage>
+  );
+}
+
+function Exercise({ kind, number }: { readonly kind: QuestionKind; readonly number: number }): ReactNode {
+  const { homework: words, course } = useWords(HOMEWORK_WORDS);
+  const question = useMemo(
+    () => generateQuestion({ question: kind, nodes: 5, ...(kind === 'entry' && { generator: 2 }) }, number),
+    [kind, number],
+  );
+  const [answer, setAnswer] = useState<string>();
+  return (
+    <div className={styles.card}>
+      <h2>{words.kinds[kind]}</h2>
+      <LogQuestionForm title={words.question.number(`${number}`)} question={question} answer={answer} onAnswer={setAnswer} />
+      <div className={styles.row}>
+        <Button kind={answer === undefined ? 'quiet' : 'strong'} onClick={() => navigate(practiceOf(kind, number + 1), { replace: true })}>
+          {course.another}
+        </Button>
+      </div>
+    </div>
+  );
+}

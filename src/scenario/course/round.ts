@@ -1,0 +1,109 @@
+/** Makes rounds of decisions, and single decisions of a given kind, from a seed. */
+import { Random } from '#raft';
+import type { RunOptions } from '#sim';
+import {
+  DECISION_KINDS,
+  DECISION_ROLES,
+  type Decision,
+  type DecisionKind,
+  type DecisionRole,
+  decisionsIn,
+  outcomeFrame,
+} from '../decision/decision.ts';
+import { Director } from '../decision/director.ts';
+import { ENTRIES_PER_EPISODE, EPISODES, type Episode } from '../decision/episodes.ts';
+import { decisionWords } from '../decision/sentences.ts';
+import { printScenarioFile } from '../file/print.ts';
+import type { Scenario } from '../scenario.ts';
+import { shuffled } from '../shuffled.ts';
+
+const DECISIONS_PER_ROUND = 10;
+/** The longest log that fits a phone. */
+const MOST_ENTRIES = 7;
+/** A kind is routine once a round has asked it this often. */
+const MOST_OF_A_KIND = 3;
+/** The number of seeds among which the next round is chosen. */
+const CANDIDATE_ROUNDS = 12;
+
+/** Returns the seed in the address of a round, or undefined if it has none. */
+export function readRoundSeed(text: string): number | undefined {
+  return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
+}
+
+/** Round 1 is a voter's, 2 a follower's, 3 a leader's, and so on in turn. */
+export function roleOfRound(seed: number): DecisionRole {
+  return DECISION_ROLES[(seed + 2) % DECISION_ROLES.length] as DecisionRole;
+}
+
+/** The first two episodes rotate, so three successive rounds of a role have all of its kinds. */
+function planOf(seed: number): readonly Episode[] {
+  const all = EPISODES[roleOfRound(seed)];
+  const turn = 2 * Math.floor(Math.max(0, seed - 1) / DECISION_ROLES.length);
+  const rotated = all.map((_, at) => all[(turn + at) % all.length] as Episode);
+  return [...rotated.slice(0, 2), ...shuffled(rotated.slice(2), new Random(seed, 1))];
+}
+
+/** Returns a seed above `last` whose round begins with the kinds that the student has not mastered. */
+export function nextRoundSeed(role: DecisionRole, last: number, mastered: readonly DecisionKind[]): number {
+  const seeds = Array.from({ length: CANDIDATE_ROUNDS * DECISION_ROLES.length }, (_, at) => (last % 999_999_000) + at + 1);
+  const gain = (seed: number): number =>
+    planOf(seed).reduce((sum, { kinds }, at) => sum + (kinds.every((kind) => mastered.includes(kind)) ? 0 : 1 / (at + 1)), 0);
+  return seeds.filter((seed) => roleOfRound(seed) === role).reduce((best, seed) => (gain(seed) > gain(best) ? seed : best));
+}
+
+function decisionsOf(run: Director, kinds: readonly DecisionKind[]): readonly Decision[] {
+  return decisionsIn(run.frames).filter(({ node, kind }) => node === run.you && kinds.includes(kind));
+}
+
+/** Keeps the first decision of each kind, then the second, and so on, up to the size of a round. */
+function withoutRepeats(decisions: readonly Decision[]): readonly Decision[] {
+  const earlier = ({ kind, frame }: Decision): number => decisions.filter((other) => other.kind === kind && other.frame < frame).length;
+  const kept = decisions.filter((each) => earlier(each) < MOST_OF_A_KIND).sort((a, b) => earlier(a) - earlier(b));
+  return kept.slice(0, DECISIONS_PER_ROUND).sort((a, b) => a.frame - b.frame);
+}
+
+/** Returns a round as the text of a lesson. `options` must have the paper's program. */
+export function roundSource(seed: number, language: string, options: RunOptions): string {
+  const role = roleOfRound(seed);
+  const run = new Director(new Random(seed), 1, options);
+  const plan = planOf(seed);
+  let decisions: readonly Decision[] = [];
+  for (const [at, { play, entries = ENTRIES_PER_EPISODE }] of [...plan, ...plan].entries()) {
+    if (at >= 2 && decisions.length === DECISIONS_PER_ROUND) break;
+    run.converge();
+    if (run.logLength + entries > MOST_ENTRIES) continue;
+    play(run, run.you, ...run.others());
+    decisions = withoutRepeats(decisionsOf(run, DECISION_KINDS[role]));
+  }
+  const words = decisionWords(language);
+  const scenes = [
+    `step ${run.frames[0]?.nodes.length}: scene "${words.opening(run.you)}": ${words.intro(run.you, decisions.length)}`,
+    `point node ${run.you}`,
+    ...decisions.flatMap((decision) => [
+      `step ${decision.frame - 1}: scene ""`,
+      `ask "${words.question}": decision of ${run.you}`,
+      `step ${outcomeFrame(run.frames, decision)}: scene ""`,
+      `point node ${run.you}`,
+    ]),
+  ];
+  return (
+    printScenarioFile({ scenario: run.scenario(words.titles[role]), view: { name: 'cluster' } }) +
+    scenes.map((line) => `  ${line}\n`).join('')
+  );
+}
+
+export interface GeneratedDecision {
+  readonly decision: Decision;
+  /** The run in which it occurs. */
+  readonly scenario: Scenario;
+}
+
+export function generateDecision(kind: DecisionKind, seed: number, options: RunOptions): GeneratedDecision {
+  const random = new Random(seed);
+  const run = new Director(random, 2 + random.below(MOST_ENTRIES - ENTRIES_PER_EPISODE - 1), options);
+  const episodes = Object.values(EPISODES).flatMap((all) => all.filter(({ kinds }) => kinds.includes(kind)));
+  episodes[random.below(episodes.length)]?.play(run, run.you, ...run.others());
+  const [decision] = decisionsOf(run, [kind]);
+  if (decision === undefined) throw new Error(`The run with seed ${seed} has no decision of the kind "${kind}".`);
+  return { decision, scenario: run.scenario(kind) };
+}

@@ -1,0 +1,209 @@
+/** English: the questions in which a student decides for a node. */
+import type { ProgramRole } from '#node';
+import type { DecisionKind, NodeAction } from '../decision.ts';
+
+/** The values of a run that a rule is stated with. */
+export interface RuleValues {
+  readonly from: number;
+  /** The term of the message. */
+  readonly sentTerm: number;
+  readonly before: NodeAction;
+  readonly after: NodeAction;
+  /** The entry that a request names: the previous one, or a candidate's last. */
+  readonly index: number;
+  readonly indexTerm: number;
+  /** The last index that an AppendEntries request covers. */
+  readonly end: number;
+  readonly leaderCommit: number;
+  /** The node's own last entry. */
+  readonly last: number;
+  readonly lastTerm: number;
+  readonly ownTermAt: (index: number) => number;
+  readonly sentTermAt: (index: number) => number;
+  /** The highest index that is on a majority. */
+  readonly onMajority: number;
+  readonly votes: number;
+  readonly clusterSize: number;
+}
+
+type Rule = (values: RuleValues) => string;
+
+const entries = (first: number, last: number): string => (first === last ? `entry ${first}` : `entries ${first}–${last}`);
+
+const comparison: Rule = (v) =>
+  v.last + v.index === 0
+    ? 'both logs are empty'
+    : v.indexTerm === v.lastTerm
+      ? `both end in term ${v.lastTerm}, its log at index ${v.index} and yours at ${v.last}`
+      : `its last term is ${v.indexTerm}, and yours is ${v.lastTerm}`;
+
+const followCommit: Rule = (v) =>
+  `Set the commit index to ${v.after.commit}: the lower of leaderCommit (${v.leaderCommit}) and the last index that the request covers (${v.end}).`;
+
+const RULES: Readonly<Record<DecisionKind, Rule>> = {
+  grant: (v) =>
+    `Grant: you have voted for nobody else in term ${v.sentTerm}, and node ${v.from}’s log is at least as up-to-date (${comparison(v)}).`,
+  'grant-shorter': (v) =>
+    `Grant: node ${v.from}’s log is shorter but more up-to-date, because ${comparison(v)}. Length counts only if the last terms are equal.`,
+  'deny-old-term': (v) => `Deny: the request is for term ${v.sentTerm}, and you are already in term ${v.before.term}.`,
+  'deny-voted': (v) =>
+    `Deny: your vote in term ${v.sentTerm} went to node ${v.before.vote}. A node votes for at most one candidate in a term.`,
+  'deny-behind': (v) => `Deny: node ${v.from}’s log is less up-to-date than yours (${comparison(v)}).`,
+  'deny-longer': (v) =>
+    `Deny: node ${v.from}’s log is longer but less up-to-date, because ${comparison(v)}. Length counts only if the last terms are equal.`,
+  restart: (v) =>
+    `Keep term ${v.after.term}, ${v.after.vote === 0 ? 'the unused vote' : `the vote for node ${v.after.vote}`} and the whole log: they are on disk. The rest is volatile, so you start as a follower with commit index 0.`,
+  append: (v) =>
+    `Append ${entries(v.last + 1, v.end)}: the consistency check passes, and your log ${v.last === 0 ? 'was empty' : `ended at index ${v.last}`}.`,
+  'follow-commit': followCommit,
+  conflict: (v) =>
+    `Delete your ${entries(v.after.kept + 1, v.last)}, and store the leader’s: at index ${v.after.kept + 1} your term ${v.ownTermAt(v.after.kept + 1)} conflicts with its term ${v.sentTermAt(v.after.kept + 1)}. A conflict also removes all later entries.`,
+  'keep-heartbeat': (v) =>
+    `Keep your whole log, including ${entries(v.end + 1, v.last)}: only a conflict deletes entries, and a heartbeat carries none that could conflict.`,
+  'keep-late': (v) =>
+    `Keep your whole log, including ${entries(v.end + 1, v.last)}: nothing in the request conflicts with it. A request can arrive late, after you have acknowledged more entries.`,
+  'reject-old-term': (v) =>
+    `Reject: the request is from term ${v.sentTerm}, and you are already in term ${v.before.term}. Your reply tells node ${v.from} the newer term.`,
+  'reject-missing': (v) => `Reject: you have no entry at prevLogIndex ${v.index}. The leader will try again from an earlier entry.`,
+  'reject-other-term': (v) =>
+    `Reject: your entry ${v.index} has term ${v.ownTermAt(v.index)}, but prevLogTerm is ${v.indexTerm}. Both the index and the term must match.`,
+  timeout: (v) => `Start an election: as a candidate, increment your term to ${v.after.term} and vote for yourself.`,
+  win: (v) => `Become the leader of term ${v.after.term}: with node ${v.from}’s vote you have ${v.votes} of ${v.clusterSize}, a majority.`,
+  commit: (v) =>
+    `Commit up to entry ${v.after.commit}: counting your own log, it is on a majority, and it is from your current term, ${v.after.term}.`,
+  'wait-for-own-term': (v) =>
+    `Keep commit index ${v.after.commit}: entry ${v.onMajority} is on a majority, but it is from term ${v.ownTermAt(v.onMajority)}. Counting replicas commits only entries of your current term, ${v.after.term}.`,
+  'lower-next': (v) => `Lower nextIndex to ${v.after.next} and retry: node ${v.from} has no entry ${v.index} of term ${v.indexTerm}.`,
+  'step-down': (v) => `Become a follower in term ${v.sentTerm}: the reply’s term is newer than your term ${v.before.term}.`,
+};
+
+const SIDE_RULES = {
+  newerTerm: (v) =>
+    `Be a follower in term ${v.sentTerm}: that is newer than your term ${v.before.term}, so you adopt it whatever you reply.`,
+  sameTerm: (v) => `Stay in term ${v.before.term}: the message’s term, ${v.sentTerm}, is not newer.`,
+  sameRole: (v) => `Stay a ${v.before.role}: the message has no newer term, and nothing else in it changes your role.`,
+  followLeader: (v) => `Become a follower: node ${v.from} has won term ${v.sentTerm}.`,
+  matches: (v) =>
+    `Reply success: the request’s term is not older than yours, and ${v.index === 0 ? 'prevLogIndex 0 matches any log' : `your entry ${v.index} has term ${v.indexTerm}, which equals prevLogTerm`}.`,
+  rejected: (v) => `A rejected request leaves your log unchanged, and your commit index at ${v.before.commit}.`,
+  noConflict: (v) => `Keep ${entries(1, v.after.kept)}: only an entry that conflicts with the request is deleted, with those after it.`,
+  followCommit,
+  sameCommit: (v) => `Keep commit index ${v.before.commit}: leaderCommit is ${v.leaderCommit}, which is not higher.`,
+  progress: (v) =>
+    `Set matchIndex to ${v.after.match} and nextIndex to ${v.after.next}: node ${v.from} accepted a request that ended at index ${v.end}.`,
+  noProgress: (v) => `A rejection confirms no entry of node ${v.from}, so it changes neither matchIndex nor the commit index.`,
+} satisfies Record<string, Rule>;
+
+const KINDS: Readonly<Record<DecisionKind, string>> = {
+  grant: 'Grant a vote',
+  'grant-shorter': 'Grant to a shorter, newer log',
+  'deny-old-term': 'Deny an old term',
+  'deny-voted': 'Deny a second candidate',
+  'deny-behind': 'Deny a log that is behind',
+  'deny-longer': 'Deny a longer, older log',
+  restart: 'Restart from disk',
+  append: 'Append entries',
+  'follow-commit': 'Advance the commit index',
+  conflict: 'Delete a conflict',
+  'keep-heartbeat': 'Keep entries at a heartbeat',
+  'keep-late': 'Keep entries at a late request',
+  'reject-old-term': 'Reject an old term',
+  'reject-missing': 'Reject: previous entry missing',
+  'reject-other-term': 'Reject: previous term differs',
+  timeout: 'Start an election',
+  win: 'Win an election',
+  commit: 'Commit an entry',
+  'wait-for-own-term': 'Do not commit an earlier term',
+  'lower-next': 'Lower nextIndex',
+  'step-down': 'Step down',
+};
+
+export const DECISION_EN = {
+  rules: RULES,
+  sideRules: SIDE_RULES,
+  kinds: KINDS,
+  comma: ', ',
+  sentence: (text: string): string => `${text}.`,
+  sentences: (all: readonly string[]): string => all.join(' '),
+  titles: { voter: 'Be the node: a voter', follower: 'Be the node: a follower', leader: 'Be the node: a leader' },
+  about: {
+    voter: 'Grant or deny votes, and restart after a crash.',
+    follower: 'Accept or reject entries, and repair your log.',
+    leader: 'Win elections, track followers, and commit.',
+  },
+  mastered: (count: number, of: number): string => `Right at the first try: ${count} of ${of} kinds.`,
+  isMastered: 'right at the first try',
+  opening: (node: number): string => `You are node ${node}`,
+  intro: (node: number, count: number): string =>
+    `You are node ${node}. The run stops ${count} times for you to decide by the rules of Figure 2 of the Raft paper. Your node does the rest by itself.`,
+  question: 'What do you do?',
+  questionAbout: (node: number): string => `You are node ${node}. What do you do?`,
+  place: (place: number, of: number): string => `Decision ${place} of ${of}`,
+  youAre: (node: number, role: ProgramRole, term: number, commit: number): string =>
+    `You are node ${node}: a ${role} in term ${term}, with commit index ${commit}.`,
+  youWere: (node: number, role: ProgramRole, term: number, commit: number): string =>
+    `You are node ${node}. You were a ${role} in term ${term}, with commit index ${commit}.`,
+  voted: (node: number, isSelf: boolean): string =>
+    node === 0 ? 'You have not voted in this term.' : `You voted for ${isSelf ? 'yourself' : `node ${node}`} in this term.`,
+  votes: (nodes: readonly number[]): string =>
+    nodes.length === 1 ? 'You have only your own vote so far.' : `You have the votes of nodes ${nodes.join(', ')}.`,
+  cluster: (size: number): string => `The cluster has ${size} node${size === 1 ? '' : 's'}.`,
+  inputs: {
+    requestVote: (from: number): string => `RequestVote from node ${from}`,
+    requestVoteReply: (from: number): string => `Node ${from} replies to your RequestVote`,
+    appendEntries: (from: number): string => `AppendEntries from node ${from}`,
+    appendEntriesReply: (from: number): string => `Node ${from} replies to your AppendEntries`,
+    timeout: 'Your election timeout elapses',
+    restart: 'You crashed, and now restart',
+  },
+  yourRequest: (fields: string): string => `You sent: ${fields}`,
+  entryCount: (count: number): string => (count === 1 ? '1\u00a0entry' : `${count || 'no'}\u00a0entries`),
+  entry: (index: number, term: number): string => `entry ${index} of term ${term}`,
+  logIs: (list: string): string => (list === '' ? 'Your log is empty.' : `Your log has ${list}.`),
+  progress: (node: number, match: number, next: number): string => `Node ${node}: matchIndex ${match}, nextIndex ${next}.`,
+  rows: { index: 'index', request: 'request', sent: 'you sent', log: 'your log', empty: 'empty', previous: 'prev', last: 'last' },
+  node: (node: number): string => (node === 0 ? 'nobody' : `node ${node}`),
+  roles: { follower: 'follower', candidate: 'candidate', leader: 'leader' },
+  parts: {
+    accepts: 'reply',
+    term: 'term',
+    role: 'role',
+    vote: 'vote',
+    log: 'log',
+    commit: 'commit index',
+    match: 'matchIndex',
+    next: 'nextIndex',
+  },
+  replies: { vote: { yes: 'Grant', no: 'Deny' }, append: { yes: 'Reply success', no: 'Reject' } },
+  action: {
+    role: (role: ProgramRole, isSame: boolean): string => `${isSame ? 'stay' : 'become'} ${role}`,
+    vote: (node: number): string => (node === 0 ? 'no vote' : `vote for node ${node}`),
+    remove: (first: number, last: number): string => `delete ${entries(first, last)}`,
+    store: (first: number, last: number): string => `store ${entries(first, last)}`,
+    keep: 'keep the log',
+  },
+  storeEntry: (entry: string): string => `Store ${entry}`,
+  deleteEntry: (entry: string): string => `Delete ${entry} and those after it`,
+  unstoreEntry: (entry: string): string => `Undo storing ${entry}`,
+  lower: (name: string): string => `Lower ${name}`,
+  raise: (name: string): string => `Raise ${name}`,
+  hints: {
+    store: 'Tap an entry of the request to store it, or one of yours to delete it and those after it. Tap again to undo.',
+    remove: 'Tap an entry to delete it and those after it. Tap again to undo.',
+    request: 'Set your new state first, then reply.',
+    other: 'Set your new state, then press Done.',
+  },
+  done: 'Done',
+  wrong: 'Not quite.',
+  wrongPart: (name: string): string => `✗ ${name}`,
+  logMistakes: { deleted: 'you deleted this', missing: 'not stored', kept: 'you kept this', stored: 'you stored this' },
+  tryAgain: 'Try again',
+  showHarm: 'Show a run where this mistake does harm',
+  backToQuestion: 'Back to the question',
+  youDo: (action: string): string => `The right action: ${action}.`,
+  roundDone: 'Round complete.',
+  score: (right: number, of: number): string => `Right at the first try: ${right} of ${of}.`,
+  nextRound: 'Next round',
+};
+
+export type DecisionWords = typeof DECISION_EN;

@@ -1,0 +1,25 @@
+/** Lets the run answer a lesson's question. */
+import { NONE } from '#raft';
+import type { ClusterSetup, Frame } from '#sim';
+import { decisionsIn } from '../decision/decision.ts';
+import type { WhoIs } from './expect.ts';
+import { answered, type Question } from './lesson.ts';
+import { type OpenQuestion, Trouble } from './run-state.ts';
+
+/** `head` is the frame of the answering scene. Throws Trouble if the question has no fair answer there. */
+export function answerQuestion(open: OpenQuestion, frames: readonly Frame[], head: Frame, find: WhoIs, cluster: ClusterSetup): Question {
+  const { ask, line, frame, decider } = open;
+  if (decider !== undefined) {
+    const decision = decisionsIn(frames, frame, head.number).find(({ node }) => node === decider);
+    if (decision === undefined) throw new Trouble('no-decision', `${decider}`, line);
+    return { text: ask.question, frame, choices: [], decision };
+  }
+  const question = answered(ask, frame, head, find, cluster);
+  const right = question.choices.filter(({ isRight }) => isRight).length;
+  const isFair = ask.node === undefined ? right === 1 : right > 0 && right < question.choices.length;
+  if (!isFair) throw new Trouble('answers', `${right}`, line);
+  const replied = ask.choices.map(({ who }) => who && find(who));
+  if (question.choices.some(({ isRight, node }) => isRight && node !== NONE && replied.includes(node)))
+    throw new Trouble('right-reply', '', line);
+  return question;
+}

@@ -1,0 +1,72 @@
+/** All that a node knows when it decides: its state, and the message drawn above its log. */
+import type { CSSProperties, ReactNode } from 'react';
+import { actionOf, decisionWords, inputLines, type Situation, situationText, stateLines } from '#scenario';
+import { useText } from '../session-context.tsx';
+import styles from './board.module.css';
+import { LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.tsx';
+
+/** The highest index that the board shows. */
+function lastIndexOf({ state, input }: Situation): number {
+  const args = 'args' in input ? input.args : undefined;
+  const named = args === undefined ? 0 : 'entries' in args ? args.prevLogIndex + args.entries.length : args.lastLogIndex;
+  return Math.max(1, named, state.entries.length);
+}
+
+export function DecisionBoard({
+  situation,
+  action = actionOf(situation),
+  ...rest
+}: Pick<RowProps, 'situation'> & Partial<RowProps>): ReactNode {
+  const words = decisionWords(useText().language);
+  const [who, details] = stateLines(words, situation);
+  const [title, ...fields] = inputLines(words, situation);
+  const indexes = Array.from({ length: lastIndexOf(situation) }, (_, at) => at + 1);
+  return (
+    <div
+      className={styles.board}
+      data-part="decision"
+      data-input={situation.input.type}
+      style={{ '--columns': indexes.length } as CSSProperties}
+    >
+      <p className={styles.state}>
+        <strong>{who}</strong> <span>{details}</span>
+      </p>
+      <p className={styles.input}>
+        <strong>{title}</strong>
+        {fields.map((line) => (
+          <span key={line}> {line}</span>
+        ))}
+      </p>
+      <div className={styles.rows}>
+        <div className={styles.row} aria-hidden="true">
+          <small>{words.rows.index}</small>
+          {indexes.map((index) => (
+            <small key={index}>{index}</small>
+          ))}
+        </div>
+        <RequestRow situation={situation} action={action} {...rest} />
+        <LogRow situation={situation} action={action} {...rest} />
+        {situation.input.type === 'appendEntriesReply' && <ProgressRows situation={situation} />}
+      </div>
+    </div>
+  );
+}
+
+/** The board in place of the stage, on a slide or in a handout. */
+export function DecisionPicture({ situation }: { readonly situation: Situation }): ReactNode {
+  const words = decisionWords(useText().language);
+  const { input, clusterSize } = situation;
+  // The board's height in lines of text.
+  const lines = input.type === 'appendEntriesReply' ? 13 + 1.6 * clusterSize : 15;
+  return (
+    <div
+      className={styles.picture}
+      data-part="picture"
+      role="img"
+      aria-label={situationText(words, situation)}
+      style={{ '--lines': lines } as CSSProperties}
+    >
+      <DecisionBoard situation={situation} />
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+/** A decision in the lesson player. A mistake gets its rule, and the student can try again. */
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
+import { Button } from '../controls/button.tsx';
+import { offerFocus } from '../controls/offer-focus.ts';
+import { useText } from '../session-context.tsx';
+import { Announcer } from '../text/announcer.tsx';
+import styles from './form.module.css';
+import { DecisionForm } from './form.tsx';
+
+interface DecisionQuestionProps {
+  readonly decision: Decision;
+  readonly question: string;
+  /** Such as "Decision 4 of 10"; empty outside a round. */
+  readonly place: string;
+  readonly onTry: (isRight: boolean) => void;
+  /** Goes on without a correct answer. */
+  readonly onContinue: () => void;
+  readonly onHarm: (id: string) => void;
+}
+
+export function DecisionQuestion({ decision, question, place, onTry, onContinue, onHarm }: DecisionQuestionProps): ReactNode {
+  const { language, course } = useText();
+  const words = decisionWords(language);
+  const [action, setAction] = useState(() => actionOf(decision));
+  const [isWrong, setWrong] = useState(false);
+  const root = useRef<HTMLDivElement>(null);
+  const feedback = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    offerFocus(isWrong ? feedback.current?.querySelector('button') : root.current);
+    (isWrong ? feedback.current : root.current?.firstElementChild)?.scrollIntoView({ block: 'nearest' });
+  }, [isWrong]);
+  const submit = (answer: NodeAction): void => {
+    const isRight = wrongParts(decision, answer).length === 0;
+    setAction(answer);
+    setWrong(!isRight);
+    onTry(isRight);
+  };
+  const corrections = isWrong ? correctionsOf(words, decision, action) : [];
+  const harm = harmOf(decision, action);
+  return (
+    <div ref={root} className={styles.question} tabIndex={-1}>
+      <p className={styles.place}>{place}</p>
+      <DecisionForm decision={decision} question={question} action={action} isJudged={isWrong} onChange={setAction} onSubmit={submit} />
+      {isWrong && (
+        <div ref={feedback} className={styles.feedback}>
+          {corrections.map((sentence, at) => (
+            <p key={sentence}>
+              {at === 0 && <strong>{words.wrong} </strong>}
+              {sentence}
+            </p>
+          ))}
+          <div className={styles.buttons}>
+            <Button kind="strong" onClick={() => setWrong(false)}>
+              {words.tryAgain}
+            </Button>
+            <Button onClick={onContinue}>{course.goOn}</Button>
+            {harm !== undefined && <Button onClick={() => onHarm(harm)}>{words.showHarm}</Button>}
+          </div>
+        </div>
+      )}
+      <Announcer text={isWrong ? words.sentences([words.wrong, ...corrections]) : ''} step={0} />
+    </div>
+  );
+}

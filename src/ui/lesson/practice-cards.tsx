@@ -1,0 +1,59 @@
+/** The cards of Practice in Learn: a round for each role, and the generated questions of features. */
+import { type ReactNode, Suspense } from 'react';
+import { DECISION_KINDS, DECISION_ROLES, type DecisionRole, decisionWords } from '#scenario';
+import { Icon } from '../controls/icon.tsx';
+import { features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
+import { useText } from '../session-context.tsx';
+import { openLesson } from '../state/open-lesson.ts';
+import { CourseCard } from './course-list.tsx';
+import styles from './learn-screen.module.css';
+import { masteredKinds, nextRound, useProgress } from './progress.ts';
+import { lessonLink } from './titles.ts';
+
+const FEATURE_CARDS = features()
+  .all.filter(({ inCourse }) => inCourse)
+  .map(({ id }) => ({ id, Cards: lazy(async () => (await features().fetchScreen(id)).PracticeCards ?? (() => null)) }));
+
+export function PracticeCards(): ReactNode {
+  return (
+    <>
+      {DECISION_ROLES.map((role) => (
+        <RoundCard key={role} of={role} />
+      ))}
+      {FEATURE_CARDS.map(({ id, Cards }) => (
+        <Suspense key={id}>
+          <Cards />
+        </Suspense>
+      ))}
+    </>
+  );
+}
+
+function RoundCard({ of: role }: { readonly of: DecisionRole }): ReactNode {
+  const words = decisionWords(useText().language);
+  const progress = useProgress();
+  const [round, mastered, kinds] = [nextRound(progress, role), masteredKinds(progress, role), DECISION_KINDS[role]];
+  const about = (
+    <>
+      {words.sentences([words.about[role], words.mastered(mastered.length, kinds.length)])}
+      <span className={styles.kinds}>
+        {kinds.map((kind) => (
+          <span key={kind} data-mastered={mastered.includes(kind)}>
+            {mastered.includes(kind) && (
+              <span role="img" aria-label={words.isMastered}>
+                <Icon name="check" size={14} />
+              </span>
+            )}
+            {words.kinds[kind]}
+          </span>
+        ))}
+      </span>
+    </>
+  );
+  return (
+    <CourseCard href={lessonLink(round)} onOpen={() => openLesson(round)} title={words.titles[role]} about={about}>
+      {mastered.length === kinds.length && <Icon name="check" />}
+    </CourseCard>
+  );
+}
