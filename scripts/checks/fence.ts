@@ -54,7 +54,6 @@ const RIGHTS: readonly Rights[] = [
   { of: /^page\/kept-files\.ts$/, may: ['idb'] },
   { of: /^page\//, may: ['#scenario', 'react', 'valibot', 'zustand', 'zustand/vanilla'] },
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
-  { of: /^ui\/slides\/slide-text\.tsx$/, may: ['marked', 'react'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^features\/export\/ui\/film\.ts$/, may: ['#session', '#sim', ...KIT_IMPORTS, 'mediabunny'] },
   { of: /^ui\/controls\/anchored\.ts$/, may: ['react', '@floating-ui/dom'] },

@@ -1,74 +1,46 @@
-/** The text of a slide: Markdown's paragraphs, lists, emphasis, code, and links within Flotilla. Everything else is shown as typed. */
-import { Marked, type MarkedToken, type Token } from 'marked';
-import { createContext, createElement, Fragment, type ReactNode, useContext, useMemo } from 'react';
+/** The text of a slide: paragraphs, lists, tables, emphasis, code and links. Everything else is shown as typed. */
+import { createElement, Fragment, type ReactNode, useMemo } from 'react';
+import { type Block, type List, parseBlocks, type Table } from './slide-blocks.ts';
+import { renderInline } from './slide-inline.tsx';
 import styles from './slides.module.css';
 
-const disabled = (): undefined => undefined;
-const MARKDOWN = new Marked({
-  gfm: false,
-  tokenizer: { html: disabled, tag: disabled, def: disabled, heading: disabled, lheading: disabled, blockquote: disabled, hr: disabled },
-});
-
-/** Deeper tokens are shown as typed. */
-const MAX_DEPTH = 12;
-
-const PageContext = createContext('');
-
-function Link({ fragment, children }: { readonly fragment: string; readonly children: ReactNode }): ReactNode {
-  return <a href={useContext(PageContext) + fragment}>{children}</a>;
+function renderEach<T>(items: readonly T[], render: (item: T, at: number) => ReactNode): ReactNode {
+  return createElement(Fragment, null, ...items.map(render));
 }
 
-function renderAll(tokens: readonly Token[], depth: number): ReactNode {
-  return createElement(Fragment, null, ...tokens.map((token) => (depth > MAX_DEPTH ? token.raw : render(token as MarkedToken, depth + 1))));
+function renderBlock(block: Block, page: string): ReactNode {
+  if (block.type === 'list') return renderList(block, page);
+  if (block.type === 'table') return renderTable(block, page);
+  return block.type === 'code' ? <pre>{block.text}</pre> : <p>{renderInline(block.text, page)}</p>;
 }
 
-function render(token: MarkedToken, depth: number): ReactNode {
-  switch (token.type) {
-    case 'space':
-      return null;
-    case 'paragraph':
-      return <p>{renderAll(token.tokens, depth)}</p>;
-    case 'list':
-      return token.ordered ? (
-        <ol start={Number(token.start)}>{renderAll(token.items, depth)}</ol>
-      ) : (
-        <ul>{renderAll(token.items, depth)}</ul>
-      );
-    case 'list_item':
-      return <li>{renderAll(token.tokens, depth)}</li>;
-    case 'strong':
-    case 'em':
-      return createElement(token.type, null, renderAll(token.tokens, depth));
-    case 'code':
-      return <pre>{token.text}</pre>;
-    case 'codespan':
-      return <code>{token.text}</code>;
-    case 'link':
-      return token.href.startsWith('#') ? <Link fragment={token.href}>{renderAll(token.tokens, depth)}</Link> : token.raw;
-    case 'escape':
-      return token.text;
-    case 'text':
-      return token.tokens === undefined ? token.raw : renderAll(token.tokens, depth);
-    default:
-      return token.raw;
-  }
+function renderList({ isNumbered, items }: List, page: string): ReactNode {
+  // In a list of advantages and drawbacks, the signs carry the meaning.
+  const hasSigns = items.some(({ marker }) => marker === '+');
+  const content = renderEach(items, ({ marker, blocks }) => (
+    <li value={isNumbered ? Number.parseInt(marker, 10) : undefined} data-sign={hasSigns ? marker : undefined}>
+      {renderEach(blocks, (block, at) => (at === 0 && block.type === 'paragraph' ? renderInline(block.text, page) : renderBlock(block, page)))}
+    </li>
+  ));
+  return isNumbered ? <ol>{content}</ol> : <ul>{content}</ul>;
 }
 
-function renderText(text: string): ReactNode {
-  try {
-    return renderAll(MARKDOWN.lexer(text), 0);
-  } catch {
-    // Hundreds of nested lists exhaust the parser's stack.
-    return text;
-  }
-}
-
-/** `page` is the address of the page that links open; by default this one. */
-export function SlideText({ text, page = '' }: { readonly text: string; readonly page?: string }): ReactNode {
-  const content = useMemo(() => renderText(text), [text]);
-  return (
-    <div className={styles.text}>
-      <PageContext value={page}>{content}</PageContext>
-    </div>
+function renderTable({ rows: [header = [], ...rows], alignments }: Table, page: string): ReactNode {
+  const renderRow = (cells: readonly string[], tag: 'th' | 'td'): ReactNode => (
+    <tr>
+      {renderEach(cells, (cell, at) => createElement(cell === '' ? 'td' : tag, { style: { textAlign: alignments[at] } }, renderInline(cell, page)))}
+    </tr>
   );
+  return (
+    <table>
+      <thead>{renderRow(header, 'th')}</thead>
+      <tbody>{renderEach(rows, (row) => renderRow(row, 'td'))}</tbody>
+    </table>
+  );
+}
+
+/** `page` is the address of the page that links within Flotilla open; by default this one. */
+export function SlideText({ text, page = '' }: { readonly text: string; readonly page?: string }): ReactNode {
+  const content = useMemo(() => renderEach(parseBlocks(text.split(/\r\n|[\r\n\u2029]/)), (block) => renderBlock(block, page)), [text, page]);
+  return <div className={styles.text}>{content}</div>;
 }

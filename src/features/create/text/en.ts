@@ -94,7 +94,7 @@ export const CREATE_EN = {
     titleSlide: 'Title slide',
     slideTitle: 'Title of the slide',
     slideText: 'Text of the slide',
-    markup: 'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code.',
+    markup: 'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code. You can paste lists, tables and https links.',
     notes: 'Speaker notes',
     differs: 'Your lesson in Teach differs from the lecture’s copy.',
     update: 'Use the edited lesson',
