@@ -1,5 +1,6 @@
 /** A challenge: the goal and its progress, how many commands were needed, and the link to one's own solution. All controls stay. */
 
+import { focusContent, reveal } from '../controls/offer-focus.ts';
 import { useEffect, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, commandCount, type SolutionVerdict, saidIn } from '#scenario';
@@ -54,12 +55,12 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
           <Icon name="close" />
         </Button>
       </header>
-      <div className={styles.said}>
+      <div ref={showGoal} className={styles.said}>
         <p>{saidIn(goal, file, language)}</p>
       </div>
       {progress !== undefined && <GoalChecklist file={file} progress={progress} />}
       <p className={styles.advice}>
-        {verdict === '' ? advice : <strong>{verdict}</strong>}{' '}
+        {verdict === '' ? advice : <strong ref={reveal}>{verdict}</strong>}{' '}
         <span className={styles.more}>
           {isSolved && closing === undefined && (
             <Button kind="plain" onClick={() => openDialog('share')}>
@@ -79,6 +80,11 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
       <Announcer text={verdict || advice || saidIn(goal, file, language)} step={0} />
     </section>
   );
+}
+
+function showGoal(goal: HTMLElement | null): void {
+  focusContent(goal);
+  reveal(goal);
 }
 
 function verdictText(words: Catalogue['course'], outcome: SolutionVerdict, best: number): string {
