@@ -68,7 +68,13 @@ function paragraph(lines: Lines, start: number): Parsed {
 }
 
 function code(lines: Lines, indent: number): Block {
-  return { type: 'code', text: lines.map((line) => outdent(line, indent)).join('\n').trimEnd() };
+  return {
+    type: 'code',
+    text: lines
+      .map((line) => outdent(line, indent))
+      .join('\n')
+      .trimEnd(),
+  };
 }
 
 function fencedCode(lines: Lines, start: number): Parsed | undefined {

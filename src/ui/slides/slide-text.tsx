@@ -19,7 +19,9 @@ function renderList({ isNumbered, items }: List, page: string): ReactNode {
   const hasSigns = items.some(({ marker }) => marker === '+');
   const content = renderEach(items, ({ marker, blocks }) => (
     <li value={isNumbered ? Number.parseInt(marker, 10) : undefined} data-sign={hasSigns ? marker : undefined}>
-      {renderEach(blocks, (block, at) => (at === 0 && block.type === 'paragraph' ? renderInline(block.text, page) : renderBlock(block, page)))}
+      {renderEach(blocks, (block, at) =>
+        at === 0 && block.type === 'paragraph' ? renderInline(block.text, page) : renderBlock(block, page),
+      )}
     </li>
   ));
   return isNumbered ? <ol>{content}</ol> : <ul>{content}</ul>;
@@ -28,7 +30,9 @@ function renderList({ isNumbered, items }: List, page: string): ReactNode {
 function renderTable({ rows: [header = [], ...rows], alignments }: Table, page: string): ReactNode {
   const renderRow = (cells: readonly string[], tag: 'th' | 'td'): ReactNode => (
     <tr>
-      {renderEach(cells, (cell, at) => createElement(cell === '' ? 'td' : tag, { style: { textAlign: alignments[at] } }, renderInline(cell, page)))}
+      {renderEach(cells, (cell, at) =>
+        createElement(cell === '' ? 'td' : tag, { style: { textAlign: alignments[at] } }, renderInline(cell, page)),
+      )}
     </tr>
   );
   return (
@@ -41,6 +45,9 @@ function renderTable({ rows: [header = [], ...rows], alignments }: Table, page: 
 
 /** `page` is the address of the page that links within Flotilla open; by default this one. */
 export function SlideText({ text, page = '' }: { readonly text: string; readonly page?: string }): ReactNode {
-  const content = useMemo(() => renderEach(parseBlocks(text.split(/\r\n|[\r\n\u2029]/)), (block) => renderBlock(block, page)), [text, page]);
+  const content = useMemo(
+    () => renderEach(parseBlocks(text.split(/\r\n|[\r\n\u2029]/)), (block) => renderBlock(block, page)),
+    [text, page],
+  );
   return <div className={styles.text}>{content}</div>;
 }

@@ -1,18 +1,20 @@
 /** The stage at one scene, in a session of its own, for a handout or the speaker window. A page shows one at a time. */
 
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
-import { type CourseRun, type LessonStep, type Place, restOf, type Scenario } from '#scenario';
+import { type CourseRun, decisionWords, type LessonStep, type Place, restOf, type Scenario, situationText } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { stampOf } from '#view/rulebook';
+import { pictureText } from '#view/text-view';
 import { DecisionPicture } from '../decision/board.tsx';
 import { features } from '../installed-features.ts';
 import { useAsking, useHidden, useStepView } from '../lesson/mark.ts';
 import type { Picture } from '../picture/picture.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
-import { SessionContext, useText } from '../session-context.tsx';
+import { SessionContext, useFrame, useSetup, useText } from '../session-context.tsx';
 import { useOnPage } from '../stage/pointing.ts';
 import { SlideContext, type SlideLayout } from '../state/slide.ts';
+import { useMarkFilter, useStep } from '../state/step.ts';
 import { speakToRoom } from '../state/wording.ts';
 import { Stage } from '../views/stage.tsx';
 import { slideLayoutOf } from './slide-layout.ts';
@@ -34,8 +36,8 @@ export function lessonStill({ scenario, steps, file }: CourseRun, place: Place):
 
 interface StillStageProps {
   readonly still: Still;
-  /** Receives the picture once the stage is drawn; undefined if it cannot be. */
-  readonly onPicture?: ((picture: Picture | undefined) => void) | undefined;
+  /** Receives the picture and its text alternative once the stage is drawn. The picture is undefined if it cannot be drawn. */
+  readonly onPicture?: ((picture: Picture | undefined, description: string) => void) | undefined;
 }
 
 const NO_ADDRESS = { read: () => '', write: () => {}, push: () => {}, onChange: () => () => {} };
@@ -71,11 +73,14 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
   useHidden(hidden);
   useAsking(step.question !== undefined);
   useStepView(step, true, false);
+  const stageText = usePictureText(!hidden.includes('logs'));
+  const decision = step.question?.decision;
+  const description = decision ? situationText(decisionWords(text.language), decision) : stageText;
   useEffect(() => {
     if (onPicture === undefined || box.current === null) return undefined;
     const stamp = stampOf(text, scenario.cluster.brokenRules);
-    return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? stagePicture(text.screen.stage.label, stamp) : undefined));
-  }, [onPicture, text, scenario]);
+    return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? stagePicture(text.screen.stage.label, stamp) : undefined, description));
+  }, [onPicture, text, scenario, description]);
   return (
     <div ref={box} className={styles.still} inert>
       <SlideContext value={layout}>
@@ -83,6 +88,12 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
       </SlideContext>
     </div>
   );
+}
+
+function usePictureText(withLogs: boolean): string {
+  const [frame, step, setup, text] = [useFrame(), useStep(), useSetup(), useText()];
+  const marks = step.marks.filter(useMarkFilter());
+  return pictureText({ frame, step: { ...step, marks }, upcoming: undefined, now: frame.time, setup, text }, withLogs);
 }
 
 /** Animation frames without a change after which the stage counts as drawn, and the most that its parts may take to load. */

@@ -20,6 +20,14 @@ export function nodeLine(node: NodeView, now: VirtualTime, setup: ClusterSetup, 
   return { text: parts.join(', '), lines: [...told, logLine(node, text), ...disk(node, now, text), ...beliefs(node, setup, text)] };
 }
 
+/** The part of a node's line that the stage draws. */
+export function drawnNodeLine(node: NodeView, now: VirtualTime, setup: ClusterSetup, text: Catalogue, withLog: boolean): TextLine {
+  const { textView: words } = text;
+  const state =
+    node.health === 'up' ? [{ text: words.term(node.term) }, { text: words.vote(node.vote) }, ...timer(node, now, setup, words)] : [];
+  return { ...nodeLine(node, now, setup, text), lines: withLog ? [...state, logLine(node, text)] : state };
+}
+
 type Words = Catalogue['textView'];
 
 /** Of a run that was read from logs: what they cannot tell is left out. */

@@ -14,7 +14,7 @@ import { sideReason } from '../network/partition-text.ts';
 import { markTexts } from '../step/mark.ts';
 import { linesOf, type Step } from '../step/step.ts';
 import type { Catalogue } from '../text/catalogue.ts';
-import { nodeLine } from './node-line.ts';
+import { drawnNodeLine, nodeLine } from './node-line.ts';
 
 export interface TextLine {
   readonly text: string;
@@ -52,6 +52,14 @@ export function textView(scene: TextScene): readonly TextSection[] {
   };
   const names = scene.setup.logs === undefined ? (Object.keys(makers) as SectionName[]) : OF_LOGS;
   return names.map((name) => ({ name, title: sections[name], lines: makers[name](scene) }));
+}
+
+/** The text alternative of a picture of the stage: its marks, nodes, messages and faulty links. It predicts nothing, so it can accompany a question. */
+export function pictureText(scene: TextScene, withLogs: boolean): string {
+  const { frame, step, now, setup, text } = scene;
+  const flatten = ({ text: own, lines = [] }: TextLine): string => (lines.length === 0 ? own : `${own} (${lines.map(flatten).join('; ')})`);
+  const lines = [...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)), ...messages(scene), ...faultyLinks(scene)];
+  return [...markTexts(step.marks, text), ...lines.map(flatten)].join('\n');
 }
 
 /** Of a run that was read from logs: they tell neither of clients nor of links, and nothing is to come. */
@@ -122,11 +130,14 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
     return line(reason === undefined ? outcome : text.screen.sentences([text.tips.groupCan(outcome), reason]));
   };
   const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map(sideLine);
-  const links = frame.links.flatMap((link) => {
+  return [...sides, ...faultyLinks({ frame, setup, text })];
+}
+
+function faultyLinks({ frame, setup, text }: Pick<TextScene, 'frame' | 'setup' | 'text'>): readonly TextLine[] {
+  return frame.links.flatMap((link) => {
     const ways = waysOf(link, setup, text);
-    return ways.length === 0 ? [] : [line(words.link(link.from, link.to, ways.join(', ')))];
+    return ways.length === 0 ? [] : [line(text.textView.link(link.from, link.to, ways.join(', ')))];
   });
-  return [...sides, ...links];
 }
 
 function waysOf(

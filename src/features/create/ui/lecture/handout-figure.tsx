@@ -19,15 +19,29 @@ export function usePrintedPage(): string {
   return linkForStudents(addressOf('', currentUrl().search === '' ? { lang: language } : {}), studentAddress.use());
 }
 
-export function LinkWithCode({ fragment, label }: { readonly fragment: string; readonly label: string }): ReactNode {
+interface LinkProps {
+  readonly fragment: string;
+  readonly label: string;
+}
+
+export function PrintedLink({ fragment, label }: LinkProps): ReactNode {
+  return (
+    <a href={usePrintedPage() + fragment} target="_blank" rel="noreferrer">
+      {label}
+    </a>
+  );
+}
+
+/** The QR code of a longer link is printed larger, so that a phone can still read it. */
+const SHORT_LINK = 130;
+
+export function LinkWithCode({ fragment, label }: LinkProps): ReactNode {
   const link = usePrintedPage() + fragment;
   const code = useMemo(() => <QrCode text={link} />, [link]);
   return (
-    <div className={paper.link}>
+    <div className={paper.link} data-short={link.length <= SHORT_LINK}>
       <Suspense>{code}</Suspense>
-      <a href={link} target="_blank" rel="noreferrer">
-        {label}
-      </a>
+      <PrintedLink fragment={fragment} label={label} />
     </div>
   );
 }

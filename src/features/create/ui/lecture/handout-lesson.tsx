@@ -7,10 +7,12 @@ import type { Picture } from '#ui/kit/pictures.ts';
 import { lessonStill, type Still, StillStage } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import paper from './handout.module.css';
-import { LinkWithCode, PrintedPicture } from './handout-figure.tsx';
+import { LinkWithCode, PrintedLink, PrintedPicture } from './handout-figure.tsx';
 
 interface HandoutLessonProps {
   readonly source: string;
+  /** The link of the part's QR code; by default that of its first scene. */
+  readonly partFragment: string | undefined;
   readonly position: number;
   readonly hasAnswers: boolean;
   readonly onDone: (position: number) => void;
@@ -18,6 +20,7 @@ interface HandoutLessonProps {
 
 interface Drawn {
   readonly picture: Picture | undefined;
+  readonly description: string;
   readonly fragment: string;
 }
 
@@ -29,13 +32,13 @@ function fragmentOf({ of }: CourseRun, { scenario, frame, step: { view, inside, 
   return encodeLink({ scenario: named, step: frame, ...(shown && { view: shown }), region: region ?? 1 }, () => preset && named);
 }
 
-export function HandoutLesson({ source, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {
+export function HandoutLesson({ source, partFragment, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {
   const { run, failure } = useCourseRun(useMemo(() => ownLessonId(source, false), [source]));
   const [drawn, setDrawn] = useState<readonly Drawn[]>([]);
   const still = useMemo(() => (run && drawn.length < run.steps.length ? lessonStill(run, placeAt(drawn.length)) : undefined), [run, drawn]);
   const onPicture = useCallback(
-    (picture: Picture | undefined) =>
-      void (run && still && fragmentOf(run, still).then((fragment) => setDrawn([...drawn, { picture, fragment }]))),
+    (picture: Picture | undefined, description: string) =>
+      void (run && still && fragmentOf(run, still).then((fragment) => setDrawn([...drawn, { picture, description, fragment }]))),
     [run, still, drawn],
   );
   const isDone = failure !== undefined || drawn.length === run?.steps.length;
@@ -49,8 +52,10 @@ export function HandoutLesson({ source, position, hasAnswers, onDone }: HandoutL
         const step = run.steps[at] as LessonStep;
         const revealsAnswer = !hasAnswers && run.steps[at - 1]?.question !== undefined;
         if (revealsAnswer && step.question === undefined) return null;
+        const shown = revealsAnswer ? { ...step, name: '', note: '' } : step;
+        const codeFragment = at === 0 ? (partFragment ?? each.fragment) : undefined;
         // biome-ignore lint/suspicious/noArrayIndexKey: a scene has no identity but its place.
-        return <Scene key={at} {...each} step={revealsAnswer ? { ...step, name: '', note: '' } : step} hasAnswers={hasAnswers} />;
+        return <Scene key={at} {...each} step={shown} codeFragment={codeFragment} hasAnswers={hasAnswers} />;
       })}
       {still !== undefined && (
         <div className={paper.easel}>
@@ -61,22 +66,30 @@ export function HandoutLesson({ source, position, hasAnswers, onDone }: HandoutL
   );
 }
 
-function Scene({ step, picture, fragment, hasAnswers }: Drawn & { readonly step: LessonStep; readonly hasAnswers: boolean }): ReactNode {
-  const { create, screen } = useWords(CREATE_WORDS);
-  const { handout: words } = create.lecture;
+interface SceneProps extends Drawn {
+  readonly step: LessonStep;
+  /** The link of the part's QR code, which stands at its first scene. */
+  readonly codeFragment: string | undefined;
+  readonly hasAnswers: boolean;
+}
+
+function Scene({ step, picture, description, fragment, codeFragment, hasAnswers }: SceneProps): ReactNode {
+  const { handout: words } = useWords(CREATE_WORDS).create.lecture;
   return (
     <div className={paper.scene}>
-      <p>
-        {step.name !== '' && <strong>{step.name}</strong>}
-        {step.note}
-      </p>
       {picture === undefined ? (
         <span>{words.noPicture}</span>
       ) : (
-        <PrintedPicture picture={picture} label={step.name || screen.stage.label} />
+        <PrintedPicture picture={picture} label={`${step.name}\n${description}`.trim()} />
       )}
-      <LinkWithCode fragment={fragment} label={words.openStep} />
-      {step.you !== undefined && <p>{words.command(step.you.text)}</p>}
+      <div>
+        <p>
+          {step.name !== '' && <strong>{step.name}</strong>}
+          {step.note} <PrintedLink fragment={fragment} label={words.openStep} />
+        </p>
+        {step.you !== undefined && <p>{words.command(step.you.text)}</p>}
+        {codeFragment !== undefined && <LinkWithCode fragment={codeFragment} label={words.openPart} />}
+      </div>
       {step.question !== undefined && <PrintedQuestion question={step.question} hasAnswer={hasAnswers} />}
     </div>
   );

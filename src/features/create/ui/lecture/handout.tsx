@@ -1,6 +1,6 @@
 /** A lecture on paper. Its pictures are drawn one part after the other, and printing is offered when all are there. */
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
-import { navigate } from '#page/route.ts';
+import { hrefOf, navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { LocalAddress } from '#ui/kit/links.ts';
@@ -55,7 +55,13 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
             )}
             {(part.type === 'title' || part.type === 'slide') && <SlideText text={part.text} page={page} />}
             {part.type === 'lesson' && (
-              <HandoutLesson source={part.source} position={position} hasAnswers={shown.answers} onDone={onDone} />
+              <HandoutLesson
+                source={part.source}
+                partFragment={partFragment(deck, position)}
+                position={position}
+                hasAnswers={shown.answers}
+                onDone={onDone}
+              />
             )}
             {part.type === 'experiment' && <HandoutExperiment experiment={part.experiment} position={position} onDone={onDone} />}
             {shown.notes && part.notes !== '' && <p className={paper.notes}>{part.notes}</p>}
@@ -64,6 +70,11 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
       </article>
     </>
   );
+}
+
+/** Only the parts of a built-in lecture have an address that is short and opens in any browser. */
+function partFragment({ parameters: { unit } }: LectureDeck, position: number): string | undefined {
+  return unit && hrefOf({ screen: 'lecture', parameters: { unit, item: `${position}` } });
 }
 
 /** Browsers name a PDF after the document. */
