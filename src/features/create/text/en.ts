@@ -94,7 +94,8 @@ export const CREATE_EN = {
     titleSlide: 'Title slide',
     slideTitle: 'Title of the slide',
     slideText: 'Text of the slide',
-    markup: 'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code. You can paste lists, tables and https links.',
+    markup:
+      'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code. You can paste lists, tables and https links.',
     notes: 'Speaker notes',
     differs: 'Your lesson in Teach differs from the lecture’s copy.',
     update: 'Use the edited lesson',
@@ -111,6 +112,7 @@ export const CREATE_EN = {
       withoutAnswers: 'A scene that answers a question is left out too. If it asks the next question, only that and its picture remain.',
       drawing: (part: number, parts: number) => `Drawing the pictures of part ${part} of ${parts}…`,
       noPicture: 'The picture could not be drawn.',
+      openPart: 'Open this part',
       openStep: 'Open this step',
       openExperiment: 'Open this experiment',
       command: (command: string) => `Next: ${command}`,
@@ -130,8 +132,22 @@ export const CREATE_EN = {
     refused: {
       'cut-off': 'This link to a lecture is incomplete. Copy it again from its source.',
       damaged: 'This link to a lecture is damaged or incomplete. Copy it again from its source.',
-      'damaged-file': 'This file of a lecture is damaged or incomplete.',
       'later-version': 'This lecture was made by a later version of Flotilla.',
+    },
+    elsewhere: {
+      message:
+        'This browser does not have this lecture. This address works only in the browser in which it was written. There, choose “Copy link” or “Download file”; then open that link here, or drop the file on this page.',
+      startNew: 'Start a new lecture',
+    },
+    damage: {
+      line: (line: number) =>
+        `The file is not valid JSON at line ${line}. Look there for a missing or extra comma, bracket or quotation mark, or a comment.`,
+      field: (field: string, part: number, expected: string) =>
+        `${part === 0 ? 'The file' : `Part ${part}`} needs “${field}” with ${expected}.`,
+      text: 'a text in quotation marks',
+      version: 'the number 1 or 2, without quotation marks',
+      parts: 'a list in square brackets',
+      type: 'one of the values slide, own, course, preset and experiment',
     },
     cannotOpen: (cause: string) => `This lecture cannot be opened. ${cause}`,
     overLimit: {

@@ -105,6 +105,7 @@ export const CREATE_ZH: CreateWords = {
       withoutAnswers: '揭晓答案的场景也会省略；如果它还提出了下一个问题，则只保留该问题和图片。',
       drawing: (part, parts) => `正在绘制第 ${part} 部分的图片，共 ${parts} 部分……`,
       noPicture: '无法绘制这张图片。',
+      openPart: '打开这一部分',
       openStep: '打开这一步',
       openExperiment: '打开此实验',
       command: (command) => `下一步：${command}`,
@@ -124,8 +125,20 @@ export const CREATE_ZH: CreateWords = {
     refused: {
       'cut-off': '此讲座链接不完整，请从来源处重新复制。',
       damaged: '此讲座链接已损坏或不完整，请从来源处重新复制。',
-      'damaged-file': '此讲座文件已损坏或不完整。',
       'later-version': '此讲座由更新版本的 Flotilla 生成。',
+    },
+    elsewhere: {
+      message:
+        '此浏览器中没有该讲座。这个地址只在编写它的浏览器中有效。请在那里选择“复制链接”或“下载文件”，再在这里打开该链接，或把文件拖到本页。',
+      startNew: '新建讲座',
+    },
+    damage: {
+      line: (line) => `文件第 ${line} 行不是有效的 JSON。请检查该处是否缺少或多出逗号、括号、引号，或含有注释。`,
+      field: (field, part, expected) => `${part === 0 ? '文件' : `第 ${part} 部分`}需要“${field}”字段，其值应为${expected}。`,
+      text: '带引号的文本',
+      version: '不带引号的数字 1 或 2',
+      parts: '方括号中的列表',
+      type: '以下之一：slide、own、course、preset、experiment',
     },
     cannotOpen: (cause) => `无法打开此讲座。${cause}`,
     overLimit: {

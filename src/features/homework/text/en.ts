@@ -9,6 +9,11 @@ export const HOMEWORK_EN = {
   manual: 'Manual',
   loading: 'Preparing the questions…',
   views: { compose: 'Assignment', grade: 'Grade', print: 'Print' },
+  elsewhere: {
+    message:
+      'This browser does not have this assignment. This address works only in the browser in which it was written. There, choose “Download file”, and drop that file on this page. Students need the link from “Copy link”.',
+    startNew: 'Start a new assignment',
+  },
   notSaved: 'This browser could not save your latest changes, so a reload loses them. Download or copy your work before you leave.',
   broken: (item: number, line: number) => `Item ${item} of the assignment has an error in line ${line}.`,
   link: { label: 'Link', copy: 'Copy link', copied: 'Link copied.', byHand: 'Select the link and copy it.', download: 'Download file' },

@@ -9,6 +9,11 @@ export const HOMEWORK_ZH: HomeworkWords = {
   manual: '手册',
   loading: '正在准备题目…',
   views: { compose: '布置', grade: '评分', print: '打印' },
+  elsewhere: {
+    message:
+      '此浏览器中没有该作业。这个地址只在编写它的浏览器中有效。请在那里选择“下载文件”，再把文件拖到本页。学生需要的是通过“复制链接”得到的链接。',
+    startNew: '新建作业',
+  },
   notSaved: '此浏览器未能保存你最近的修改，刷新后这些修改会丢失。离开前请先下载或复制。',
   broken: (item, line) => `作业的第 ${item} 项在第 ${line} 行有错误。`,
   link: { label: '链接', copy: '复制链接', copied: '链接已复制。', byHand: '请选中链接后复制。', download: '下载文件' },

@@ -6,6 +6,7 @@ import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { WorkElsewhere } from '#ui/kit/editing.ts';
 import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
 import { isBackup, restoreWork } from '#ui/kit/stored-work.ts';
 import { useText } from '#ui/session-context.tsx';
@@ -47,7 +48,8 @@ export function HomeworkScreen(): ReactNode {
   const route = useRoute();
   const { view, assignment, result } = useView();
   const { notice, isError, offersUpdate } = useHomework();
-  const isUnsaved = useStoredHomework().hasUnsaved();
+  const stored = useStoredHomework();
+  const isUnsaved = stored.hasUnsaved();
   const [takeFiles, restored] = useDroppedFiles();
   const opened = useRef<Route>(undefined);
   useEffect(() => {
@@ -65,7 +67,11 @@ export function HomeworkScreen(): ReactNode {
       <div className={styles.page} data-view={view}>
         {restored !== '' && <p role="status">{restored}</p>}
         <Reading />
-        {view === 'compose' && <Compose key={draftId(route)} />}
+        {view === 'compose' && (
+          <WorkElsewhere isStored={stored.hasDraft(draftId(route))} words={words.elsewhere}>
+            <Compose key={draftId(route)} />
+          </WorkElsewhere>
+        )}
         {view === 'grade' && <Grade />}
         {view === 'print' && <Print />}
         {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}

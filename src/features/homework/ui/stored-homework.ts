@@ -166,6 +166,10 @@ export class StoredHomework {
     return this.#store.list(DRAFT).flatMap(([key, draft]) => (isBlank(draft) ? [] : [[idOf(key), draft] as const]));
   }
 
+  hasDraft(id: string): boolean {
+    return this.#store.read(DRAFT, draftKey(id)) !== undefined;
+  }
+
   isDraftSaved(id: string): boolean {
     return this.#store.isSaved(draftKey(id));
   }

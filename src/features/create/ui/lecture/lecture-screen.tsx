@@ -1,16 +1,28 @@
 /** A lecture: its editor for the author, its list of parts for a reader, one of its slides, or its handout. */
+
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { navigate, type RouteParameters, useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { WorkElsewhere } from '#ui/kit/editing.ts';
 import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
 import { ExperimentSlide, RESUME_DECK, SlideText, TextSlide } from '#ui/kit/slides.ts';
-import { CREATE_WORDS } from '../../text/index.ts';
+import { CREATE_WORDS, type CreateText } from '../../text/index.ts';
 import styles from '../create.module.css';
 import { unitLecture } from '../unit/unit.ts';
 import { Handout } from './handout.tsx';
-import { EMPTY_LECTURE, LECTURE, LECTURE_LIMITS, LECTURE_PREFIX, type Lecture, type LectureProblem, unpackLecture } from './lecture.ts';
+import {
+  type Damage,
+  EMPTY_LECTURE,
+  isLecture,
+  LECTURE,
+  LECTURE_LIMITS,
+  LECTURE_PREFIX,
+  type Lecture,
+  type LectureProblem,
+  unpackLecture,
+} from './lecture.ts';
 import { LectureEditor } from './lecture-editor.tsx';
 import { deckOf, isUnknown, type LectureDeck } from './lecture-parts.ts';
 import { LectureActions } from './lecture-sharing.tsx';
@@ -29,14 +41,17 @@ export function LectureScreen(): ReactNode {
     if (payload !== undefined) return [unpackLecture(payload), { lecture: payload }];
     return unit === undefined ? [undefined, { id }] : [unitLecture(unit, language) ?? 'damaged', { unit }];
   }, [id, payload, unit, language]);
-  const lecture: Lecture | LectureProblem = Object(data).problem ?? given ?? store.read(LECTURE, LECTURE_PREFIX + id) ?? EMPTY_LECTURE;
+  const lecture: Lecture | LectureProblem | Damage =
+    Object(data).problem ?? given ?? store.read(LECTURE, LECTURE_PREFIX + id) ?? EMPTY_LECTURE;
   return (
     <ScreenPage label={create.lecture.label}>
       <div className={styles.teach}>
-        {typeof lecture === 'string' ? (
+        {!isLecture(lecture) ? (
           <Refusal problem={lecture} />
         ) : (
-          <OpenLecture key={payload ?? unit ?? id} lecture={lecture} parameters={parameters} />
+          <WorkElsewhere isStored={lecture !== EMPTY_LECTURE} words={create.lecture.elsewhere}>
+            <OpenLecture key={payload ?? unit ?? id} lecture={lecture} parameters={parameters} />
+          </WorkElsewhere>
         )}
       </div>
     </ScreenPage>
@@ -63,8 +78,15 @@ function OpenLecture({ lecture, parameters }: { readonly lecture: Lecture; reado
   );
 }
 
-function Refusal({ problem }: { readonly problem: LectureProblem }): ReactNode {
-  const { refused, overLimit, cannotOpen } = useWords(CREATE_WORDS).create.lecture;
+function damageText(words: CreateText['create']['lecture']['damage'], damage: Damage): string {
+  if ('line' in damage) return words.line(damage.line);
+  const { field, part } = damage;
+  return words.field(field, part, field === 'version' || field === 'parts' || field === 'type' ? words[field] : words.text);
+}
+
+function Refusal({ problem }: { readonly problem: LectureProblem | Damage }): ReactNode {
+  const { refused, overLimit, cannotOpen, damage } = useWords(CREATE_WORDS).create.lecture;
+  if (typeof problem === 'object') return <p role="alert">{cannotOpen(damageText(damage, problem))}</p>;
   const isLimit = problem === 'parts' || problem === 'title' || problem === 'text' || problem === 'characters';
   return (
     <p role="alert">

@@ -41,7 +41,24 @@ test('a file of version 2 opens whole, also as a link', async () => {
   const golden = readFileSync(new URL('./golden/lecture-v2.json', import.meta.url), 'utf8');
   const lecture = readLectureFile(golden);
   expect(JSON.parse(writeLectureFile(unpackLecture(await packLecture(lecture))))).toEqual(JSON.parse(golden));
-  expect(readLectureFile(golden.slice(0, -9))).toBe('damaged-file');
+});
+
+test.each([
+  ['"b"', '"b",', { line: 9 }],
+  ['    }', '    },', { line: 10 }],
+  ['"T",', '"T", // mine', { line: 4 }],
+  ['"b"', '"b\nc"', { line: 9 }],
+  ['"a"', '"C:\\wal"', { line: 8 }],
+  ['"a"', '“a”', { line: 8 }],
+  [/\]\s*\}/, '', { line: 10 }],
+  ['2', '"2"', { field: 'version', part: 0 }],
+  ['"title": "T",', '', { field: 'title', part: 0 }],
+  ['"parts"', '"slides"', { field: 'parts', part: 0 }],
+  ['"text"', '"body"', { field: 'text', part: 1 }],
+  ['"slide"', '"film"', { field: 'type', part: 1 }],
+])('a file with %s changed to %j names the place', (before, after, damage) => {
+  const file = writeLectureFile({ version: 2, title: 'T', parts: [{ type: 'slide', title: 'a', text: 'b' }] });
+  expect(readLectureFile(file.replace(before, after))).toEqual(damage);
 });
 
 /** The work of a browser in which a lesson was edited after it was added to a lecture of version 1. */

@@ -1,8 +1,10 @@
 /** A lecture: a title and an ordered list of parts. Its JSON is stored in the browser, packed into its link, and saved as its file. */
+
 import { json, parseItem } from '#page/storage.ts';
 import { isLaterVersion, type WorkKind } from '#page/work/store.ts';
 import { COURSE, deflate, inflate, PRESETS } from '#scenario';
 import { DRAFT_PREFIX, LESSON_DRAFT } from '../lesson-drafts.ts';
+import { jsonErrorLine } from './json-error.ts';
 
 export const LECTURE_PREFIX = 'flotilla/lecture/';
 const FILE_FORMAT = 'flotilla-lecture';
@@ -45,15 +47,26 @@ const PART_FIELDS = new Map<Part['type'], readonly string[]>([
 
 const isText = (value: unknown): boolean => typeof value === 'string';
 
-function isPart(found: unknown): found is Part {
-  const { type, notes = '', ...fields } = Object(found);
-  return isText(notes) && PART_FIELDS.get(type)?.every((name) => isText(fields[name])) === true;
+/** A line with a syntax error, or a field that is missing or has the wrong type. Part 0 is the lecture itself. */
+export type Damage = { readonly line: number } | { readonly field: string; readonly part: number };
+
+function invalidField(found: unknown): Damage | undefined {
+  const lecture = { text: '', notes: '', ...Object(found) };
+  const field = [1, VERSION].includes(lecture.version) ? ['title', 'text', 'notes'].find((name) => !isText(lecture[name])) : 'version';
+  if (field !== undefined || !Array.isArray(lecture.parts)) return { field: field ?? 'parts', part: 0 };
+  for (const [at, each] of lecture.parts.entries()) {
+    const part = { notes: '', ...Object(each) };
+    const names = PART_FIELDS.get(part.type);
+    const invalid = names === undefined ? 'type' : [...names, 'notes'].find((name) => !isText(part[name]));
+    if (invalid !== undefined) return { field: invalid, part: at + 1 };
+  }
+  return undefined;
 }
 
 export type LectureLimit = keyof typeof LECTURE_LIMITS;
 
 /** Why a link or a file is refused. The name of a limit means that the lecture exceeds it. */
-export type LectureProblem = 'cut-off' | 'damaged' | 'damaged-file' | 'later-version' | LectureLimit;
+export type LectureProblem = 'cut-off' | 'damaged' | 'later-version' | LectureLimit;
 
 export function exceededLimit(lecture: Lecture): LectureLimit | undefined {
   const slides = [lecture, ...lecture.parts.filter((part) => part.type === 'slide')];
@@ -68,8 +81,7 @@ export function exceededLimit(lecture: Lecture): LectureLimit | undefined {
 /** Checks the shape, but not the limits. */
 function asLecture(found: unknown): Lecture | undefined {
   const { version, title, text = '', notes = '', parts } = Object(found);
-  const isValid = [1, VERSION].includes(version) && [title, text, notes].every(isText) && Array.isArray(parts) && parts.every(isPart);
-  return isValid ? { version, title, ...(text && { text }), ...(notes && { notes }), parts } : undefined;
+  return invalidField(found) === undefined ? { version, title, ...(text && { text }), ...(notes && { notes }), parts } : undefined;
 }
 
 export function isSameLecture(a: Lecture, b: Lecture): boolean {
@@ -98,10 +110,10 @@ export const LECTURE: WorkKind<Lecture> = {
 };
 
 /** A lecture from a link or a file keeps its own texts, whatever its version. */
-function readLecture(text: string, damaged: LectureProblem): Lecture | LectureProblem {
+function readLecture(text: string): Lecture | LectureProblem {
   if (isLaterVersion(text, LECTURE)) return 'later-version';
   const lecture = parseItem(json(asLecture), text);
-  return lecture === undefined ? damaged : (exceededLimit(lecture) ?? { ...lecture, version: VERSION });
+  return lecture === undefined ? 'damaged' : (exceededLimit(lecture) ?? { ...lecture, version: VERSION });
 }
 
 export function packLecture(lecture: Lecture): Promise<string> {
@@ -110,7 +122,7 @@ export function packLecture(lecture: Lecture): Promise<string> {
 
 export function unpackLecture(payload: string): Lecture | LectureProblem {
   const text = inflate(payload, LECTURE_BYTES);
-  if (text.ok) return readLecture(text.value, 'damaged');
+  if (text.ok) return readLecture(text.value);
   if (text.problem.code === 'too-large') return 'characters';
   return text.problem.code === 'cut-off' ? 'cut-off' : 'damaged';
 }
@@ -123,8 +135,14 @@ export function isLectureFile(text: string): boolean {
   return text.includes(`"${FILE_FORMAT}"`);
 }
 
-export function readLectureFile(text: string): Lecture | LectureProblem {
-  return readLecture(text, 'damaged-file');
+export function readLectureFile(text: string): Lecture | LectureProblem | Damage {
+  const read = readLecture(text);
+  if (read !== 'damaged') return read;
+  return parseItem(json(invalidField), text) ?? { line: jsonErrorLine(text) };
+}
+
+export function isLecture(read: Lecture | LectureProblem | Damage): read is Lecture {
+  return typeof read === 'object' && 'parts' in read;
 }
 
 /** The text that plays a part as a lesson. Undefined if the part is no lesson, or if this version lacks the built-in file. */

@@ -1,7 +1,7 @@
 /** Makes a lecture from a link, a file or the built-in unit the author's own. It never replaces a stored one. */
 import { navigate } from '#page/route.ts';
 import { newWorkId, workStore } from '#page/work/store.ts';
-import { isSameLecture, LECTURE, LECTURE_PREFIX, type Lecture, readLectureFile } from './lecture.ts';
+import { isLecture, isSameLecture, LECTURE, LECTURE_PREFIX, type Lecture, readLectureFile } from './lecture.ts';
 
 /** Returns the id of a new lecture, or of a stored one that equals it. */
 function storeCopy(lecture: Lecture): string {
@@ -17,8 +17,8 @@ export function editCopy(lecture: Lecture): void {
 /** One lecture opens in the editor, and several in the list of Teach. */
 export function openLectureFiles(texts: readonly string[]): void {
   const read = texts.map(readLectureFile);
-  const [id, ...others] = read.filter((each) => typeof each === 'object').map(storeCopy);
-  const problem = read.find((each) => typeof each === 'string');
+  const [id, ...others] = read.filter(isLecture).map(storeCopy);
+  const problem = read.find((each) => !isLecture(each));
   if (problem !== undefined) navigate({ screen: 'lecture', data: { problem } });
   else navigate(id !== undefined && others.length === 0 ? { screen: 'lecture', parameters: { id } } : { screen: 'teach' });
 }
