@@ -255,6 +255,8 @@ test('the unit is presented with one click, and its copies give a handout and an
   const handout = page.getByRole('article', { name: 'Handout' });
   await expect(handout.getByRole('img', { name: 'Two candidates' })).toHaveAttribute('src', /candidate/);
   await expect(handout).toContainText(/What to hand in.*Which node wins term 1\?.*Answer: C/);
+  await expect(handout.getByRole('img', { name: 'Two candidates' })).toHaveAttribute('alt', /Node \d, candidate/);
+  await expect(handout.getByRole('img', { name: /QR/ })).toHaveCount(1);
   const link = await handout.getByRole('link', { name: 'Open this step' }).last().getAttribute('href');
   const pdf = (await page.pdf()).toString('latin1');
   expect([link, '#?screen=code'].filter((address) => !pdf.includes(address))).toEqual([]);
@@ -262,4 +264,37 @@ test('the unit is presented with one click, and its copies give a handout and an
   await expect(handout).not.toContainText(/Answer:|Node 4 wins/);
   await page.goto(link);
   await expect(button(page, /^Node 4, leader/)).toBeVisible();
+});
+
+test('the address of work in another browser says how to bring it', async ({ page }) => {
+  for (const kind of ['lecture', 'assignment']) {
+    await page.goto(`./#${kind}?id=abc`);
+    await expect(page.getByRole('alert')).toContainText(`This browser does not have this ${kind}.`);
+    await button(page, `Start a new ${kind}`).click();
+    await page.reload();
+    await expect(page.getByRole('textbox', { name: /^Title/ })).toBeVisible();
+  }
+});
+
+test('a damaged lecture file names its part', async ({ page }) => {
+  await page.goto('./#teach');
+  await expect(button(page, /^New lecture/)).toBeVisible();
+  const file = JSON.stringify({ format: 'flotilla-lecture', version: 2, title: '', parts: [{ type: 'slide', title: '' }] }, null, 2);
+  await letAllFall(page, { 'a.json': file });
+  await expect(page.getByRole('alert')).toContainText('Part 1 needs “text”');
+  await letAllFall(page, { 'a.json': file.replace('2,', '2,,') });
+  await expect(page.getByRole('alert')).toContainText('at line 3');
+});
+
+test('the notice of a dropped file is not printed, and stays behind on its screen', async ({ page }) => {
+  await page.goto('./#teach');
+  await expect(button(page, /^New lecture/)).toBeVisible();
+  await letAllFall(page, { 'a.raft': 'scenario: a\nsteps:\n  when leader: crash leader\n' });
+  const notice = page.getByText(/^The run is open/);
+  await expect(notice).toBeVisible();
+  await page.emulateMedia({ media: 'print' });
+  await expect(notice).toBeHidden();
+  await page.emulateMedia({ media: null });
+  await button(page, 'Present').click();
+  await expect(notice).toBeHidden();
 });

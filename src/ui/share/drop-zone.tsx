@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { type Source, sourcesOfDrop } from '#input';
+import { onRouteChange } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useWork } from '../files/work.ts';
@@ -15,7 +16,7 @@ export function DropZone() {
   const session = useSession();
   const text = useText();
   const { share, screen } = text;
-  const { said, say, run, stop } = useWork();
+  const { said, busy, say, run, stop } = useWork();
   // What is over the page says so many times a second.
   const [over, setOver] = useState(false);
   const drop = (sources: Promise<readonly Source[]>) => void run((signal) => openSources(session, text, sources, say, signal));
@@ -24,6 +25,11 @@ export function DropZone() {
     say('');
   };
   useDrops(setOver, drop);
+  // The outcome belongs to the screen that the file opened.
+  useEffect(() => {
+    if (busy) return undefined;
+    return onRouteChange((route, previous) => route.screen !== previous.screen && say(''));
+  }, [busy, say]);
   return (
     <>
       {over && (
@@ -31,7 +37,7 @@ export function DropZone() {
           <p>{share.files.here}</p>
         </div>
       )}
-      <div className={styles.said} role="status" data-bad={said?.bad} hidden={said === undefined || said.text === ''}>
+      <div className={styles.said} role="status" data-paper="no" data-bad={said?.bad} hidden={said === undefined || said.text === ''}>
         <p>
           {said?.text}
           {said?.offersUpdate && <UpdateOffer />}
