@@ -93,13 +93,15 @@ const PLAYED_IN = 4;
 /** Simulated microseconds per second. Decisions can be one disk write apart, which must not take that long. */
 const SLOWEST_WITH_DECISIONS = 8_000;
 
-/** At an even pace; for who wants no motion at once, and then it waits until it is there. */
+/** Plays to a frame at an even pace. With reduced motion it jumps there, and resolves on arrival. */
 export async function playTo(session: Session, { frames, steps }: CourseRun, frame: FrameNumber): Promise<void> {
   // An author may put a scene before one that happens earlier.
-  if (frame <= session.store.getState().cursor || matchMedia('(prefers-reduced-motion: reduce)').matches) return session.runTo(frame);
+  if (frame <= session.store.getState().cursor) return session.runTo(frame);
   const speed = ((frames[frame]?.time ?? 0) - session.now()) / PLAYED_IN;
   session.setSpeed(steps.some(({ question }) => question?.decision) ? Math.max(speed, SLOWEST_WITH_DECISIONS) : speed);
+  // Playing also starts the nodes' workers and databases.
   session.play(frame);
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) await session.runTo(frame);
 }
 
 /** A lesson has its own pace; afterwards the page has its own again. */
