@@ -132,7 +132,7 @@ test('in colours forced by a dark system all can be told, though light was chose
 
   const halo = (id: number) => cluster.node(id).locator('circle');
   expect(await standsOut(halo(1), 'stroke', 'Canvas')).toBeLessThan(1.5);
-  await cluster.node(1).click();
+  await cluster.node(1).press('Enter');
   expect(await standsOut(halo(1), 'stroke', 'Canvas'), 'selected').toBeGreaterThan(3);
   await page.keyboard.press('ArrowRight');
   await expect(cluster.node(2)).toBeFocused();

@@ -1,5 +1,8 @@
 /** Keeps the keyboard's place when the control that was just used is removed or disabled. */
+
 import { useEffect } from 'react';
+import { currentRoute } from '#page/route.ts';
+import { focusContent, reveal } from './offer-focus.ts';
 
 const FOCUSABLE = 'button:enabled, a[href], input:enabled, select:enabled, textarea:enabled, summary, [tabindex="0"]';
 
@@ -14,9 +17,12 @@ export function useKeepFocus(): void {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       stop();
       const [control, ...ancestors] = event.composedPath().filter((target) => target instanceof Element);
+      const { screen } = currentRoute();
       const check = (): void => {
         const isLost = control !== undefined && (!control.isConnected || control.matches(':disabled'));
-        if (isLost && (document.activeElement === document.body || document.activeElement === control)) focusNear(ancestors);
+        if (!isLost || (document.activeElement !== document.body && document.activeElement !== control)) return;
+        if (currentRoute().screen === screen) focusNear(ancestors);
+        else focusContent(document.querySelector<HTMLElement>('[data-part="stage"]') ?? document.querySelector('main'));
       };
       timers = CHECKS.map((delay) => setTimeout(check, delay));
     };
@@ -33,12 +39,15 @@ export function useKeepFocus(): void {
   }, []);
 }
 
-/** Focuses the first control inside the nearest ancestor that still has one. */
+/** Focuses the outcome that replaced the control, or else the first control inside the nearest ancestor that still has one. */
 function focusNear(ancestors: readonly Element[]): void {
+  const outcome = ancestors[0]?.querySelector<HTMLElement>(':scope > [role="status"]:not(:empty, .hidden-text)');
+  focusContent(outcome);
+  if (document.activeElement === outcome) return reveal(outcome);
   for (const ancestor of ancestors.filter(({ isConnected }) => isConnected)) {
     for (const candidate of ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)) {
       candidate.focus({ preventScroll: true });
-      if (document.activeElement === candidate) return;
+      if (document.activeElement === candidate) return reveal(candidate);
     }
   }
 }

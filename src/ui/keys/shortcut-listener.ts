@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { notePointedMark } from '../controls/pointed-mark.ts';
 import { useSession } from '../session-context.tsx';
 import { noteFocus, press } from './press.ts';
 
@@ -6,13 +7,12 @@ import { noteFocus, press } from './press.ts';
 export function ShortcutListener(): null {
   const session = useSession();
   useEffect(() => {
-    const listen = (event: KeyboardEvent) => press(event, session);
-    window.addEventListener('keydown', listen);
-    window.addEventListener('focusin', noteFocus);
-    return () => {
-      window.removeEventListener('keydown', listen);
-      window.removeEventListener('focusin', noteFocus);
-    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    window.addEventListener('keydown', (event) => press(event, session), { signal });
+    window.addEventListener('focusin', noteFocus, { signal });
+    for (const type of ['pointerdown', 'keydown']) window.addEventListener(type, notePointedMark, { signal, capture: true });
+    return () => listening.abort();
   }, [session]);
   return null;
 }

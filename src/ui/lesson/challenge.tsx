@@ -1,12 +1,12 @@
 /** A challenge: the goal and its progress, how many commands were needed, and the link to one's own solution. All controls stay. */
 
-import { focusContent, reveal } from '../controls/offer-focus.ts';
 import { useEffect, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, commandCount, type SolutionVerdict, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { focusContent, reveal } from '../controls/offer-focus.ts';
 import { useText } from '../session-context.tsx';
 import { leaveLesson, setChallengeRule } from '../state/open-lesson.ts';
 import { openDialog } from '../state/page-dialogs.ts';

@@ -1,5 +1,6 @@
 /** The body of a screen that stands beside the stage. On a phone it is below the stage, and the page scrolls between them. */
 import type { ReactNode } from 'react';
+import { focusContent } from '../controls/offer-focus.ts';
 import styles from './screen-aside.module.css';
 
 interface ScreenAsideProps {
@@ -11,9 +12,13 @@ interface ScreenAsideProps {
   readonly children: ReactNode;
 }
 
+function focusPanel(panel: HTMLElement | null): void {
+  if (!panel?.contains(document.activeElement)) focusContent(panel);
+}
+
 export function ScreenAside({ label, isNarrow = false, className = '', children }: ScreenAsideProps): ReactNode {
   return (
-    <aside className={`${styles.panel} ${className}`} aria-label={label} data-narrow={isNarrow} data-paper="no">
+    <aside ref={focusPanel} className={`${styles.panel} ${className}`} aria-label={label} data-narrow={isNarrow} data-paper="no">
       {children}
     </aside>
   );

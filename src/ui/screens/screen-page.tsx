@@ -1,10 +1,10 @@
 /** The body of a screen without a run: a scrolling column under the header. */
 
-import { type ComponentProps, type ReactNode, useEffect } from 'react';
-import { offerFocus } from '../controls/offer-focus.ts';
+import type { ComponentProps, ReactNode } from 'react';
 import { useMarks } from '../layout/page-marks.ts';
 import { useSession } from '../session-context.tsx';
 import styles from './screen-page.module.css';
+import { usePlace } from './use-place.ts';
 
 interface ScreenPageProps extends ComponentProps<'main'> {
   /** The accessible name. */
@@ -15,10 +15,7 @@ interface ScreenPageProps extends ComponentProps<'main'> {
 
 export function ScreenPage({ label, width = 'text', className = '', children, ...rest }: ScreenPageProps): ReactNode {
   const root = useMarks(useSession());
-  // The control that opened the screen may be gone, and the arrow keys should scroll the new one.
-  useEffect(() => {
-    if (root.current?.contains(document.activeElement) === false) offerFocus(root.current);
-  }, [root]);
+  usePlace(root);
   return (
     <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest}>
       {width === 'full' ? (

@@ -6,6 +6,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import type { Finding } from '#ui/editor/raft-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { moveItem } from '#ui/kit/editing.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import { CardForm } from './card-form.tsx';
@@ -114,7 +115,8 @@ function CardItem({ card, index, outline, findings, tools }: CardItemProps) {
             kind="icon"
             label={direction < 0 ? words.up(number) : words.down(number)}
             disabled={moveCard(outline, card, direction) === undefined}
-            onClick={() => void tools.move(index, direction)}
+            data-move={direction < 0 ? 'up' : 'down'}
+            onClick={({ currentTarget }) => void moveItem(currentTarget, () => tools.move(index, direction))}
           >
             {direction < 0 ? <Icon path={ICONS.up} size={14} /> : <Icon name="down" size={14} />}
           </Button>

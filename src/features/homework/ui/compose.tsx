@@ -5,7 +5,7 @@ import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
+import { moveItem, UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
 import { StoredWork, useAuthoredWork } from '#ui/kit/stored-work.ts';
 import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, type Item, pointsOf, QUESTION_SIZES, type Section } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
@@ -157,10 +157,22 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
           onChange={({ target }) => setPoints(target.value)}
         />
       </label>
-      <Button kind="icon" label={words.compose.up} disabled={at === 0} onClick={() => moveTo(at - 1)}>
+      <Button
+        kind="icon"
+        label={words.compose.up}
+        disabled={at === 0}
+        data-move="up"
+        onClick={({ currentTarget }) => void moveItem(currentTarget, () => moveTo(at - 1))}
+      >
         <Icon path="M10 16V4M5 9l5-5 5 5" />
       </Button>
-      <Button kind="icon" label={words.compose.down} disabled={at === others.length} onClick={() => moveTo(at + 1)}>
+      <Button
+        kind="icon"
+        label={words.compose.down}
+        disabled={at === others.length}
+        data-move="down"
+        onClick={({ currentTarget }) => void moveItem(currentTarget, () => moveTo(at + 1))}
+      >
         <Icon path="M10 4v12M5 11l5 5 5-5" />
       </Button>
       <Button kind="icon" label={words.compose.remove} onClick={() => setDraft({ ...draft, items: others })}>

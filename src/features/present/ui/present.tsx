@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
+import { focusContent } from '#ui/kit/screens.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, TextSlide } from '#ui/kit/slides.ts';
 import { useText } from '#ui/session-context.tsx';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
@@ -44,6 +45,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   useContrast(show.contrast);
   const still = useStill();
   const root = useRef<HTMLElement>(null);
+  useEffect(() => focusContent(root.current), []);
   return (
     <section ref={root} className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
       {(part?.type === 'title' || part?.type === 'slide') && (

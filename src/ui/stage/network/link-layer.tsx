@@ -10,6 +10,7 @@ import type { LinkManner, LinkSign } from '#view/network';
 import { linkSigns } from '#view/network';
 import type { Area, LinkPair, StageLayout } from '#view/stage';
 import { curvePath, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
+import { wasPointedAt } from '../../controls/pointed-mark.ts';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import styles from './link-layer.module.css';
 import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
@@ -32,7 +33,7 @@ export const LinkLayer = memo(function LinkLayer({ count, links, signPlaces, lay
   const [tabStop, setTabStop] = useState(0);
   const walk = useCallback(
     (event: KeyboardEvent) => {
-      const step = WALK[event.key];
+      const step = wasPointedAt(event.currentTarget) ? undefined : WALK[event.key];
       if (step === undefined) return;
       event.preventDefault();
       const next = (Math.min(tabStop, pairs.length - 1) + step + pairs.length) % pairs.length;

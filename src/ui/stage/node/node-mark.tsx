@@ -6,6 +6,7 @@ import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
 import { NODE_SIZE, tallyText } from '#view/stage';
+import { wasPointedAt } from '../../controls/pointed-mark.ts';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
@@ -40,7 +41,7 @@ const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -
 export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
   const { node, role, place, detail, words, figure, majority, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
   const press = (event: KeyboardEvent) => {
-    const step = WALK[event.key];
+    const step = wasPointedAt(event.currentTarget) ? undefined : WALK[event.key];
     if (step !== undefined && !event.shiftKey && !event.ctrlKey) onWalk(node.id, step);
     else if (event.key === 'Enter') onSelect(node.id);
     else return;

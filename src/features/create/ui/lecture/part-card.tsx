@@ -1,8 +1,10 @@
 /** One part in the editor of a lecture: its heading and buttons, and its form while it is expanded. */
+
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { moveItem } from '#ui/kit/editing.ts';
 import { TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
@@ -73,14 +75,21 @@ export function PartCard({ editing: { lecture, deck, expanded, expand, change },
           <small>{isUnknown(part) ? words.lecture.unknown : words.lecture.types[part.type]}</small>
           {isBroken && <span className={styles.error}>{words.lecture.broken}</span>}
         </button>
-        <Button kind="icon" label={words.up(position)} disabled={at === 0} onClick={() => rearrange(others.toSpliced(at - 1, 0, part))}>
+        <Button
+          kind="icon"
+          label={words.up(position)}
+          disabled={at === 0}
+          data-move="up"
+          onClick={({ currentTarget }) => void moveItem(currentTarget, () => rearrange(others.toSpliced(at - 1, 0, part)))}
+        >
           <Icon path={ICONS.up} size={14} />
         </Button>
         <Button
           kind="icon"
           label={words.down(position)}
           disabled={at === others.length}
-          onClick={() => rearrange(others.toSpliced(at + 1, 0, part))}
+          data-move="down"
+          onClick={({ currentTarget }) => void moveItem(currentTarget, () => rearrange(others.toSpliced(at + 1, 0, part)))}
         >
           <Icon name="down" size={14} />
         </Button>
