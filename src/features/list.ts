@@ -6,6 +6,7 @@ export { EMBED } from './embed/about.ts';
 export { ETCD } from './etcd/about.ts';
 export { EXPERIMENTS } from './experiments/about.ts';
 export { EXPORT } from './export/about.ts';
+export { FIGURES } from './figures/about.ts';
 export { HOMEWORK } from './homework/about.ts';
 export { INSIDE_NODE } from './inside-node/about.ts';
 export { OWN_RAFT } from './own-raft/about.ts';

@@ -1,8 +1,10 @@
 /** The main view of the stage, as scenario files and links name it. */
 import { type ClusterSetup, LIMITS } from '#sim';
 
+const FIGURE_VIEWS = ['figure-1', 'figure-2', 'figure-3', 'figure-4', 'figure-5'] as const;
+
 /** Part of the file and link formats: names are only ever added. */
-export const VIEW_NAMES = ['cluster', 'logs', 'space-time', 'etcd', 'regions', 'inside', 'disk'] as const;
+export const VIEW_NAMES = ['cluster', 'logs', 'space-time', 'etcd', 'regions', 'inside', 'disk', ...FIGURE_VIEWS] as const;
 export type ViewName = (typeof VIEW_NAMES)[number];
 
 export interface StageView {
@@ -24,9 +26,14 @@ export function isNodeView(name: ViewName): boolean {
   return name === 'inside' || name === 'disk';
 }
 
+/** Returns true for the views that draw the run as a figure of the paper. */
+export function isFigureView(name: ViewName): boolean {
+  return FIGURE_VIEWS.some((each) => each === name);
+}
+
 /** Reads `logs` or `inside:3`. Returns undefined for an unknown name, or a target that the view does not accept. */
 export function parseView(text: string): StageView | undefined {
-  const [, word, digits] = /^([a-z-]+)(?::(\d{1,9}))?$/.exec(text) ?? [];
+  const [, word, digits] = /^([a-z\d-]+)(?::(\d{1,9}))?$/.exec(text) ?? [];
   const name = VIEW_NAMES.find((each) => each === word);
   if (name === undefined || digits === undefined) return name && { name };
   const target = Number(digits);
@@ -37,8 +44,10 @@ export function formatView({ name, target }: StageView): string {
   return target === undefined ? name : `${name}:${target}`;
 }
 
-/** The etcd view needs an etcd cluster, and the Regions view a cluster with regions. */
-export function isViewAvailable(name: ViewName, { etcd, regions }: ClusterSetup): boolean {
+/** The etcd view needs an etcd cluster, the Regions view a cluster with regions, and a figure the paper's algorithm. */
+export function isViewAvailable(name: ViewName, { etcd, regions, algorithm, code }: ClusterSetup): boolean {
+  // A changed program need not follow the rules of Figure 2 or the transitions of Figure 4.
+  if (isFigureView(name)) return algorithm === 'paper' && (code === undefined || (name !== 'figure-2' && name !== 'figure-4'));
   return name === 'etcd' ? etcd : name !== 'regions' || regions.length > 0;
 }
 

@@ -25,6 +25,13 @@ export interface FeatureView {
   readonly withLogs: boolean;
 }
 
+/** A figure of the paper, as a view of the stage. */
+export interface FeatureFigure {
+  readonly number: 1 | 2 | 3 | 4 | 5;
+  readonly withLogs?: true;
+  readonly load: () => Promise<ComponentType>;
+}
+
 /** A screen: its addresses, its place on the page, and its component. */
 export interface FeatureScreen extends ScreenRoute {
   /** Shown in the header and in the browser's tab. */
@@ -120,6 +127,7 @@ export interface ScreenFeature {
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
   /** Adds sentences and marks to the description of a step. It has priority over the built-in topics. */
   readonly topic?: Topic;
+  readonly figures?: readonly FeatureFigure[];
   readonly experimentSlides?: () => Promise<ExperimentSlides>;
   /** Replaces the whole page if the address has one of these page parameters. One with a `fragment` needs that too, and has priority. */
   readonly app?: { readonly parameters: readonly string[]; readonly fragment?: RegExp; readonly load: () => Promise<ComponentType> };

@@ -1,10 +1,10 @@
-/** The main views of the stage, in the order of the view switch. Features add theirs through `Feature.view`. */
+/** The main views of the stage, in the order of the view switch. Features add theirs through `view` and `figures`. */
 import type { ComponentType } from 'react';
 import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
 import type { ClusterSetup } from '#sim';
 import type { FirstPageCatalogue } from '#view/text';
 import type { IconName } from '../controls/icon.tsx';
-import type { Feature } from '../feature.ts';
+import type { Feature, FeatureFigure } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { LogsView } from '../log/log-panel.tsx';
@@ -45,7 +45,20 @@ function viewsOf({ id, view }: Feature): readonly MainView[] {
   ];
 }
 
-const VIEWS = [...BUILT_IN, ...features().list.flatMap(viewsOf)].sort((a, b) => VIEW_NAMES.indexOf(a.name) - VIEW_NAMES.indexOf(b.name));
+function figureView({ number, withLogs, load }: FeatureFigure): MainView {
+  return {
+    name: `figure-${number}`,
+    title: ({ views }) => views.figure(number),
+    icon: { path: 'M3 4h14v12H3zM3 14l4-5 4 4 2-2 4 4' },
+    Body: lazy(load),
+    withLogs: withLogs === true,
+  };
+}
+
+const FIGURES = features().all.flatMap(({ figures = [] }) => figures.map(figureView));
+const VIEWS = [...BUILT_IN, ...FIGURES, ...features().list.flatMap(viewsOf)].sort(
+  (a, b) => VIEW_NAMES.indexOf(a.name) - VIEW_NAMES.indexOf(b.name),
+);
 
 export function availableViews(setup: ClusterSetup): readonly MainView[] {
   return VIEWS.filter(({ name }) => isViewAvailable(name, setup));

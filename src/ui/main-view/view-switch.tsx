@@ -1,5 +1,5 @@
 /** The control that switches the main view of the stage. */
-import { isNodeView, type ViewName } from '#scenario';
+import { isFigureView, isNodeView, type ViewName } from '#scenario';
 import type { Session } from '#session';
 import { Icon } from '../controls/icon.tsx';
 import { Segmented } from '../controls/segmented.tsx';
@@ -16,7 +16,9 @@ export function switchView(session: Session, name: ViewName): void {
 
 /** Switches to the view after the current one, and from the last to the first. */
 export function switchToNextView(session: Session): void {
-  const names = availableViews(session.setup()).map(({ name }) => name);
+  const names = availableViews(session.setup())
+    .map(({ name }) => name)
+    .filter((name) => !isFigureView(name) || name === scriptedView(session).name);
   switchView(session, names[(names.indexOf(currentView(session).name) + 1) % names.length] ?? 'cluster');
 }
 
@@ -25,9 +27,10 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
   const text = useFirstPageText();
   const current = useView().name;
   const scripted = useSessionState(() => scriptedView(session).name);
+  // A figure opens from a scene or a link.
   // Inside and Disk open from a node's menu or inspector. A presentation has neither, and room for one more button.
   const views = availableViews(useSetup()).filter(
-    ({ name }) => !isNodeView(name) || name === current || name === scripted || (iconsOnly && name === 'inside'),
+    ({ name }) => !(isNodeView(name) || isFigureView(name)) || name === current || name === scripted || (iconsOnly && name === 'inside'),
   );
   return (
     <Segmented

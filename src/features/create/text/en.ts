@@ -161,8 +161,9 @@ export const CREATE_EN = {
   unit: {
     title: 'Raft in two weeks',
     about: {
-      'lecture-1': 'About 50 minutes: replicated state machines, elections with Figure 16, and log replication.',
-      'lecture-2': 'About 50 minutes: safety with Figures 7 and 8, snapshots, membership and clients.',
+      elections: 'About 50 minutes: replicated state machines, elections with Figure 16, and log replication.',
+      safety: 'About 50 minutes: log repair, the rules for voting and committing, and what survives a crash.',
+      practice: 'About 50 minutes: snapshots, joint consensus, retries, reads, and Paxos.',
       assignment: 'Generated questions, challenges and changed rules, graded automatically.',
       lab: 'The task sheet for implementing Figure 2.',
     },

@@ -5,11 +5,12 @@ import { navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
+import { useFrame, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { PAPER_SOURCE, SNAPSHOT_SOURCE } from '../core/paper/source.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { linesOfRule, RULE_GROUPS, type RuleId, rulesRunIn, SNAPSHOT_RULE_GROUPS } from '../view/figure-2.ts';
+import { linesOfRule, RULE_GROUPS, type RuleId, SNAPSHOT_RULE_GROUPS } from '../view/figure-2.ts';
 import styles from './rules.module.css';
+import { useRulesRun } from './use-rules-run.ts';
 import { PAPER, SNAPSHOT_PAPER, select, selectedSource, showLine, useWorkbench } from './workbench.ts';
 
 /** Opens the built-in program in the editor, with the user's earlier edits. */
@@ -23,18 +24,12 @@ function changeRule(hasSnapshots: boolean, rule?: RuleId): void {
 
 export function Rules(): ReactNode {
   const { paper: words, panel } = useWords(OWN_WORDS).own;
-  const session = useSession();
   const frame = useFrame();
   const { snapshots = false } = useSetup();
   const isPlaying = useSessionState(({ playing }) => playing);
   const [opened, setOpened] = useState<RuleId>();
   const list = useRef<HTMLElement>(null);
-  const node = frame.event.type === 'origin' ? 0 : frame.event.node;
-  const votes = session.frame(Math.max(0, frame.number - 1)).nodes[node - 1]?.votes ?? [];
-  const ran = rulesRunIn(
-    frame,
-    votes.flatMap(({ id, granted }) => (granted ? [id] : [])),
-  );
+  const { node, ran } = useRulesRun();
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step brings its own rules into view.
   useEffect(() => {
     const marked = isPlaying ? [] : [...(list.current?.querySelectorAll('[aria-current="true"]') ?? [])];
@@ -54,7 +49,7 @@ export function Rules(): ReactNode {
               <li key={rule} aria-current={ran.has(rule)}>
                 <button type="button" aria-expanded={opened === rule} onClick={() => setOpened(opened === rule ? undefined : rule)}>
                   {words.rules[rule]}
-                  {ran.has(rule) && <code translate="no">{shortList(ran.get(rule) ?? [])}</code>}
+                  {ran.has(rule) && <code translate="no">{ran.get(rule)}</code>}
                 </button>
                 {opened === rule && <Lines rule={rule} />}
               </li>
@@ -65,11 +60,6 @@ export function Rules(): ReactNode {
       <ManualLink page="paper">{panel.manual}</ManualLink>
     </section>
   );
-}
-
-/** A leader of a large cluster runs a rule once for each follower. */
-function shortList(values: readonly string[]): string {
-  return [...values.slice(0, 4), ...(values.length > 4 ? ['…'] : [])].join('; ');
 }
 
 function Lines({ rule }: { readonly rule: RuleId }): ReactNode {

@@ -40,7 +40,8 @@ const PROBLEMS = {
   condition: (said: string) => said,
   'too-many-steps': (most: string) => `A file has at most ${most} steps.`,
   'too-many-beats': (most: string) => `A file has at most ${most} scenes (beats).`,
-  'no-such-view': (name: string) => `This cluster has no “${name}” view. It needs the cluster option “${name}”.`,
+  'no-such-view': (name: string) =>
+    `This cluster has no “${name}” view. It needs the cluster option “${name.startsWith('figure') ? 'algorithm: paper' : name}”.`,
   'unused-view': (_found: string) => 'No scene uses this view. Write “view” before its scene, or “view:” in the head of the file.',
   'half-challenge': (found: string) => `A challenge needs both a goal (“reached:”) and a “start” step. “${found}” is missing.`,
   'not-in-challenge': (found: string) => `A challenge cannot have “${found}”. Put questions and instructions in a lesson.`,

@@ -4,6 +4,7 @@ import type { Index, NodeId, Term } from '#raft';
 export const VIEWS_EN = {
   label: 'Main view',
   named: (title: string) => `${title} view`,
+  figure: (number: number) => `Figure ${number}`,
   hint: (title: string) => `${title} view (V switches views)`,
   unknown: (name: string, known: string) => `This cluster has no view “${name}”. Its views are: ${known}.`,
   start: 'Start',

@@ -10,7 +10,7 @@ const PROPERTY: Screen['property'] = {
   'election-safety': '选举安全性',
   'leader-append-only': '领导者只追加',
   'log-matching': '日志匹配',
-  'leader-completeness': '领导者完备性',
+  'leader-completeness': '领导者完整性',
   'state-machine-safety': '状态机安全性',
   'term-monotone': '任期单调递增',
   'one-vote': '每个任期只投一票',

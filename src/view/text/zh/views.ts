@@ -4,6 +4,7 @@ import type { Catalogue } from '../catalogue.ts';
 export const VIEWS_ZH: Catalogue['views'] = {
   label: '主视图',
   named: (title) => `主视图：${title}`,
+  figure: (number) => `图 ${number}`,
   hint: (title) => `主视图：${title}（按 V 切换）`,
   unknown: (name, known) => `此集群没有“${name}”视图。可用的视图：${known}。`,
   start: '开始',

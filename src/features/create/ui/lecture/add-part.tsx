@@ -8,7 +8,9 @@ import { useExperiments } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { authoredWork } from '../authored.ts';
 import styles from '../create.module.css';
+import { UNIT_LECTURES, unitLecture } from '../unit/unit.ts';
 import type { Part } from './lecture.ts';
+import { partTitle } from './lecture-parts.ts';
 
 interface AddPartProps {
   readonly onAdd: (part: Part) => void;
@@ -24,6 +26,13 @@ export function AddPart({ onAdd, onClose }: AddPartProps): ReactNode {
       kind === 'lesson' ? { id, group: words.groups.own, title, about: detail, add: () => onAdd({ type: 'own', id, source }) } : [],
     ),
     ...courseEntries(text, ['lessons', 'misconceptions'], ({ id }) => onAdd({ type: 'course', id })),
+    ...UNIT_LECTURES.flatMap((name) => unitLecture(name, text.language) ?? []).flatMap(({ title, parts }) =>
+      parts.flatMap((part) =>
+        part.type === 'own'
+          ? { id: part.id, group: text.create.unit.title, title: partTitle(text, part), about: title, add: () => onAdd(part) }
+          : [],
+      ),
+    ),
     ...experiments.map(({ id, title, description }) => ({
       id,
       group: words.groups.experiment,

@@ -10,7 +10,7 @@ import styles from '../create.module.css';
 import type { Lecture } from '../lecture/lecture.ts';
 import { deckOf } from '../lecture/lecture-parts.ts';
 import { editCopy } from '../lecture/open-lecture.ts';
-import { unitAssignment, unitLecture } from './unit.ts';
+import { UNIT_LECTURES, unitAssignment, unitLecture } from './unit.ts';
 
 /** A lecturer's copy has a seed of its own, so that students cannot try out their variants here. */
 const TRIAL_SEED = 2014;
@@ -28,7 +28,7 @@ interface UnitItem {
 export function UnitList(): ReactNode {
   const text = useWords(CREATE_WORDS);
   const { unit: words, lecture: lectureWords } = text.create;
-  const lectureItem = (unit: 'lecture-1' | 'lecture-2' | 'lab'): UnitItem => {
+  const lectureItem = (unit: (typeof UNIT_LECTURES)[number] | 'lab'): UnitItem => {
     const lecture = unitLecture(unit, text.language) as Lecture;
     return {
       title: lecture.title,
@@ -47,8 +47,7 @@ export function UnitList(): ReactNode {
   };
   const openSheet = (): void => navigate({ screen: 'lecture', parameters: { unit: 'lab', show: 'handout' } });
   const items: readonly UnitItem[] = [
-    lectureItem('lecture-1'),
-    lectureItem('lecture-2'),
+    ...UNIT_LECTURES.map(lectureItem),
     { title: words.assignment.title, about: words.about.assignment, open: answer, label: words.tryOut, start: answer, copy },
     { ...lectureItem('lab'), open: openSheet, label: lectureWords.handout.title, start: openSheet },
   ];

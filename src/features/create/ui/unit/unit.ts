@@ -1,14 +1,17 @@
 /**
  * The built-in unit "Raft in two weeks". Its lectures and its task sheet are the files `NAME.LANGUAGE.md` in this folder.
  * There, `# TITLE` starts a slide, `@ TYPE ID` is another part, and lines that start with `>` are speaker notes.
- * The line under an experiment is its title.
+ * The line under an experiment is its title, and `@ own ID` plays `runs/ID.raft`.
  */
 import { COURSE, RULE_CHANGES } from '#scenario';
 import type { Language } from '#view/text';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { EMPTY_LECTURE, type Lecture, type Part } from '../lecture/lecture.ts';
 
-const FILES = import.meta.glob<string>('./*.{md,raft}', { query: '?raw', import: 'default', eager: true });
+const FILES = import.meta.glob<string>(['./*.md', './runs/*.raft'], { query: '?raw', import: 'default', eager: true });
+
+/** The lectures that Teach lists. `lecture-1` and `lecture-2` are those of 1.0, and stay unchanged for their links. */
+export const UNIT_LECTURES = ['elections', 'safety', 'practice'] as const;
 
 function readPart(section: string): Part {
   const [head = '', ...lines] = section.split(/\r?\n/);
@@ -17,7 +20,7 @@ function readPart(section: string): Part {
   if (head.startsWith('#')) return { type: 'slide', title: head.slice(2), text: text.trim(), notes };
   const [, type, id = ''] = head.split(' ');
   if (type === 'experiment') return { type, title: text.trim(), experiment: id, notes };
-  return { type, id, notes, ...(type === 'own' && { source: FILES[`./${id}.raft`] }) } as Part;
+  return { type, id, notes, ...(type === 'own' && { source: FILES[`./runs/${id}.raft`] }) } as Part;
 }
 
 /** Names are part of links, so they never change. */
