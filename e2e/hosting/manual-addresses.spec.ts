@@ -41,7 +41,7 @@ const PROMISES = {
   '#practice?question=repair&number=7': (page: Page) => page.getByRole('heading', { name: /^Trace the repair/ }),
   '#learn': heading('Learn'),
   '#teach': heading('Teach'),
-  '#lecture?unit=lecture-1': (page: Page) => page.getByRole('heading', { name: 'Raft 1: Elections and replication' }),
+  '#lecture?unit=elections': (page: Page) => page.getByRole('heading', { name: 'Raft 1: Elections and replication' }),
   '#assignment': heading('Assignment'),
   '#grade': heading('Grade'),
   '#print': heading('Print'),
@@ -51,6 +51,7 @@ const PROMISES = {
 
 /** Addresses that the manuals of earlier releases printed. */
 const EARLIER_PROMISES = {
+  '#lecture?unit=lecture-2': (page: Page) => page.getByRole('heading', { name: 'Raft 2: Safety and practice' }),
   '#leader-crash?seed=7&step=120': run('Leader crash', 120),
   '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
   '?view=cluster&layout=debug#leader-crash?step=30': run('Leader crash', 30, 'cluster'),

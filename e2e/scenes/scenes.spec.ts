@@ -38,6 +38,8 @@ const SAMPLE = [
   '12-restored-backup page 1920',
   '04-log present 1920',
   'cut-at-damage embed 1920',
+  'paper-figure-2 present 1280',
+  'paper-figure-4 page 390',
 ];
 
 function walks() {

@@ -85,3 +85,8 @@ test('a preset opens at its first scene, unless commands were added to it', () =
   expect(presetStart(scenario)).toBeGreaterThan(100);
   expect(presetStart({ ...scenario, acts: scenario.acts.slice(1) })).toBeUndefined();
 });
+
+test('a figure of the paper needs the paper’s algorithm', () => {
+  const file = 'scenario: Roles\nview: figure-4\n';
+  expect([file, `${file}cluster:\n  algorithm: paper\n`].map(problemsOf)).toEqual([[[2, 'no-such-view']], []]);
+});

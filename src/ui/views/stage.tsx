@@ -4,6 +4,7 @@
  */
 
 import { type ReactNode, Suspense, useContext } from 'react';
+import { isFigureView } from '#scenario';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
@@ -36,7 +37,7 @@ interface StageProps {
 
 export function Stage({ bar, withLogs }: StageProps) {
   const view = mainView(useView().name);
-  const { brokenRules, algorithm } = useSetup();
+  const { brokenRules, algorithm, code } = useSetup();
   const paper = usePaper();
   useFollowScenes();
   const slide = useContext(SlideContext);
@@ -44,11 +45,13 @@ export function Stage({ bar, withLogs }: StageProps) {
   // An attribute instead of `:has`, with which Chromium restyles the whole stage whenever an element is added.
   const isEditingLogs = useIsEditingLogs() && view.name === 'logs';
   const hasLogs = withLogs && view.withLogs;
+  // The banner names Figure 2, and would read as the caption of another figure.
+  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || !isFigureView(view.name));
   return (
     <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name} data-edits-logs={isEditingLogs}>
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
-      {algorithm === 'paper' && <PaperBanner />}
+      {hasPaperBanner && <PaperBanner />}
       <StageNotices isPresented={slide !== undefined} />
       <div className={styles.picture} data-part="picture">
         {view.name !== 'regions' && <RegionBar />}

@@ -7,7 +7,7 @@ export const FIGURES_EN = {
     stateMachine: 'State machine',
     empty: 'empty',
     applied: 'applied',
-    stored: 'not yet applied',
+    stored: 'only stored',
     describe: (node: number, log: string, state: string): string => `Node ${node}. Log: ${log}. State machine: ${state}.`,
   },
   properties: {

@@ -8,7 +8,7 @@ export const FIGURES_ZH: typeof FIGURES_EN = {
     stateMachine: '状态机',
     empty: '空',
     applied: '已应用',
-    stored: '尚未应用',
+    stored: '仅存储',
     describe: (node, log, state) => `节点 ${node}。日志：${log}。状态机：${state}。`,
   },
   properties: {

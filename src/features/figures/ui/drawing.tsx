@@ -14,6 +14,8 @@ export type Format = keyof typeof WIDTH;
 /** Below this scale, labels would be smaller than 12 pixels, so the figure scrolls instead. */
 const MIN_SCALE = 12 / 14;
 
+const MARGIN = 8;
+
 interface CanvasProps {
   /** The figure in words. */
   readonly description: string;
@@ -23,8 +25,8 @@ interface CanvasProps {
 
 export function Canvas({ description, height, children }: CanvasProps): ReactNode {
   const [box, size] = useBox();
-  const format = size.width < WIDTH.wide * MIN_SCALE ? 'narrow' : 'wide';
-  const fit = Math.min((size.width - 1) / WIDTH[format], (size.height - 1) / height(format));
+  const format = size.width - 2 * MARGIN < WIDTH.wide * MIN_SCALE ? 'narrow' : 'wide';
+  const fit = Math.min((size.width - 2 * MARGIN) / WIDTH[format], (size.height - 1) / height(format));
   const scale = Math.max(MIN_SCALE, fit);
   return (
     <div ref={box} className={styles.canvas} role="img" aria-label={description} tabIndex={fit < MIN_SCALE ? 0 : undefined}>
