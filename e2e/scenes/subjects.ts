@@ -30,7 +30,12 @@ export function subjectsOf(run: FileRun, scene: LessonStep, at: number, hidesLog
   return [
     ...nodes.map((id) => ({
       name: `node ${id}`,
-      selector: view === 'inside' ? `[data-inside-node="${id}"]` : view?.startsWith('figure') ? `[data-figure-node="${id}"]` : `[data-mark="node"][data-node="${id}"]`,
+      selector:
+        view === 'inside'
+          ? `[data-inside-node="${id}"]`
+          : view?.startsWith('figure')
+            ? `[data-figure-node="${id}"]`
+            : `[data-mark="node"][data-node="${id}"]`,
     })),
     ...(hidesLogs || view === 'inside' || view === 'regions' ? [] : indexes.filter(inLogs)).map((index) => ({
       name: `index ${index}`,

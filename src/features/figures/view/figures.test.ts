@@ -14,7 +14,12 @@ function play(id) {
 
 test('Figure 3 marks the properties that a step puts to the test', () => {
   const { frames, inState } = play('paper-figure-3');
-  expect(frames.map((frame) => inState(frame, 'checked').join(' '))).toEqual(['election-safety leader-completeness', 'leader-append-only', 'log-matching', 'state-machine-safety']);
+  expect(frames.map((frame) => inState(frame, 'checked').join(' '))).toEqual([
+    'election-safety leader-completeness',
+    'leader-append-only',
+    'log-matching',
+    'state-machine-safety',
+  ]);
 });
 
 test('Figure 3 shows a violation from its step on', () => {
@@ -24,7 +29,14 @@ test('Figure 3 shows a violation from its step on', () => {
 
 test('Figure 4 marks the last transition up to the step shown', () => {
   const { frames, lanes } = play('paper-figure-4');
-  expect([1, ...frames].map((frame) => Object.values(lastTransition(lanes, frame)).join(' '))).toEqual(['1 start', '1 timeout', '1 retry', '2 concede', '1 win', '1 stepDown']);
+  expect([1, ...frames].map((frame) => Object.values(lastTransition(lanes, frame)).join(' '))).toEqual([
+    '1 start',
+    '1 timeout',
+    '1 retry',
+    '2 concede',
+    '1 win',
+    '1 stepDown',
+  ]);
 });
 
 test('Figure 4 marks no transition after a crash', () => {

@@ -10,16 +10,19 @@ import { UNIT_LECTURES, unitLecture } from './unit.ts';
 const RELEASED = ['lecture-1', 'lecture-2'];
 const minutesOf = ({ notes }) => Number.parseInt(notes, 10);
 
-test.each([...UNIT_LECTURES, ...RELEASED, 'lab'])('%s is a valid lecture, with the same parts in both languages and no stray markup', (name) => {
-  const [en, zh] = ['en', 'zh'].map((language) => unitLecture(name, language));
-  const outline = ({ parts }) => parts.map((part) => [part.type, part.id, part.experiment, minutesOf(part)]);
-  expect(outline(zh)).toEqual(outline(en));
-  for (const lecture of [en, zh]) {
-    expect(readLectureFile(writeLectureFile(lecture)).parts).toEqual(lecture.parts);
-    for (const { text = '' } of [lecture, ...lecture.parts])
-      expect(renderToStaticMarkup(createElement(SlideText, { text }))).not.toMatch(/[*`]/);
-  }
-});
+test.each([...UNIT_LECTURES, ...RELEASED, 'lab'])(
+  '%s is a valid lecture, with the same parts in both languages and no stray markup',
+  (name) => {
+    const [en, zh] = ['en', 'zh'].map((language) => unitLecture(name, language));
+    const outline = ({ parts }) => parts.map((part) => [part.type, part.id, part.experiment, minutesOf(part)]);
+    expect(outline(zh)).toEqual(outline(en));
+    for (const lecture of [en, zh]) {
+      expect(readLectureFile(writeLectureFile(lecture)).parts).toEqual(lecture.parts);
+      for (const { text = '' } of [lecture, ...lecture.parts])
+        expect(renderToStaticMarkup(createElement(SlideText, { text }))).not.toMatch(/[*`]/);
+    }
+  },
+);
 
 const played = new Map();
 
@@ -29,7 +32,11 @@ function runsOf(name, language = 'en') {
     return result.ok ? result.run : expect.unreachable(`${source.slice(0, 80)}: ${JSON.stringify(result)}`);
   };
   const key = `${name} ${language}`;
-  if (!played.has(key)) played.set(key, unitLecture(name, language).parts.flatMap((part) => (part.id ? play(sourceOf(part)) : [])));
+  if (!played.has(key))
+    played.set(
+      key,
+      unitLecture(name, language).parts.flatMap((part) => (part.id ? play(sourceOf(part)) : [])),
+    );
   return played.get(key);
 }
 
@@ -60,7 +67,8 @@ test('only the disk and membership run on etcd, and their footer and first scene
   const exceptions = UNIT_LECTURES.flatMap((name) => runsOf(name)).filter(({ scenario }) => scenario.cluster.algorithm !== 'paper');
   expect(exceptions.map(({ file }) => file.name)).toEqual(['unit-disk', 'unit-direct-switch', 'unit-joint']);
   for (const { file, steps } of exceptions) {
-    for (const text of [file.title, file.zh.get(file.title)[0], steps[0].note, file.zh.get(steps[0].name)[1]]) expect(text).toContain('etcd');
+    for (const text of [file.title, file.zh.get(file.title)[0], steps[0].note, file.zh.get(steps[0].name)[1]])
+      expect(text).toContain('etcd');
   }
 });
 
@@ -83,16 +91,40 @@ test.each(UNIT_LECTURES)('%s writes only numbers, so no value names a colour', (
 test.each(UNIT_LECTURES)('%s has every scene, question and choice in Chinese', (name) => {
   const texts = runsOf(name, 'zh')
     .flatMap(({ steps }) => steps)
-    .flatMap(({ name, note, question }) => [name, note, question?.text, ...(question?.choices ?? []).flatMap(({ text, reply }) => [text, reply])]);
+    .flatMap(({ name, note, question }) => [
+      name,
+      note,
+      question?.text,
+      ...(question?.choices ?? []).flatMap(({ text, reply }) => [text, reply]),
+    ]);
   expect(texts.filter((text = '') => /[a-z]{2}/.test(text) && !/\p{Script=Han}/u.test(text))).toEqual([]);
 });
 
-test.each(['log', 'entry', 'committed', 'leader', 'follower', 'candidate', 'term', 'heartbeats', 'fsync', 'no-op', 'snapshot', 'configuration', 'joint consensus', 'serial number'])(
-  'the first slide that uses “%s” defines it',
-  (term) => {
-    const texts = UNIT_LECTURES.flatMap((name) =>
-      unitLecture(name, 'en').parts.map((part) => part.text ?? sourceOf(part)?.match(/(?:scene|beat|ask) ".*/g).join(' ') ?? ''),
-    );
-    expect(texts.find((text) => new RegExp(`\\b${term}\\b`, 'i').test(text))).toContain(`**${term}**`);
-  },
-);
+test.each([
+  'log',
+  'entry',
+  'committed',
+  'leader',
+  'follower',
+  'candidate',
+  'term',
+  'heartbeats',
+  'fsync',
+  'no-op',
+  'snapshot',
+  'configuration',
+  'joint consensus',
+  'serial number',
+])('the first slide that uses “%s” defines it', (term) => {
+  const texts = UNIT_LECTURES.flatMap((name) =>
+    unitLecture(name, 'en').parts.map(
+      (part) =>
+        part.text ??
+        sourceOf(part)
+          ?.match(/(?:scene|beat|ask) ".*/g)
+          .join(' ') ??
+        '',
+    ),
+  );
+  expect(texts.find((text) => new RegExp(`\\b${term}\\b`, 'i').test(text))).toContain(`**${term}**`);
+});
