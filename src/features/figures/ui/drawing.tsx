@@ -1,8 +1,9 @@
 /** The canvas and the shapes that the drawn figures share. */
 import type { ReactNode } from 'react';
-import { type NodeView, roleOf } from '#sim';
+import type { NodeView } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { NodeShape } from '#ui/kit/ring.ts';
+import { roleOf } from '#view/frame';
 import styles from './figures.module.css';
 
 export type Point = readonly [x: number, y: number];

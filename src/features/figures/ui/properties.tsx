@@ -1,6 +1,5 @@
 /** Figure 3: the five properties, with the verdicts of the safety monitors. */
 import type { ReactNode } from 'react';
-import { nodeIn } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { FIGURE_WORDS } from '../text/index.ts';
@@ -12,7 +11,7 @@ export function PropertiesFigure(): ReactNode {
   const words = figures.properties;
   const frame = useFrame();
   const previous = useSession().frame(Math.max(0, frame.number - 1));
-  const node = nodeIn(frame);
+  const node = frame.event.type === 'origin' ? 0 : frame.event.node;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <ul className={styles.properties} tabIndex={0} aria-label={words.title} data-figure-node={node}>

@@ -1,9 +1,10 @@
 /** Figure 4: each node stands on its role, and the last transition is marked. */
 import type { ReactNode } from 'react';
-import { type NodeView, roleOf } from '#sim';
+import type { NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useRunIndex } from '#ui/kit/run.ts';
 import { useFrame } from '#ui/session-context.tsx';
+import { roleOf } from '#view/frame';
 import { FIGURE_WORDS } from '../text/index.ts';
 import { FIGURE_ROLES, type FigureRole, figureRole, lastTransition, TRANSITIONS, type Transition } from '../view/history.ts';
 import { Arrow, Canvas, type Format, Label, NodeToken, type Point } from './drawing.tsx';

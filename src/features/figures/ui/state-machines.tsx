@@ -1,6 +1,6 @@
 /** Figure 1: a client, and each node's log and state machine. It shows no roles or terms, so that a lecture can begin with it. */
 import type { ReactNode } from 'react';
-import { type ClientCall, entriesOf, lastIndexOf, type NodeView } from '#sim';
+import { type ClientCall, entryAt, lastIndexOf, type NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { cellText, commandText } from '#view/log';
@@ -18,6 +18,12 @@ const LAYOUTS = {
 const ROW_HEIGHT = 74;
 const rowY = (node: number): number => 64 + (node - 1) * ROW_HEIGHT;
 
+/** Returns the last indexes of the longest log. */
+function shownIndexes(nodes: readonly NodeView[], count: number): readonly number[] {
+  const last = Math.max(count, ...nodes.map(({ log }) => lastIndexOf(log)));
+  return Array.from({ length: count }, (_, column) => last - count + 1 + column);
+}
+
 function valuesOf(text: Catalogue, { pairs }: NodeView, letters: number): readonly string[] {
   const values = [...pairs].map(([key, value]) => commandText(text, { type: 'put', key, value }, letters));
   return values.length > 2 ? [...values.slice(0, 1), `+${values.length - 1}`] : values;
@@ -28,8 +34,8 @@ export function StateMachinesFigure(): ReactNode {
   const words = text.figures.machines;
   const { nodes, calls, flights } = useFrame();
   const sentences = nodes.map((node) => {
-    const commands = entriesOf(node.log)
-      .slice(-LAYOUTS.wide.cells)
+    const commands = shownIndexes(nodes, LAYOUTS.wide.cells)
+      .flatMap((index) => entryAt(node.log, index) ?? [])
       .map((entry) => cellText(text, entry));
     const state = node.health === 'up' ? valuesOf(text, node, 12).join(', ') : text.screen.role.down;
     return words.describe(node.id, commands.join(', ') || words.empty, state || words.empty);
@@ -100,8 +106,6 @@ function Server({ node, format }: { readonly node: NodeView; readonly format: Fo
   const { number, nodes } = useFrame();
   const before = useSession().frame(Math.max(0, number - 1)).nodes[node.id - 1] ?? node;
   const { node: left, consensus, log, cell, cells, letters, state } = LAYOUTS[format];
-  const firstIndex = Math.max(cells, ...nodes.map((each) => lastIndexOf(each.log))) - cells + 1;
-  const entries = entriesOf(node.log).filter(({ index }) => index >= firstIndex);
   const isDown = node.health !== 'up';
   const hasApplied = node.applied > before.applied;
   const radius = moduleRadius(format);
@@ -120,8 +124,8 @@ function Server({ node, format }: { readonly node: NodeView; readonly format: Fo
         ]}
         isMarked={lastIndexOf(node.log) > lastIndexOf(before.log)}
       />
-      {Array.from({ length: cells }, (_, column) => firstIndex + column).map((index, column) => {
-        const entry = entries.find((each) => each.index === index);
+      {shownIndexes(nodes, cells).map((index, column) => {
+        const entry = entryAt(node.log, index);
         const isApplied = !isDown && index <= node.applied;
         return (
           <g key={index} transform={`translate(${log + column * cell} 0)`}>

@@ -1,5 +1,4 @@
 /** The rules that ran in the step shown. */
-import { nodeIn } from '#sim';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { type RuleId, rulesRunIn } from '../view/figure-2.ts';
 
@@ -12,7 +11,7 @@ function shortList(values: readonly string[]): string {
 export function useRulesRun(): { readonly node: number; readonly ran: ReadonlyMap<RuleId, string> } {
   const session = useSession();
   const frame = useFrame();
-  const node = nodeIn(frame);
+  const node = frame.event.type === 'origin' ? 0 : frame.event.node;
   const votes = session.frame(Math.max(0, frame.number - 1)).nodes[node - 1]?.votes ?? [];
   const voters = votes.flatMap(({ id, granted }) => (granted ? [id] : []));
   return { node, ran: new Map([...rulesRunIn(frame, voters)].map(([rule, values]) => [rule, shortList(values)])) };

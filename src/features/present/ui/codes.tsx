@@ -58,7 +58,7 @@ export function CardCode(): ReactNode {
 
 /** A question about nodes is answered with fingers, and has no choice in quotes. */
 function usesCards(part: DeckPart): boolean {
-  return part.type === 'lesson' && /^\s*choice\s+["“]/im.test(part.source);
+  return part.type === 'lesson' && /^\s*choice\s+["“]|:\s*decision\s+of\b/im.test(part.source);
 }
 
 /** `hands`: phones cannot open this page, so a code would not work. */
