@@ -366,3 +366,11 @@ test('the goal of a challenge never stands over the previous run', async ({ page
   );
   expect(await scenarioAtGoal).toMatch(/quorum/i);
 });
+
+test('with reduced motion, a lesson starts a worker and a database for each node', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#?lesson=lessons/04-log');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect.poll(() => page.workers().length).toBeGreaterThanOrEqual(5);
+  await expect.poll(() => page.evaluate(async () => (await indexedDB.databases()).length)).toBeGreaterThanOrEqual(5);
+});

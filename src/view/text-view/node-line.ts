@@ -25,7 +25,8 @@ export function drawnNodeLine(node: NodeView, now: VirtualTime, setup: ClusterSe
   const { textView: words } = text;
   const state =
     node.health === 'up' ? [{ text: words.term(node.term) }, { text: words.vote(node.vote) }, ...timer(node, now, setup, words)] : [];
-  return { ...nodeLine(node, now, setup, text), lines: withLog ? [...state, logLine(node, text)] : state };
+  const values = [...node.pairs].length === 0 ? [] : [{ text: words.values([...node.pairs]) }];
+  return { ...nodeLine(node, now, setup, text), lines: [...state, ...values, ...(withLog ? [logLine(node, text)] : [])] };
 }
 
 type Words = Catalogue['textView'];
