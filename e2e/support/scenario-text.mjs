@@ -5,7 +5,7 @@ import { isMainThread } from 'node:worker_threads';
 
 /** Node's hook for what an address holds. */
 export function load(url, context, next) {
-  if (!/\/scenario\/(presets|course)\/texts\.ts$/.test(url)) return next(url, context);
+  if (!/\/scenario\/(presets|course|decision)\/texts\.ts$/.test(url)) return next(url, context);
   const folder = new URL('.', url);
   const names = readdirSync(folder, { recursive: true })
     .filter((name) => name.endsWith('.raft'))
