@@ -10,12 +10,7 @@ const role = (type, name) => (page: Page) => page.getByRole(type, { name, exact:
 const CASES = [
   [
     '#leader-crash',
-    [
-      role('grid', /^Logs/),
-      role('heading', 'Entry 1 is committed.'),
-      (page) => page.getByText('Scene 1/8 · A leader'),
-      role('button', 'Start'),
-    ],
+    [role('grid', /^Logs/), role('heading', 'A leader'), (page) => page.getByText('Scene 1/8', { exact: true }), role('button', 'Start')],
     [role('button', 'Share')],
   ],
   ['#figure-7', [view('logs'), role('slider', /./)], []],

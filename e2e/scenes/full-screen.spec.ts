@@ -37,10 +37,10 @@ for (const hasKeyboardLock of [true, false]) {
 
       // The buttons of a presenter remote.
       press('F5');
-      await expect(presentation).toContainText('Scene 1/7');
+      await expect(presentation).toContainText('Scene 1/8');
       await expect.poll(isFullScreen).toBe(true);
       press('Next');
-      await expect(presentation).toContainText('Scene 2/7');
+      await expect(presentation).toContainText('Scene 2/8');
       press('b');
       await expect(black).toBeVisible();
       press('b');
@@ -51,7 +51,7 @@ for (const hasKeyboardLock of [true, false]) {
       press('Escape');
       await expect(page.getByRole('dialog')).toHaveCount(0);
       await expect.poll(isFullScreen).toBe(hasKeyboardLock);
-      await expect(presentation).toContainText('Scene 2/7');
+      await expect(presentation).toContainText('Scene 2/8');
       if (!hasKeyboardLock) press('f');
       await expect.poll(isFullScreen).toBe(true);
 
@@ -59,7 +59,7 @@ for (const hasKeyboardLock of [true, false]) {
       press('n');
       const speaker = await opened;
       await speaker.getByRole('button', { name: 'Next scene' }).click();
-      await expect(presentation).toContainText('Scene 3/7');
+      await expect(presentation).toContainText('Scene 3/8');
 
       // The speaker window notices the end of the presentation, and joins the next one.
       await page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
@@ -71,7 +71,7 @@ for (const hasKeyboardLock of [true, false]) {
       await expect(speaker.getByText(/Press P/)).toBeVisible();
       press('p');
       await speaker.getByRole('button', { name: 'Next scene' }).click();
-      await expect(presentation).toContainText('Scene 4/7');
+      await expect(presentation).toContainText('Scene 4/8');
     } finally {
       await browser.close();
       await windowManager.end();

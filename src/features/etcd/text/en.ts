@@ -44,7 +44,7 @@ export const ETCD_EN = {
 
   store: (id: number, revision: number) => `Store of n${id} at revision ${revision}`,
   noStore: (id: number) => `No etcd runs on n${id}, so it has no store to show. Its terminal still works.`,
-  storeMeans: 'Each write creates a revision. Rows are keys; columns are revisions.',
+  storeMeans: 'Each write creates a revision. Each key gets a row.',
   noKeys: 'No keys yet.',
   older: (count: number) => (count === 1 ? 'One older revision is not shown.' : `${count} older revisions are not shown.`),
   moreKeys: (count: number) => (count === 1 ? 'One more key is not shown.' : `${count} more keys are not shown.`),

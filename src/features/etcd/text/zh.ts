@@ -42,7 +42,7 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
 
   store: (id, revision) => `n${id} 的存储，修订版本 ${revision}`,
   noStore: (id) => `n${id} 上没有运行 etcd，因此没有可显示的存储。它的终端仍然可用。`,
-  storeMeans: '每次写入产生一个修订版本。行为键，列为修订版本。',
+  storeMeans: '每次写入产生一个修订版本。每个键占一行。',
   noKeys: '暂无数据。',
   older: (count) => `还有 ${count} 个更早的修订版本未显示。`,
   moreKeys: (count) => `还有 ${count} 个键未显示。`,

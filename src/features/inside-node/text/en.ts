@@ -11,6 +11,7 @@ const nodes = (ids: readonly NodeId[]) =>
 export const INSIDE_EN = {
   label: (id: NodeId, role: string, term: Term) => `Inside node ${id}, ${role}, term ${term}`,
   tab: (id: NodeId, role: string, term: Term) => `${id} · ${role} · t${term}`,
+  waitingRead: (readIndex: string) => `a read waits: ${readIndex}`,
   votedFor: (vote: NodeId) => `vote ${vote}`,
   out: 'All nodes',
   outHint: 'Back to all nodes (Esc)',

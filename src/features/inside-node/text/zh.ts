@@ -8,6 +8,7 @@ const entries = (from: Index, to: Index) => (from >= to ? `条目 ${to}` : `条�
 export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   label: (id, role, term) => `节点 ${id} 内部，${role}，任期 ${term}`,
   tab: (id, role, term) => `${id} · ${role} · t${term}`,
+  waitingRead: (readIndex) => `读请求等待中：${readIndex}`,
   votedFor: (vote) => `投给 ${vote}`,
   out: '所有节点',
   outHint: '返回所有节点（Esc）',

@@ -10,14 +10,18 @@ const BOXES = ['api', 'store', 'loop', 'core', 'transport'] as const satisfies r
 const LETTER = 7.3;
 
 export function Stations({ scene }: { readonly scene: InsideScene }) {
-  const { inside: words } = useWords(INSIDE_WORDS);
+  const { inside: words, marks } = useWords(INSIDE_WORDS);
   const { places, lit, inner, isUp } = scene;
   const { roomy } = places;
   const { server } = inner;
   const hasLongName = roomy && places.stations.store.width >= 200;
   const storeName = hasLongName ? words.stations.store : words.etcd.store;
   const pairs = pairsLabel(inner.pairs, Math.floor((places.stations.store.width - (hasLongName ? 150 : 64)) / LETTER));
-  const second: Partial<Record<Station, string>> = { store: pairs, ...(roomy && { core: words.vote(inner.term, inner.vote) }) };
+  const second: Partial<Record<Station, string>> = {
+    store: pairs,
+    ...(roomy && inner.readIndex > 0 && { loop: words.waitingRead(marks.readIndex(inner.readIndex)) }),
+    ...(roomy && { core: words.vote(inner.term, inner.vote) }),
+  };
   return (
     <g data-up={isUp} className={styles.stations}>
       {server !== undefined && <ServerParts scene={scene} server={server} />}

@@ -22,6 +22,8 @@ export interface Inner {
   readonly snapshot: Index;
   readonly commit: Index;
   readonly applied: Index;
+  /** The read index of the oldest read that waits here; 0 if none does. */
+  readonly readIndex: Index;
   readonly pairs: ReadonlyMap<string, string>;
   /** Of an etcd server: its revision, watches and leases. */
   readonly server: NodeView['server'];
@@ -42,7 +44,7 @@ export function innerAfter({ was, now, steps, written }: Moment, count: number):
   const isSynced = now.durable.last.index > was.durable.last.index && !steps.some(({ kind }) => kind === 'flushed');
   const first = innerOf(isSynced ? { ...was, durable: now.durable } : was, written);
   const inner = steps.slice(0, count).reduce((inner, step) => after(inner, step, now, steps), first);
-  return count < steps.length ? inner : { ...inner, server: now.server };
+  return count < steps.length ? inner : { ...inner, server: now.server, readIndex: now.reads?.[0]?.index ?? 0 };
 }
 
 export function innerOf(node: NodeView, written: Index): Inner {
@@ -61,6 +63,7 @@ export function innerOf(node: NodeView, written: Index): Inner {
     snapshot: durable.snapshot.index,
     commit,
     applied,
+    readIndex: node.reads?.[0]?.index ?? 0,
     pairs,
     server,
   };

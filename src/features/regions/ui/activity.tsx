@@ -29,9 +29,13 @@ export function Activity({ frame, isAsleep }: ActivityProps) {
 
 function Scheduling({ placement: { operators, refusals, reach, ended } }: { readonly placement: NonNullable<Frame['placement']> }) {
   const { placement: words, overview } = useWords(REGIONS_WORDS);
+  // Moving a leader has only one step, which its goal already names.
   const named = operators
     .slice(0, NAMED_OPERATORS)
-    .map((operator) => `${words.goal(operator)}${operator.step === undefined ? '' : ` (${words.steps[operator.step.name]})`}`);
+    .map(
+      (operator) =>
+        `${words.goal(operator)}${operator.step === undefined || operator.goal.lead !== undefined ? '' : ` (${words.steps[operator.step.name]})`}`,
+    );
   const more = operators.length > NAMED_OPERATORS ? ['…'] : [];
   const last = ended.at(-1);
   const idle = last === undefined ? words.idle : overview.lastOrder(words.goal(last.operator), words.outcome[last.outcome]);

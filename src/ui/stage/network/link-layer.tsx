@@ -108,10 +108,25 @@ function LinkMark({ pair, links, setup, signPlace, layout, selected, tabStop, on
     >
       <path className={styles.line} d={whole} />
       {oneWay !== undefined && <path className={styles.way} d={curvePath(oneWay)} />}
+      {oneWay !== undefined && (
+        <path className={styles.direction} d={cut === 'ab' ? chevrons(line.to, line.from) : chevrons(line.from, line.to)} />
+      )}
       <path className={styles.target} d={whole} />
       <g data-tip={name}>{signPlace && <Signs signs={signs} x={signPlace.x} y={signPlace.y} />}</g>
     </g>
   );
+}
+
+type End = ReturnType<typeof linkLine>['from'];
+
+/** Arrowheads along a link, in the one direction that still works. */
+function chevrons(from: End, to: End): string {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const scale = Math.min(0.06, 8 / Math.hypot(dx, dy));
+  const [x, y] = [dx * scale, dy * scale];
+  return [0.3, 0.7, 0.85]
+    .map((part) => `M${from.x + dx * part - x - y} ${from.y + dy * part - y + x}l${x + y} ${y - x}l${y - x} ${-x - y}`)
+    .join('');
 }
 
 const ICONS: Record<LinkSign, NetworkIconName> = {
