@@ -4,7 +4,6 @@ export const NOTE_PREFIX = 'note: ';
 
 export const NOTES = {
   'in-memory': () => 'this member rebuilds its store from the snapshot and the log; a real etcd opens its database file',
-  'raft-index': () => 'the initial members have no log entries here, so a real etcd has higher Raft indexes',
   'late-votes': () => 'with asynchronous storage writes, this member saves its vote before it requests votes; etcd’s library does not wait',
   'strict-recovery': () => 'recovery is stricter here: a real etcd starts from some damaged logs, without their last entries',
   'database-size': () => 'database sizes come from a model of bbolt’s pages, and are approximate',
@@ -28,7 +27,7 @@ export const NOTES = {
 export type NoteId = keyof typeof NOTES;
 
 /** These differences affect every call of a common command, so each machine reports them once. */
-const ONCE: readonly NoteId[] = ['in-memory', 'raft-index', 'late-votes', 'database-size', 'backup-format', 'defragmentation'];
+const ONCE: readonly NoteId[] = ['in-memory', 'late-votes', 'database-size', 'backup-format', 'defragmentation'];
 
 /** The notes of one machine. They bypass pipes and redirections, so that scripts see what they would see on etcd. */
 export class Notes {

@@ -41,7 +41,7 @@ export function* status(cli: Cli): Task<void> {
     }
   }
   printStatus(cli, found);
-  if (found.length > 0) for (const id of ['database-size', 'raft-index'] as const) cli.process.world.host?.notes.add(id);
+  if (found.length > 0) cli.process.world.host?.notes.add('database-size');
   if (hasFailed) throw new Failure(EXIT.error, '');
 }
 
