@@ -57,7 +57,7 @@ export function DecisionPicture({ situation }: { readonly situation: Situation }
   const words = decisionWords(useText().language);
   const { input, clusterSize } = situation;
   // The board's height in lines of text.
-  const lines = input.type === 'appendEntriesReply' ? 14 + 1.6 * clusterSize : 15;
+  const lines = input.type === 'appendEntriesReply' ? 14 + 1.7 * clusterSize : 15;
   return (
     <div
       className={styles.picture}

@@ -164,7 +164,7 @@ export const CREATE_EN = {
       elections: 'About 50 minutes: replicated state machines, elections with Figure 16, and log replication.',
       safety: 'About 50 minutes: log repair, the rules for voting and committing, and what survives a crash.',
       practice: 'About 50 minutes: snapshots, joint consensus, retries, reads, and Paxos.',
-      assignment: 'Generated questions, challenges and changed rules, graded automatically.',
+      assignment: 'A node’s decisions, generated questions, challenges and changed rules, graded automatically.',
       lab: 'The task sheet for implementing Figure 2.',
     },
     present: 'Present',

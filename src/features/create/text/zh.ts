@@ -155,7 +155,7 @@ export const CREATE_ZH: CreateWords = {
       elections: '约 50 分钟：复制状态机、选举（含图 16）和日志复制。',
       safety: '约 50 分钟：日志修复、投票与提交的规则，以及宕机后保留的状态。',
       practice: '约 50 分钟：快照、联合共识、重试、读请求和 Paxos。',
-      assignment: '自动生成的题目、挑战和规则修改题，自动评分。',
+      assignment: '节点的决定、自动生成的题目、挑战和规则修改题，自动评分。',
       lab: '实现图 2 的实验任务书。',
     },
     present: '演示',

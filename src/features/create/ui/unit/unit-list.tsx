@@ -1,4 +1,5 @@
 /** The built-in unit in Teach. */
+
 import type { ReactNode } from 'react';
 import { navigate } from '#page/route.ts';
 import { newWorkId } from '#page/work/store.ts';
@@ -10,7 +11,8 @@ import styles from '../create.module.css';
 import type { Lecture } from '../lecture/lecture.ts';
 import { deckOf } from '../lecture/lecture-parts.ts';
 import { editCopy } from '../lecture/open-lecture.ts';
-import { UNIT_LECTURES, unitAssignment, unitLecture } from './unit.ts';
+import { unitAssignment } from './assignment.ts';
+import { UNIT_LECTURES, unitLecture } from './unit.ts';
 
 /** A lecturer's copy has a seed of its own, so that students cannot try out their variants here. */
 const TRIAL_SEED = 2014;

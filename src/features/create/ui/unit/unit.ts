@@ -1,11 +1,4 @@
-/**
- * The built-in unit "Raft in two weeks". Its lectures and its task sheet are the files `NAME.LANGUAGE.md` in this folder.
- * There, `# TITLE` starts a slide, `@ TYPE ID` is another part, and lines that start with `>` are speaker notes.
- * The line under an experiment is its title, and `@ own ID` plays `runs/ID.raft`.
- */
-import { COURSE, RULE_CHANGES } from '#scenario';
 import type { Language } from '#view/text';
-import { CREATE_WORDS } from '../../text/index.ts';
 import { EMPTY_LECTURE, type Lecture, type Part } from '../lecture/lecture.ts';
 
 const FILES = import.meta.glob<string>(['./*.md', './runs/*.raft'], { query: '?raw', import: 'default', eager: true });
@@ -27,28 +20,4 @@ function readPart(section: string): Part {
 export function unitLecture(name: string, language: Language): Lecture | undefined {
   const [first, ...parts] = FILES[`./${name}.${language}.md`]?.split(/^(?=[#@] )/m).map(readPart) ?? [];
   return first?.type === 'slide' ? { ...EMPTY_LECTURE, title: first.title, text: first.text, notes: first.notes ?? '', parts } : undefined;
-}
-
-/** Returns the text of the assignment's file. Its questions are the same in both languages. */
-export function unitAssignment(language: Language, seed: number): string {
-  const generated = (question: string, count: number): object => ({ type: 'logs', question, nodes: 5, count });
-  const builtIn = (id: string): object => ({ type: 'lesson', source: COURSE.find((item) => item.id === id)?.text, points: 3 });
-  const changes = RULE_CHANGES.filter(({ id }) => ['retry-from-start', 'longer-log-wins', 'unanimous-election'].includes(id));
-  const items = [
-    builtIn('05-crash'),
-    builtIn('01-two-leaders'),
-    generated('repair', 1),
-    generated('possible', 2),
-    generated('electable', 3),
-    { ...generated('entry', 2), generator: 2 },
-    builtIn('05-lost-request'),
-    ...changes.map(({ id, en, zh, outcome }) => ({
-      type: 'change',
-      text: en[1],
-      zh: zh[1],
-      outcome,
-      link: `?layout=lab&tab=own-raft&exercise=${id}`,
-    })),
-  ];
-  return JSON.stringify({ format: 'flotilla-assignment', version: 2, ...CREATE_WORDS[language].create.unit.assignment, seed, items });
 }
