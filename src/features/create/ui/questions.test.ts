@@ -1,17 +1,19 @@
 /** Every question that Create offers has exactly one answer in the run, and it is the one that the explanation gives. */
+
 import { expect, test } from 'vitest';
 import { addCard, EXPLANATION, outlineOf, questionsOf, runLesson, type Suggestion, suggestionsAt, writeOutline } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { CREATE_EN } from '../text/en.ts';
 import { CREATE_ZH } from '../text/zh.ts';
 import { logOffersOf } from './log-questions.ts';
 import type { Offer } from './offer.ts';
-import { offerOf } from './run-questions.ts';
+import { decisionOffersOf, offerOf } from './run-questions.ts';
 import { challengeTemplate, logsTemplate } from './templates.ts';
 
 const EN = { create: CREATE_EN, language: 'en' };
 
 function played(source: string) {
-  const { run } = runLesson(source);
+  const { run } = runLesson(source, 'en', WITH_PROGRAMS);
   return run ?? expect.unreachable(source);
 }
 
@@ -25,7 +27,7 @@ function answerTo(source: string, frame: number, { question, explanation, answer
     { name: '', note: '', question, explanation: EXPLANATION },
     answerFrame,
   );
-  const lesson = runLesson(writeOutline(outline), language);
+  const lesson = runLesson(writeOutline(outline), language, WITH_PROGRAMS);
   expect([lesson.run?.misfits, lesson.run?.steps.at(-1)?.note]).toEqual([[], explanation]);
   const [asked] = lesson.ok ? questionsOf(lesson.run) : expect.unreachable(writeOutline(outline));
   return asked?.choices.filter(({ isRight }) => isRight).map(({ text, node }) => text || node) ?? [];
@@ -116,5 +118,15 @@ test.each([
   expect(offers.map((offer) => answerTo(source, 0, offer, language).length)).toEqual(offers.map(() => 1));
   expect(answerTo(source, 0, offers.find(({ kind }) => kind === 'possible') ?? expect.unreachable(), language)).toEqual([
     create.questions.yesNo[0],
+  ]);
+});
+
+test('on the paper’s algorithm, each node’s next decision can be asked', () => {
+  const source = STALE_CANDIDATE.replace('logs:', 'cluster:\n  algorithm: paper\nlogs:');
+  const offers = decisionOffersOf(EN, played(source).frames, 4);
+  expect(offers.map((offer) => `${offer.subject}: ${answerTo(source, 4, offer)}`).sort()).toEqual([
+    'Node 1: Term 2, become leader',
+    'Node 2: Deny, term 2',
+    'Node 3: Grant, term 2',
   ]);
 });
