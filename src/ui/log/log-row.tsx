@@ -7,7 +7,7 @@ import { lastIndexOf } from '#sim';
 import type { Lit, Role } from '#view/frame';
 import { isLit, roleOf, shownRole } from '#view/frame';
 import type { LogRow } from '#view/log';
-import { columnLeft, entryLabel } from '#view/log';
+import { columnLeft, entryLabel, lastOnDisk } from '#view/log';
 import { type Mark, marksOf } from '#view/step';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
@@ -130,7 +130,7 @@ function Name({ row, role, stale }: { readonly row: LogRow; readonly role: Role;
   const word = node.paused ? `${screen.role[role]}, ${screen.frozen}` : screen.role[role];
   const known = stale && !isAsking ? `${word}, ${stage.leader.stale}` : word;
   const name = members.length === 1 ? stage.log.row(node.id, known) : stage.log.rows(members, known);
-  const flags = stage.log.markers(Math.min(node.stable, row.last), node.commit, node.applied);
+  const flags = stage.log.markers(Math.min(lastOnDisk(node), row.last), node.commit, node.applied);
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
     // biome-ignore lint/a11y/useKeyWithClickEvents: nodes are selected by keyboard on the stage.

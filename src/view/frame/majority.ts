@@ -26,6 +26,7 @@ export function majorityOf(
   if (node.health !== 'up' || node.conf.voters.length === 0) return undefined;
   const before = nodeOf(previous?.nodes, node.id) ?? node;
   if (node.state === 'StateFollower') {
+    if (before.state === 'StateLeader') return finalCommitOf(event, before, node, broken);
     const hasLost = before.state !== node.state && event.type === 'deliver' && facts.some(({ type }) => type === 'VotesCounted');
     return hasLost ? votesOf(before, broken, event.flight.message.from) : undefined;
   }
@@ -45,6 +46,13 @@ export function majorityOf(
   const earlier = before.progress.filter(({ match }) => match >= index).map(({ id }) => id);
   const halves = countVoters(before.conf, [...holders, ...earlier, event.type === 'deliver' ? event.flight.message.from : 0], broken);
   return { of: 'copies', index, halves: decides(halves) ? halves : countVoters(node.conf, holders, broken) };
+}
+
+/** Returns the copies with which a leader has committed its own removal, if that is why it stepped down. */
+function finalCommitOf(event: Frame['event'], before: NodeView, node: NodeView, broken: readonly BreakId[]): Majority | undefined {
+  if (event.type !== 'deliver' || event.flight.message.type !== 'MsgAppResp' || node.commit <= before.commit) return undefined;
+  const holders = before.progress.filter(({ match }) => match >= node.commit).map(({ id }) => id);
+  return { of: 'copies', index: node.commit, halves: countVoters(before.conf, [...holders, event.flight.message.from], broken) };
 }
 
 /** `denier`: one more voter whose denial the node is counting now. */

@@ -140,3 +140,11 @@ test('different entries at one index do not make a majority', () => {
   expect(majorityStable(frame.nodes, conf)).toBe(1);
   expect(majorityStable(until(world, ({ nodes }) => nodes.some((node) => node.commit === 2)).nodes, conf)).toBe(2);
 });
+
+test('an entry that a lying disk has only cached is not shown as on disk', () => {
+  const { world, leader } = settledRun();
+  world.act({ type: 'lying-disk', node: leader, on: true });
+  world.act({ type: 'request', node: leader, op: put });
+  until(world, ({ nodes }) => nodes.every(({ stable }) => stable === 2));
+  for (const id of frameIds(world.head)) expect(cellsOf(world.head, id)).toMatchObject([{ stable: true }, { stable: id !== leader }]);
+});

@@ -51,10 +51,15 @@ export function entryGlyph(entry: Entry): EntryGlyph {
   return entry.data === undefined || entry.data.length === 0 ? 'empty' : 'none';
 }
 
+/** Returns the last index on the node's disk. After a sync that lied, this is less than the node believes. */
+export function lastOnDisk({ stable, durable }: NodeView): Index {
+  return durable.unsyncedOps > 0 ? Math.min(stable, durable.last.index) : stable;
+}
+
 function stateOf(node: NodeView, index: Index): EntryState {
   if (index <= node.applied) return 'applied';
   if (index <= node.commit) return 'committed';
-  return index <= node.stable ? 'stable' : 'unstable';
+  return index <= lastOnDisk(node) ? 'stable' : 'unstable';
 }
 
 /** The term of the entry that stood at `index` until this event, if something else, or nothing, stands there now. */
@@ -74,7 +79,7 @@ function cellOf(node: NodeView, before: NodeView | undefined, { column, index }:
   const arrived = before !== undefined && before !== node && was?.term !== entry.term;
   const fresh = arrived || (before !== undefined && before !== node && stateOf(before, index) !== state);
   const { term } = entry;
-  const stable = index <= node.stable;
+  const stable = index <= lastOnDisk(node);
   return { type: 'entry', column, index, term, entry, state, stable, glyph: entryGlyph(entry), struck, arrived, fresh };
 }
 
@@ -107,7 +112,8 @@ export function logRows(frame: Frame, previous: Frame | undefined, columns: read
 }
 
 /** Equal for nodes whose rows look the same: the end of the log stands for all of it, as Raft promises (log matching). */
-function looks({ term, vote, lead, durable, health, paused, stable, commit, applied, log }: NodeView): string {
+function looks(node: NodeView): string {
+  const { term, vote, lead, durable, health, paused, commit, applied, log } = node;
   const last = log.length > 0 ? log.buffer[log.length - 1]?.term : log.snapshot.term;
   // Votes are shown only during an election.
   return [
@@ -115,7 +121,7 @@ function looks({ term, vote, lead, durable, health, paused, stable, commit, appl
     durable.snapshot.index,
     health,
     paused,
-    stable,
+    lastOnDisk(node),
     commit,
     applied,
     log.snapshot.index,

@@ -3,6 +3,7 @@ import { type ClusterSetup, entryAt, lastIndexOf, type NodeView, type VirtualTim
 import { timerMillis } from '../frame/election.ts';
 import { roleOf } from '../frame/looks.ts';
 import { troubleWord } from '../inspector/trouble.ts';
+import { lastOnDisk } from '../log/rows.ts';
 import { entryText } from '../narrate/entry.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { TextLine } from './text-view.ts';
@@ -57,7 +58,8 @@ function timer(node: NodeView, now: VirtualTime, setup: ClusterSetup, words: Wor
   return [{ text: left === undefined ? words.noTimer : words.timer(left) }];
 }
 
-function logLine({ log, stable, commit, applied }: NodeView, text: Catalogue): TextLine {
+function logLine(node: NodeView, text: Catalogue): TextLine {
+  const { log, commit, applied } = node;
   const { textView: words, screen } = text;
   const last = lastIndexOf(log);
   const first = log.snapshot.index + 1;
@@ -68,7 +70,7 @@ function logLine({ log, stable, commit, applied }: NodeView, text: Catalogue): T
   for (let index = from; index <= last; index += 1) {
     const entry = entryAt(log, index);
     if (entry === undefined) continue;
-    const state = index <= applied ? 'applied' : index <= commit ? 'committed' : index <= stable ? 'stable' : 'unstable';
+    const state = index <= applied ? 'applied' : index <= commit ? 'committed' : index <= lastOnDisk(node) ? 'stable' : 'unstable';
     lines.push({ text: words.entry(index, entry.term, screen.log.state[state], entryText(text, entry)) });
   }
   return { text: words.log(log.length, last), lines };

@@ -27,10 +27,14 @@ export const CLIENTS: Topic = {
 
 /** The response to a read is left out if it is the headline already. */
 function responseText(context: Context, { result }: Clauses): string | undefined {
-  const { t, text } = context;
+  const { t, text, before, after, frame } = context;
   const served = result === undefined ? undefined : factOf(context, 'ReadServed')?.call;
   const call = answeredCalls(context).find((each) => each.call !== served);
-  return call?.result && t.answered(opText(text, call.op), resultText(text, call.op, call.result));
+  if (call?.result === undefined) return undefined;
+  // Only a split makes a region drop a request while it applies entries.
+  const hasApplied = frame.regions !== undefined && before !== undefined && after !== undefined && after.applied > before.applied;
+  const isSplitOff = hasApplied && !call.result.ok && call.result.reason === 'dropped';
+  return t.answered(opText(text, call.op), isSplitOff ? t.splitOff() : resultText(text, call.op, call.result));
 }
 
 /** A request that is in the log twice has come to be applied for the second time. */

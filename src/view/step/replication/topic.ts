@@ -77,7 +77,8 @@ function changedIndex(event: RunEvent): Index | undefined {
 
 function copyTallies({ frame, previous, setup }: MarkContext): readonly Mark[] {
   return frame.nodes.flatMap((node) => {
-    const majority = node.state === 'StateLeader' ? majorityOf(frame, previous, node, setup.brokenRules) : undefined;
+    const hasLed = node.state === 'StateLeader' || previous?.nodes[node.id - 1]?.state === 'StateLeader';
+    const majority = hasLed ? majorityOf(frame, previous, node, setup.brokenRules) : undefined;
     return majority?.of === 'copies' ? tally(node.id, majority) : [];
   });
 }

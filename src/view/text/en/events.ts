@@ -251,6 +251,7 @@ export const EVENTS_EN = {
       `${ref.Node(by)} no longer has a replica of region ${region} (RegionNotFound), so the client looked up the region again.`,
   },
   redirectedSo: () => 'The rejected request had no effect.',
+  splitOff: () => 'rejected, because a split moved the key',
   answered: (what: string, result: string) => `The client receives the response to ${what}: ${result}.`,
 
   crash: (node: NodeId) => `${ref.Node(node)} crashes.`,

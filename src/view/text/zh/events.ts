@@ -199,6 +199,7 @@ const REQUESTS = {
     'region-not-found': (region, by) => `${ref.node(by)} 上已没有 Region ${region} 的副本（RegionNotFound），客户端重新查询了它的位置。`,
   },
   redirectedSo: () => '被拒绝的请求没有生效。',
+  splitOff: () => '被拒绝，因为分裂已把该键移走',
   answered: (what, result) => `客户端收到 ${what} 的响应：${result}。`,
 } satisfies Partial<Events>;
 
