@@ -50,6 +50,7 @@ const BUILD_CASES: readonly (readonly [query: string, passage: Passage])[] = [
   ['?view=cluster&layout=debug', { ...LEADER_CRASH, to: undefined }],
   ['?layout=lab', TWENTY_FIVE],
   ['?layout=lab', FIFTY],
+  ['?layout=lab', { ...FIFTY, to: 900 }],
   ['?view=regions&layout=learn', await manyRegions()],
 ];
 
