@@ -10,7 +10,6 @@ const typed = (line: string) => () => startedLab().type(1, line).notes;
 
 const CASES: Record<NoteId, () => string> = {
   'in-memory': typed('etcd'),
-  'raft-index': typed('etcdctl endpoint status'),
   'late-votes': () => startedLab({ asyncStorageWrites: true }).type(1, 'etcd').notes,
   'strict-recovery': () => {
     const lab = startedLab();
