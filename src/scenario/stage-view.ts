@@ -1,7 +1,7 @@
 /** The main view of the stage, as scenario files and links name it. */
 import { type ClusterSetup, LIMITS } from '#sim';
 
-const FIGURE_VIEWS = ['figure-1', 'figure-2', 'figure-3', 'figure-4', 'figure-5'] as const;
+export const FIGURE_VIEWS = ['figure-1', 'figure-2', 'figure-3', 'figure-4', 'figure-5'] as const;
 
 /** Part of the file and link formats: names are only ever added. */
 export const VIEW_NAMES = ['cluster', 'logs', 'space-time', 'etcd', 'regions', 'inside', 'disk', ...FIGURE_VIEWS] as const;

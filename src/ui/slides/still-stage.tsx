@@ -1,7 +1,7 @@
 /** The stage at one scene, in a session of its own, for a handout or the speaker window. A page shows one at a time. */
 
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
-import { type CourseRun, decisionWords, type LessonStep, type Place, restOf, type Scenario, situationText } from '#scenario';
+import { type CourseRun, decisionWords, FIGURE_VIEWS, type LessonStep, type Place, restOf, type Scenario, situationText } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { stampOf } from '#view/rulebook';
@@ -79,7 +79,9 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
   useEffect(() => {
     if (onPicture === undefined || box.current === null) return undefined;
     const stamp = stampOf(text, scenario.cluster.brokenRules);
-    return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? stagePicture(text.screen.stage.label, stamp) : undefined, description));
+    return whenDrawn(box.current, (isDrawn) =>
+      onPicture(isDrawn ? stagePicture(text.screen.stage.label, stamp) : undefined, figureText(box.current) + description),
+    );
   }, [onPicture, text, scenario, description]);
   return (
     <div ref={box} className={styles.still} inert>
@@ -88,6 +90,12 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
       </SlideContext>
     </div>
   );
+}
+
+/** A figure of the paper describes itself, or consists of text. Any other view adds nothing. */
+function figureText(stage: HTMLElement | null): string {
+  const figure = stage?.querySelector<HTMLElement>(FIGURE_VIEWS.map((name) => `[data-view="${name}"] [data-part="main-view"]`).join());
+  return figure ? `${figure.querySelector('div[role="img"]')?.getAttribute('aria-label') ?? figure.innerText}\n` : '';
 }
 
 function usePictureText(withLogs: boolean): string {
