@@ -148,7 +148,7 @@ test('in the inset, messages show their payload without their name, and a node a
   await expect(page.getByRole('tooltip')).toContainText('term 1');
   await cluster.node(2).click();
   await expect(cluster.node(2)).toHaveAttribute('aria-pressed', 'true');
-  await cluster.node(2).press('Enter');
+  await page.keyboard.press('Tab');
   await cluster.node(2).press('ArrowRight');
   await expect(cluster.node(3)).toBeFocused();
   await cluster.node(4).click({ button: 'right' });
