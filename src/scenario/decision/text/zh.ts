@@ -108,7 +108,7 @@ export const DECISION_ZH: DecisionWords = {
     appendEntries: (from) => `来自节点 ${from} 的 AppendEntries`,
     appendEntriesReply: (from) => `节点 ${from} 回复了你的 AppendEntries`,
     timeout: '你的选举计时器超时了',
-    restart: '你崩溃了，现在重启',
+    restart: '你宕机了，现在重启',
   },
   yourRequest: (fields) => `你发出的请求：${fields}`,
   entryCount: (count) => (count === 0 ? '没有条目' : `${count}\u00a0个条目`),
