@@ -8,8 +8,8 @@ export function unpaintedMessages(page: Page, flights: readonly Flight[]): Promi
   return page.evaluate((messages) => {
     // A large cluster draws dots and bands on a canvas.
     if (document.querySelector('[data-part="ring"] canvas[role="img"]')) return [];
-    // The Inside view has no ring.
-    if (document.querySelector('[data-part="stage"][data-view="inside"]')) return [];
+    // The Inside view and the figures have no ring.
+    if (document.querySelector('[data-part="stage"]:is([data-view="inside"], [data-view^="figure"])')) return [];
     const opacityOf = (element) => (element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement));
     const faultOf = (id) => {
       const shapes = [...document.querySelectorAll(`[data-message="${id}"] path`)];

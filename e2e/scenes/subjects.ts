@@ -56,7 +56,7 @@ export function subjectsOf(run: FileRun, scene: LessonStep, at: number, hidesLog
 export function hiddenSubjects(page: Page, subjects: readonly Subject[]): Promise<string[]> {
   return page.evaluate((wanted) => {
     const isInSight = (element) => {
-      const isNode = element.matches('[data-mark="node"]');
+      const isNode = element.matches('[data-mark="node"], g[data-figure-node]');
       // A node's box includes its words, so its halo is measured instead. Of wrapped text, the first line is measured.
       const { left, top, width, height } = (isNode ? element.firstElementChild : element).getClientRects()[0] ?? new DOMRect();
       const hitAt = (x, y) => document.elementsFromPoint(left + width * x, top + height * y);
