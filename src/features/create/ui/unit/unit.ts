@@ -1,3 +1,9 @@
+/**
+ * The built-in unit "Raft in two weeks". Its lectures and its task sheet are the files `NAME.LANGUAGE.md` in this folder.
+ * There, `# TITLE` starts a slide, `@ TYPE ID` is another part, and lines that start with `>` are speaker notes.
+ * The line under an experiment is its title, and `@ own ID` plays `runs/ID.raft`.
+ * A question in a run may have an empty scene of its own, so that the scene before it keeps its marks and its picture in the handout.
+ */
 import type { Language } from '#view/text';
 import { EMPTY_LECTURE, type Lecture, type Part } from '../lecture/lecture.ts';
 
