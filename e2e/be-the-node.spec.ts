@@ -15,7 +15,7 @@ test('a correct first try sends the reply, and Learn ticks its kind', { tag: '@d
   await button(page, 'Raise term').click();
   await expect(page.locator('[data-mark="node"]')).toHaveCount(0);
   await button(page, 'Grant').click();
-  await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for nobody else in term 3');
+  await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for no other node in term 3');
   await expect(page.locator('[data-message][data-status="flying"][data-arrived="false"]')).toHaveCount(1);
   await page.goBack();
   await expect(page.locator('[data-mastered="true"]')).toHaveText(['Grant a vote']);

@@ -71,7 +71,7 @@ test('the table lists the values of each page parameter', () => {
   expect(values('view')).toEqual(VIEW_NAMES);
   expect(values('names')).toEqual(MESSAGE_NAMINGS);
   expect(values('layout')).toEqual(matchesIn('src/ui/state/layout.ts', /const LAYOUTS = \[(.*)\]/g)[0]?.match(/\w+/g));
-  const lessons = values('lesson').filter((id) => !id.startsWith('practice/'));
+  const lessons = values('lesson').filter((id) => !/^(?:practice|decide)\/\d+$/.test(id));
   expect(COURSE.map(({ kind, id }) => `${kind}/${id}`)).toEqual(expect.arrayContaining(lessons));
 });
 

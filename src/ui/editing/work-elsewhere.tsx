@@ -5,13 +5,15 @@ import { Button } from '../controls/button.tsx';
 
 interface WorkElsewhereProps {
   readonly isStored: boolean;
-  readonly words: { readonly message: string; readonly startNew: string };
+  readonly message: string;
+  /** The label of the button that starts new work. */
+  readonly startLabel: string;
   /** The editor. */
   readonly children: ReactNode;
 }
 
 /** Replaces the editor with an explanation if the address came from outside. New work is not stored until its first edit. */
-export function WorkElsewhere({ isStored, words, children }: WorkElsewhereProps): ReactNode {
+export function WorkElsewhere({ isStored, message, startLabel, children }: WorkElsewhereProps): ReactNode {
   const {
     screen,
     parameters: { id },
@@ -20,9 +22,9 @@ export function WorkElsewhere({ isStored, words, children }: WorkElsewhereProps)
   if (isStored || isChosen || id === undefined) return children;
   return (
     <>
-      <p role="alert">{words.message}</p>
+      <p role="alert">{message}</p>
       <p>
-        <Button onClick={() => navigate({ screen, parameters: { id } })}>{words.startNew}</Button>
+        <Button onClick={() => navigate({ screen, parameters: { id } })}>{startLabel}</Button>
       </p>
     </>
   );

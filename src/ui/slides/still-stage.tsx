@@ -1,7 +1,17 @@
 /** The stage at one scene, in a session of its own, for a handout or the speaker window. A page shows one at a time. */
 
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
-import { type CourseRun, decisionWords, FIGURE_VIEWS, type LessonStep, type Place, restOf, type Scenario, situationText } from '#scenario';
+import {
+  type CourseRun,
+  type Decision,
+  decisionWords,
+  FIGURE_VIEWS,
+  type LessonStep,
+  type Place,
+  restOf,
+  type Scenario,
+  situationText,
+} from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { stampOf } from '#view/rulebook';
@@ -27,11 +37,14 @@ export interface Still {
   /** The details that the lesson has not explained yet. */
   readonly hidden: readonly string[];
   readonly layout: SlideLayout;
+  /** Replaces the stage: the question is open, or its scene has nothing else to show. */
+  readonly decision?: Decision | undefined;
 }
 
 export function lessonStill({ scenario, steps, file }: CourseRun, place: Place): Still {
   const step = steps[place.step] ?? (steps.at(-1) as LessonStep);
-  return { scenario, frame: restOf(steps, place), step, hidden: file.course.hide ?? [], layout: slideLayoutOf(steps, step) };
+  const decision = place.hasActed || !(step.name || step.note) ? step.question?.decision : undefined;
+  return { scenario, decision, frame: restOf(steps, place), step, hidden: file.course.hide ?? [], layout: slideLayoutOf(steps, step) };
 }
 
 interface StillStageProps {
@@ -65,7 +78,7 @@ export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
   );
 }
 
-function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillStageProps): ReactNode {
+function Scene({ still: { scenario, step, hidden, layout, decision }, onPicture }: StillStageProps): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   useEffect(speakToRoom, []);
@@ -74,7 +87,7 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
   useAsking(step.question !== undefined);
   useStepView(step, true, false);
   const stageText = usePictureText(!hidden.includes('logs'));
-  const decision = step.question?.decision;
+
   const description = decision ? situationText(decisionWords(text.language), decision) : stageText;
   useEffect(() => {
     if (onPicture === undefined || box.current === null) return undefined;
@@ -85,9 +98,7 @@ function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillSt
   }, [onPicture, text, scenario, description]);
   return (
     <div ref={box} className={styles.still} inert>
-      <SlideContext value={layout}>
-        {step.question?.decision ? <DecisionPicture situation={step.question.decision} /> : <Stage withLogs={true} />}
-      </SlideContext>
+      <SlideContext value={layout}>{decision ? <DecisionPicture situation={decision} /> : <Stage withLogs={true} />}</SlideContext>
     </div>
   );
 }

@@ -48,7 +48,8 @@ export function coneVeils(plan: SpaceTimePlan, cone: Cone, from: number, to: num
   for (const [lane, frame] of extremes(plan, [...cone.past, cone.from], (a, b) => b > a)) begins[lane] = place(frame);
   for (const [lane, frame] of extremes(plan, [...cone.future, ...cone.to], (a, b) => b < a)) ends[lane] = place(frame);
   const half = (plan.across - gutterOf(plan.down)) / Math.max(1, lanes) / 2;
-  return begins.flatMap((begin, lane) => {
+  // A node that is added later in the run has events, but no lane yet.
+  return begins.slice(0, lanes).flatMap((begin, lane) => {
     const [a, b] = [Math.max(from, begin), Math.min(to, ends[lane] as number)];
     const across = laneCentre(plan, lane);
     return b <= a ? [] : [filled(box(pen, [a, b], [across - half, across + half]), 'surface', { opacity: 0.72 })];

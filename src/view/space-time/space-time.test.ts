@@ -359,6 +359,8 @@ test('a cone fades what is concurrent, and nothing of its own past and future', 
   );
   expect(parts[elected?.number ?? 0]).toBe('concurrent');
   expect(coneVeils(plan, cone, 0, axisLength(plan.axis)).length).toBeGreaterThan(3);
+  const withoutLanes = { ...plan, choice: { nodes: [], folded: [] } };
+  expect(coneVeils(withoutLanes, { ...cone, to: [], future: new Set() }, 0, 100), 'nodes without a lane get no veil').toEqual([]);
 });
 
 test('a path is drawn through its events, and told by where it leaves a machine', () => {

@@ -68,7 +68,7 @@ export function HomeworkScreen(): ReactNode {
         {restored !== '' && <p role="status">{restored}</p>}
         <Reading />
         {view === 'compose' && (
-          <WorkElsewhere isStored={stored.hasDraft(draftId(route))} words={words.elsewhere}>
+          <WorkElsewhere isStored={stored.hasDraft(draftId(route))} message={words.elsewhere.message} startLabel={words.elsewhere.startNew}>
             <Compose key={draftId(route)} />
           </WorkElsewhere>
         )}

@@ -42,7 +42,7 @@ const followCommit: Rule = (v) =>
 
 const RULES: Readonly<Record<DecisionKind, Rule>> = {
   grant: (v) =>
-    `Grant: you have voted for nobody else in term ${v.sentTerm}, and node ${v.from}’s log is at least as up-to-date (${comparison(v)}).`,
+    `Grant: you have voted for no other node in term ${v.sentTerm}, and node ${v.from}’s log is at least as up-to-date (${comparison(v)}).`,
   'grant-shorter': (v) =>
     `Grant: node ${v.from}’s log is shorter but more up-to-date, because ${comparison(v)}. Length counts only if the last terms are equal.`,
   'deny-old-term': (v) => `Deny: the request is for term ${v.sentTerm}, and you are already in term ${v.before.term}.`,
@@ -162,7 +162,7 @@ export const DECISION_EN = {
   logIs: (list: string): string => (list === '' ? 'Your log is empty.' : `Your log has ${list}.`),
   progress: (node: number, match: number, next: number): string => `Node ${node}: matchIndex ${match}, nextIndex ${next}.`,
   rows: { index: 'index', request: 'request', sent: 'you sent', log: 'your log', empty: 'empty', previous: 'prev', last: 'last' },
-  node: (node: number): string => (node === 0 ? 'nobody' : `node ${node}`),
+  node: (node: number): string => (node === 0 ? 'none' : `node ${node}`),
   roles: { follower: 'follower', candidate: 'candidate', leader: 'leader' },
   parts: {
     accepts: 'reply',

@@ -86,7 +86,7 @@ export const DECISION_ZH: DecisionWords = {
   sentences: (all) => all.join(''),
   titles: { voter: '扮演节点：投票者', follower: '扮演节点：跟随者', leader: '扮演节点：领导者' },
   about: {
-    voter: '同意或拒绝投票，并在崩溃后重启。',
+    voter: '同意或拒绝投票，并在宕机后重启。',
     follower: '接受或拒绝条目，并修复自己的日志。',
     leader: '赢得选举，跟踪跟随者的进度，并提交条目。',
   },

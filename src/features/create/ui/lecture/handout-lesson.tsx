@@ -1,7 +1,19 @@
 /** A lesson in the handout: each scene with its picture, its note, its question, and the link to its step. */
+
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import { answersOf, type CourseRun, encodeLink, type LessonStep, ownLessonId, PRESETS, placeAt, type Question } from '#scenario';
+import {
+  answersOf,
+  type CourseRun,
+  type Decision,
+  encodeLink,
+  type LessonStep,
+  ownLessonId,
+  PRESETS,
+  placeAt,
+  type Question,
+} from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
+import { DecisionBoard } from '#ui/kit/decision.ts';
 import { useCourseRun } from '#ui/kit/lesson.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
 import { lessonStill, type Still, StillStage } from '#ui/kit/slides.ts';
@@ -55,7 +67,16 @@ export function HandoutLesson({ source, partFragment, position, hasAnswers, onDo
         const shown = revealsAnswer ? { ...step, name: '', note: '' } : step;
         const codeFragment = at === 0 ? (partFragment ?? each.fragment) : undefined;
         // biome-ignore lint/suspicious/noArrayIndexKey: a scene has no identity but its place.
-        return <Scene key={at} {...each} step={shown} codeFragment={codeFragment} hasAnswers={hasAnswers} />;
+        return (
+          <Scene
+            key={at}
+            {...each}
+            decision={lessonStill(run, placeAt(at)).decision ? undefined : step.question?.decision}
+            step={shown}
+            codeFragment={codeFragment}
+            hasAnswers={hasAnswers}
+          />
+        );
       })}
       {still !== undefined && (
         <div className={paper.easel}>
@@ -67,13 +88,15 @@ export function HandoutLesson({ source, partFragment, position, hasAnswers, onDo
 }
 
 interface SceneProps extends Drawn {
+  /** The question's decision, unless the picture shows it. */
+  readonly decision: Decision | undefined;
   readonly step: LessonStep;
   /** The link of the part's QR code, which stands at its first scene. */
   readonly codeFragment: string | undefined;
   readonly hasAnswers: boolean;
 }
 
-function Scene({ step, picture, description, fragment, codeFragment, hasAnswers }: SceneProps): ReactNode {
+function Scene({ step, decision, picture, description, fragment, codeFragment, hasAnswers }: SceneProps): ReactNode {
   const { handout: words } = useWords(CREATE_WORDS).create.lecture;
   return (
     <div className={paper.scene}>
@@ -90,6 +113,7 @@ function Scene({ step, picture, description, fragment, codeFragment, hasAnswers 
         {step.you !== undefined && <p>{words.command(step.you.text)}</p>}
         {codeFragment !== undefined && <LinkWithCode fragment={codeFragment} label={words.openPart} />}
       </div>
+      {decision !== undefined && <DecisionBoard situation={decision} />}
       {step.question !== undefined && <PrintedQuestion question={step.question} hasAnswer={hasAnswers} />}
     </div>
   );

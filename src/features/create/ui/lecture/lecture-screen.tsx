@@ -44,12 +44,16 @@ export function LectureScreen(): ReactNode {
   const lecture: Lecture | LectureProblem | Damage =
     Object(data).problem ?? given ?? store.read(LECTURE, LECTURE_PREFIX + id) ?? EMPTY_LECTURE;
   return (
-    <ScreenPage label={create.lecture.label}>
+    <ScreenPage label={create.lecture.label} className={styles.lecturePage}>
       <div className={styles.teach}>
         {!isLecture(lecture) ? (
           <Refusal problem={lecture} />
         ) : (
-          <WorkElsewhere isStored={lecture !== EMPTY_LECTURE} words={create.lecture.elsewhere}>
+          <WorkElsewhere
+            isStored={lecture !== EMPTY_LECTURE}
+            message={create.lecture.elsewhere.message}
+            startLabel={create.lecture.elsewhere.startNew}
+          >
             <OpenLecture key={payload ?? unit ?? id} lecture={lecture} parameters={parameters} />
           </WorkElsewhere>
         )}
