@@ -1,5 +1,5 @@
 /** A student decides for a node: in a round, on a slide, and as homework. */
-import { lessonArea, pick } from './support/authoring.ts';
+import { authorElectionLesson, ELECTION_LESSON, lessonArea, pick } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
@@ -88,4 +88,15 @@ test('Practice offers one generated question after another', async ({ page }) =>
   await expect(page.getByRole('radio').first()).toBeDisabled();
   await button(page, 'Another question').click();
   await expect(page.getByRole('radio').first()).toBeEnabled();
+});
+
+test('Present asks the questions of the draft that is open in Create', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await authorElectionLesson(page);
+  await button(page, 'Present').click();
+  const slide = page.getByRole('region', { name: 'Presentation' });
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(slide).toContainText(ELECTION_LESSON.questions[0].text, { timeout: 2_000 });
+  }).toPass({ timeout: 20_000 });
 });

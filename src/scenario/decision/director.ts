@@ -29,12 +29,13 @@ export const ROUND_CLUSTER: ClusterSetup = {
   reorder: true,
 };
 
-/** The nodes that a sender's requests reach. Its other requests are lost, and every reply arrives. */
+/** The nodes that a sender's requests reach. Its other requests are lost. */
 interface Reach {
   readonly votes?: readonly NodeId[];
   readonly entries?: readonly NodeId[];
   /** The request to this node is held until `release`. */
   readonly late?: NodeId;
+  readonly losesReplies?: true;
 }
 
 export class Director {
@@ -144,10 +145,10 @@ export class Director {
   }
 
   /** Runs until no message or disk write is pending. Requests that were sent up to the frame `admitted` arrive, and later heartbeats are lost. */
-  #settle(sender: NodeId, { votes = [], entries = [], late }: Reach, admitted = 0): void {
+  #settle(sender: NodeId, { votes = [], entries = [], late, losesReplies }: Reach, admitted = 0): void {
     for (;;) {
       for (const { id, message, sentIn } of this.#flying()) {
-        if (message.type.endsWith('Resp') || sentIn <= admitted) continue;
+        if ((message.type.endsWith('Resp') && !losesReplies) || sentIn <= admitted) continue;
         const isWanted = message.from === sender && this.frames[sentIn]?.event.type !== 'timer';
         if (isWanted && message.to === late) this.#act({ type: 'hold', message: id });
         else if (!isWanted || !(message.type === 'MsgVote' ? votes : entries).includes(message.to))

@@ -138,7 +138,7 @@ const LEADER: readonly Episode[] = [
     kinds: ['lower-next', 'wait-for-own-term'],
     play(run, you, a, b) {
       run.lead(a);
-      run.write(a, { entries: [you] });
+      run.write(a, { entries: [you], losesReplies: true });
       run.campaign(you, { votes: [b], entries: [b] });
       run.write(you, { entries: [b] });
     },
@@ -156,7 +156,7 @@ const LEADER: readonly Episode[] = [
     kinds: ['wait-for-own-term'],
     play(run, you, a, b) {
       run.lead(a);
-      run.write(a, { entries: [you, b] }, oneOrTwo(run));
+      run.write(a, { entries: [you, b], losesReplies: true }, oneOrTwo(run));
       run.campaign(you, { votes: [a, b], entries: [a, b] });
     },
   },

@@ -9,7 +9,7 @@ import { LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.ts
 function lastIndexOf({ state, input }: Situation): number {
   const args = 'args' in input ? input.args : undefined;
   const named = args === undefined ? 0 : 'entries' in args ? args.prevLogIndex + args.entries.length : args.lastLogIndex;
-  return Math.max(1, named, state.entries.length);
+  return Math.max(named, state.entries.length);
 }
 
 export function DecisionBoard({
@@ -20,7 +20,8 @@ export function DecisionBoard({
   const words = decisionWords(useText().language);
   const [who, details] = stateLines(words, situation);
   const [title, ...fields] = inputLines(words, situation);
-  const indexes = Array.from({ length: lastIndexOf(situation) }, (_, at) => at + 1);
+  const lastIndex = lastIndexOf(situation);
+  const indexes = Array.from({ length: Math.max(1, lastIndex) }, (_, at) => at + 1);
   return (
     <div
       className={styles.board}
@@ -38,12 +39,14 @@ export function DecisionBoard({
         ))}
       </p>
       <div className={styles.rows}>
-        <div className={styles.row} aria-hidden="true">
-          <small>{words.rows.index}</small>
-          {indexes.map((index) => (
-            <small key={index}>{index}</small>
-          ))}
-        </div>
+        {lastIndex > 0 && (
+          <div className={styles.row} aria-hidden="true">
+            <small>{words.rows.index}</small>
+            {indexes.map((index) => (
+              <small key={index}>{index}</small>
+            ))}
+          </div>
+        )}
         <RequestRow situation={situation} action={action} {...rest} />
         <LogRow situation={situation} action={action} {...rest} />
         {situation.input.type === 'appendEntriesReply' && <ProgressRows situation={situation} />}

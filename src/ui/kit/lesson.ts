@@ -5,4 +5,4 @@ export { openLessonSource } from '../lesson/open-source.ts';
 export { reach, stepReached } from '../lesson/progress.ts';
 export { nextTitleOf, titleOf } from '../lesson/titles.ts';
 export { forgetLeftLesson, leaveLesson, type OpenLesson, openLesson, useLesson } from '../state/open-lesson.ts';
-export { draftHistory, playableDraft, type UndoHistory } from '../state/playable-draft.ts';
+export { draftHistory, draftPreview, playableDraft, type UndoHistory } from '../state/playable-draft.ts';

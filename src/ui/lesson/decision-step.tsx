@@ -28,7 +28,8 @@ export function DecisionStep({ run, step, question, onGoOn }: DecisionStepProps)
         question={text}
         place={run.of.kind === 'decide' ? words.place(all.indexOf(question) + 1, all.length) : ''}
         onTry={(isRight) => {
-          keepFirstTry(run.of, step, decision.kind, isRight);
+          const isFirstOfKind = all.find((each) => each.decision?.kind === decision.kind) === question;
+          keepFirstTry(run.of, step, isRight, isRight && isFirstOfKind ? decision.kind : undefined);
           if (isRight) onGoOn(choices.find((choice) => choice.isRight));
         }}
         onContinue={() => onGoOn()}

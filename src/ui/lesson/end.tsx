@@ -31,7 +31,12 @@ export function End({ run }: { readonly run: OpenRun }) {
   const isComplete = file.course.goal !== undefined || of.source !== undefined || of.kind === 'decide' || of.kind === 'harm';
   const answers = steps.flatMap(({ question }, i) => (question === undefined ? [] : [answerKept(of, i)]));
   const score = answers.length === 0 ? '' : words.score(answers.filter((answer) => answer === 'right').length, answers.length);
-  const said = isComplete ? score : words.explained;
+  const missed = steps.flatMap(({ question }, i) =>
+    question?.decision && answerKept(of, i) === 'guessed' ? round.kinds[question.decision.kind] : [],
+  );
+  const said = isComplete
+    ? round.sentences([score, ...(missed.length === 0 ? [] : [round.missed([...new Set(missed)])])])
+    : words.explained;
   return (
     <>
       <div className={styles.said}>

@@ -63,15 +63,15 @@ export function answerKept(of: CourseId, step: number): Answer | undefined {
   return ANSWERS[progressIn(of)[`${of.id}/${step}`] ?? DONE];
 }
 
-/** Stores the result of a decision, unless it has been tried before. */
-export function keepFirstTry(of: CourseId, step: number, kind: DecisionKind, isRight: boolean): void {
+/** Stores the result of a decision, unless it has been tried before. `mastered`: the kind to tick in Learn. */
+export function keepFirstTry(of: CourseId, step: number, isRight: boolean, mastered: DecisionKind | undefined): void {
   if (answerKept(of, step) !== undefined) return;
   record(of, `${of.id}/${step}`, ANSWERS.indexOf(isRight ? 'right' : 'guessed'));
   if (of.kind === 'decide')
     course.update((progress) => ({
       ...progress,
       decide: Math.max(progress.decide ?? 0, Number(of.id)),
-      ...(isRight && { [`decision/${kind}`]: 1 }),
+      ...(mastered && { [`decision/${mastered}`]: 1 }),
     }));
 }
 

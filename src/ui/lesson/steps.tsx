@@ -48,13 +48,14 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   const isCorrecting = asked !== undefined && place.guess?.isRight === false;
   const question = isCorrecting ? undefined : nextQuestion;
   const wanted = isCorrecting ? undefined : nextCommand;
-  const decision = question?.decision;
+
   const isGraded = of.host?.onAnswer !== undefined;
-  useDeciding(decision !== undefined);
+  useDeciding(question?.decision !== undefined);
   useStepView(step, isHere);
   usePoints(wanted !== undefined && 'node' in wanted ? [wanted.node] : step?.points);
   useGuess(place.guess?.node || undefined);
-  const isPointing = useIsPointing();
+  // A rule needs more than its reading time, so rounds and their mistakes always wait.
+  const isPointing = useIsPointing() && of.kind !== 'decide' && of.kind !== 'harm';
   const [isStaying, setStaying] = useState(false);
   const goesOnAlone = isPointing && !isStaying && !isCorrecting && isHere && wanted === undefined && shown < steps.length - 1;
   // Of an exercise only its answer is said, and the next one can be asked for.
@@ -83,7 +84,7 @@ export function Steps({ run }: { readonly run: OpenRun }) {
             onAgain={taking.again}
             onStay={() => setStaying(true)}
           />
-          {decision !== undefined && isGraded && <DecisionBoard situation={decision} />}
+          {question?.decision !== undefined && isGraded && <DecisionBoard situation={question.decision} />}
           {question?.decision !== undefined && !isGraded ? (
             <DecisionStep run={run} step={shown} question={question} onGoOn={goOn} />
           ) : (

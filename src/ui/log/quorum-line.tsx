@@ -5,13 +5,16 @@
  */
 
 import type { ReactNode } from 'react';
+import { useContext } from 'react';
 import type { Index } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { columnLeft, columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
 import { TextButton } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
+import { SlideContext } from '../state/slide.ts';
 import { askWhyNot, useHasKnownRules } from '../why/asking.ts';
 import styles from './log-grid.module.css';
 
@@ -24,11 +27,12 @@ interface QuorumLineProps {
 }
 
 /** Upper bounds for the width of the label, and of the label with the "Why not committed?" link. */
-const LABEL_WIDTH = { alone: 136, withLink: 290 };
+const LABEL_WIDTH = { alone: 136, withLink: 290, arrow: 18 };
 
 export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   const { stage, views } = useFirstPageText();
   const { index, commit, canAsk } = useMajority(frame);
+  const isSlide = useContext(SlideContext) !== undefined;
   const leader = leaderOf(frame);
   if (commit >= index) return null;
   const endOf = (last: number) => columnLeft(geometry, columnOf(axis, last) + 1) - 2;
@@ -38,10 +42,10 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   }
   const at = endOf(index);
   if (columnOf(axis, index) < 0 || at - view.left < geometry.names || at > view.left + view.width) return null;
-  const hasLink = canAsk && view.width > LABEL_WIDTH.withLink;
+  const hasLink = canAsk && !isSlide && view.width > LABEL_WIDTH.withLink;
   const needed = hasLink ? LABEL_WIDTH.withLink : LABEL_WIDTH.alone;
   const fitsBefore = at - view.left > needed;
-  const fitsAfter = view.left + view.width - at > needed;
+  const fitsAfter = view.left + view.width - at > needed + LABEL_WIDTH.arrow;
   const place = fitsBefore ? { right: `calc(100% - ${at - 4}px)` } : { left: fitsAfter ? at + 6 : view.left + 4 };
   return (
     <>
@@ -53,6 +57,8 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
         data-majority={index}
       />
       <span className={styles.majorityWord} style={place}>
+        {/* After the line, the label stands under entries that it does not describe. */}
+        {!fitsBefore && fitsAfter && <Icon path="M18 10H2M8 4l-6 6 6 6" size={14} />}
         {view.width > LABEL_WIDTH.alone && views.logs.majority}
         {hasLink && <WhyNotCommitted frame={frame} index={index} commit={commit} />}
       </span>

@@ -11,3 +11,6 @@ export interface UndoHistory {
 
 /** The history of the draft that is open in Create. It takes the place of the session's. */
 export const draftHistory: { current: UndoHistory | null } = { current: null };
+
+/** Opens the draft as a lesson. Set while it has questions, which Present shows only for an open lesson. */
+export const draftPreview: { current: (() => void) | null } = { current: null };

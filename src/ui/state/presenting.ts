@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import { currentRoute, LAB, navigate, onRouteChange, useRoute } from '#page/route.ts';
 import { attempt, attemptNow } from '#session';
+import { draftPreview } from './playable-draft.ts';
 
 const SCREEN = 'present';
 
@@ -21,6 +22,7 @@ export function useFullScreenRefused(): boolean {
 
 /** Presents the run of the open screen. The parameter `from` names that screen, and ending the presentation returns to it. */
 export function present(): void {
+  draftPreview.current?.();
   const { screen, parameters, data } = currentRoute();
   if (screen !== SCREEN) navigate({ screen: SCREEN, parameters: screen === LAB.screen ? {} : { ...parameters, from: screen }, data });
   enterFullScreen();

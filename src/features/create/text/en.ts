@@ -89,6 +89,7 @@ export const CREATE_EN = {
     },
     breaksRule: 'Breaks a rule of Raft on purpose.',
     add: 'Add a part',
+    correctFirst: (part: number) => `Correct or remove part ${part} to present or share this lecture.`,
     addSlide: 'Add a slide',
     newSlide: 'New slide',
     titleSlide: 'Title slide',
@@ -207,12 +208,15 @@ export const CREATE_EN = {
     label: 'Questions about this step',
     waiting: 'Pause the run to see the questions that it can answer.',
     another: (subject: string) => `Ask about another ${subject}`,
-    subjects: { vote: 'vote', committed: 'entry', fate: 'entry’s future', log: 'log', decision: 'log' } as Readonly<Record<string, string>>,
+    subjects: { vote: 'vote', committed: 'entry', fate: 'entry’s future', log: 'log', decision: 'node' } as Readonly<
+      Record<string, string>
+    >,
     node: (node: number) => `Node ${node}`,
     entry: (index: number, term: number) => `Entry ${index}, term ${term}`,
     /** When a kind of question is offered. */
     missing: {
-      decision: 'To let students decide for a node, use the paper’s algorithm and pause before a message arrives.',
+      decision:
+        'To let students decide for a node, write “algorithm: paper” under “cluster:” in the lesson’s text, and pause before a message arrives.',
       winner: 'To ask who wins, pause before an election.',
       vote: 'To ask about a vote, pause while a node is a candidate.',
       committed: 'To ask about an entry, write a value first.',

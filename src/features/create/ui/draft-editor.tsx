@@ -11,7 +11,7 @@ import type { Finding } from '#ui/editor/raft-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { UndoButtons, useHasUnsavedInput } from '#ui/kit/editing.ts';
 import { save } from '#ui/kit/files.ts';
-import { leaveLesson, openLessonSource, playableDraft, type UndoHistory } from '#ui/kit/lesson.ts';
+import { draftPreview, leaveLesson, openLessonSource, playableDraft, type UndoHistory } from '#ui/kit/lesson.ts';
 import { openDialog } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { lazy } from '#ui/loading/lazy.ts';
@@ -151,6 +151,12 @@ function Foot({
   const { item } = useRoute().parameters;
   useEffect(() => {
     if (item === PREVIEW) preview();
+  });
+  useEffect(() => {
+    draftPreview.current = run?.steps.some(({ question }) => question) ? preview : null;
+    return () => {
+      draftPreview.current = null;
+    };
   });
   // The analysis that is shown may lag behind the text, and the link must not.
   const share = async () => {

@@ -30,7 +30,9 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
   const isRight = submitted !== undefined && corrections.length === 0;
   return (
     <section className={`${styles.question} ${styles.decision}`} aria-labelledby={id}>
-      <h3 id={id}>{words.place(...place)}</h3>
+      <h3 id={id}>
+        {words.place(...place)} {answer !== undefined && <span>{homework.question.number(task.key)}</span>}
+      </h3>
       <DecisionForm
         decision={decision}
         question={words.question}
@@ -44,7 +46,7 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
       />
       <div ref={feedback} tabIndex={-1} role="status" className={styles.feedback} data-right={isRight}>
         {answer === undefined ? homework.solve.firstCounts : <strong>{isRight ? homework.solve.right : words.wrong}</strong>}
-        {(isRight ? [ruleOf(words, decision)] : corrections).map((sentence) => (
+        {[...new Set(submitted && [...corrections, ruleOf(words, decision)])].map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
         {mark?.fragment !== undefined && (

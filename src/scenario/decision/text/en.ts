@@ -203,6 +203,7 @@ export const DECISION_EN = {
   youDo: (action: string): string => `The right action: ${action}.`,
   roundDone: 'Round complete.',
   score: (right: number, of: number): string => `Right at the first try: ${right} of ${of}.`,
+  missed: (kinds: readonly string[]): string => `To practise: ${kinds.join('; ')}.`,
   nextRound: 'Next round',
 };
 

@@ -157,5 +157,6 @@ export const DECISION_ZH: DecisionWords = {
   youDo: (action) => `正确的做法：${action}。`,
   roundDone: '本轮结束。',
   score: (right, of) => `${of} 个决定中，有 ${right} 个一次答对。`,
+  missed: (kinds) => `还需练习：${kinds.join('；')}。`,
   nextRound: '下一轮',
 };

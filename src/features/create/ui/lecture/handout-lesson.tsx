@@ -66,17 +66,9 @@ export function HandoutLesson({ source, partFragment, position, hasAnswers, onDo
         if (revealsAnswer && step.question === undefined) return null;
         const shown = revealsAnswer ? { ...step, name: '', note: '' } : step;
         const codeFragment = at === 0 ? (partFragment ?? each.fragment) : undefined;
+        const decision = lessonStill(run, placeAt(at)).decision ? undefined : step.question?.decision;
         // biome-ignore lint/suspicious/noArrayIndexKey: a scene has no identity but its place.
-        return (
-          <Scene
-            key={at}
-            {...each}
-            decision={lessonStill(run, placeAt(at)).decision ? undefined : step.question?.decision}
-            step={shown}
-            codeFragment={codeFragment}
-            hasAnswers={hasAnswers}
-          />
-        );
+        return <Scene key={at} {...each} step={shown} decision={decision} codeFragment={codeFragment} hasAnswers={hasAnswers} />;
       })}
       {still !== undefined && (
         <div className={paper.easel}>

@@ -1,5 +1,7 @@
 /** The editor of a lecture. Every change is saved at once and can be undone. */
+
 import { type ReactNode, useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -65,7 +67,8 @@ export function LectureEditor({ id, lecture, deck }: LectureEditorProps): ReactN
   };
   const editing: Editing = { lecture, deck, expanded, expand, change };
   const limit = refused ?? exceededLimit(lecture);
-  const isReady = broken.length === 0 && !lecture.parts.some(isUnknown) && exceededLimit(lecture) === undefined;
+  const firstBroken = lecture.parts.findIndex((part) => isUnknown(part) || (part.type === 'own' && broken.includes(part.source)));
+  const isReady = firstBroken < 0 && exceededLimit(lecture) === undefined;
   return (
     <>
       <div className={styles.row}>
@@ -84,6 +87,7 @@ export function LectureEditor({ id, lecture, deck }: LectureEditorProps): ReactN
         <UndoButtons history={actions} />
         {store.isSaved(key) && <span className={styles.saved}>{create.saved}</span>}
         {store.unsavedKeys().includes(key) && <p role="alert">{words.notSaved}</p>}
+        {firstBroken >= 0 && <p role="status">{words.correctFirst(firstBroken + 1)}</p>}
         {limit !== undefined && <p role="alert">{words.overLimit[limit](LECTURE_LIMITS[limit].toLocaleString('en'))}</p>}
       </div>
       <ol className={styles.parts} aria-label={words.parts}>
@@ -108,9 +112,16 @@ function AddButtons({ lecture: { parts }, expanded = parts.length, expand, chang
     change({ parts: parts.toSpliced(expanded, 0, part) });
     expand(Math.min(expanded, parts.length) + 1);
   };
+  const addSlide = (): void => {
+    flushSync(() => add({ type: 'slide', title: words.newSlide, text: '' }));
+    // Only the expanded part has fields, and its first is the title.
+    const title = document.querySelector<HTMLInputElement>(`.${styles.parts} :is(input, textarea)`);
+    title?.focus();
+    title?.select();
+  };
   return (
     <>
-      <Button onClick={() => add({ type: 'slide', title: words.newSlide, text: '' })}>
+      <Button onClick={addSlide}>
         <Icon name="plus" size={14} />
         {words.addSlide}
       </Button>
