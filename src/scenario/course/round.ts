@@ -1,4 +1,5 @@
 /** Makes rounds of decisions, and single decisions of a given kind, from a seed. */
+
 import { Random } from '#raft';
 import type { RunOptions } from '#sim';
 import {
@@ -7,7 +8,7 @@ import {
   type Decision,
   type DecisionKind,
   type DecisionRole,
-  decisionsIn,
+  decisionAt,
   outcomeFrame,
 } from '../decision/decision.ts';
 import { Director } from '../decision/director.ts';
@@ -52,7 +53,8 @@ export function nextRoundSeed(role: DecisionRole, last: number, mastered: readon
 }
 
 function decisionsOf(run: Director, kinds: readonly DecisionKind[]): readonly Decision[] {
-  return decisionsIn(run.frames).filter(({ node, kind }) => node === run.you && kinds.includes(kind));
+  const own = run.frames.filter(({ event }) => 'node' in event && event.node === run.you);
+  return own.flatMap(({ number }) => decisionAt(run.frames, number) ?? []).filter(({ kind }) => kinds.includes(kind));
 }
 
 /** Keeps the first decision of each kind, then the second, and so on, up to the size of a round. */

@@ -91,11 +91,10 @@ export function majorityIndex({ node, clusterSize, state, input }: Situation, ma
   return Object.values(known).sort((a, b) => b - a)[Math.floor(clusterSize / 2)] ?? 0;
 }
 
-/** Returns the decision in a frame. Undefined if it is routine, if Figure 2 leaves it open, or if the node has a snapshot or changed rules. */
+/** Returns the decision in a frame. Undefined if it is routine, if Figure 2 leaves it open, or if the node has a snapshot. */
 export function decisionAt(frames: readonly Frame[], number: FrameNumber): Decision | undefined {
   const { event, handled: [call] = [], nodes = [] } = frames[number] ?? {};
-  if (event === undefined || event.type === 'origin' || call === undefined || call.problem !== undefined || !call.isBuiltIn)
-    return undefined;
+  if (event === undefined || event.type === 'origin' || call === undefined || call.problem !== undefined) return undefined;
   const input = inputOf(call);
   const state = input?.type === 'restart' ? stateBeforeCrash(frames, number, event.node, call) : call.before;
   if (input === undefined || state === undefined || state.snapshot !== undefined) return undefined;
@@ -112,9 +111,9 @@ export function decisionAt(frames: readonly Frame[], number: FrameNumber): Decis
   return kind && { ...situation, kind, frame: number, key };
 }
 
-/** The decisions in the frames after `from`, up to and including `to`. */
+/** The decisions in the frames after `from`, up to and including `to`. A program with changed rules has none. */
 export function decisionsIn(frames: readonly Frame[], from = 0, to: FrameNumber = frames.length - 1): readonly Decision[] {
-  return frames.slice(from + 1, to + 1).flatMap(({ number }) => decisionAt(frames, number) ?? []);
+  return frames.slice(from + 1, to + 1).flatMap(({ number, handled }) => (handled?.[0]?.isBuiltIn && decisionAt(frames, number)) || []);
 }
 
 /** The frame in which the result of a decision is on disk, and its messages leave. */

@@ -57,7 +57,7 @@ export class Director {
       return { term, command: `x=${at + 1}` };
     });
     const given: GivenLogs = NODES.map(() => ({ entries, term, vote: 0, commit: length, down: false }));
-    this.#run = new LocalRun({ ...ROUND_CLUSTER, given }, 1, options);
+    this.#run = new LocalRun({ ...ROUND_CLUSTER, given }, 1, { program: options.program?.unrecorded ?? options.program });
     while (this.#run.isStarting()) this.#run.step();
   }
 

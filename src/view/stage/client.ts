@@ -31,18 +31,27 @@ export function clientArrow(
   const controls = BENDS.map((bend) => ({ x: client.x + dx / 2 - (bend * dy) / length, y: client.y + dy / 2 + (bend * dx) / length }));
   const gap = extentOf(layout, node);
   const others = layout.places.flatMap(({ x, y }, i) => (i + 1 === node ? [] : { x, y, radius: extentOf(layout, i + 1) + CLEARANCE }));
-  const cost = (control: Point): number => {
-    const points = SAMPLES.map((t) => curvePoint({ from: client, control, to: target }, t));
+  // Counting stops at `limit`, because a large cluster has many nodes and labels to test.
+  const cost = (control: Point, limit: number): number => {
     const reach = (gap + 6) / (Math.hypot(control.x - target.x, control.y - target.y) || 1);
     const head = { x: target.x + (control.x - target.x) * reach, y: target.y + (control.y - target.y) * reach };
     const hitsNode = ({ x, y }: Point): boolean =>
       x < 0 || y < 0 || others.some((other) => Math.abs(other.x - x) < other.radius && Math.hypot(other.x - x, other.y - y) < other.radius);
     const hitsLabel = (point: Point): boolean =>
       labels.some(({ x, y, width, height }) => Math.abs(point.x - x) < width / 2 + 3 && Math.abs(point.y - y) < height / 2 + 3);
-    return 10 * points.filter(hitsNode).length + points.filter(hitsLabel).length + 3 * Number(hitsLabel(head));
+    let sum = 3 * Number(hitsLabel(head));
+    for (const t of SAMPLES) {
+      if (sum >= limit) break;
+      const point = curvePoint({ from: client, control, to: target }, t);
+      sum += 10 * Number(hitsNode(point)) + Number(hitsLabel(point));
+    }
+    return sum;
   };
-  const costs = controls.map(cost);
-  const control = controls[costs.indexOf(Math.min(...costs))] as Point;
+  let [control, least] = [client, Number.POSITIVE_INFINITY];
+  for (const candidate of controls) {
+    const found = least === 0 ? 0 : cost(candidate, least);
+    if (found < least) [control, least] = [candidate, found];
+  }
   const towards = (from: Point, distance: number, side: number = 0): string => {
     const scale = Math.hypot(control.x - from.x, control.y - from.y) || 1;
     const [ux, uy] = [(control.x - from.x) / scale, (control.y - from.y) / scale];
