@@ -28,7 +28,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   const feedback = useRef<HTMLDivElement>(null);
   useEffect(() => {
     offerFocus(isWrong ? feedback.current?.querySelector('button') : root.current);
-    (isWrong ? feedback.current : root.current?.firstElementChild)?.scrollIntoView({ block: 'nearest' });
+    (isWrong ? feedback : root).current?.scrollIntoView({ block: 'nearest' });
   }, [isWrong]);
   const submit = (answer: NodeAction): void => {
     const isRight = wrongParts(decision, answer).length === 0;

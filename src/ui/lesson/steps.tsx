@@ -8,21 +8,19 @@ import { Icon } from '../controls/icon.tsx';
 import { DecisionBoard } from '../decision/board.tsx';
 import { useText } from '../session-context.tsx';
 import { useGuess, useOnPage, usePoints } from '../stage/pointing.ts';
-import { leaveLesson, openLesson } from '../state/open-lesson.ts';
+import { openLesson } from '../state/open-lesson.ts';
 import { openTab } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { Choices } from './choices.tsx';
 import type { OpenRun } from './course-run.ts';
 import { BackToQuestion, DecisionStep } from './decision-step.tsx';
-import { EditCopy } from './edit-copy.tsx';
 import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
+import { Head } from './head.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
 import { useAsking, useDeciding, useHidden, useStepView } from './mark.ts';
 import { Next } from './next.tsx';
-import { answerKept } from './progress.ts';
-import { titleOf } from './titles.ts';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { submittedAnswer, useTaking } from './use-taking.ts';
 import { verdictOf } from './verdict.ts';
@@ -30,7 +28,7 @@ import { verdictOf } from './verdict.ts';
 export function Steps({ run }: { readonly run: OpenRun }) {
   const { steps, file, of, next } = run;
   const text = useText();
-  const { course: words, views } = text;
+
   const taking = useTaking(run);
   const { place, state, goOn, goTo } = taking;
   const isHere = state === 'here';
@@ -55,20 +53,18 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   usePoints(wanted !== undefined && 'node' in wanted ? [wanted.node] : step?.points);
   useGuess(place.guess?.node || undefined);
   // A rule needs more than its reading time, so rounds and their mistakes always wait.
-  const isPointing = useIsPointing() && of.kind !== 'decide' && of.kind !== 'harm';
+  const mayGoOn = useIsPointing() && of.kind !== 'decide' && of.kind !== 'harm';
   const [isStaying, setStaying] = useState(false);
-  const goesOnAlone = isPointing && !isStaying && !isCorrecting && isHere && wanted === undefined && shown < steps.length - 1;
+  const goesOnAlone = mayGoOn && !isStaying && !isCorrecting && isHere && wanted === undefined && shown < steps.length - 1;
   // Of an exercise only its answer is said, and the next one can be asked for.
   const following = of.kind === 'practice' && isHere && shown === steps.length - 1 ? next : undefined;
   const proceed = !isHere ? taking.resume : isCorrecting && (nextQuestion ?? nextCommand) !== undefined ? () => setCorrected(place) : goOn;
   const isHarmShown = of.returnsTo !== undefined && shown === steps.length - 1;
   const isAsked = isHarmShown || question !== undefined || wanted !== undefined || step === undefined;
-  useLessonKeys({
-    onGoOn: isAsked || following !== undefined ? undefined : () => proceed(),
-    onBack: () => goTo(placeAt(Math.max(0, shown - 1))),
-  });
+  const onBack = (): void => goTo(placeAt(Math.max(0, shown - 1)));
+  useLessonKeys({ onGoOn: isAsked || following !== undefined ? undefined : () => proceed(), onBack });
   return (
-    <section className={styles.lesson} aria-label={words.label} data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}>
+    <section className={styles.lesson} aria-label={text.course.label} data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}>
       <HostBar of={of} isAtEnd={step === undefined} />
       <Head run={run} shown={shown} onGo={(number) => goTo(placeAt(number))} />
       {step === undefined ? (
@@ -89,20 +85,20 @@ export function Steps({ run }: { readonly run: OpenRun }) {
             <DecisionStep run={run} step={shown} question={question} onGoOn={goOn} />
           ) : (
             <Next key={`${shown} ${place.hasActed} ${state} ${isStaying} ${isCorrecting}`}>
-              {state === 'coming' && <p className={styles.watch}>{words.watch}</p>}
+              {state === 'coming' && <p className={styles.watch}>{text.course.watch}</p>}
               {wanted !== undefined && <p className={styles.question}>{step.you?.text}</p>}
               {question !== undefined ? (
                 <Choices question={question} isGraded={isGraded} submitted={submittedAnswer(run, shown)} onChoose={goOn} />
               ) : following !== undefined ? (
                 <Button kind="strong" onClick={() => openLesson(following)}>
-                  {words.another}
+                  {text.course.another}
                   <Icon name="forward" />
                 </Button>
               ) : (
                 state !== 'coming' &&
                 !isHarmShown && (
                   <GoOn
-                    label={wanted !== undefined ? words.doIt : shown === 0 && isHere ? views.start : words.goOn}
+                    label={wanted !== undefined ? text.course.doIt : shown === 0 && isHere ? text.views.start : text.course.goOn}
                     text={goesOnAlone ? textOf(step) : undefined}
                     onGoOn={() => proceed()}
                     onStay={() => setStaying(true)}
@@ -128,58 +124,6 @@ function promptOf({ screen, language }: Catalogue, { text, choices, decision }: 
 /** A scene without a note shows its name instead. */
 function textOf({ name, note, question, inside }: LessonStep): string {
   return note === '' && question === undefined && inside === undefined ? name : note;
-}
-
-interface HeadProps {
-  readonly run: OpenRun;
-  readonly shown: number;
-  readonly onGo: (step: number) => void;
-}
-
-function Head({ run, shown, onGo }: HeadProps) {
-  const text = useText();
-  const { course: words } = text;
-  const { steps, of } = run;
-  // What is seen inside a node belongs to the scene before it. A round has one dot for each decision.
-  const scenes = steps.flatMap(({ inside, question }, i) =>
-    (of.kind === 'decide' ? question !== undefined : inside === undefined) ? [i] : [],
-  );
-  // The scene after a question reveals its answer.
-  const unanswered = of.host?.onAnswer === undefined ? -1 : steps.findIndex(({ question }, i) => question && !answerKept(of, i));
-  return (
-    <header className={styles.head}>
-      <h2>{titleOf(text, run)}</h2>
-      <ol className={styles.dots}>
-        {scenes.map((i, place) => {
-          const end = scenes[place + 1] ?? steps.length;
-          const answer = steps.slice(i, end).flatMap((_step, more) => answerKept(of, i + more) ?? [])[0];
-          const label = [words.step(place + 1, scenes.length), ...(answer === undefined ? [] : [words.answers[answer]])].join(', ');
-          return (
-            <li key={i}>
-              <button
-                type="button"
-                aria-label={label}
-                title={label}
-                aria-current={i <= shown && shown < end ? 'step' : undefined}
-                disabled={unanswered >= 0 && i > unanswered}
-                data-low=""
-                data-past={i < shown}
-                data-answer={answer}
-                onClick={() => onGo(i)}
-              />
-            </li>
-          );
-        })}
-      </ol>
-      {of.source === undefined && <EditCopy of={of} inHead />}
-      <Button kind="icon" label={words.back} disabled={shown === 0} onClick={() => onGo(shown - 1)}>
-        <Icon name="back" />
-      </Button>
-      <Button kind="icon" label={words.leave} onClick={leaveLesson}>
-        <Icon name="close" />
-      </Button>
-    </header>
-  );
 }
 
 interface SaidProps {
