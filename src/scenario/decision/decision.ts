@@ -61,7 +61,7 @@ export interface Decision extends Situation {
   readonly kind: DecisionKind;
   /** The frame in which the node decides. */
   readonly frame: FrameNumber;
-  /** What the node does in the run. */
+  /** The action that the node takes in the run. */
   readonly key: NodeAction;
 }
 

@@ -69,7 +69,7 @@ export function Choices({ question, isGraded, submitted, onChoose }: ChoicesProp
   );
 }
 
-/** What the eye sees of a node: its role, and how much of its election timeout is left. */
+/** Returns a node's accessible name: its role, and how much of its election timeout is left. */
 function useNodeName(): (id: NodeId) => string {
   const { screen, textView } = useText();
   const frame = useFrame();
