@@ -106,6 +106,8 @@ for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, re
     }
     await page.reload();
     await expectOnly(page, screen, 'a reload');
+    // A new assignment is stored at its first edit. Until then, a bookmark says that this browser does not have it.
+    if (screen === 'assignment') await page.getByRole('textbox', { name: 'Title' }).fill('Week 4');
     // A bookmark has only the address: the tab's storage is empty.
     const bookmark = await page.context().newPage();
     await bookmark.goto(page.url());
