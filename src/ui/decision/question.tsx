@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../controls/button.tsx';
-import { offerFocus } from '../controls/offer-focus.ts';
+import { offerFocus, reveal } from '../controls/offer-focus.ts';
 import { useText } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
 import styles from './form.module.css';
@@ -11,7 +11,7 @@ import { DecisionForm } from './form.tsx';
 interface DecisionQuestionProps {
   readonly decision: Decision;
   readonly question: string;
-  /** Such as "Decision 4 of 10"; empty outside a round. */
+  /** The label with the position of this decision; empty outside a round. */
   readonly place: string;
   readonly onTry: (isRight: boolean) => void;
   /** Goes on without a correct answer. */
@@ -28,7 +28,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   const feedback = useRef<HTMLDivElement>(null);
   useEffect(() => {
     offerFocus(isWrong ? feedback.current?.querySelector('button') : root.current);
-    (isWrong ? feedback : root).current?.scrollIntoView({ block: 'nearest' });
+    reveal((isWrong ? feedback : root).current);
   }, [isWrong]);
   const submit = (answer: NodeAction): void => {
     const isRight = wrongParts(decision, answer).length === 0;

@@ -91,10 +91,10 @@ export function useMarks(): readonly Mark[] {
   const [current, headline] = [useStep(), useStep(held)];
   const isAllowed = useMarkFilter();
   return useMemo(
-    () => [
-      ...headline.marks.filter((mark) => mark.isTransient && isAllowed(mark)),
-      ...current.marks.filter((mark) => !mark.isTransient && isAllowed(mark)),
-    ],
+    () =>
+      [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)].filter(
+        isAllowed,
+      ),
     [current, headline, isAllowed],
   );
 }

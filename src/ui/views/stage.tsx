@@ -45,8 +45,8 @@ export function Stage({ bar, withLogs }: StageProps) {
   // An attribute instead of `:has`, with which Chromium restyles the whole stage whenever an element is added.
   const isEditingLogs = useIsEditingLogs() && view.name === 'logs';
   const hasLogs = withLogs && view.withLogs;
-  // The banner names Figure 2, and would read as the caption of another figure.
-  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || !isFigureView(view.name));
+  // The banner names Figure 2, and would read as the caption of a slide or of another figure.
+  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || (slide === undefined && !isFigureView(view.name)));
   return (
     <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name} data-edits-logs={isEditingLogs}>
       {bar}

@@ -8,7 +8,7 @@ import { memo, useCallback, useMemo, useState } from 'react';
 import type { Frame } from '#sim';
 import type { LinkManner, LinkSign } from '#view/network';
 import { linkSigns } from '#view/network';
-import type { Area, LinkPair, StageLayout } from '#view/stage';
+import type { Area, LinkPair, Point, StageLayout } from '#view/stage';
 import { curvePath, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
 import { wasPointedAt } from '../../controls/pointed-mark.ts';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
@@ -117,10 +117,8 @@ function LinkMark({ pair, links, setup, signPlace, layout, selected, tabStop, on
   );
 }
 
-type End = ReturnType<typeof linkLine>['from'];
-
 /** Arrowheads along a link, in the one direction that still works. */
-function chevrons(from: End, to: End): string {
+function chevrons(from: Point, to: Point): string {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const scale = Math.min(0.06, 8 / Math.hypot(dx, dy));
   const [x, y] = [dx * scale, dy * scale];
