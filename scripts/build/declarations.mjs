@@ -31,7 +31,14 @@ export function writeDeclarations(root, entries, outDir) {
 function emit(root, entries, outDir) {
   const config = {
     extends: join(root, 'tsconfig.json'),
-    compilerOptions: { noEmit: false, declaration: true, emitDeclarationOnly: true, rootDir: join(root, 'src'), outDir },
+    compilerOptions: {
+      noEmit: false,
+      incremental: false,
+      declaration: true,
+      emitDeclarationOnly: true,
+      rootDir: join(root, 'src'),
+      outDir,
+    },
     include: [join(root, 'src/**/*.d.ts')],
     exclude: [join(root, 'src/pure-globals.d.ts')],
     files: entries.map((entry) => join(root, 'src', entry)),

@@ -48,7 +48,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^scenario\//, may: ['#raft', '#node', '#sim', 'valibot', 'pako/lib/inflate.js'] },
   { of: /^proof\//, may: ['#raft', '#node', '#sim', '#scenario'] },
   { of: /^session\/beside\/search-server\.ts$/, may: ['#node', '#proof', '#scenario', 'comlink'] },
-  { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof'] },
+  { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof', '#page/start-task-worker.ts'] },
   { of: /^session\/machines\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
   { of: /^session\//, may: ['#input', '#page/', '#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
   { of: /^page\/kept-files\.ts$/, may: ['idb'] },
@@ -76,7 +76,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   {
     of: /^features\/own-raft\/sandbox\//,
-    may: ['#node', '#scenario', 'sucrase', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+    may: ['#node', '#scenario', '#page/start-task-worker.ts', 'sucrase', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   },
   { of: /^features\/homework\/grading-worker\.ts$/, may: ['#programs'] },
   { of: /^features\/experiments\/trial-worker\.ts$/, may: ['#programs', '#scenario'] },

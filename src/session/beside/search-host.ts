@@ -1,4 +1,6 @@
 /** The page's side of the worker of proofs: a search that can be stopped at any moment, and a counter of what the rules are asked. */
+
+import { startTaskWorker } from '#page/start-task-worker.ts';
 import { Beside } from './beside.ts';
 import type {
   CountOrder,
@@ -152,6 +154,6 @@ function startWorker(
   failed: (detail: string) => void,
   patience: number | undefined,
 ): Beside<ProofRequest, ProofReply> {
-  const start = () => new Worker(new URL('../../task-worker.ts', import.meta.url), { type: 'module', name: 'search' });
+  const start = () => startTaskWorker('search');
   return new Beside(start, { heard, failed, patience });
 }

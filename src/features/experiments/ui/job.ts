@@ -2,6 +2,7 @@
 import { useEffect, useMemo } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
 import { type ExperimentResult, loadVariantOptions, runTrials, type Trial, TrialStore, trialCount } from '#scenario';
+import { startTaskWorker } from '#page/start-task-worker.ts';
 import { attemptNow } from '#session';
 import { features } from '#ui/installed-features.ts';
 import { isLarge, type OpenExperiment } from '../core/open.ts';
@@ -94,7 +95,7 @@ export class Job {
 
   /** Gives batches to one worker until none is left. Where a worker cannot run, the page computes them between its other tasks. */
   async #compute(signal: AbortSignal): Promise<void> {
-    let worker = attemptNow(() => new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'trial' }));
+    let worker = attemptNow(() => startTaskWorker('trial'));
     signal.addEventListener('abort', () => worker?.terminate());
     for (let size = 1; this.#next < this.total && !signal.aborted; ) {
       const [from, to, began] = [this.#next, Math.min(this.total, this.#next + size), performance.now()];

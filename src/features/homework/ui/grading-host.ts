@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
 import type { Source } from '#input';
+import { startTaskWorker } from '#page/start-task-worker.ts';
 import { Beside } from '#session';
 import { useText } from '#ui/session-context.tsx';
 import type { MarkReply, MarkRequest, ReadReply, ReadRequest } from '../core/grading-protocol.ts';
@@ -11,7 +12,7 @@ import { notify } from './state.ts';
 /** Milliseconds without a reply after which the worker counts as lost. Far more than one submission takes. */
 const PATIENCE = 300_000;
 
-const startWorker = (): Worker => new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'grading' });
+const startWorker = (): Worker => startTaskWorker('grading');
 const reportFailure = (detail: string): void => notify(({ grade }) => grade.workerFailed(detail));
 
 /** The number of items found so far, while files are being read. */

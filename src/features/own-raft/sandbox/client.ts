@@ -1,5 +1,6 @@
 /** The page's side of the sandbox: it starts the worker, and ends it when a call is stuck. */
 import type { Program } from '#node';
+import { startTaskWorker } from '#page/start-task-worker.ts';
 import { problemLine } from '../core/adapter/output.ts';
 import { cachedProgram } from '../core/answer-cache.ts';
 import type { CheckOptions, CheckProgress, CheckReport } from '../core/check/check.ts';
@@ -29,7 +30,7 @@ export class SandboxError extends Error {
 
 /** Takes one request at a time. Every method rejects with a `SandboxError`, and the worker has then ended. */
 class SandboxWorker {
-  readonly #worker = new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'sandbox' });
+  readonly #worker = startTaskWorker('sandbox');
   #fail: (failure: SandboxFailure) => void = () => undefined;
 
   async open(source: string): Promise<void> {

@@ -5,6 +5,7 @@ import { create } from 'zustand';
 import type { Input, InputFile, Source } from '#input';
 import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
+import { startTaskWorker } from '#page/start-task-worker.ts';
 import { PLAIN_TEXT, preference, type StoredValue } from '#page/storage.ts';
 import {
   type Analysis,
@@ -59,7 +60,7 @@ async function load(source: readonly Source[] | string, address: Pick<Incident, 
   const isLinked = typeof source === 'string';
   reset({ ...address, progress: 0, isLinked });
   try {
-    const own = new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'logs' });
+    const own = startTaskWorker('logs');
     for (const type of ['error', 'messageerror']) own.addEventListener(type, () => worker === own && fail({ code: 'stopped' }));
     [worker, analysis] = [own, wrap<Analysis>(own)];
     // Progress has its own channel, so it can arrive after the result.
