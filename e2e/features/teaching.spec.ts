@@ -233,9 +233,6 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   await hall.keyboard.press('Escape');
   await hall.keyboard.press('Escape');
   await expect(lessonArea(hall)).toContainText('Monday, part 3 of 3');
-  // The button moves when the lesson reaches its scene, which has another view.
-  await expect(lessonArea(hall)).toHaveAttribute('data-stop', /^1 /);
-  await expect(hall.locator('[data-part="stage"]')).toHaveAttribute('data-view', 'logs');
   await button(hall, 'Back to the lecture').click();
   await expect(hall.getByRole('heading', { name: 'Monday' })).toBeVisible();
   await letAllFall(hall, { 'monday.json': await download(page, 'Download file') });

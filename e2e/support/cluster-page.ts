@@ -124,13 +124,13 @@ export class ClusterPage {
     if (name === 'leader' || (name === 'disk' && !hasSelectedNode))
       await page.locator('[data-mark="node"][data-role="leader"] > g[data-role]').first().click();
     if (name === 'cluster') await page.keyboard.press('Escape');
-    if ((await page.locator('[data-part="side"]').count()) === 0) await page.locator('[data-opens-side]').click();
+    if ((await page.locator('[data-part="side"]').count()) === 0) await page.locator('[data-opens-side]').first().click();
     const isEvents = name === 'events' || name === 'network';
     const tab = page.locator(`[role="tab"][data-pane="${isEvents ? 'events' : 'inspector'}"]`);
     if (!isEvents && (await tab.getAttribute('aria-selected')) === 'false') await tab.click();
     if ((await tab.count()) > 0) await tab.click();
     if (isEvents) await page.locator('[data-filter="flights"]').setChecked(name === 'network');
-    if (name !== 'cluster' && name !== 'disk') return;
+    if (name !== 'disk') return;
     const section = page.locator(`[data-section="${name}"]`);
     if ((await section.getAttribute('open')) === null) await section.locator('summary').first().click();
   }

@@ -139,4 +139,14 @@ export type { Act, Scenario } from './scenario.ts';
 export { fromCompact, SOURCE_LIMIT, toCompact } from './schema.ts';
 export { shuffled } from './shuffled.ts';
 export type { StageView, ViewName } from './stage-view.ts';
-export { defaultView, FIGURE_VIEWS, formatView, isFigureView, isNodeView, isViewAvailable, parseView, VIEW_NAMES } from './stage-view.ts';
+export {
+  defaultView,
+  FIGURE_VIEWS,
+  formatView,
+  isClusterView,
+  isFigureView,
+  isNodeView,
+  isViewAvailable,
+  parseView,
+  VIEW_NAMES,
+} from './stage-view.ts';

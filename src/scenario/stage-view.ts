@@ -21,6 +21,11 @@ export const MAX_TARGET: Readonly<Partial<Record<ViewName, number>>> = {
   disk: LIMITS.machines,
 };
 
+/** Returns true for both names of the ring with the logs. `logs` only gives the logs the larger share. */
+export function isClusterView(name: ViewName): boolean {
+  return name === 'cluster' || name === 'logs';
+}
+
 /** Returns true for the views that show one node. */
 export function isNodeView(name: ViewName): boolean {
   return name === 'inside' || name === 'disk';

@@ -34,7 +34,9 @@ export function useView(): StageView {
 /** Switches to a view. Choosing the scenario's own view clears the choice, which keeps it out of the link. */
 export function chooseView(session: Session, view: StageView): void {
   const scripted = scriptedView(session);
-  const isScripted = view.name === scripted.name && (view.target ?? scripted.target) === scripted.target;
+  // With given logs the two names differ: `logs` is their editor.
+  const isAlias = view.name === 'cluster' && scripted.name === 'logs' && session.setup().given === undefined;
+  const isScripted = (isAlias || view.name === scripted.name) && (view.target ?? scripted.target) === scripted.target;
   session.chooseView(isScripted ? null : view);
 }
 

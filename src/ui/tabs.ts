@@ -1,5 +1,5 @@
 /**
- * What the side panel shows: the inspector of the selection, a tool in its place, or Events.
+ * What the side panel shows: the inspector of the selection, a tool in its place, Events, or the legend.
  * `openTab` takes the values of the page parameter `tab`, each of which names a place on the screen.
  */
 import { create } from 'zustand';
@@ -11,7 +11,7 @@ import { type FeatureId, features } from './installed-features.ts';
 const PAGE_TOOLS = ['client', 'why', 'rules', 'groups', 'time', 'text'] as const;
 
 /** The other places. `layout/follow-tabs.ts` opens those that depend on the run. */
-const PLACES = ['events', 'network', 'details', 'legend', 'cluster', 'leader', 'disk', 'logs', 'space-time'] as const;
+const PLACES = ['events', 'network', 'legend', 'details', 'cluster', 'leader', 'disk', 'logs', 'space-time'] as const;
 
 export type ToolName = (typeof PAGE_TOOLS)[number] | FeatureId;
 export type TabName = ToolName | (typeof PLACES)[number];
@@ -21,16 +21,14 @@ export const TOOL_NAMES: readonly ToolName[] = [...PAGE_TOOLS, ...features().lis
 export const TAB_NAMES: readonly TabName[] = [...PLACES, ...TOOL_NAMES];
 
 export interface SidePanelState {
-  readonly pane: 'inspector' | 'events';
+  readonly pane: 'inspector' | 'events' | 'legend';
   readonly tool: ToolName | null;
   /** Events lists the messages in flight instead. */
   readonly showsFlights: boolean;
-  /** The user has opened the panel. That matters where it is not always shown, as on a phone. */
+  /** The user has opened the panel. More detail shows it in any case. */
   readonly isOpened: boolean;
   /** Whether a node's inspector shows its files. */
   readonly showsDisk: boolean;
-  /** Whether the inspector shows the table of nodes. Undefined follows More detail. */
-  readonly showsNodes: boolean | undefined;
   /** The place that was opened last; a new object for each request. */
   readonly request: { readonly tab: TabName } | null;
 }
@@ -41,12 +39,12 @@ const store = create<SidePanelState>(() => ({
   showsFlights: false,
   isOpened: false,
   showsDisk: false,
-  showsNodes: undefined,
   request: null,
 }));
 
 export const useSidePanel: <T>(selector: (state: SidePanelState) => T) => T = store;
 export const sidePanel: () => SidePanelState = store.getState;
+export const onSidePanelChange: (listener: (state: SidePanelState) => void) => () => void = store.subscribe;
 export const changeSidePanel: (changes: Partial<SidePanelState>) => void = store.setState;
 
 /** Shows a place, also where the side panel is closed. */
@@ -56,13 +54,13 @@ export function openTab(tab: TabName): void {
 
 function changesFor(tab: TabName): Partial<SidePanelState> {
   if (tab === 'logs' || tab === 'space-time') return { isOpened: false };
+  if (tab === 'legend') return { isOpened: true, pane: 'legend' };
   if (tab === 'events' || tab === 'network') return { isOpened: true, pane: 'events', showsFlights: tab === 'network' };
   return {
     isOpened: true,
     pane: 'inspector',
     tool: featureOf(tab)?.isInClient ? 'client' : (TOOL_NAMES.find((name) => name === tab) ?? null),
     ...(tab === 'disk' && { showsDisk: true }),
-    ...((tab === 'cluster' || tab === 'legend') && { showsNodes: tab === 'cluster' }),
   };
 }
 
@@ -75,7 +73,8 @@ export function closeSidePanel(): void {
 export function shownTab(): TabName {
   const { pane, tool, showsFlights, request } = store.getState();
   if (pane === 'events') return showsFlights ? 'network' : 'events';
-  return tool ?? PLACES.slice(2).find((place) => place === request?.tab) ?? 'details';
+  if (pane === 'legend') return pane;
+  return tool ?? PLACES.slice(3).find((place) => place === request?.tab) ?? 'details';
 }
 
 export function featureOf(tab: TabName): Feature | undefined {

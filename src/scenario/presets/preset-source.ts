@@ -33,6 +33,7 @@ export class PresetSource {
   readonly #played: string | undefined;
   #file: ScenarioFile | undefined;
   #head: ScenarioFile | undefined;
+  #namesLogsView: boolean | undefined;
   /** By seed, oldest first. The key of the preset's own seed is undefined. */
   readonly #runs = new Map<number | undefined, CachedRun>();
 
@@ -52,6 +53,12 @@ export class PresetSource {
   head(): ScenarioFile {
     this.#head ??= this.#read(this.#text.replace(/^steps:\n(?: {2}.*\n)*/m, ''));
     return this.#head;
+  }
+
+  /** Returns true if the head or a step names the view `logs`. */
+  namesLogsView(): boolean {
+    this.#namesLogsView ??= /^(?:view:| {2}(?:\w.*: )?view) logs\b/m.test(this.#text);
+    return this.#namesLogsView;
   }
 
   words(language: string): PresetWords {

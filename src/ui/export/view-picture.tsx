@@ -2,7 +2,7 @@
 
 import { type ComponentType, Suspense, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
-import type { ViewName } from '#scenario';
+import { isClusterView, type ViewName } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { stampOf } from '#view/rulebook';
 import { framePosition, spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
@@ -40,8 +40,8 @@ async function pictureOf(id: FeatureId): Promise<ComponentType<TakeProps>> {
 }
 
 export function viewTitle({ layout, views, language }: Catalogue, name: ViewName): string {
-  if (name === 'cluster') return views.cluster;
-  if (name === 'logs' || name === 'space-time') return layout.tabs[name];
+  if (isClusterView(name)) return views.cluster;
+  if (name === 'space-time') return layout.tabs[name];
   return features().list.find(({ view }) => view?.name === name)?.view?.title[language] ?? name;
 }
 
@@ -100,7 +100,7 @@ function StagePicture(take: TakeProps) {
   const { brokenRules } = useSetup();
   const { name } = useView();
   const make = () => stagePicture(text.screen.stage.label, stampOf(text, brokenRules));
-  const place = name === 'cluster' ? `${frame.number}` : `${name}-view-${frame.number}`;
+  const place = isClusterView(name) ? `${frame.number}` : `${name}-view-${frame.number}`;
   return <TakeButtons {...take} place={place} make={make} />;
 }
 

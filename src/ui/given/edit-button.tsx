@@ -34,9 +34,9 @@ export function EditLogsButton() {
           <span>{words.back}</span>
         </Button>
       )}
-      <Button label={words.edit} onClick={edit} onBlur={() => setRefusal(undefined)}>
+      <Button kind="plain" label={words.edit} onClick={edit} onBlur={() => setRefusal(undefined)}>
         <Icon path={ICONS.edit} size={16} />
-        <span>{words.edit}</span>
+        {cluster !== setup && <span>{words.edit}</span>}
       </Button>
       {refusal !== undefined && <span role="alert">{new Explainer([], words.language).noLogs(refusal)}</span>}
     </span>

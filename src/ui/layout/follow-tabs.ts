@@ -71,7 +71,7 @@ function showInRun(session: Session, tab: TabName): void {
     session.select({ type: 'node', node: selected ?? (name === 'disk' ? target : leader) ?? 1 });
     showView(session, 'disk');
   }
-  if (tab !== 'legend' && tab !== 'cluster') return;
+  if (tab !== 'cluster') return;
   session.select(null);
   changeSidePanel({ isOpened: true });
 }
@@ -88,6 +88,7 @@ function staysOnSelection(session: Session, { type }: Selection): boolean {
   const { pane, tool, showsFlights, isOpened } = sidePanel();
   // Events are selected in the space-time diagram to see their causes, which needs its full width.
   if (type === 'event' && (pane === 'events' || tool === 'why' || (!isOpened && currentView(session).name === 'space-time'))) return true;
+  if (pane === 'legend') return false;
   if (pane === 'events') return showsFlights && type === 'message';
   if (tool === 'rules' || tool === 'time' || tool === 'client') return type !== 'node';
   return tool !== null && (tool === 'text' || featureOf(tool)?.selects === true);

@@ -1,12 +1,14 @@
 /** Explains the marks that are on the screen, drawn by the stage's own components. The marks that have no words on the stage come first. */
 
 import type { ReactNode } from 'react';
+import { isClusterView, type ViewName } from '#scenario';
 import { entryAt, type Flight, lastIndexOf } from '#sim';
 import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
 import { cellText } from '#view/log';
 import { arcPath, CARD, FOCUS_ABOVE, tallyRow } from '#view/stage';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
+import { LogLegend } from '../log/log-legend.tsx';
 import { useFirstPageText, useSessionState } from '../session-context.tsx';
 import { Card, Cell, MessageSample, Sign } from '../stage/flight/message-body.tsx';
 import { useContents } from '../stage/flight/use-content.ts';
@@ -16,28 +18,30 @@ import { useHidesLogs } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
 import { useMarks } from '../state/step.ts';
 import styles from './legend-panel.module.css';
-import { LegendRow, MAX_LEGEND_ROWS } from './legend-row.tsx';
+import { LegendRow } from './legend-row.tsx';
 
 const DiagramRows = lazy(async () => (await import('../space-time/legend-rows.tsx')).DiagramRows);
 
 export function LegendPanel(): ReactNode {
   const { legend } = useFirstPageText().layout;
   const view = useView().name;
+  const hidesLogs = useHidesLogs();
   return (
     <section aria-label={legend.title}>
-      <h2>{legend.title}</h2>
+      <h2 className="hidden-text">{legend.title}</h2>
       <ul className={styles.rows}>{view === 'space-time' ? <DiagramRows /> : <StageRows view={view} />}</ul>
+      {!hidesLogs && view !== 'space-time' && <LogLegend withProgress={true} isBrief={false} />}
     </section>
   );
 }
 
-function StageRows({ view }: { readonly view: string }): ReactNode {
+function StageRows({ view }: { readonly view: ViewName }): ReactNode {
   // During playback, rows for short-lived marks would change too fast to be read.
   const isPaused = useSessionState(({ playing }) => !playing);
-  const messages = useMessageRows(isPaused && view === 'cluster');
+  const messages = useMessageRows(isPaused && isClusterView(view));
   const [step, nodes, logs] = [useStepRows(false), useNodeRows(), [...useLogRows(), ...useStepRows(true)]];
   const ring = [...messages, ...(isPaused ? step : []), ...nodes];
-  return (view === 'logs' ? [...logs, ...ring] : [...ring, ...logs]).filter(Boolean).slice(0, MAX_LEGEND_ROWS);
+  return [...ring, ...logs];
 }
 
 const SAMPLE_DOTS = (['filled', 'empty', 'struck'] as const).map((state, position) => ({ id: position + 1, state }));

@@ -1,8 +1,8 @@
-/** What journeys in a real browser wait for: where we are, and that nothing is pending. Written past React: it changes with every frame. */
+/** The attributes that end-to-end tests wait for: the step shown, and that nothing is pending. They change with every frame, so React does not render them. */
 import { type RefObject, useEffect, useRef } from 'react';
 import type { Session } from '#session';
 
-export function useMarks(session: Session): RefObject<HTMLElement | null> {
+export function useStateAttributes(session: Session): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     // The element itself: its reference is gone while something in it waits for its words.

@@ -1,4 +1,4 @@
-/** The column beside the stage: the logs, and under them the inspector or Events. On a phone it is a sheet without the logs. */
+/** The panel under the logs: the inspector, Events or the legend. On a phone it is a sheet. */
 import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -6,36 +6,35 @@ import { Segmented } from '../controls/segmented.tsx';
 import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
-import { LogPanel } from '../log/log-panel.tsx';
 import { Throttled, useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
 import { isMessageGone } from './follow-tabs.ts';
-import { LegendPanel } from './legend-panel.tsx';
 import styles from './side.module.css';
 import { Tool } from './tools.tsx';
 
 const DetailsPanel = lazy(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel);
 const ClusterPanel = lazy(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel);
+const LegendPanel = lazy(async () => (await import('./legend-panel.tsx')).LegendPanel);
 const EventsPanel = lazy(async () => (await import('../inspector/events-panel.tsx')).EventsPanel);
 const InboxPanel = lazy(async () => (await import('../network/inbox-panel.tsx')).InboxPanel);
 
 type Pane = SidePanelState['pane'];
 
 interface SideProps {
-  readonly hasLogs: boolean;
+  readonly isSheet: boolean;
   /** False if Events has a column of its own. */
   readonly hasEvents: boolean;
   /** The panel is shown only because the user has opened it. */
   readonly canClose: boolean;
 }
 
-export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
+export function Side({ isSheet, hasEvents, canClose }: SideProps): ReactNode {
   const text = useFirstPageText();
   const session = useSession();
-  const pane = useSidePanel((state) => (hasEvents ? state.pane : 'inspector'));
+  const pane = useSidePanel((state) => (hasEvents || state.pane !== 'events' ? state.pane : 'inspector'));
   const tool = useSidePanel((state) => state.tool);
   const isLarge = useIsLargeCluster();
   const close = (): void => {
@@ -43,14 +42,9 @@ export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
     session.select(null);
   };
   return (
-    <div className={styles.side} data-part="side">
-      {hasLogs && (
-        <div className={styles.logs} data-part="logs">
-          <LogPanel />
-        </div>
-      )}
-      <div className={styles.head} data-paper="no">
-        <PaneTabs panes={hasEvents ? ['inspector', 'events'] : ['inspector']} current={pane} />
+    <div className={styles.side} data-part="side" data-sheet={isSheet} data-paper="no">
+      <div className={styles.head}>
+        <PaneTabs panes={hasEvents ? ['inspector', 'events', 'legend'] : ['inspector', 'legend']} current={pane} />
         <MoreDetail />
         {canClose && (
           <Button kind="icon" label={text.layout.side.close} onClick={close}>
@@ -62,10 +56,13 @@ export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
         id="side-pane"
         className={styles.pane}
         role="tabpanel"
-        aria-label={tabTitle(text, pane === 'events' ? 'events' : (tool ?? 'details'))}
-        data-paper="no"
+        aria-label={tabTitle(text, pane === 'inspector' ? (tool ?? 'details') : pane)}
       >
-        <Throttled rate={isLarge ? 'slow' : 'medium'}>{pane === 'events' ? <Events /> : <Inspector />}</Throttled>
+        <Throttled rate={isLarge ? 'slow' : 'medium'}>
+          {pane === 'events' && <Events />}
+          {pane === 'legend' && <Legend />}
+          {pane === 'inspector' && <Inspector />}
+        </Throttled>
       </div>
     </div>
   );
@@ -79,7 +76,7 @@ function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonl
       panel="side-pane"
       segments={panes.map((pane) => ({
         value: pane,
-        content: tabTitle(text, pane === 'events' ? 'events' : 'details'),
+        content: tabTitle(text, pane === 'inspector' ? 'details' : pane),
         'data-pane': pane,
       }))}
       chosen={current}
@@ -131,29 +128,28 @@ function Inspector(): ReactNode {
   );
 }
 
-/** What the inspector shows without a selection: the legend or the panel of the view's feature, and the table of nodes. */
+/** What the inspector shows without a selection: the nodes and options, and the panel of the view's feature. */
 function Overview(): ReactNode {
   const text = useFirstPageText();
   const view = useView().name;
-  const isDetailed = useMoreDetail();
-  const showsNodes = useSidePanel((state) => state.showsNodes) ?? isDetailed;
   const feature = features().list.find((each) => each.view?.name === view);
   return (
     <>
-      <details className={styles.nodes} open={showsNodes} data-section="cluster">
-        {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button. */}
-        <summary
-          onClick={(event) => {
-            event.preventDefault();
-            changeSidePanel({ showsNodes: !showsNodes });
-          }}
-        >
-          {tabTitle(text, 'cluster')}
-        </summary>
-        {showsNodes && <ClusterPanel />}
-      </details>
-      {feature === undefined ? <LegendPanel /> : <Tool name={feature.id} />}
+      <div className={styles.nodes} data-section="cluster">
+        <h2>{tabTitle(text, 'cluster')}</h2>
+        <ClusterPanel />
+      </div>
+      {feature !== undefined && <Tool name={feature.id} />}
     </>
+  );
+}
+
+function Legend(): ReactNode {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+    <div className={styles.body} tabIndex={0}>
+      <LegendPanel />
+    </div>
   );
 }
 

@@ -1,6 +1,6 @@
 /** The frame of the laboratory and of embeds: the stage with its caption and the side panel, between a header and a footer. */
 
-import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { currentRoute, LAB, navigate, useRoute } from '#page/route.ts';
 import { useView } from '../current-view.ts';
 import { type FeatureId, features } from '../installed-features.ts';
@@ -9,14 +9,15 @@ import { MayWait } from '../loading/not-loaded.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { Throttled, useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
-import { useIsNarrow, useIsWide, useLayoutName } from '../state/layout.ts';
+import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, openTab, sidePanel, useSidePanel } from '../tabs.ts';
 import { Caption } from '../views/caption.tsx';
 import { Stage } from '../views/stage.tsx';
 import { StageBar } from '../views/stage-bar.tsx';
 import { useFollowTabs } from './follow-tabs.ts';
-import { useMarks } from './page-marks.ts';
+import { useKeepRingHeight } from './keep-ring-height.ts';
+import { useStateAttributes } from './page-marks.ts';
 import { Events, Side } from './side.tsx';
 import styles from './workspace.module.css';
 
@@ -38,7 +39,8 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   const session = useSession();
   useFollowTabs(session);
   useFeatureOfRun(mode === 'panels');
-  const root = useMarks(session);
+  const root = useStateAttributes(session);
+  useKeepRingHeight(root);
   const { open: lesson, isDeciding } = useLesson();
   const layout = useLayoutName();
   const isNarrow = useIsNarrow();
@@ -49,6 +51,12 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   const parts = useParts(mode === 'panels' && !isDeciding, aside !== undefined);
   const isLarge = useIsLargeCluster();
   const withCommands = mode === 'panels' && (lesson === null || lesson.kind === 'challenges');
+  const side = parts.hasSide && (
+    <MayWait>
+      <Side isSheet={parts.hasSheet} hasEvents={!parts.hasEventsColumn} canClose={parts.canCloseSide} />
+    </MayWait>
+  );
+  const hasBar = embed?.controls.length !== 0 || mode === 'panels';
   return (
     <main
       ref={root}
@@ -62,6 +70,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       data-deciding={isDeciding || undefined}
       data-aside={aside !== undefined || undefined}
       data-panels={parts.hasSide}
+      data-sheet={parts.hasSheet}
       data-controls={embed?.controls.join(' ')}
     >
       {mode !== 'hidden' && (
@@ -72,27 +81,17 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
               {!isDeciding && <ViewHeading />}
               {!isDeciding && (
                 <Stage
-                  bar={
-                    embed?.controls.length !== 0 || mode === 'panels' ? (
-                      <StageBar withCommands={withCommands} opensSide={mode === 'panels' && !parts.hasSide} />
-                    ) : undefined
-                  }
-                  withLogs={!parts.hasSide}
+                  bar={hasBar && <StageBar withCommands={withCommands} withPanels={mode === 'panels'} />}
+                  panel={!parts.hasSheet && side}
+                  diagram={parts.hasDiagram && <SpaceTime />}
+                  hasDivider={withCommands}
+                  hasSheet={parts.hasSheet}
                 />
               )}
               <Caption tells={layout === 'learn' ? 'story' : 'events'} />
-              {parts.hasDiagram && (
-                <div className={styles.below} data-part="below">
-                  <Suspense>
-                    <SpaceTime />
-                  </Suspense>
-                </div>
-              )}
             </div>
           </MayWait>
-          <MayWait>
-            {parts.hasSide && <Side hasLogs={parts.hasSideLogs} hasEvents={!parts.hasEventsColumn} canClose={parts.canCloseSide} />}
-          </MayWait>
+          {parts.hasSheet && side}
           {parts.hasEventsColumn && (
             <div className={styles.events} data-part="events" data-paper="no">
               <Events />
@@ -116,17 +115,20 @@ function ViewHeading(): ReactNode {
 interface Parts {
   readonly hasSide: boolean;
   readonly canCloseSide: boolean;
-  readonly hasSideLogs: boolean;
+  /** The panel is open outside the stage, which is too small to hold it. */
+  readonly hasSheet: boolean;
   readonly hasEventsColumn: boolean;
   readonly hasDiagram: boolean;
 }
 
-/** Decides which parts stand around the stage. Views other than the cluster need the width, so the side panel waits until it is opened. */
+/** Decides which parts stand around the stage. */
 function useParts(hasPanels: boolean, hasAside: boolean): Parts {
   const layout = useLayoutName();
-  const view = useView().name;
+  const view = mainView(useView().name).name;
   const isOpened = useSidePanel((state) => state.isOpened);
-  const [isNarrow, isWide] = [useIsNarrow(), useIsWide()];
+  const isNarrow = useIsNarrow();
+  const isPhone = useIsPhone();
+  const isWide = useIsWide();
   const previousView = useRef(view);
   useEffect(() => {
     // On a phone, each view begins with the whole stage.
@@ -134,11 +136,11 @@ function useParts(hasPanels: boolean, hasAside: boolean): Parts {
     previousView.current = view;
   }, [view, isNarrow]);
   const hasRoom = hasPanels && !isNarrow && !hasAside;
-  const isSidePermanent = hasRoom && (view === 'cluster' || layout !== 'learn');
+  const isSidePermanent = hasRoom && layout !== 'learn';
   return {
     hasSide: isSidePermanent || (hasPanels && isOpened),
     canCloseSide: !isSidePermanent,
-    hasSideLogs: !isNarrow && view !== 'logs',
+    hasSheet: hasPanels && isOpened && isNarrow && (isPhone || view !== 'cluster'),
     hasEventsColumn: hasRoom && isWide && layout !== 'learn',
     hasDiagram: hasRoom && layout === 'debug' && view !== 'space-time',
   };

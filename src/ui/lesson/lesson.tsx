@@ -5,6 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { useText } from '../session-context.tsx';
 import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
 import { UpdateOffer } from '../text/update-offer.tsx';
+import { useLessonProportion } from '../views/proportion.ts';
 import { Challenge } from './challenge.tsx';
 import { useCourseRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
@@ -14,6 +15,7 @@ import { Steps } from './steps.tsx';
 
 export function Lesson({ open }: { readonly open: OpenLesson }) {
   const { run, failure } = useCourseRun(open);
+  useLessonProportion(run?.steps ?? []);
   if (failure !== undefined) return <Failure open={open} cause={failure} />;
   if (run === undefined) return null;
   return run.start === undefined ? <Steps run={run} /> : <Challenge run={run} />;

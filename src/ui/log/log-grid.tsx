@@ -166,7 +166,7 @@ function useGeometry(
     commandLetters: recentCommandLetters(text, frame, history),
     labelLetters: Math.max(0, ...(useSetup().given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
     hidesProgress: slide?.showsProgress === false,
-    hidesRequests: slide !== undefined && !slide.showsProgress && !slide.hasLargeRing,
+    hidesRequests: slide !== undefined && !slide.showsProgress,
   });
 }
 

@@ -53,7 +53,7 @@ function Logs({ place }: { readonly place: LogPlace }) {
       <div ref={follow.box} className={styles.scroll} onScroll={follow.onScroll}>
         <LogGrid place={place} view={follow.view} box={follow.box} />
       </div>
-      {place === 'main' && !slide?.hasLargeRing && <LogFooter />}
+      {place === 'main' && slide === undefined && <LogFooter />}
     </section>
   );
 }

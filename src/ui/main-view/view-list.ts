@@ -7,13 +7,12 @@ import type { IconName } from '../controls/icon.tsx';
 import type { Feature, FeatureFigure } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
-import { LogsView } from '../log/log-panel.tsx';
 
 export interface MainView {
   readonly name: ViewName;
   readonly title: (text: FirstPageCatalogue) => string;
   readonly icon: { readonly name: IconName } | { readonly path: string };
-  /** Absent for the cluster view: the ring is always on the stage, and only changes its size. */
+  /** Absent for the cluster view, which is the ring beside the logs. */
   readonly Body?: ComponentType;
   /** The logs are shown beside this view where there is room. */
   readonly withLogs: boolean;
@@ -21,7 +20,6 @@ export interface MainView {
 
 const BUILT_IN: readonly MainView[] = [
   { name: 'cluster', title: ({ views }) => views.cluster, icon: { name: 'cluster' }, withLogs: true },
-  { name: 'logs', title: ({ layout }) => layout.tabs.logs, icon: { name: 'logs' }, Body: LogsView, withLogs: false },
   {
     name: 'space-time',
     title: ({ layout }) => layout.tabs['space-time'],
@@ -64,7 +62,7 @@ export function availableViews(setup: ClusterSetup): readonly MainView[] {
   return VIEWS.filter(({ name }) => isViewAvailable(name, setup));
 }
 
-/** Falls back to the cluster view if no feature provides the name. */
+/** Returns the cluster view for `logs`, and for a name that no feature provides. */
 export function mainView(name: ViewName): MainView {
   return VIEWS.find((view) => view.name === name) ?? (VIEWS[0] as MainView);
 }

@@ -4,9 +4,10 @@ import type { Session } from '#session';
 import { Icon } from '../controls/icon.tsx';
 import { Segmented } from '../controls/segmented.tsx';
 import { chooseView, currentView, scriptedView, useView } from '../current-view.ts';
+import { useIsEditingLogs } from '../log/editing.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { lookInside, nodeInside, nodeToLookInto } from '../stage/zoom/inside.ts';
-import { availableViews } from './view-list.ts';
+import { availableViews, mainView } from './view-list.ts';
 
 export function switchView(session: Session, name: ViewName): void {
   if (name === 'inside') lookInside(session, nodeToLookInto(session));
@@ -19,13 +20,15 @@ export function switchToNextView(session: Session): void {
   const names = availableViews(session.setup())
     .map(({ name }) => name)
     .filter((name) => !isFigureView(name) || name === scriptedView(session).name);
-  switchView(session, names[(names.indexOf(currentView(session).name) + 1) % names.length] ?? 'cluster');
+  switchView(session, names[(names.indexOf(mainView(currentView(session).name).name) + 1) % names.length] ?? 'cluster');
 }
 
 export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean }) {
   const session = useSession();
   const text = useFirstPageText();
-  const current = useView().name;
+  const shown = useView().name;
+  // The editor of given logs is none of the listed views.
+  const current = useIsEditingLogs() && shown === 'logs' ? shown : mainView(shown).name;
   const scripted = useSessionState(() => scriptedView(session).name);
   // A figure opens from a scene or a link.
   // Inside and Disk open from a node's menu or inspector. A presentation has neither, and room for one more button.

@@ -1,7 +1,7 @@
 /** The body of a screen without a run: a scrolling column under the header. */
 
 import type { ComponentProps, ReactNode } from 'react';
-import { useMarks } from '../layout/page-marks.ts';
+import { useStateAttributes } from '../layout/page-marks.ts';
 import { useSession } from '../session-context.tsx';
 import styles from './screen-page.module.css';
 import { usePlace } from './use-place.ts';
@@ -14,7 +14,7 @@ interface ScreenPageProps extends ComponentProps<'main'> {
 }
 
 export function ScreenPage({ label, width = 'text', className = '', children, ...rest }: ScreenPageProps): ReactNode {
-  const root = useMarks(useSession());
+  const root = useStateAttributes(useSession());
   usePlace(root);
   return (
     <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest}>

@@ -98,7 +98,7 @@ function Scene({ still: { scenario, step, hidden, layout, decision }, onPicture 
   }, [onPicture, text, scenario, description]);
   return (
     <div ref={box} className={styles.still} inert>
-      <SlideContext value={layout}>{decision ? <DecisionPicture situation={decision} /> : <Stage withLogs={true} />}</SlideContext>
+      <SlideContext value={layout}>{decision ? <DecisionPicture situation={decision} /> : <Stage />}</SlideContext>
     </div>
   );
 }

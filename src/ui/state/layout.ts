@@ -62,8 +62,11 @@ function mediaQuery(query: string): () => boolean {
   };
 }
 
-/** A phone or an upright tablet: one column, with the inspector as a sheet. */
+/** A phone or an upright tablet: one column. */
 export const useIsNarrow = mediaQuery('(max-width: 899px)');
+
+/** A phone, upright or on its side: the inspector is a sheet. */
+export const useIsPhone = mediaQuery('(max-width: 699px), (max-width: 899px) and (max-height: 799px)');
 
 /** There is room for Events in a column of its own. */
 export const useIsWide = mediaQuery('(min-width: 1600px)');

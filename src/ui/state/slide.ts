@@ -4,8 +4,8 @@ import { createContext } from 'react';
 export interface SlideLayout {
   /** Shows the leader's nextIndex, matchIndex and progress states, and the consistency check. */
   readonly showsProgress: boolean;
-  /** In the Logs view, the ring takes half of the stage. */
-  readonly hasLargeRing: boolean;
+  /** The logs take the larger share of the stage. */
+  readonly hasLargeLogs: boolean;
 }
 
 /** Undefined outside a presentation. */

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { isEmbedded, pageParameter } from '#page/address.ts';
-import { formatView, isViewAvailable, parseView } from '#scenario';
+import { isClusterView, isViewAvailable, parseView, type StageView } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '../current-view.ts';
 import { useSession, useSessionState, useSetup } from '../session-context.tsx';
@@ -25,6 +25,11 @@ export function endViewChoice(session: Session): void {
   if (view !== null && view !== FIXED_VIEW) session.chooseView(null);
 }
 
+/** Returns true if two views show the same, so that going from one to the other leaves the user's choice alone. */
+function isSamePicture(a: StageView, b: StageView): boolean {
+  return a.target === b.target && (a.name === b.name || (isClusterView(a.name) && isClusterView(b.name)));
+}
+
 export function useFollowScenes(): void {
   const session = useSession();
   useViewParameter(session);
@@ -32,7 +37,7 @@ export function useFollowScenes(): void {
     () =>
       session.store.subscribe(({ cursor, view }, before) => {
         if (view === null || cursor === before.cursor || cursor > scenesOf(session).tells) return;
-        if (formatView(scriptedView(session, cursor)) !== formatView(scriptedView(session, before.cursor))) endViewChoice(session);
+        if (!isSamePicture(scriptedView(session, cursor), scriptedView(session, before.cursor))) endViewChoice(session);
       }),
     [session],
   );

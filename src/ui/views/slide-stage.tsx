@@ -10,8 +10,8 @@ const MIN_SCALE = 20 / 12;
 /** The height at which the stage is laid out, and the size below which its parts would overlap. */
 const LAYOUT = { height: 340, min: { width: 400, height: 240 } };
 
-export function SlideStage({ showsProgress, hasLargeRing }: SlideLayout): ReactNode {
-  const slide = useMemo(() => ({ showsProgress, hasLargeRing }), [showsProgress, hasLargeRing]);
+export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
+  const slide = useMemo(() => ({ showsProgress, hasLargeLogs }), [showsProgress, hasLargeLogs]);
   useEffect(speakToRoom, []);
   const [box, { width, height }] = useBox();
   const scale = Math.max(1, Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height));
@@ -21,7 +21,7 @@ export function SlideStage({ showsProgress, hasLargeRing }: SlideLayout): ReactN
       {width > 0 && (
         <div className={styles.scaled} style={{ width: size, height: size, transform: `scale(${scale})` }}>
           <SlideContext value={slide}>
-            <Stage withLogs={true} />
+            <Stage />
           </SlideContext>
         </div>
       )}

@@ -1,42 +1,35 @@
-/** The row above the stage: the view switch, and the one-click commands. */
+/** The row above the stage: the view switch, the one-click commands, and the buttons that open panels. */
 
 import { type ReactNode, useEffect } from 'react';
-import { actText, isDown, type StageAct } from '#view/story';
+import { actText, type StageAct } from '#view/story';
 import { isEnabled } from '../actions/action.ts';
 import { actionContext } from '../actions/context.ts';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { Button } from '../controls/button.tsx';
-import { Icon } from '../controls/icon.tsx';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { ViewSwitch } from '../main-view/view-switch.tsx';
 import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
-import { useIsNarrow, useMoreDetail } from '../state/layout.ts';
+import { useMoreDetail } from '../state/layout.ts';
 import { useChallengeRule } from '../state/open-lesson.ts';
 import { doAct } from '../story/acts.ts';
-import { openTab } from '../tabs.ts';
+import { PanelButtons } from './panel-buttons.tsx';
 import { PartitionMenu } from './partition-menu.tsx';
 import styles from './stage-bar.module.css';
 import { ViewTool } from './view-tool.tsx';
 
 interface StageBarProps {
   readonly withCommands: boolean;
-  /** The side panel is hidden, so the bar has a button that opens it. */
-  readonly opensSide: boolean;
+  readonly withPanels: boolean;
 }
 
-export function StageBar({ withCommands, opensSide }: StageBarProps): ReactNode {
-  const { tabs } = useFirstPageText().layout;
+export function StageBar({ withCommands, withPanels }: StageBarProps): ReactNode {
   return (
     <div className={styles.bar} data-part="stage-bar" data-paper="no">
       <ViewSwitch />
       {withCommands && <ViewTool />}
       {withCommands && <Commands />}
-      {opensSide && (
-        <Button kind="icon" className={styles.side} label={tabs.details} data-opens-side="" onClick={() => openTab('details')}>
-          <Icon name="details" size={20} />
-        </Button>
-      )}
+      {withPanels && <PanelButtons />}
     </div>
   );
 }
@@ -47,16 +40,9 @@ function Commands(): ReactNode {
   const { armed } = useDrawingTool();
   // With More detail, the user steps through the effect of a command.
   const playsOn = !useMoreDetail();
-  const hasDownNode = useSessionState(({ cursor }) => session.frame(cursor).nodes.some(isDown));
   const canHeal = useSessionState(({ cursor }) => session.frame(cursor).links.some(({ cut }) => cut));
-  // The row is aligned at its end, so a command that appears moves no other. Heal takes the place of Isolate, and keeps its focus.
-  const commands: readonly StageAct[] = [
-    ...(hasDownNode ? (['restart'] as const) : []),
-    'write',
-    'read',
-    'crash',
-    canHeal ? 'heal' : 'isolate',
-  ];
+  // Every command keeps its place while it cannot run. Heal takes the place of Isolate, and keeps its focus.
+  const commands: readonly StageAct[] = ['write', 'read', 'crash', 'restart', canHeal ? 'heal' : 'isolate'];
   return (
     <div className={styles.commands} role="toolbar" aria-label={story.acts.label} data-drawing={armed}>
       <p className={styles.hint} role="status">
@@ -82,7 +68,7 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
   const session = useSession();
   const text = useFirstPageText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
-  const isNarrow = useIsNarrow();
+  const short = text.views.shortActs[command];
   // The rule of a challenge decides which commands are enabled.
   useChallengeRule();
   const canRun = useSessionState(({ status }) => status !== 'opening' && isEnabled(STAGE_ACTIONS[command], actionContext(session)));
@@ -97,7 +83,8 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
       // The second click of a double click would undo Isolate with Heal.
       onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command, playsOn)}
     >
-      {isNarrow ? text.views.shortActs[command] : label}
+      <span className={styles.long}>{command === 'restart' ? short : label}</span>
+      <span className={styles.short}>{short}</span>
     </Button>
   );
 }

@@ -1,6 +1,6 @@
 /** The notices of the stage. Each takes a row above the picture. */
 import { useState } from 'react';
-import { availableViews } from '../main-view/view-list.ts';
+import { isViewAvailable, VIEW_NAMES } from '#scenario';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
 import { OfflineNotice } from '../text/offline-notice.tsx';
@@ -21,7 +21,8 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
 
 function RejectedView() {
   const { views } = useFirstPageText();
-  const names = availableViews(useSetup()).map(({ name }) => name);
+  const setup = useSetup();
+  const names = VIEW_NAMES.filter((name) => isViewAvailable(name, setup));
   const rejected = useRejectedViewParameter();
   const [isDismissed, setDismissed] = useState(false);
   if (rejected === undefined || isDismissed) return null;

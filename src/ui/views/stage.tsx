@@ -1,21 +1,24 @@
 /**
- * The stage of the page, lessons, Present and embeds: one main view, with the ring as an inset when it is not the main view itself.
+ * The stage of the page, lessons, Present and embeds: the ring beside the logs, or another view with both as insets.
  * The bar, banners and notices take rows of their own, so that nothing lies over the picture.
  */
 
-import { type ReactNode, Suspense, useContext } from 'react';
+import { type CSSProperties, type ReactNode, Suspense, useContext } from 'react';
 import { isFigureView } from '#scenario';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
-import { SideLogs } from '../log/log-panel.tsx';
+import { LogsView, SideLogs } from '../log/log-panel.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { useSetup } from '../session-context.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { InsideGestures } from '../stage/zoom/ways-in.ts';
+import { useHidesLogs } from '../state/open-lesson.ts';
 import { SlideContext } from '../state/slide.ts';
+import { Divider } from './divider.tsx';
 import { useFollowScenes } from './follow-scenes.ts';
 import { usePaper } from './print.ts';
+import { useRingShare } from './proportion.ts';
 import { RegionBar } from './region-bar.tsx';
 import styles from './stage.module.css';
 // A style sheet of its own would cost every link another round trip.
@@ -25,59 +28,92 @@ import { StageNotices } from './stage-notices.tsx';
 // Playing a preset's scenes needs the presets and the parser of scenario files.
 const SceneLoader = lazy(async () => (await import('../story/scene-loader.tsx')).SceneLoader, 'nowhere');
 const SelectionAnnouncer = lazy(async () => (await import('../stage/selection-announcer.tsx')).SelectionAnnouncer, 'nowhere');
+const LogsEditor = lazy(async () => (await import('../given/editor.tsx')).LogsEditor);
 const RulesBanner = lazy(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
 const PaperBanner = lazy(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
 
-interface StageProps {
-  /** The row of controls above the picture. */
-  readonly bar?: ReactNode;
-  /** Shows the logs beside the main view. False where a panel next to the stage shows them. */
-  readonly withLogs: boolean;
+interface ViewsProps {
+  /** An open panel, which stands under the logs. */
+  readonly panel?: ReactNode;
+  /** The space-time diagram, which stands under the ring. */
+  readonly diagram?: ReactNode;
+  readonly hasDivider?: boolean;
+  /** A phone's sheet has taken the room of the logs. */
+  readonly hasSheet?: boolean;
 }
 
-export function Stage({ bar, withLogs }: StageProps) {
-  const view = mainView(useView().name);
+interface StageProps extends ViewsProps {
+  /** The row of controls above the picture. */
+  readonly bar?: ReactNode;
+}
+
+export function Stage({ bar, ...parts }: StageProps): ReactNode {
+  const { name } = useView();
   const { brokenRules, algorithm, code } = useSetup();
   const paper = usePaper();
   useFollowScenes();
   const slide = useContext(SlideContext);
-  const isSplit = view.name === 'logs' && slide?.hasLargeRing === true;
   // An attribute instead of `:has`, with which Chromium restyles the whole stage whenever an element is added.
-  const isEditingLogs = useIsEditingLogs() && view.name === 'logs';
-  const hasLogs = withLogs && view.withLogs;
+  const isEditingLogs = useIsEditingLogs() && name === 'logs';
   // The banner names Figure 2, and would read as the caption of a slide or of another figure.
-  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || (slide === undefined && !isFigureView(view.name)));
+  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || (slide === undefined && !isFigureView(name)));
   return (
-    <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name} data-edits-logs={isEditingLogs}>
+    <div ref={paper} className={styles.stage} data-part="stage" data-view={name} data-edits-logs={isEditingLogs}>
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
       {hasPaperBanner && <PaperBanner />}
       <StageNotices isPresented={slide !== undefined} />
       <div className={styles.picture} data-part="picture">
-        {view.name !== 'regions' && <RegionBar />}
+        {name !== 'regions' && <RegionBar />}
         <div className={styles.body}>
-          <div className={styles.views} data-inset={view.Body !== undefined} data-split={isSplit} data-logs={hasLogs}>
-            {view.Body !== undefined && (
-              <div className={styles.main} data-part="main-view">
-                <Suspense>
-                  <view.Body />
-                </Suspense>
-              </div>
-            )}
-            <div className={styles.ring} data-part="ring">
-              <ClusterView isInset={view.Body !== undefined && !isSplit} />
-            </div>
-            {hasLogs && (
-              <div className={styles.logs} data-part="side-logs">
-                <SideLogs />
-              </div>
-            )}
-          </div>
+          <Views {...parts} isEditingLogs={isEditingLogs} />
         </div>
       </div>
       <SceneLoader />
       <SelectionAnnouncer />
       <InsideGestures />
+    </div>
+  );
+}
+
+function Views({ panel, diagram, hasDivider, hasSheet, isEditingLogs }: ViewsProps & { readonly isEditingLogs: boolean }): ReactNode {
+  const view = mainView(useView().name);
+  const ringShare = useRingShare();
+  const Body = isEditingLogs ? LogsEditor : view.Body;
+  const isCluster = Body === undefined;
+  const hasLogs = !useHidesLogs() && view.withLogs && !isEditingLogs && !hasSheet;
+  // The ring has nothing to show before the edited run starts. Inside and the figures draw the nodes themselves.
+  const drawsNodes = isEditingLogs || view.name === 'inside' || isFigureView(view.name);
+  return (
+    <div
+      className={isCluster ? styles.cluster : drawsNodes ? styles.whole : styles.withInsets}
+      style={{ '--ring-share': `${ringShare}%` } as CSSProperties}
+      data-logs={hasLogs}
+      data-panel={Boolean(panel)}
+      data-diagram={Boolean(diagram)}
+    >
+      {Body !== undefined && (
+        <div className={styles.main} data-part="main-view">
+          <Suspense>
+            <Body />
+          </Suspense>
+        </div>
+      )}
+      <div className={styles.ring} data-part="ring">
+        <ClusterView isInset={!isCluster} />
+      </div>
+      {isCluster && hasLogs && hasDivider && <Divider ringShare={ringShare} />}
+      {hasLogs && (
+        <div className={styles.logs} data-part={isCluster ? 'logs' : 'side-logs'}>
+          {isCluster ? <LogsView /> : <SideLogs />}
+        </div>
+      )}
+      {diagram && (
+        <div className={styles.diagram} data-part="below" data-paper="no">
+          <Suspense>{diagram}</Suspense>
+        </div>
+      )}
+      {panel}
     </div>
   );
 }

@@ -1,13 +1,17 @@
 /** The button beside the view switch for the tool that belongs to the current view. The views of one node draw their own. */
 import type { ReactNode } from 'react';
-import { isNodeView } from '#scenario';
+import { isClusterView, isNodeView } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { chooseView, useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
+import { useIsEditingLogs, useMayEditLogs } from '../log/editing.ts';
 import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { toggleDiagramBelow, useIsNarrow, useLayoutName } from '../state/layout.ts';
 import { openTab } from '../tabs.ts';
+
+const EditLogsButton = lazy(async () => (await import('../given/edit-button.tsx')).EditLogsButton, 'nowhere');
 
 export function ViewTool(): ReactNode {
   const session = useSession();
@@ -16,6 +20,8 @@ export function ViewTool(): ReactNode {
   const isNarrow = useIsNarrow();
   const hasRegions = useSetup().regions.length > 0;
   const isDiagramBelow = useLayoutName() === 'debug';
+  const mayEditLogs = useMayEditLogs();
+  const isEditingLogs = useIsEditingLogs() && name === 'logs';
   if (name === 'space-time' && !isNarrow) {
     const toggle = (): void => {
       toggleDiagramBelow();
@@ -27,6 +33,7 @@ export function ViewTool(): ReactNode {
       </Button>
     );
   }
+  if (isClusterView(name) && mayEditLogs) return isEditingLogs ? null : <EditLogsButton />;
   // The ring and the logs of a region belong to the Regions view.
   const owner = hasRegions ? 'regions' : name;
   const isIcon = isNarrow || owner !== name;

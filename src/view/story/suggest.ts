@@ -55,7 +55,9 @@ function duringPartition({ story }: FirstPageCatalogue, frame: Frame, setup: Clu
 /** What the button of an act says. */
 export function actText({ story, views }: FirstPageCatalogue, act: StageAct, { nodes }: Frame): string {
   if (act === 'isolate') return views.isolate;
-  return act === 'restart' ? story.acts.restart(nodes.find(isDown)?.id ?? 0) : story.acts[act];
+  if (act !== 'restart') return story.acts[act];
+  const down = nodes.find(isDown);
+  return down === undefined ? views.restartCrashed : story.acts.restart(down.id);
 }
 
 /** The node has crashed and can be restarted. */

@@ -16,9 +16,9 @@ export function Slide(): ReactNode {
   const scenes = lesson?.run.steps ?? ownScenes;
   const scene = lesson === undefined ? ownScene : lesson.step;
   const isViewChosen = useSessionState(({ view }) => view !== null);
-  // Where no scene has asked for the Logs view, the presenter has, and gets all of it.
+  // Where no scene has asked for `logs`, the presenter's link has, and gets the leader's progress too.
   const showsFullLogs = useView().name === 'logs' && (isViewChosen || scenes.length === 0);
-  const layout = showsFullLogs ? { showsProgress: true, hasLargeRing: false } : slideLayoutOf(scenes, scene);
+  const layout = showsFullLogs ? { showsProgress: true, hasLargeLogs: true } : slideLayoutOf(scenes, scene);
   if (lesson?.isAsked && lesson.isAtStop && lesson.question?.decision) return <DecisionPicture situation={lesson.question.decision} />;
   return <Stage variant="slide" {...layout} />;
 }

@@ -19,7 +19,8 @@ export const LAYOUT_EN = {
     rules: 'Rules',
   },
   side: {
-    label: 'Inspector and events',
+    label: 'Panels',
+    nodes: 'Nodes',
     close: 'Close the inspector',
     moreDetail: 'More detail',
     diagramBelow: 'Space-time under the cluster',

@@ -15,6 +15,7 @@ export const VIEWS_EN = {
   shortActs: { write: 'Write', read: 'Read', crash: 'Crash', isolate: 'Isolate', partition: 'Partition', heal: 'Heal', restart: 'Restart' },
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
   cluster: 'Cluster',
+  divider: { label: 'The ring’s share of the stage', hint: 'Drag to resize the ring and the logs. A double click or Enter resets them' },
   showDisk: 'Show the disk',
   lookInside: 'Look inside',
   logs: {

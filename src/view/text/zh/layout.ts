@@ -21,7 +21,14 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     rules: '规则',
     text: '文本',
   },
-  side: { label: '检查器与事件', close: '关闭检查器', moreDetail: '更多细节', diagramBelow: '在集群下方显示时空图', files: '数据目录' },
+  side: {
+    label: '面板',
+    nodes: '节点',
+    close: '关闭检查器',
+    moreDetail: '更多细节',
+    diagramBelow: '在集群下方显示时空图',
+    files: '数据目录',
+  },
   menus: {
     toolsOf: (view) => `${view} 工具`,
     thisRun: '当前运行',

@@ -1,0 +1,51 @@
+/** How the ring and the logs divide the stage. The proportion belongs to the whole scenario, so no scene changes it. */
+import { useContext, useLayoutEffect } from 'react';
+import type { StageView } from '#scenario';
+import { loadedPreset, type Session } from '#session';
+import { useView } from '../current-view.ts';
+import { useSession, useSessionState } from '../session-context.tsx';
+import { runState, sessionState } from '../state/run-state.ts';
+import { useScenes } from '../state/scene.ts';
+import { SlideContext } from '../state/slide.ts';
+
+/** Percentages of the stage that the ring takes. */
+export const RING_SHARE = { min: 30, besideLargeLogs: 46, normal: 56, max: 70 } as const;
+
+const divider = runState<{ readonly ringShare: number | undefined }>({ ringShare: undefined });
+const lesson = sessionState({ hasLargeLogs: false });
+
+type Scenes = readonly { readonly view?: StageView | undefined }[];
+
+function namesLogsView(scenes: Scenes): boolean {
+  return scenes.some(({ view }) => view?.name === 'logs');
+}
+
+export function useRingShare(): number {
+  const { ringShare } = divider.useValue();
+  const { scenes } = useScenes();
+  const requests = [
+    useView().name === 'logs',
+    namesLogsView(scenes),
+    // A preset's file is known before its scenes have been played.
+    useSessionState(({ name }) => loadedPreset(name)?.namesLogsView()),
+    lesson.useValue().hasLargeLogs,
+    useContext(SlideContext)?.hasLargeLogs,
+  ];
+  return ringShare ?? (requests.includes(true) ? RING_SHARE.besideLargeLogs : RING_SHARE.normal);
+}
+
+/** Sets the ring's share until another run opens. Undefined restores the scenario's own. */
+export function setRingShare(session: Session, share: number | undefined): void {
+  const ringShare = share === undefined ? undefined : Math.min(RING_SHARE.max, Math.max(RING_SHARE.min, Math.round(share)));
+  divider.set(session, { ringShare });
+}
+
+/** Gives the stage the proportion of a lesson while the caller is mounted. */
+export function useLessonProportion(steps: Scenes): void {
+  const session = useSession();
+  const hasLargeLogs = namesLogsView(steps);
+  useLayoutEffect(() => {
+    lesson.set(session, { hasLargeLogs });
+    return () => lesson.set(session, { hasLargeLogs: false });
+  }, [session, hasLargeLogs]);
+}
