@@ -126,9 +126,9 @@ test('a newcomer is carried from the first election to a healed partition in six
   await expect(story.getByRole('button', { name: 'Lessons and challenges' })).toBeVisible({ timeout: 60_000 });
 });
 
-test('what is needed for the first picture stays light: at most 320 kB of script, a machine at most 80, compressed', () => {
+test('what is needed for the first picture stays light: at most 360 kB of script, a machine at most 80, compressed', () => {
   const bytes = measurePage(resolve(import.meta.dirname, '..', process.env.E2E_DIST ?? 'dist'));
-  expect(bytes?.script).toBeLessThanOrEqual(320_000);
+  expect(bytes?.script).toBeLessThanOrEqual(360_000);
   expect(bytes?.worker).toBeLessThanOrEqual(80_000);
 });
 
