@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { CHAPTERS, PRESETS } from '#scenario';
 import { EN } from '../text/en.ts';
 import { linesOf, momentHeadline, stepAt } from './index.ts';
-import { markTexts } from './mark.ts';
+import { markLine } from './mark-line.testkit.ts';
 import { presetRun } from './presets.testkit.ts';
 
 const SCENARIOS = [
@@ -20,16 +20,16 @@ const isLasting = ({ isTransient }) => !isTransient;
 /** Lists each stop with the marks that appear (+) and the lasting ones that go (-). */
 function transcriptOf(id) {
   const { run, runAt, stops, last } = presetRun(id);
-  const lines = stops.flatMap((number, position) => {
+  let was = [];
+  const lines = stops.flatMap((number) => {
     const { sentences, marks } = stepAt(runAt(number), number);
     const [headline, ...others] = linesOf(sentences(EN));
-    const [was, is] = [position === 0 ? [] : stepAt(runAt(stops[position - 1]), stops[position - 1]).marks.filter(isLasting), marks].map(
-      (each) => markTexts(each, EN),
-    );
+    const is = marks.map(markLine);
     const changes = [
       ...is.filter((mark) => !was.includes(mark)).map((mark) => `+ ${mark}`),
-      ...was.filter((mark) => !is.includes(mark)).map((mark) => `- ${mark}`),
+      ...was.filter((mark) => !is.includes(mark)).map((mark) => `- ${mark.replace(/(?<= {2}<\w+) .*/, '>')}`),
     ];
+    was = marks.filter(isLasting).map(markLine);
     return [`${number} ${headline}`, ...[...others, ...changes].map((line) => `    ${line}`)];
   });
   const moments = run.moments().filter(({ frame }) => frame <= last);
