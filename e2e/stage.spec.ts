@@ -118,11 +118,11 @@ for (const [width, height, query] of [
       await momentOfPreset('minority-partition', twoLeadersApart),
       await joint(),
     ];
+    await page.goto(`./${query}#calm-election`);
+    await cluster.settled();
     for (const moment of moments) {
       for (const view of ['cluster', 'logs']) {
-        await page.goto('about:blank');
-        await page.goto(`./${query}${moment}&view=${view}`);
-        await cluster.settled();
+        await cluster.follow(`${moment}&view=${view}`);
         await expect(page.locator(`section[data-inset="${view === 'logs'}"] [data-node="1"]`)).toBeVisible();
         if (view === 'cluster') await expect(page.locator('[data-node="2"] > text').first()).toHaveText('2');
         for (const reducedMotion of ['reduce', 'no-preference'] as const) {
