@@ -301,14 +301,14 @@ test('a slide shows what its scene is about, and the ring keeps its place', asyn
   const progress = page.getByRole('gridcell', { name: /nextIndex/ });
   await expect(progress).toHaveCount(0);
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
-  await expect(progress.getByText('probe')).toBeVisible();
+  await expect(page.getByRole('grid').getByText('probe')).toBeVisible();
   expect(await ring()).toEqual(first);
-  await expect(page.locator('[data-majority]')).toHaveCount(0);
+  await expect(page.getByText(/cannot commit it/)).toHaveCount(0);
 
   await page.goto('about:blank');
   await new ClusterPage(page).open('#paper-figure-8', 'learn');
   await page.keyboard.press('p');
   await scene(page, 'Scene 1/4', '\\(a\\)');
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
-  await expect(page.locator('[data-majority="2"]')).toBeVisible();
+  await expect(page.locator('[data-copies-of="2"]').getByText(/cannot commit it/)).toBeVisible();
 });

@@ -53,6 +53,19 @@ export interface History {
   isStale(call: number): boolean;
   /** The candidate to which the node last denied its vote in its current term. */
   deniedBy(node: NodeView): NodeId | undefined;
+  /** The highest index that any log has had. */
+  readonly highestIndex: Index;
+  /** The length of the longest `key=value` that any log has had; 0 before the first write. */
+  readonly longestWrite: number;
+  /** The number of times that clients have sent a request again. */
+  readonly retries: number;
+  /** The frames after `since` in which a log's last entry was deleted, replaced or compacted, each with the frame before it. */
+  truncationsAfter(since: FrameNumber): readonly Truncation[];
+}
+
+interface Truncation {
+  readonly frame: Frame;
+  readonly previous: Frame;
 }
 
 export class RunHistory {
@@ -61,6 +74,8 @@ export class RunHistory {
   readonly #values = new Versions<Index, Values>();
   readonly #flags = new Versions<`${'retried' | 'duplicate' | 'stale'} ${number}`, true>();
   readonly #denials = new Versions<string, NodeId>();
+  readonly #counts = new Versions<'highestIndex' | 'longestWrite' | 'retries', number>();
+  readonly #truncations: Truncation[] = [];
   #hasRetries = false;
   #last: FrameNumber = 0;
   readonly #rules: Rules;
@@ -86,6 +101,10 @@ export class RunHistory {
       isDuplicate: (index) => this.#flags.get(`duplicate ${index}`, number) === true,
       isStale: (call) => this.#flags.get(`stale ${call}`, number) === true,
       deniedBy: ({ id, term }) => this.#denials.get(`${id} ${term}`, number),
+      highestIndex: this.#counts.get('highestIndex', number) ?? 0,
+      longestWrite: this.#counts.get('longestWrite', number) ?? 0,
+      retries: this.#counts.get('retries', number) ?? 0,
+      truncationsAfter: (since) => this.#truncations.filter(({ frame }) => since < frame.number && frame.number <= number),
     };
   }
 
@@ -99,9 +118,15 @@ export class RunHistory {
     if (before === undefined || after === undefined) return;
     if (event.type === 'retry') {
       this.#hasRetries = true;
+      this.#counts.set('retries', number, (this.#counts.get('retries', number) ?? 0) + 1);
       this.#flags.set(`retried ${event.call}`, number, true);
     }
-    if (before.log !== after.log) this.#addConfigurations(before, after);
+    if (before.log !== after.log) {
+      this.#addConfigurations(before, after);
+      const end = lastIndexOf(before.log);
+      if (entryAt(before.log, end)?.term !== entryAt(after.log, end)?.term) this.#truncations.push({ frame, previous });
+      this.#addNewEntries(number, before, after);
+    }
     const isNewIndex = after.health === 'up' && after.applied !== before.applied && this.#values.get(after.applied, number) === undefined;
     if (isNewIndex) this.#values.set(after.applied, number, after.pairs);
     for (const fact of facts) {
@@ -112,6 +137,21 @@ export class RunHistory {
       if (fact.type === 'ReadServed' && violations.some((each) => each.frame === number && each.property === 'fresh-reads'))
         this.#flags.set(`stale ${fact.call}`, number, true);
     }
+  }
+
+  #addNewEntries(number: FrameNumber, before: NodeView, { log }: NodeView): void {
+    const raise = (name: 'highestIndex' | 'longestWrite', value: number): void => {
+      if (value > (this.#counts.get(name, number) ?? 0)) this.#counts.set(name, number, value);
+    };
+    const known = Math.max(log.snapshot.index, this.#counts.get('highestIndex', number) ?? 0);
+    // Below the highest index, only a leader appends entries that no log has had.
+    const first = (before.state === 'StateLeader' ? lastIndexOf(before.log) : known) + 1;
+    for (let index = first; index <= lastIndexOf(log); index += 1) {
+      const entry = entryAt(log, index);
+      const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
+      if (op !== undefined && 'value' in op) raise('longestWrite', op.key.length + 1 + op.value.length);
+    }
+    raise('highestIndex', lastIndexOf(log));
   }
 
   /** An entry first appears at the end of a log. Its change applies to the configuration of the entries before it in that log. */

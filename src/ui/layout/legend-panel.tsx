@@ -30,7 +30,7 @@ export function LegendPanel(): ReactNode {
     <section aria-label={legend.title}>
       <h2 className="hidden-text">{legend.title}</h2>
       <ul className={styles.rows}>{view === 'space-time' ? <DiagramRows /> : <StageRows view={view} />}</ul>
-      {!hidesLogs && view !== 'space-time' && <LogLegend withProgress={true} isBrief={false} />}
+      {!hidesLogs && view !== 'space-time' && <LogLegend />}
     </section>
   );
 }
@@ -131,7 +131,7 @@ function useStepRows(isInLogs: boolean): readonly ReactNode[] {
   const text = useFirstPageText();
   const rows = new Map(
     useMarks().flatMap((mark) =>
-      mark.legend === undefined || (mark.shape === 'tag' || mark.shape === 'progress') !== isInLogs
+      mark.legend === undefined || ['tag', 'progress', 'cell', 'lost'].includes(mark.shape) !== isInLogs
         ? []
         : [[mark.legend(text)[0], mark] as const],
     ),

@@ -11,23 +11,30 @@ import { setScenes } from '../state/scene.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
 
+/** `since`: the frame of the previous scene. The logs show the entries that were lost after it. */
+export type ShownStep = Partial<LessonStep> & { readonly since?: number | undefined };
+
+export function withPreviousScene(step: ShownStep | undefined, scenes: readonly { readonly frame: number }[]): ShownStep | undefined {
+  return step && { ...step, since: scenes.findLast(({ frame }) => frame < (step.frame ?? 0))?.frame };
+}
+
 /**
  * Shows the view of a lesson step. A step inside a node shows that node, except while the run moves on to the next step (`isHere` is false)
  * and while a question is answered by clicking a node.
  */
-export function useStepView(step: Partial<LessonStep> | undefined, isHere: boolean, isAsked = step?.question !== undefined): void {
+export function useStepView(step: ShownStep | undefined, isHere: boolean, isAsked = step?.question !== undefined): void {
   const session = useSession();
   const asksForNode = isAsked && step?.question?.choices.some(({ node }) => node !== 0);
   const inside = isHere && !asksForNode ? step?.inside : undefined;
   const view = inside === undefined ? step?.view : ({ name: 'inside', target: inside.node } as const);
   const key = step === undefined ? undefined : view === undefined ? '' : formatView(view);
   useEffect(() => leadInside(session, inside), [session, inside]);
-  const { frame, points, region } = step ?? {};
+  const { frame, points, region, since } = step ?? {};
   useEffect(() => {
     if (frame === undefined) return undefined;
-    setScenes(session, { lessonScene: { frame, name: '', points } });
+    setScenes(session, { lessonScene: { frame, name: '', points, since } });
     return () => setScenes(session, { lessonScene: undefined });
-  }, [session, frame, points]);
+  }, [session, frame, points, since]);
   useEffect(() => {
     if (frame === undefined) return undefined;
     session.chooseRegion(region ?? 1);
@@ -88,5 +95,6 @@ export function useLessonOnStage(position: LessonPosition | undefined): void {
   useOnPage('lesson', position?.run.of.kind ?? '');
   useHidden(position?.run.file.course.hide ?? []);
   useAsking(position?.step?.question !== undefined);
-  useStepView(position?.step ?? (position?.isEnd ? undefined : position?.run.steps[0]), true, position?.isAsked);
+  const step = position?.step ?? (position?.isEnd ? undefined : position?.run.steps[0]);
+  useStepView(withPreviousScene(step, position?.run.steps ?? []), true, position?.isAsked);
 }

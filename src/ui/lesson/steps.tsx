@@ -19,7 +19,7 @@ import { GoOn, useIsPointing } from './go-on.tsx';
 import { Head } from './head.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
-import { useAsking, useDeciding, useHidden, useStepView } from './mark.ts';
+import { useAsking, useDeciding, useHidden, useStepView, withPreviousScene } from './mark.ts';
 import { Next } from './next.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { submittedAnswer, useTaking } from './use-taking.ts';
@@ -49,7 +49,7 @@ export function Steps({ run }: { readonly run: OpenRun }) {
 
   const isGraded = of.host?.onAnswer !== undefined;
   useDeciding(question?.decision !== undefined);
-  useStepView(step, isHere);
+  useStepView(withPreviousScene(step, steps), isHere);
   usePoints(wanted !== undefined && 'node' in wanted ? [wanted.node] : step?.points);
   useGuess(place.guess?.node || undefined);
   // A rule needs more than its reading time, so rounds and their mistakes always wait.

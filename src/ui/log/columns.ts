@@ -2,3 +2,5 @@
 export const FOLD_FROM = 16;
 /** From this many nodes on, a histogram shows the followers' match indexes. */
 export const HISTOGRAM_FROM = 32;
+/** Milliseconds between updates during the playback of a large cluster, whose shared rows regroup faster than they can be read. */
+export const FOLDED_UPDATE = 250;

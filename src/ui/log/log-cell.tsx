@@ -24,16 +24,31 @@ interface CellProps {
   readonly isFolded: boolean;
   /** The outline of a cell that the step is about. */
   readonly outline: Tone | undefined;
+  /** The term of the entry that the node has lost at this index. */
+  readonly lostTerm: number | undefined;
   /** A broken property is about it. */
   readonly broken: boolean;
   readonly onSelect: (index: number, term: number) => void;
 }
 
 export const LogCellView = memo(
-  function LogCellView({ id, cell, left, label, isSkipped, column, selected, lit, isFolded, outline, broken, onSelect }: CellProps) {
-    const name = useCellName(cell, label, isSkipped);
+  function LogCellView({
+    id,
+    cell,
+    left,
+    label,
+    isSkipped,
+    column,
+    selected,
+    lit,
+    isFolded,
+    outline,
+    lostTerm,
+    broken,
+    onSelect,
+  }: CellProps) {
+    const name = useCellName(cell, label, isSkipped, lostTerm);
     if (cell.type !== 'entry') {
-      const lost = cell.type === 'missing' ? cell.lost : undefined;
       return (
         // biome-ignore lint/a11y/useSemanticElements: part of the grid.
         <span
@@ -48,9 +63,7 @@ export const LogCellView = memo(
           data-subject={outline !== undefined}
           data-tone={outline}
           style={{ left }}
-        >
-          {lost !== undefined && <del className={styles.gone}>{lost}</del>}
-        </span>
+        />
       );
     }
     const look = termLook(cell.term);
@@ -73,6 +86,7 @@ export const LogCellView = memo(
         data-committed={cell.state === 'committed' || cell.state === 'applied'}
         data-broken={broken}
         data-striped={look.striped}
+        data-replaces={lostTerm}
         data-lit={lit}
         data-arrived={cell.arrived}
         data-folded={isFolded}
@@ -81,7 +95,6 @@ export const LogCellView = memo(
         style={paint}
         onClick={() => onSelect(cell.index, cell.term)}
       >
-        {cell.struck !== undefined && <del className={styles.struck}>{cell.struck}</del>}
         <span className={styles.term}>{cell.term}</span>
         <span className={styles.value} data-skipped={isSkipped}>
           {label}
@@ -96,6 +109,7 @@ export const LogCellView = memo(
     a.selected === b.selected &&
     a.isFolded === b.isFolded &&
     a.outline === b.outline &&
+    a.lostTerm === b.lostTerm &&
     a.lit === b.lit &&
     a.broken === b.broken &&
     a.id === b.id &&
@@ -105,20 +119,19 @@ export const LogCellView = memo(
       ? a.cell.entry === b.cell.entry &&
         a.cell.state === b.cell.state &&
         a.cell.stable === b.cell.stable &&
-        a.cell.struck === b.cell.struck &&
         a.cell.arrived === b.cell.arrived
-      : a.cell.index === b.cell.index && (a.cell.type === 'missing' && a.cell.lost) === (b.cell.type === 'missing' && b.cell.lost)),
+      : a.cell.index === b.cell.index),
 );
 
-function useCellName(cell: LogCell, label: string, isSkipped: boolean): string {
+function useCellName(cell: LogCell, label: string, isSkipped: boolean, lostTerm: number | undefined): string {
   const text = useFirstPageText();
   const { log } = text.screen;
   const words = text.stage.log;
   if (cell.type === 'compacted') return words.compacted(cell.index);
-  if (cell.type === 'missing') return cell.lost === undefined ? words.missing(cell.index) : words.lost(cell.index, cell.lost);
+  if (cell.type === 'missing') return lostTerm === undefined ? words.missing(cell.index) : words.lost(cell.index, lostTerm);
   const onDisk = cell.stable ? log.state[cell.state] : `${log.state[cell.state]}, ${log.state.unstable}`;
   const state = cell.state === 'unstable' ? log.state.unstable : onDisk;
   const notes = [...(cell.glyph === 'config' ? [label] : []), ...(isSkipped ? [text.marks.duplicate] : [])];
   const name = log.cell(cell.index, cell.term, state, [entryText(text, cell.entry), ...notes].join(', '));
-  return cell.struck === undefined ? name : `${name}, ${words.replaces(cell.struck)}`;
+  return lostTerm === undefined ? name : `${name}, ${words.replaces(lostTerm)}`;
 }

@@ -3,39 +3,50 @@ import '#testkit/page-features';
 import { createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { randomScenario, runScenario } from '#scenario';
 import { RecordedSession } from '#session';
 import { entryAt, leaderOf } from '#sim';
 import { CATALOGUES } from '../language/catalogue.ts';
 import { SessionContext } from '../session-context.tsx';
+import { toggleMoreDetail } from '../state/layout.ts';
 import '../styles/tokens.css';
 import { LogsView } from './log-panel.tsx';
 
-test('every drawn cell shows what its own node knows, in rows that keep the node order', async () => {
+async function showRandomRun(seed) {
   await CATALOGUES.en.fetch();
+  const scenario = randomScenario(seed);
+  const { frames } = runScenario(scenario, 400);
+  const session = new RecordedSession({ name: 'random', setup: scenario.cluster, frames });
+  const host = document.body.appendChild(document.createElement('div'));
+  host.style.cssText = 'display: grid; width: 2400px; height: 700px';
+  const root = createRoot(host);
+  flushSync(() => root.render(createElement(SessionContext, { value: session }, createElement(LogsView))));
+  // The grid appears once its box is measured.
+  await expect.poll(() => host.querySelector('[data-of]'), { timeout: 30_000 }).not.toBeNull();
+  const close = () => {
+    root.unmount();
+    host.remove();
+    session.dispose();
+  };
+  return { frames, session, host, close };
+}
+
+test('every drawn cell shows what its own node knows, in rows that keep the node order', async () => {
+  toggleMoreDetail();
+  onTestFinished(toggleMoreDetail);
   const seen = { unstable: 0, stable: 0, committed: 0, committedElsewhere: 0, progress: 0 };
   for (let seed = 1; seed <= 12; seed++) {
-    const scenario = randomScenario(seed);
-    const { frames } = runScenario(scenario, 400);
-    const session = new RecordedSession({ name: 'random', setup: scenario.cluster, frames });
-    const host = document.body.appendChild(document.createElement('div'));
-    host.style.cssText = 'display: grid; width: 2400px; height: 700px';
-    const root = createRoot(host);
-    flushSync(() => root.render(createElement(SessionContext, { value: session }, createElement(LogsView))));
-    // The columns with the commit index and the progress appear once the grid is measured.
-    await expect
-      .poll(() => host.querySelector('[role="row"][data-of]')?.lastElementChild?.children.length, { timeout: 30_000 })
-      .toBeGreaterThan(2);
+    const { frames, session, host, close } = await showRandomRun(seed);
     for (const frame of frames) {
       flushSync(() => session.seek(frame.number));
       const rows = [...host.querySelectorAll('[role="row"][data-of]')];
       expect(rows.map((row) => Number(row.dataset.of))).toEqual(frame.nodes.map(({ id }) => id));
       const [drawn, own] = [[], []];
       for (const [i, node] of frame.nodes.entries()) {
-        for (const { dataset, firstElementChild, lastElementChild } of rows[i].querySelectorAll('[data-state]')) {
+        for (const { dataset, firstElementChild } of rows[i].querySelectorAll('[data-state]')) {
           const index = Number(dataset.index);
-          const term = (firstElementChild.tagName === 'DEL' ? lastElementChild.previousElementSibling : firstElementChild).textContent;
+          const term = firstElementChild.textContent;
           drawn.push([node.id, index, term, dataset.stable, dataset.committed]);
           own.push([node.id, index, `${entryAt(node.log, index)?.term}`, `${index <= node.stable}`, `${index <= node.commit}`]);
           seen[index <= node.commit ? 'committed' : index <= node.stable ? 'stable' : 'unstable'] += 1;
@@ -43,15 +54,33 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
         }
         const leader = leaderOf(frame);
         const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
-        drawn.push([...rows[i].lastElementChild.children].slice(-3).map(({ textContent }) => textContent));
+        drawn.push([...rows[i].lastElementChild.children].slice(0, 3).map(({ textContent }) => textContent));
         own.push([`${node.commit}`, `${progress?.next ?? ''}`, `${progress?.match ?? ''}`]);
         if (progress !== undefined) seen.progress += 1;
       }
       expect(drawn, `seed ${seed}, frame ${frame.number}`).toEqual(own);
     }
-    root.unmount();
-    host.remove();
-    session.dispose();
+    close();
   }
   for (const [kind, count] of Object.entries(seen)) expect(count, kind).toBeGreaterThan(100);
+});
+
+test('a row that does not change does not render', async () => {
+  const { frames, session, host, close } = await showRandomRun(1);
+  onTestFinished(close);
+  // React stores an element's props on it, and replaces them whenever its component renders.
+  const propsOf = (element) => Object.entries(element).find(([key]) => key.startsWith('__reactProps'))[1];
+  const read = () => [...host.querySelectorAll('[data-of]')].map((row) => ({ html: row.outerHTML, props: propsOf(row) }));
+  const count = { skipped: 0, needless: 0, changed: 0 };
+  for (const frame of frames) {
+    const before = read();
+    flushSync(() => session.seek(frame.number));
+    for (const [i, { html, props }] of read().entries()) {
+      if (props === before[i]?.props) count.skipped += 1;
+      else count[html === before[i]?.html ? 'needless' : 'changed'] += 1;
+    }
+  }
+  expect(count.changed).toBeGreaterThan(20);
+  expect(count.skipped).toBeGreaterThan(count.changed);
+  expect(count.needless).toBe(0);
 });

@@ -1,68 +1,48 @@
 /** One row of the log grid: the node's name, its snapshot and cells, and its marks. */
 
-import { useCallback } from 'react';
-import type { Index, NodeId } from '#raft';
-import type { History, NodeView } from '#sim';
-import { lastIndexOf } from '#sim';
-import type { Lit, Role } from '#view/frame';
-import { isLit, roleOf, shownRole } from '#view/frame';
+import { memo, type ReactNode, useCallback } from 'react';
+import type { Index } from '#raft';
+import type { Role } from '#view/frame';
+import { isLit, roleOf } from '#view/frame';
 import type { LogRow } from '#view/log';
 import { columnLeft, entryLabel, lastOnDisk } from '#view/log';
-import { type Mark, marksOf } from '#view/step';
+import { marksOf } from '#view/step';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
+import { inColumn } from './in-column.ts';
 import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';
+import { LostEntries } from './lost-entries.tsx';
+import { PassingTags, passingTags } from './passing-tags.tsx';
 import { RowEnd } from './row-end.tsx';
-import { CheckMark, type GridPlace, ProgressRail, SnapshotBlock } from './row-marks.tsx';
+import { CheckMark, endOf, type GridPlace, ProgressRail, SnapshotBlock } from './row-marks.tsx';
+import type { RowContent } from './row-signature.ts';
 import { cellId } from './use-walk.ts';
 
-interface LogRowViewProps {
+interface LogRowViewProps extends RowContent {
   readonly gridId: string;
-  readonly row: LogRow;
   /** From 1; the header is the first. */
   readonly place: number;
   readonly grid: GridPlace;
-  readonly lit: Lit;
-  readonly marks: readonly Mark[];
-  readonly history: History;
-  readonly isBroken: (node: NodeId, index: Index) => boolean;
-  readonly leader: NodeView | undefined;
-
-  /** It leads a term that is over. */
-  readonly stale: boolean;
-  /** The first index in sight. */
-  readonly seenFrom: Index;
-  /** The leader's progress is drawn also if this follower is up to date. */
-  readonly showsAllProgress: boolean;
+  /** The `rowSignature` of the content. */
+  readonly signature: string;
 }
 
-export function LogRowView({
-  gridId,
-  row,
-  place,
-  grid,
-  lit,
-  marks,
-  history,
-  isBroken,
-  leader,
-  stale,
-  seenFrom,
-  showsAllProgress,
-}: LogRowViewProps) {
-  const text = useFirstPageText();
-  const { geometry } = grid;
-  const outlines = new Map(marksOf(marks, 'cell').map(({ index, tone = 'subject' }) => [index, tone]));
-  const [[snapshot], [progress], [check]] = [marksOf(marks, 'snapshot'), marksOf(marks, 'progress'), marksOf(marks, 'check')];
-  const session = useSession();
-  const { node, members } = row;
-  const chosen = useSessionState((state) => (state.selection?.type === 'entry' ? state.selection : undefined));
-  const select = useCallback(
-    (index: number, term: number) => session.select({ type: 'entry', node: node.id, term, index }),
-    [session, node.id],
-  );
+export const LogRowView = memo(
+  Row,
+  (a, b) => a.signature === b.signature && a.row.node.log === b.row.node.log && a.grid === b.grid && a.place === b.place,
+);
+
+function Row(props: LogRowViewProps): ReactNode {
+  const { row, role, stale, place, grid, lit, marks, history, isAboutProgress } = props;
+  const { geometry, view, slots } = grid;
+  const { node, members, last } = row;
+  const [snapshot] = marksOf(marks, 'snapshot');
+  const [progress] = marksOf(marks, 'progress');
+  const [check] = marksOf(marks, 'check');
+  const [lost] = marksOf(marks, 'lost');
+  const tags = passingTags(marks, geometry, isAboutProgress);
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
     <div
@@ -74,40 +54,70 @@ export function LogRowView({
       data-of={node.id}
       data-lit={members.some((id) => lit.nodes.includes(id))}
     >
-      <Name row={row} role={shownRole(node, leader)} stale={stale} />
+      <Name row={row} role={role} stale={stale} />
       {snapshot && (
         <SnapshotBlock
           mark={snapshot}
-          last={lastIndexOf(node.log)}
+          last={last}
           grid={grid}
-          isSubject={[...outlines.keys()].some((index) => index <= snapshot.compacted)}
+          isSubject={marksOf(marks, 'cell').some(({ index }) => index <= snapshot.compacted)}
         />
       )}
-      {row.cells
-        .filter(({ type }) => type !== 'compacted')
-        .map((cell) => (
-          <LogCellView
-            key={cell.index}
-            id={cellId(gridId, node.id, cell.index)}
-            cell={cell}
-            column={cell.column + 2}
-            left={columnLeft(geometry, cell.column)}
-            isFolded={cell.column < geometry.foldedColumns}
-            outline={outlines.get(cell.index)}
-            label={cell.type === 'entry' ? entryLabel(text, cell.entry, history, geometry.letters) : ''}
-            isSkipped={cell.index <= node.applied && history.isDuplicate(cell.index)}
-            selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
-            lit={cell.type === 'entry' && isLit(lit, cell)}
-            broken={isBroken(node.id, cell.index)}
-            onSelect={select}
-          />
-        ))}
-      {row.last < seenFrom && row.last > 0 && <Earlier last={row.last} />}
-      {progress && (progress.lags || showsAllProgress) && <ProgressRail mark={progress} grid={grid} />}
-      {check && <CheckMark check={check.check} compacted={node.log.snapshot.index} grid={grid} history={history} />}
-      {geometry.stats > 0 && <RowEnd node={node} marks={marks} geometry={geometry} />}
+      <Cells {...props} />
+      {slots.map(({ column }) => (
+        <span key={column} className={styles.slot} {...inColumn(geometry, column)} />
+      ))}
+      {last > 0 && endOf(grid, last) <= view.left + geometry.names + geometry.snapshots && <Earlier last={last} />}
+      {progress && <ProgressRail mark={progress} grid={grid} />}
+      {check && (
+        <CheckMark
+          mark={check}
+          compacted={node.log.snapshot.index}
+          grid={grid}
+          history={history}
+          hasLost={lost !== undefined}
+          hasName={lost === undefined && tags.length === 0}
+        />
+      )}
+      {lost && <LostEntries mark={lost} grid={grid} history={history} />}
+      {tags.length > 0 && <PassingTags tags={tags} marks={marks} last={last} grid={grid} />}
+      <RowEnd node={node} marks={marks} geometry={geometry} />
     </div>
   );
+}
+
+function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewProps): ReactNode {
+  const text = useFirstPageText();
+  const { geometry } = grid;
+  const outlines = new Map(marksOf(marks, 'cell').map(({ index, tone = 'subject' }) => [index, tone]));
+  const lostTerms = new Map(marksOf(marks, 'lost')[0]?.entries.map(({ index, term }) => [index, term]));
+  const session = useSession();
+  const { node, members } = row;
+  const chosen = useSessionState((state) => (state.selection?.type === 'entry' ? state.selection : undefined));
+  const select = useCallback(
+    (index: number, term: number) => session.select({ type: 'entry', node: node.id, term, index }),
+    [session, node.id],
+  );
+  return row.cells
+    .filter(({ type }) => type !== 'compacted')
+    .map((cell) => (
+      <LogCellView
+        key={cell.index}
+        id={cellId(gridId, node.id, cell.index)}
+        cell={cell}
+        column={cell.column + 2}
+        left={columnLeft(geometry, cell.column)}
+        isFolded={cell.column < geometry.foldedColumns}
+        lostTerm={lostTerms.get(cell.index)}
+        outline={outlines.get(cell.index)}
+        label={cell.type === 'entry' ? entryLabel(text, cell.entry, history, geometry.letters) : ''}
+        isSkipped={cell.index <= node.applied && history.isDuplicate(cell.index)}
+        selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
+        lit={cell.type === 'entry' && isLit(lit, cell)}
+        broken={isBroken(node.id, cell.index)}
+        onSelect={select}
+      />
+    ));
 }
 
 /** Where all that a node has lies left of what is seen, its row would look empty. */

@@ -2,61 +2,48 @@
 
 import type { ReactNode } from 'react';
 import type { NodeView } from '#sim';
-import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS, type TagColumn } from '#view/log';
-import { textWidth } from '#view/stage';
+import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
-import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import styles from './log-marks.module.css';
+import { markTitle } from './row-marks.tsx';
 
-/** Returns the tag that a row shows in a column. The progress state yields to any other. */
-function tagIn(marks: readonly Mark[], column: TagColumn): MarkOf<'tag'> | undefined {
-  const tags = marksOf(marks, 'tag').filter((tag) => tag.column === column);
-  return tags.find(({ isProgress }) => !isProgress) ?? tags[0];
+export function tagIn(marks: readonly Mark[], column: MarkOf<'tag'>['column']): MarkOf<'tag'> | undefined {
+  return marksOf(marks, 'tag').find((tag) => tag.column === column);
 }
 
-/** The least widths of the tags' texts. They keep the columns still while the texts change. */
-const MIN_WIDTH = { values: 38, members: 52, status: 76 };
-
-/** Returns the columns that have tags, with the width of their texts, most important first. `reservesStatus`: that column is there without tags too. */
-export function tagWidths(
-  marks: readonly Mark[],
-  text: FirstPageCatalogue,
-  reservesStatus: boolean,
-): readonly (readonly [TagColumn, number])[] {
-  const tags = marksOf(marks, 'tag');
-  const isStatusNews = tags.some(({ column, isProgress }) => column === 'status' && !isProgress);
-  const order: readonly TagColumn[] = isStatusNews ? ['members', 'status', 'values'] : ['members', 'values', 'status'];
-  return order.flatMap((column) => {
-    const lines = [...new Set(tags.flatMap((tag) => (tag.column === column ? tag.lines(text) : [])))];
-    const width = Math.max(MIN_WIDTH[column], ...lines.map((line) => textWidth(line, 12)));
-    return lines.length > 0 || (column === 'status' && reservesStatus) ? [[column, width] as const] : [];
-  });
+export function hasTwoLines({ row, tagFont }: LogGeometry): boolean {
+  return row >= 2 * tagFont + 5;
 }
 
-export function RowEndTitles({
-  marks,
-  geometry: { tags, numbers },
-}: {
-  readonly marks: readonly Mark[];
-  readonly geometry: LogGeometry;
-}): ReactNode {
+export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly lines: readonly string[] }): ReactNode {
   const text = useFirstPageText();
-  const hasTitle = (column: TagColumn): boolean => column !== 'status' || marksOf(marks, 'tag').some(({ isProgress }) => isProgress);
+  // The node whose value has just changed may be the answer to a lesson's question.
+  const tone = useIsAsking() && tag.tone === 'subject' ? undefined : tag.tone;
+  return (
+    <span className={styles.tag} data-column={tag.column} data-tone={tone} title={markTitle(tag, text)}>
+      {lines.map((line) => (
+        <span key={line}>{line}</span>
+      ))}
+    </span>
+  );
+}
+
+export function RowEndTitles({ geometry, hasMembers }: { readonly geometry: LogGeometry; readonly hasMembers: boolean }): ReactNode {
+  const { marks, views } = useFirstPageText();
+  const { tags, numbers } = geometry;
+  const titles = { values: marks.columns.values, members: hasMembers && marks.columns.members, state: marks.columns.status };
   return (
     <span className={styles.end} aria-hidden="true">
-      {TAG_COLUMNS.map(
-        (column) =>
-          tags[column] && (
-            <span key={column} style={{ width: tags[column] }}>
-              {hasTitle(column) && text.marks.columns[column]}
-            </span>
-          ),
-      )}
       {numbers.map((name) => (
         <span key={name} style={{ width: NUMBER_COLUMN }}>
-          {text.views.logs.columns[name]}
+          {views.logs.columns[name]}
+        </span>
+      ))}
+      {TAG_COLUMNS.filter((column) => column in tags).map((column) => (
+        <span key={column} style={{ width: tags[column] }}>
+          {titles[column]}
         </span>
       ))}
     </span>
@@ -70,7 +57,8 @@ interface RowEndProps {
   readonly geometry: LogGeometry;
 }
 
-export function RowEnd({ node, marks, geometry: { tags, tagFont, numbers, row, lane } }: RowEndProps): ReactNode {
+export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
+  const { tags, tagFont, numbers, row, lane } = geometry;
   const text = useFirstPageText();
   const [progress] = marksOf(marks, 'progress');
   const indexes = { commit: node.commit, next: progress?.next, match: progress?.match };
@@ -81,9 +69,6 @@ export function RowEnd({ node, marks, geometry: { tags, tagFont, numbers, row, l
       text,
     ),
   ].join('; ');
-  // The node whose value has just changed may be the answer to a lesson's question.
-  const isAsking = useIsAsking();
-  const hasTwoLines = row >= 2 * tagFont + 5;
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
     <span
@@ -94,29 +79,21 @@ export function RowEnd({ node, marks, geometry: { tags, tagFont, numbers, row, l
       aria-label={label}
       title={label}
     >
-      {TAG_COLUMNS.map((column) => {
-        const tag = tagIn(marks, column);
-        const lines = tag?.lines(text) ?? [];
-        const shown = hasTwoLines || lines.length < 2 ? lines : [column === 'values' ? `${lines[0]}…` : lines[0]];
-        return (
-          tags[column] && (
-            <span key={column} style={{ width: tags[column] }}>
-              {tag && (
-                <span className={styles.tag} data-column={column} data-tone={isAsking && tag.tone === 'subject' ? undefined : tag.tone}>
-                  {shown.map((line) => (
-                    <span key={line}>{line}</span>
-                  ))}
-                </span>
-              )}
-            </span>
-          )
-        );
-      })}
       {numbers.map((name) => (
         <span key={name} style={{ width: NUMBER_COLUMN }}>
           {indexes[name]}
         </span>
       ))}
+      {TAG_COLUMNS.filter((column) => column in tags).map((column) => {
+        const tag = tagIn(marks, column);
+        const lines = tag?.lines(text) ?? [];
+        const shown = hasTwoLines(geometry) || lines.length < 2 ? lines : [`${lines[0]}${column === 'values' ? '…' : ''}`];
+        return (
+          <span key={column} style={{ width: tags[column] }}>
+            {tag && <Tag tag={tag} lines={shown} />}
+          </span>
+        );
+      })}
     </span>
   );
 }

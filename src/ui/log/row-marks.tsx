@@ -4,9 +4,10 @@ import type { CSSProperties, ReactNode } from 'react';
 import type { Index } from '#raft';
 import type { History } from '#sim';
 import { termLook } from '#view/frame';
-import { columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines } from '#view/log';
+import { type AxisColumn, columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines } from '#view/log';
 import { codeWidth, textWidth } from '#view/stage';
-import type { AppendCheck, MarkOf } from '#view/step';
+import type { Mark, MarkOf } from '#view/step';
+import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../session-context.tsx';
 import { NextSign } from './log-legend.tsx';
 import styles from './log-marks.module.css';
@@ -16,6 +17,24 @@ export interface GridPlace {
   readonly axis: LogAxis;
   readonly geometry: LogGeometry;
   readonly view: { readonly left: number; readonly width: number };
+  /** The columns that are rendered, and the empty ones after the last index. */
+  readonly columns: readonly AxisColumn[];
+  readonly slots: readonly AxisColumn[];
+}
+
+/** Returns a mark's tooltip: what it says, and what its kind means. */
+export function markTitle({ describe, legend }: Mark, text: FirstPageCatalogue): string {
+  return legend === undefined ? describe(text) : `${describe(text)} · ${legend(text)[1]}`;
+}
+
+export function laneFont({ lane }: LogGeometry): number {
+  return Math.max(12, Math.min(20, Math.floor(lane * 0.7)));
+}
+
+export function isInSight(grid: GridPlace, index: Index): boolean {
+  const { geometry, view } = grid;
+  const { left, width } = spanOf(grid, index, index);
+  return width > 0 && left >= view.left + geometry.names + geometry.snapshots && left + width <= view.left + view.width - geometry.stats;
 }
 
 /** Returns the right edge of an index's column. */
@@ -26,47 +45,47 @@ export function endOf({ axis, geometry }: GridPlace, index: Index): number {
 /** Pixels of the mark between a snapshot and the first entry in sight. */
 const GAP_MARK = 13;
 
-function spanOf(grid: GridPlace, from: Index, to: Index): { readonly left: number; readonly width: number } {
+export function spanOf(grid: GridPlace, from: Index, to: Index): { readonly left: number; readonly width: number } {
   return { left: endOf(grid, from - 1), width: Math.max(0, endOf(grid, to) - endOf(grid, from - 1) - 2) };
 }
 
-export function ProgressRail({
-  mark: { match, next, inFlight },
-  grid,
-}: {
-  readonly mark: MarkOf<'progress'>;
-  readonly grid: GridPlace;
-}): ReactNode {
+export function ProgressRail({ mark, grid }: { readonly mark: MarkOf<'progress'>; readonly grid: GridPlace }): ReactNode {
+  const { match, next, inFlight } = mark;
+  const title = markTitle(mark, useFirstPageText());
   const { left, width } = spanOf(grid, next, next);
   return (
-    <>
+    <span title={title} aria-hidden="true">
       <span className={styles.match} style={spanOf(grid, 1, match)} data-match={match} />
       {inFlight !== undefined && <span className={styles.inFlight} style={spanOf(grid, ...inFlight)} />}
       <NextSign className={styles.next} left={left + (next > grid.axis.last ? grid.geometry.nextColumn : width) / 2} />
-    </>
+    </span>
   );
 }
 
 const SIGNS = { pending: '?', passed: '=', failed: '≠' } as const;
-/** The most entries of a request that are drawn: those nearest to the end of what is in sight. */
-const MAX_ENTRIES = 80;
 
 interface CheckProps {
-  readonly check: AppendCheck;
+  readonly mark: MarkOf<'check'>;
+  /** Lost entries take the place of the request's, which are in the log by now. */
+  readonly hasLost: boolean;
+  /** The lane has nothing else in it, so the request may be named. */
+  readonly hasName: boolean;
   readonly grid: GridPlace;
   readonly history: History;
 }
 
 /** Outlines the compared cell. With a lane, the request stands above it. In a small grid, only a failed check is marked. */
-export function CheckMark({ check, grid, history, compacted }: CheckProps & { readonly compacted: number }): ReactNode {
-  const { prevLogIndex: index, result } = check;
+export function CheckMark({ compacted, ...props }: CheckProps & { readonly compacted: number }): ReactNode {
+  const text = useFirstPageText();
+  const { mark, grid } = props;
+  const { prevLogIndex: index, result } = mark.check;
   const hasLane = grid.geometry.lane > 0;
   const compared = spanOf(grid, index, index);
   if (!hasLane && result !== 'failed' && grid.geometry.numbers.length === 0) return null;
   return (
     <>
-      {hasLane && <Request {...{ check, grid, history }} />}
-      {compared.width > 0 && (
+      {hasLane && <Request {...props} />}
+      {isInSight(grid, index) && (
         <span
           className={styles.check}
           style={compared}
@@ -75,23 +94,25 @@ export function CheckMark({ check, grid, history, compacted }: CheckProps & { re
           data-index={index}
           aria-hidden="true"
         >
-          <b>{SIGNS[result]}</b>
+          <b title={mark.describe(text)}>{SIGNS[result]}</b>
         </span>
       )}
     </>
   );
 }
 
-function Request({ check: { leader, prevLogIndex, prevLogTerm, entries = [] }, grid, history }: CheckProps): ReactNode {
+function Request({ mark, grid, history, hasLost, hasName }: CheckProps): ReactNode {
   const text = useFirstPageText();
+  const { leader, prevLogIndex, prevLogTerm, entries = [] } = mark.check;
   const { geometry, view } = grid;
-  const whole = spanOf(grid, Math.max(1, prevLogIndex), prevLogIndex + entries.length);
-  const shown = entries.filter(({ index }) => endOf(grid, index - 1) < view.left + view.width).slice(-MAX_ENTRIES);
+  const shown = hasLost ? [] : entries.filter(({ index }) => isInSight(grid, index));
   const cells = [
-    { index: prevLogIndex, term: prevLogTerm, label: text.marks.previous },
+    ...(isInSight(grid, prevLogIndex) ? [{ index: prevLogIndex, term: prevLogTerm, label: text.marks.previous }] : []),
     ...shown.map((entry) => ({ ...entry, label: entryLabel(text, entry, history, geometry.letters) })),
   ];
-  const fontSize = Math.max(12, Math.min(18, Math.floor(geometry.lane * 0.55)));
+  if (cells.length === 0) return null;
+  const whole = spanOf(grid, cells[0]?.index ?? 0, cells.at(-1)?.index ?? 0);
+  const fontSize = Math.min(laneFont(geometry), Math.max(12, geometry.fontSize - 3));
   const name = text.marks.requestFrom(text.messageName('MsgApp'), leader);
   const needed = textWidth(name, fontSize) + 10;
   const side =
@@ -101,7 +122,7 @@ function Request({ check: { leader, prevLogIndex, prevLogTerm, entries = [] }, g
         ? 'after'
         : undefined;
   return (
-    <span className={styles.request} style={{ ...whole, fontSize }} aria-hidden="true">
+    <span className={styles.request} style={{ ...whole, fontSize }} title={`${name} · ${mark.describe(text)}`} aria-hidden="true">
       {cells.map(({ index, term, label }) => {
         const { left, width } = spanOf(grid, index, index);
         const style = { left: left - whole.left, width, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
@@ -114,7 +135,7 @@ function Request({ check: { leader, prevLogIndex, prevLogTerm, entries = [] }, g
           )
         );
       })}
-      {side !== undefined && <em data-side={side}>{name}</em>}
+      {hasName && side !== undefined && <em data-side={side}>{name}</em>}
     </span>
   );
 }
@@ -183,12 +204,13 @@ export function ComparisonLine({
   readonly rows: readonly [number, number];
   readonly grid: GridPlace;
 }): ReactNode {
+  const text = useFirstPageText();
   const { row, lane, cell } = grid.geometry;
   const [fromY = 0, toY = 0] = rows.map((position) => position * row + lane + cell / 2);
   const turn = endOf(grid, grid.axis.last) + 6;
   return (
     <svg className={styles.comparison} width={turn + 2} height={Math.max(fromY, toY) + 2} aria-hidden="true">
-      <path d={`M${endOf(grid, mark.index)} ${fromY}H${turn}V${toY}H${endOf(grid, mark.other.index)}`} />
+      <path data-tip={mark.describe(text)} d={`M${endOf(grid, mark.index)} ${fromY}H${turn}V${toY}H${endOf(grid, mark.other.index)}`} />
     </svg>
   );
 }

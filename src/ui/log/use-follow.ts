@@ -1,54 +1,61 @@
-/** Tracks the visible part of the log grid, and keeps it at the end of the logs until the user scrolls away. */
-import { type RefObject, type UIEvent, useEffect, useRef, useState } from 'react';
+/** Keeps the log grid scrolled to the step's subject, or else to the end of the logs, until the user scrolls away. */
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { INDEX_ROW, type LogGeometry } from '#view/log';
+import type { BoxSize } from './use-geometry.ts';
 
-interface Viewport {
-  readonly left: number;
-  readonly width: number;
-  readonly height: number;
-}
+export type ScrollBox = RefObject<HTMLDivElement | null>;
 
-/** Scrolling to within this many pixels of the end resumes following. */
-const NEAR_END = 16;
-
-const measure =
-  ({ scrollLeft: left, clientWidth: width, offsetHeight: height }: HTMLElement) =>
-  (old: Viewport): Viewport =>
-    old.left === left && old.width === width && old.height === height ? old : { left, width, height };
-
-interface Follow {
-  /** The element that scrolls. Its first child is as wide as the logs. */
-  readonly box: RefObject<HTMLDivElement | null>;
-  readonly view: Viewport;
-  readonly following: boolean;
-  readonly follow: () => void;
-  readonly onScroll: (event: UIEvent<HTMLElement>) => void;
-}
-
-export function useFollow(): Follow {
+/** Measures the element that scrolls. The height includes a horizontal scrollbar, whose appearance would otherwise change the grid again. */
+export function useScrollBox(): readonly [ScrollBox, BoxSize | undefined] {
   const box = useRef<HTMLDivElement>(null);
-  const [view, setView] = useState<Viewport>({ left: 0, width: 400, height: 260 });
-  const [following, setFollowing] = useState(true);
-  const end = useRef(0);
+  const [size, setSize] = useState<BoxSize>();
   useEffect(() => {
     const element = box.current;
-    if (element === null) return;
+    if (element === null) return undefined;
     // The observer runs after layout. Reading the sizes any earlier would force a second layout.
-    const observer = new ResizeObserver(() => {
-      if (following) {
-        element.scrollLeft = element.scrollWidth;
-        end.current = element.scrollLeft;
-      }
-      setView(measure(element));
+    const observer = new ResizeObserver(([entry]) => {
+      const width = Math.floor(entry?.contentRect.width ?? 0);
+      setSize(width === 0 ? undefined : { width, height: element.offsetHeight });
     });
-    for (const each of [element, ...element.children]) observer.observe(each);
+    observer.observe(element);
     return () => observer.disconnect();
-  }, [following]);
-  const onScroll = ({ currentTarget }: UIEvent<HTMLElement>) => {
-    const { scrollLeft, clientWidth, scrollWidth } = currentTarget;
-    // Logs that grew in the meantime do not stop following; only scrolling back does.
-    if (scrollLeft + clientWidth >= scrollWidth - NEAR_END) setFollowing(true);
-    else if (scrollLeft < end.current) setFollowing(false);
-    setView(measure(currentTarget));
-  };
-  return { box, view, following, follow: () => setFollowing(true), onScroll };
+  }, []);
+  return [box, size];
+}
+
+/** Scrolling to within this many pixels of the target resumes following. */
+const NEAR = 8;
+
+interface Follow {
+  readonly left: number;
+  /** Undefined while the grid follows. */
+  readonly resume: (() => void) | undefined;
+}
+
+/** `target` and `end`: the scroll position to follow, and the largest one. */
+export function useFollow(box: ScrollBox, target: number, end: number): Follow {
+  const [chosen, setChosen] = useState<number>();
+  if (chosen !== undefined && end === 0) setChosen(undefined);
+  const isFollowing = chosen === undefined;
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null || end === 0) return undefined;
+    if (isFollowing) element.scrollLeft = target;
+    const onScroll = (): void => {
+      // A box that has just grown cannot scroll as far as before.
+      const reachable = Math.min(target, element.scrollWidth - element.clientWidth);
+      setChosen(Math.abs(element.scrollLeft - reachable) <= NEAR ? undefined : element.scrollLeft);
+    };
+    element.addEventListener('scroll', onScroll);
+    return () => element.removeEventListener('scroll', onScroll);
+  }, [box, target, end, isFollowing]);
+  return { left: Math.min(end, chosen ?? target), resume: isFollowing ? undefined : () => setChosen(undefined) };
+}
+
+/** Where the rows do not all fit, scrolls just far enough from the top to show one. `position` is undefined during playback. */
+export function useRevealRow(box: ScrollBox, position: number | undefined, { row }: LogGeometry, height: number): void {
+  const top = position === undefined ? undefined : Math.max(0, position + 1 - Math.floor((height - INDEX_ROW) / row)) * row;
+  useEffect(() => {
+    if (top !== undefined && box.current !== null) box.current.scrollTop = top;
+  }, [box, top]);
 }

@@ -18,7 +18,7 @@ import { stampOf } from '#view/rulebook';
 import { pictureText } from '#view/text-view';
 import { DecisionPicture } from '../decision/board.tsx';
 import { features } from '../installed-features.ts';
-import { useAsking, useHidden, useStepView } from '../lesson/mark.ts';
+import { useAsking, useHidden, useStepView, withPreviousScene } from '../lesson/mark.ts';
 import type { Picture } from '../picture/picture.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
 import { SessionContext, useFrame, useSetup, useText } from '../session-context.tsx';
@@ -34,6 +34,8 @@ export interface Still {
   readonly scenario: Scenario;
   readonly frame: FrameNumber;
   readonly step: Partial<LessonStep>;
+  /** All scenes of the run. */
+  readonly scenes: readonly { readonly frame: FrameNumber }[];
   /** The details that the lesson has not explained yet. */
   readonly hidden: readonly string[];
   readonly layout: SlideLayout;
@@ -44,7 +46,15 @@ export interface Still {
 export function lessonStill({ scenario, steps, file }: CourseRun, place: Place): Still {
   const step = steps[place.step] ?? (steps.at(-1) as LessonStep);
   const decision = place.hasActed || !(step.name || step.note) ? step.question?.decision : undefined;
-  return { scenario, decision, frame: restOf(steps, place), step, hidden: file.course.hide ?? [], layout: slideLayoutOf(steps, step) };
+  return {
+    scenario,
+    decision,
+    frame: restOf(steps, place),
+    step,
+    scenes: steps,
+    hidden: file.course.hide ?? [],
+    layout: slideLayoutOf(steps, step),
+  };
 }
 
 interface StillStageProps {
@@ -78,14 +88,14 @@ export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
   );
 }
 
-function Scene({ still: { scenario, step, hidden, layout, decision }, onPicture }: StillStageProps): ReactNode {
+function Scene({ still: { scenario, step, scenes, hidden, layout, decision }, onPicture }: StillStageProps): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   useEffect(speakToRoom, []);
   useOnPage('lesson', 'lessons');
   useHidden(hidden);
   useAsking(step.question !== undefined);
-  useStepView(step, true, false);
+  useStepView(withPreviousScene(step, scenes), true, false);
   const stageText = usePictureText(!hidden.includes('logs'));
 
   const description = decision ? situationText(decisionWords(text.language), decision) : stageText;

@@ -1,5 +1,5 @@
 /** How far a candidate or a leader is from a majority, by what that node itself knows. */
-import type { BreakId, ConfState, Index, NodeId } from '#raft';
+import type { BreakId, ConfState, Index, NodeId, Term } from '#raft';
 import { decides, entryAt, type Frame, type Half, halvesOf, lastIndexOf, type NodeView, nodeOf, quorumSizeWith } from '#sim';
 
 export interface Majority {
@@ -7,6 +7,10 @@ export interface Majority {
   readonly of: 'votes' | 'pre-votes' | 'copies' | 'confirmations' | 'contacts';
   /** The voters that count against the node. */
   readonly against?: readonly NodeId[];
+  /** The counting node, while its own vote or copy waits for its disk. */
+  readonly pending?: NodeId | undefined;
+  /** Present if the entry is from an earlier term than the leader's, so that its copies cannot commit it (§5.4.2). */
+  readonly olderTerm?: { readonly entry: Term; readonly leader: Term };
   /** The entry whose copies are counted; 0 for votes. */
   readonly index: Index;
   /** One count, or two in a joint configuration, the new voters first. */
@@ -35,17 +39,33 @@ export function majorityOf(
     // A leader forgets its votes. The deciding one came with this event: a reply, or its own vote reaching the disk.
     const reply = event.type === 'deliver' ? event.flight.message : undefined;
     const last = reply === undefined ? [node.id] : reply.type === 'MsgVoteResp' && !reply.reject ? [reply.from] : [];
-    return { ...votesOf(before, broken), halves: countVoters(before.conf, [...grantors(before), ...last], broken) };
+    return { ...votesOf(before, broken), pending: undefined, halves: countVoters(before.conf, [...grantors(before), ...last], broken) };
   }
   const hasCommitted = before.state === 'StateLeader' && node.commit > before.commit;
   const index = hasCommitted ? node.commit : firstCountedIndex(node);
   if (index === undefined || node.progress.length === 0) return undefined;
+  if (!hasCommitted || before.conf === node.conf) return copiesOf(node, index, broken);
   const holders = node.progress.filter(({ match }) => match >= index).map(({ id }) => id);
-  if (!hasCommitted || before.conf === node.conf) return { of: 'copies', index, halves: countVoters(node.conf, holders, broken) };
   // The previous configuration committed this membership change, which may have removed the progress of nodes that counted.
   const earlier = before.progress.filter(({ match }) => match >= index).map(({ id }) => id);
   const halves = countVoters(before.conf, [...holders, ...earlier, event.type === 'deliver' ? event.flight.message.from : 0], broken);
   return { of: 'copies', index, halves: decides(halves) ? halves : countVoters(node.conf, holders, broken) };
+}
+
+/** Returns the copies of one of its entries that a leader knows of. */
+export function copiesOf(leader: NodeView, index: Index, broken: readonly BreakId[]): Majority {
+  const holders = leader.progress.filter(({ match }) => match >= index).map(({ id }) => id);
+  const isWriting = leader.stable < index && !holders.includes(leader.id);
+  const term = entryAt(leader.log, index)?.term ?? leader.term;
+  // A leader with a broken rule may commit such an entry after all.
+  const isOlder = term < leader.term && index > leader.commit && broken.length === 0;
+  return {
+    of: 'copies',
+    index,
+    halves: countVoters(leader.conf, holders, broken),
+    ...(isWriting && { pending: leader.id }),
+    ...(isOlder && { olderTerm: { entry: term, leader: leader.term } }),
+  };
 }
 
 /** Returns the copies with which a leader has committed its own removal, if that is why it stepped down. */
@@ -58,11 +78,13 @@ function finalCommitOf(event: Frame['event'], before: NodeView, node: NodeView, 
 /** `denier`: one more voter whose denial the node is counting now. */
 function votesOf(node: NodeView, broken: readonly BreakId[], denier?: NodeId): Majority {
   const against = [...node.votes.filter(({ granted }) => !granted).map(({ id }) => id), ...(denier === undefined ? [] : [denier])];
+  const isWriting = node.state === 'StateCandidate' && !grantors(node).includes(node.id);
   return {
     of: node.state === 'StateCandidate' ? 'votes' : 'pre-votes',
     index: 0,
     halves: countVoters(node.conf, grantors(node), broken),
     against,
+    ...(isWriting && { pending: node.id }),
   };
 }
 

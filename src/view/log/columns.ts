@@ -4,7 +4,7 @@
  */
 import type { Index } from '#raft';
 import type { Frame } from '#sim';
-import { entryAt, lastIndexOf } from '#sim';
+import { lastIndexOf } from '#sim';
 
 /** Neighbouring indexes in neighbouring columns. `column` is the column of `from`; a hole lies before every span but the first. */
 export interface AxisSpan {
@@ -17,14 +17,15 @@ export interface LogAxis {
   readonly spans: readonly AxisSpan[];
   /** Columns in all, holes included. */
   readonly columns: number;
-  /** The last index of any node; 0 = no entries yet. */
+  /** The index of the last column; 0 = no entries yet. */
   readonly last: Index;
 }
 
 /** The columns that the block of a long snapshot keeps. */
 const BLOCK_COLUMNS = 3;
 
-export function logAxis(frame: Frame): LogAxis {
+/** `highest`: the highest index that a log has had. Its column stays when the entry is lost. */
+export function logAxis(frame: Frame, highest: Index = 0): LogAxis {
   const ranges = frame.nodes
     .map(({ log }) => ({
       from: log.snapshot.index <= 2 * BLOCK_COLUMNS ? 1 : log.snapshot.index + 1 - BLOCK_COLUMNS,
@@ -38,8 +39,10 @@ export function logAxis(frame: Frame): LogAxis {
     if (span !== undefined && from <= span.to + 2) span.to = Math.max(span.to, to);
     else spans.push({ from, to, column: span === undefined ? 0 : span.column + span.to - span.from + 2 });
   }
+  const last = Math.max(highest, ...frame.nodes.map(({ log }) => lastIndexOf(log)));
+  if (spans.length === 0 && last > 0) spans.push({ from: 1, to: last, column: 0 });
   const end = spans.at(-1);
-  const last = Math.max(0, ...frame.nodes.map(({ log }) => lastIndexOf(log)));
+  if (end !== undefined) end.to = last;
   return {
     spans,
     columns: end === undefined ? 0 : end.column + end.to - end.from + 1,
@@ -76,18 +79,4 @@ export function axisColumns(axis: LogAxis, first: number, last: number): readonl
     for (let column = start; column <= end; column++) columns.push({ column, index: span.from + column - span.column });
   });
   return columns;
-}
-
-/** Returns the end of the common committed prefix: the last committed index up to which no logs conflict. A log may end before it. */
-export function commonPrefixEnd({ nodes }: Frame): Index {
-  const newest = nodes.reduce((best, node) => (node.commit > best.commit ? node : best));
-  let end = newest.commit;
-  for (const { log } of nodes) {
-    // By Log Matching, two logs are identical up to the last index at which their terms agree.
-    for (let index = Math.min(end, lastIndexOf(log)); index > Math.max(log.snapshot.index, newest.log.snapshot.index); index--) {
-      if (entryAt(log, index)?.term === entryAt(newest.log, index)?.term) break;
-      end = index - 1;
-    }
-  }
-  return end;
 }

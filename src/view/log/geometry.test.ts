@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
-import { columnFrom, columnOffset, logGeometry } from './geometry.ts';
+import { columnFrom, columnOffset, logGeometry, scrollTarget } from './geometry.ts';
 
 const content = (columns, rows, more = {}) => ({
   columns,
   rows,
-  tags: [
-    ['values', 38],
-    ['status', 76],
-  ],
+  tags: { values: 50, state: 74 },
   highestTerm: 8,
   lastIndex: columns,
   commandLetters: 3,
@@ -18,7 +15,7 @@ test.each([
   ['the page at 1280x720', { width: 998, height: 380 }],
   ['Present at 1280x720, before it is scaled', { width: 599, height: 296 }],
 ])('seven nodes by 24 entries fit in %s, with every index labelled', (_where, box) => {
-  const geometry = logGeometry('main', box, content(24, 7, { highestTerm: 12, tags: [['status', 76]] }));
+  const geometry = logGeometry('main', box, content(24, 7, { highestTerm: 12, isGiven: true, tags: { state: 74 } }));
   expect(geometry.width).toBeLessThanOrEqual(box.width);
   expect(7 * geometry.row + 40).toBeLessThanOrEqual(box.height);
   expect(geometry).toMatchObject({ showsCommands: false, labelEvery: 1 });
@@ -26,26 +23,27 @@ test.each([
 });
 
 test('the twelve columns of Figure 7 fit on a phone', () => {
-  expect(logGeometry('main', { width: 390, height: 240 }, content(12, 7, { tags: [['status', 76]] })).width).toBeLessThanOrEqual(390);
-  const paper = content(12, 7, { labelLetters: 3, tags: [['status', 76]] });
+  expect(
+    logGeometry('main', { width: 390, height: 240 }, content(12, 7, { isGiven: true, tags: { state: 74 } })).width,
+  ).toBeLessThanOrEqual(390);
+  const paper = content(12, 7, { labelLetters: 3, isGiven: true, tags: { state: 74 } });
   expect(logGeometry('main', { width: 390, height: 240 }, paper).width).toBeLessThanOrEqual(390);
 });
 
-test('logs that diverge over many indexes are compared by their terms, while they fit', () => {
-  const stages = Array.from({ length: 80 }, (_, i) => logGeometry('main', { width: 900, height: 400 }, content(i + 1, 5))).map(
-    ({ showsCommands, width }) => `${showsCommands ? 'commands' : 'terms'}, ${width > 900 ? 'scrolls' : 'whole'}`,
-  );
+test('long given logs are compared by their terms, while they fit', () => {
+  const stages = Array.from({ length: 80 }, (_, i) =>
+    logGeometry('main', { width: 900, height: 400 }, content(i + 1, 5, { isGiven: true })),
+  ).map(({ showsCommands, width }) => `${showsCommands ? 'commands' : 'terms'}, ${width > 900 ? 'scrolls' : 'whole'}`);
   expect([...new Set(stages)]).toEqual(['commands, whole', 'terms, whole', 'commands, scrolls']);
 });
 
 test.each([
-  ['the panel at 1366x768', 'panel', { width: 422, height: 0 }, 9],
-  ['a phone', 'side', { width: 390, height: 170 }, 8],
-  ['the Logs view of a phone', 'main', { width: 390, height: 300 }, 7],
-  ['the Logs view', 'main', { width: 1076, height: 440 }, 40],
-])('in %s, the newest entries keep their commands and the committed prefix is folded', (_where, place, box, fitting) => {
+  ['a laptop', 'main', { width: 610, height: 480 }, 17],
+  ['a phone', 'main', { width: 390, height: 330 }, 8],
+  ['a wide screen', 'main', { width: 1076, height: 440 }, 40],
+])('in %s, the newest entries keep their commands and the oldest are folded', (_where, place, box, fitting) => {
   for (let columns = 2; columns <= 200; columns++) {
-    const geometry = logGeometry(place, box, content(columns, 5, { prefixColumns: columns - 2 }));
+    const geometry = logGeometry(place, box, content(columns, 5));
     expect(geometry).toMatchObject({ showsCommands: true, isOneLine: false });
     expect(geometry.foldedColumns).toBeLessThanOrEqual(columns - 2);
     if (columns <= fitting) expect(geometry.width).toBeLessThanOrEqual(box.width);
@@ -53,9 +51,9 @@ test.each([
   }
 });
 
-test('a short log fills the Logs view', () => {
-  const { width, row } = logGeometry('main', { width: 1300, height: 700 }, content(3, 5));
-  expect(Math.min(width / 1300, (5 * row) / 700)).toBeGreaterThan(0.9);
+test('a short log fills its box', () => {
+  const { width, row, tallyHeight } = logGeometry('main', { width: 1300, height: 700 }, content(3, 5));
+  expect(Math.min(width / 1300, (5 * row + tallyHeight) / 700)).toBeGreaterThan(0.9);
 });
 
 test('long indexes are labelled less often instead of overlapping', () => {
@@ -68,10 +66,38 @@ test('long indexes are labelled less often instead of overlapping', () => {
 test('cells grow to hold a long command where there is room', () => {
   const long = { commandLetters: 'city=Berlin'.length };
   expect(logGeometry('main', { width: 1000, height: 400 }, content(4, 3, long)).letters).toBeGreaterThanOrEqual(11);
-  expect(logGeometry('side', { width: 170, height: 160 }, content(20, 3, long)).letters).toBeGreaterThanOrEqual(11);
+  expect(logGeometry('side', { width: 220, height: 160 }, content(20, 3, long)).letters).toBeGreaterThanOrEqual(11);
 });
 
-test('beside the stage the progress state is shown, on a phone too, but not under the inset', () => {
-  const statsAt = (place, width) => logGeometry(place, { width, height: 200 }, content(4, 5)).tags.status > 0;
-  expect([statsAt('panel', 340), statsAt('side', 390), statsAt('side', 290)]).toEqual([true, true, false]);
+test('the progress state has a column on a phone, but not under the inset', () => {
+  const hasState = (place, width) => logGeometry(place, { width, height: 200 }, content(4, 5)).tags.state > 0;
+  expect([hasState('main', 390), hasState('side', 290)]).toEqual([true, false]);
+});
+
+test('columns keep their width while the log grows into its empty slots', () => {
+  const sizes = [0, 1, 2, 3, 4, 5].map((columns) => logGeometry('main', { width: 610, height: 480 }, content(columns, 5)));
+  expect(sizes.map(({ emptySlots }) => emptySlots)).toEqual([5, 4, 3, 2, 1, 0]);
+  expect(new Set(sizes.map(({ column, row }) => `${column} ${row}`)).size).toBe(1);
+});
+
+test('the numbers on a slide take only empty slots', () => {
+  const measured = (columns, numbers) => logGeometry('main', { width: 460, height: 300 }, content(columns, 5, { numbers }));
+  expect(measured(2, 'spare')).toMatchObject({ column: measured(2).column, numbers: ['commit', 'next', 'match'] });
+  expect(measured(5, 'spare')).toEqual(measured(5));
+});
+
+test.each([
+  [610, 220],
+  [280, 320],
+  [390, 180],
+  [220, 200],
+])('a box of %i by %i shows five rows, the values and any marked entry of 200', (width, height) => {
+  const geometry = logGeometry('main', { width, height }, content(200, 5, { commandLetters: 5 }));
+  expect(geometry.tags.values).toBeGreaterThan(50);
+  expect(20 + 5 * geometry.row + geometry.tallyHeight).toBeLessThanOrEqual(height);
+  for (let column = 0; column < 200; column++) {
+    const left = scrollTarget(geometry, width, [column, 0]);
+    expect(columnOffset(geometry, column)).toBeGreaterThanOrEqual(left);
+    expect(columnOffset(geometry, column + 1) - left).toBeLessThanOrEqual(width - geometry.names - geometry.stats);
+  }
 });

@@ -2,12 +2,23 @@
 export { brokenAt } from './broken.ts';
 export { cellText, commandText } from './cell-text.ts';
 export type { AxisColumn, LogAxis } from './columns.ts';
-export { axisColumns, columnOf, commonPrefixEnd, logAxis } from './columns.ts';
+export { axisColumns, columnOf, logAxis } from './columns.ts';
 export { entryLabel, memberWordings, recentCommandLetters, type SnapshotContent, snapshotLines } from './contents.ts';
 export type { LogGeometry, LogPlace, TagColumn } from './geometry.ts';
-export { columnFrom, columnLeft, columnOffset, logGeometry, NUMBER_COLUMN, TAG_COLUMNS } from './geometry.ts';
+export {
+  columnFrom,
+  columnLeft,
+  columnOffset,
+  INDEX_ROW,
+  logGeometry,
+  NUMBER_COLUMN,
+  scrollTarget,
+  TAG_COLUMNS,
+  TALLY_LINE,
+} from './geometry.ts';
 export type { MatchBar, MatchHistogram } from './match-histogram.ts';
 export { matchHistogram } from './match-histogram.ts';
 export { pendingSplit } from './pending-split.ts';
 export type { EntryGlyph, EntryState, LogCell, LogRow } from './rows.ts';
 export { entryGlyph, lastOnDisk, logRows, majorityStable, rowMembers } from './rows.ts';
+export { tagPlace } from './tag-place.ts';

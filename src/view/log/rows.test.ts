@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
-import { lastTwo, run, settledRun, until } from '#testkit/sim/run';
+import { run, settledRun, until } from '#testkit/sim/run';
 import { configurationOf } from '../network/reach.ts';
 import { axisColumns, columnOf, logAxis } from './columns.ts';
 import type { LogCell } from './rows.ts';
@@ -55,24 +55,6 @@ test('only the columns of the window are made', () => {
   const axis = logAxis(world.head);
   expect(axis).toMatchObject({ columns: 21, last: 21 });
   expect(axisColumns(axis, 4, 8).map((column) => 'index' in column && column.index)).toEqual([5, 6, 7, 8, 9]);
-});
-
-test('an entry that is overwritten stands struck beside the new one for the length of that event', () => {
-  const { world, leader } = settledRun();
-  const rest = [1, 2, 3, 4, 5].filter((id) => id !== leader);
-  world.act({ type: 'partition', groups: [[leader], rest] });
-  for (let i = 0; i < 3; i++) world.act({ type: 'request', node: leader, op: put });
-  until(world, ({ nodes }) => rest.some((id) => nodes[id - 1]?.state === 'StateLeader' && (nodes[id - 1]?.commit ?? 0) >= 2));
-  world.act({ type: 'heal-all' });
-  const old = world.head.nodes[leader - 1]?.log;
-  until(world, ({ nodes }) => nodes[leader - 1]?.log !== old);
-  const [now, before] = lastTwo(world);
-  const cells = cellsOf(now, leader, before);
-  expect(cells.filter((cell) => cell.type === 'entry' && cell.struck === 1).map((cell) => cell.index)).toEqual([2]);
-  expect(cells.filter((cell) => cell.type === 'missing').length).toBe(0);
-  expect(logAxis(now).last).toBe(2);
-  world.runTo(now.number + 1);
-  expect(cellsOf(world.head, leader, now).filter((cell) => cell.type === 'entry' && cell.struck !== undefined)).toEqual([]);
 });
 
 test('a long snapshot keeps only its last columns, and a hole between two logs is one column wide', () => {

@@ -21,8 +21,6 @@ export type LogCell =
       /** On the node's disk; false: only in its memory, a crash now may lose it. */
       readonly stable: boolean;
       readonly glyph: EntryGlyph;
-      /** The term of the entry that this one has replaced in this event; undefined: none. */
-      readonly struck: Term | undefined;
       /** This event has brought it here. */
       readonly arrived: boolean;
       /** This event has brought it here, or a step further. */
@@ -30,8 +28,8 @@ export type LogCell =
     }
   /** In the snapshot. */
   | { readonly type: 'compacted'; readonly column: number; readonly index: Index }
-  /** Others have it, this node does not; `lost`: it had this entry until this event. */
-  | { readonly type: 'missing'; readonly column: number; readonly index: Index; readonly lost: Term | undefined };
+  /** Others have it, this node does not. */
+  | { readonly type: 'missing'; readonly column: number; readonly index: Index };
 
 /** `none`: an ordinary command. */
 export type EntryGlyph = 'none' | 'empty' | 'config';
@@ -62,25 +60,17 @@ function stateOf(node: NodeView, index: Index): EntryState {
   return index <= lastOnDisk(node) ? 'stable' : 'unstable';
 }
 
-/** The term of the entry that stood at `index` until this event, if something else, or nothing, stands there now. */
-function replaced(before: NodeView | undefined, node: NodeView, index: Index): Term | undefined {
-  if (before === undefined || before.log === node.log || index <= node.log.snapshot.index) return undefined;
-  const old = entryAt(before.log, index);
-  return old === undefined || old.term === entryAt(node.log, index)?.term ? undefined : old.term;
-}
-
 function cellOf(node: NodeView, before: NodeView | undefined, { column, index }: { column: number; index: Index }): LogCell {
   if (index <= node.log.snapshot.index) return { type: 'compacted', column, index };
   const entry = entryAt(node.log, index);
-  const struck = replaced(before, node, index);
-  if (entry === undefined) return { type: 'missing', column, index, lost: struck };
+  if (entry === undefined) return { type: 'missing', column, index };
   const state = stateOf(node, index);
   const was = before === undefined || before === node ? undefined : entryAt(before.log, index);
   const arrived = before !== undefined && before !== node && was?.term !== entry.term;
   const fresh = arrived || (before !== undefined && before !== node && stateOf(before, index) !== state);
   const { term } = entry;
   const stable = index <= lastOnDisk(node);
-  return { type: 'entry', column, index, term, entry, state, stable, glyph: entryGlyph(entry), struck, arrived, fresh };
+  return { type: 'entry', column, index, term, entry, state, stable, glyph: entryGlyph(entry), arrived, fresh };
 }
 
 /**

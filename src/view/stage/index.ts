@@ -6,6 +6,7 @@ export type { ArcOrder } from './arc.ts';
 export { arcLayout } from './arc.ts';
 export { along } from './candidates.ts';
 export { CLIENT, clientArrow } from './client.ts';
+export { copyTallyLines, lineWidth } from './copy-tally.ts';
 export type { Bundle } from './crowd.ts';
 export { bundlesOf, CANVAS_ABOVE, flightsOf, linkCounts } from './crowd.ts';
 export type { Drawn } from './drawn-line.ts';

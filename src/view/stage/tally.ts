@@ -10,7 +10,8 @@ export const TALLY = { pitch: 17, bar: 84, mostDots: 9 } as const;
 
 export interface TallyDot {
   readonly id: NodeId;
-  readonly state: 'filled' | 'empty' | 'struck';
+  /** `pending`: the vote or the copy counts once it is on disk. */
+  readonly state: 'filled' | 'pending' | 'empty' | 'struck';
 }
 
 /** One line beside a node: dots or a bar, followed by words. */
@@ -30,14 +31,14 @@ export function tallyRow(text: string, dots: readonly TallyDot[] = [], bar?: Tal
 }
 
 /** Returns the halves of a tally in reading order, the old configuration first. */
-function namedHalves({ halves }: Majority, { marks }: FirstPageCatalogue): readonly (Half & { readonly name: string })[] {
+export function namedHalves({ halves }: Majority, { marks }: FirstPageCatalogue): readonly (Half & { readonly name: string })[] {
   return halves
     .map((half, position) => ({ ...half, name: halves.length === 1 ? '' : marks.half[position === 0 ? 'new' : 'old'] }))
     .reverse();
 }
 
 /** A broken rule can make a node settle for less than a majority. */
-function neededText({ voters, needed }: Half, { marks }: FirstPageCatalogue, isShort: boolean = false): string {
+export function neededText({ voters, needed }: Half, { marks }: FirstPageCatalogue, isShort: boolean = false): string {
   return needed !== (voters.length >> 1) + 1 ? marks.needs(needed) : isShort ? marks.shortMajority(needed) : marks.majority(needed);
 }
 
@@ -48,20 +49,37 @@ function countText({ of, index }: Majority, half: Half & { readonly name: string
 }
 
 export function tallyText(majority: Majority, text: FirstPageCatalogue): string {
-  const { against = [] } = majority;
+  const { against = [], pending, olderTerm } = majority;
   const halves = namedHalves(majority, text).map((half) => text.marks.withVoters(countText(majority, half, text), half.have));
-  return [...halves, ...(against.length > 0 ? [text.marks.against(against)] : [])].join('; ');
+  return [
+    ...halves,
+    ...(against.length > 0 ? [text.marks.against(against)] : []),
+    ...(pending === undefined ? [] : [text.marks.pending(pending)]),
+    ...(olderTerm === undefined ? [] : [text.marks.copies.older(olderTerm.entry, olderTerm.leader)]),
+  ].join('; ');
+}
+
+/** Returns the dots or the bar of one configuration, followed by `words`. */
+export function halfRow({ against = [], pending }: Majority, { voters, have, needed }: Half, words: string): TallyRow {
+  if (voters.length > TALLY.mostDots) return tallyRow(words, [], { filled: have.length / voters.length, tick: needed / voters.length });
+  const stateOf = (id: NodeId): TallyDot['state'] => {
+    if (have.includes(id)) return 'filled';
+    if (against.includes(id)) return 'struck';
+    return id === pending ? 'pending' : 'empty';
+  };
+  return tallyRow(
+    words,
+    voters.map((id) => ({ id, state: stateOf(id) })),
+  );
 }
 
 export function tallyRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
-  const { of, index, against = [] } = majority;
+  const { of, index, pending } = majority;
   const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
   return namedHalves(majority, text).flatMap((half) => {
-    const { voters, have, needed, name } = half;
-    const bar = voters.length > TALLY.mostDots ? { filled: have.length / voters.length, tick: needed / voters.length } : undefined;
-    const dots = bar
-      ? []
-      : voters.map((id): TallyDot => ({ id, state: have.includes(id) ? 'filled' : against.includes(id) ? 'struck' : 'empty' }));
+    const { have, name } = half;
+    const { dots, bar } = halfRow(majority, half, '');
+    const isSavingVote = of === 'votes' && have.length === 0 && pending !== undefined;
     if (length === 'wide') return tallyRow(countText(majority, half, text), dots, bar);
     if (length === 'brief' || (length === 'long' && name !== ''))
       return tallyRow(`${name || subject} · ${neededText(half, text, true)}`, dots, bar);
@@ -69,7 +87,7 @@ export function tallyRows(majority: Majority, length: TallyLength, text: FirstPa
     return [
       tallyRow(name, dots.slice(0, wrap), bar),
       ...(wrap < dots.length ? [tallyRow('', dots.slice(wrap))] : []),
-      ...(length === 'long' ? [tallyRow(text.marks.counted[of](have.length, index))] : []),
+      ...(length === 'long' ? [tallyRow(isSavingVote ? text.marks.savingVote : text.marks.counted[of](have.length, index))] : []),
       ...(length === 'dots' ? [] : [tallyRow(neededText(half, text, length !== 'long'))]),
     ];
   });

@@ -1,6 +1,6 @@
 /** A mark is something that the picture adds to the nodes, logs and messages. Topics create marks; the views draw each shape. */
 
-import type { Index, NodeId } from '#raft';
+import type { Entry, Index, NodeId } from '#raft';
 import type { Majority } from '../frame/majority.ts';
 import type { SnapshotContent } from '../log/contents.ts';
 import type { TagColumn } from '../log/geometry.ts';
@@ -32,14 +32,23 @@ export type RequestLines = readonly [request: string, outcome: string];
 type Lines = (text: FirstPageCatalogue) => readonly string[];
 /** `unknown`: the client got no response, so the request may or may not take effect. */
 export type RequestState = 'waiting' | 'done' | 'stale' | 'failed' | 'unknown';
-export type Tone = 'subject' | 'good' | 'bad' | 'read' | 'paused';
+/** `rival` and `second-rival`: entries that conflict with the subject, and with each other. */
+export type Tone = 'subject' | 'rival' | 'second-rival' | 'good' | 'bad' | 'read' | 'paused';
 
 /** The shapes in a node's log row. */
 export type LogShape =
   /** An outline around an entry. */
   | { readonly shape: 'cell'; readonly node: NodeId; readonly index: Index; readonly tone?: Tone }
-  /** One or two lines in a column at the row's end. A row shows the first tag of each column. */
-  | { readonly shape: 'tag'; readonly node: NodeId; readonly column: TagColumn; readonly lines: Lines; readonly tone?: Tone | undefined }
+  /** Entries that the node no longer has, struck out above their places. */
+  | { readonly shape: 'lost'; readonly node: NodeId; readonly entries: readonly Entry[] }
+  /** One or two lines in a row, which shows the first tag of each kind. A `status` tag passes, and takes no column. */
+  | {
+      readonly shape: 'tag';
+      readonly node: NodeId;
+      readonly column: TagColumn | 'status';
+      readonly lines: Lines;
+      readonly tone?: Tone | undefined;
+    }
   /** An AppendEntries request above the row, with its consistency check. */
   | { readonly shape: 'check'; readonly node: NodeId; readonly check: AppendCheck }
   /** A line from this row's entry to an entry of another row. */
@@ -89,7 +98,7 @@ export function note(node: NodeId, words: MarkOf<'note'>['words'], options?: Par
   return { shape: 'note', node, words, describe: (text) => text.marks.at(node, words(text)), ...options };
 }
 
-export function tag(node: NodeId, column: TagColumn, lines: Lines, options?: Partial<MarkOf<'tag'>>): Mark {
+export function tag(node: NodeId, column: MarkOf<'tag'>['column'], lines: Lines, options?: Partial<MarkOf<'tag'>>): Mark {
   return {
     shape: 'tag',
     node,

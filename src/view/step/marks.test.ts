@@ -57,6 +57,9 @@ test('a tally has a dot for each voter, filled for what its node has counted', (
     if (before.state !== node.state || before.conf !== node.conf || before.reads !== node.reads || node.state === 'StateFollower') continue;
     const stateOf = (id) => {
       const [vote, peer] = [node.votes, node.progress].map((all) => all.find((each) => each.id === id));
+      const isSaving =
+        majority.of === 'votes' ? vote === undefined : majority.of === 'copies' && Math.max(node.stable, peer.match) < majority.index;
+      if (id === node.id && isSaving) return 'pending';
       if (majority.of.endsWith('votes')) return vote === undefined ? 'empty' : vote.granted ? 'filled' : 'struck';
       const read = node.reads?.find(({ waitsFor }) => waitsFor === 'majority');
       return {

@@ -22,6 +22,8 @@ export interface Scene {
   /** Empty if the event's own sentence is the headline. */
   readonly name: string;
   readonly note?: string | undefined;
+  /** The frame of the previous scene, if the run does not list it. */
+  readonly since?: FrameNumber | undefined;
   /** The scene's subject. Absent: that of its key event. */
   readonly points?: readonly Point[] | undefined;
 }

@@ -46,14 +46,19 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   const isKey = key !== undefined && !(own.frame.event.type === 'boot' && own.frame.time === 0);
   const event = scene === undefined || isKey || isDetailed ? decision : undefined;
   const subject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
+  const previousScene = scene && (scene.since ?? scenes.findLast(({ frame }) => frame < number)?.frame);
+  const history = historyAt(run, number);
+  // The step buttons skip repeated repairs, whose losses the next stop shows. Few runs have any to look for.
+  const skipped = isDetailed || history.truncationsAfter(0).length === 0 ? undefined : stopsOf(run).skippedBefore(number);
   const context: MarkContext = {
     frame: own.frame,
     previous: own.previous,
     event,
     scene,
+    since: Math.min(previousScene ?? skipped?.from ?? number, decision.frame.number - 1),
     subject,
     setup: run.setup(),
-    history: historyAt(run, number),
+    history,
     isDetailed,
   };
   let marks: readonly Mark[] | undefined;
@@ -63,7 +68,7 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
     decision,
     // Lists of steps need only their sentences.
     get marks(): readonly Mark[] {
-      marks ??= [...subjectMarks(subject, scene), ...topics.flatMap((topic) => topic.marks?.(context) ?? [])];
+      marks ??= [...subjectMarks(subject, scene, own.frame), ...topics.flatMap((topic) => topic.marks?.(context) ?? [])];
       return marks;
     },
     sentences: (text) => sentencesOf(run, context, text),

@@ -1,8 +1,9 @@
 /** Finds what a step is about, and marks it. */
 
-import { entryAt, type Frame } from '#sim';
+import type { Index, NodeId, Term } from '#raft';
+import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
 import type { RunEvent } from './context.ts';
-import type { Mark } from './mark.ts';
+import type { Mark, MarkOf } from './mark.ts';
 import { cell } from './mark.ts';
 import type { Scene } from './run.ts';
 import type { Subject, Topic } from './topic.ts';
@@ -32,11 +33,32 @@ export function pointedSubject(scene: Scene | undefined, frame: Frame): Subject 
 }
 
 /** The event's subject may answer the scene's question. What the author points at is shown regardless. */
-export function subjectMarks({ nodes, entries }: Subject, scene: Scene | undefined): readonly Mark[] {
+export function subjectMarks({ nodes, entries }: Subject, scene: Scene | undefined, frame: Frame): readonly Mark[] {
   const common = { isTransient: true, revealsAnswer: scene?.points?.every((point) => typeof point === 'string') ?? true };
   const legend: Mark['legend'] = ({ ring }) => [ring.legend.halo, ring.legend.haloMeans];
   return [
     ...nodes.map((node): Mark => ({ ...common, shape: 'halo', node, describe: ({ marks }) => marks.halo(node), legend })),
-    ...entries.map(({ node, index }) => cell(node, index, common)),
+    ...entryMarks(entries, frame, common),
   ];
+}
+
+/** Outlines entries. Where they conflict at an index, only the copies of the leader's entry, or else of the commonest, look like the subject. */
+export function entryMarks(entries: Subject['entries'], frame: Frame, options?: Partial<MarkOf<'cell'>>): readonly Mark[] {
+  const termAt = (node: NodeId, index: Index): Term | undefined => {
+    const log = nodeOf(frame.nodes, node)?.log;
+    return log && entryAt(log, index)?.term;
+  };
+  return entries.map(({ node, index }) => {
+    const terms = entries.flatMap((each) => (each.index === index ? (termAt(each.node, index) ?? []) : []));
+    const leaderTerm = termAt(leaderOf(frame)?.id ?? 0, index);
+    const weight = (term: Term): number => (term === leaderTerm ? Infinity : terms.filter((each) => each === term).length);
+    const rank = [...new Set(terms)].sort((a, b) => weight(b) - weight(a)).indexOf(termAt(node, index) ?? -1);
+    if (rank <= 0) return cell(node, index, options);
+    return cell(node, index, {
+      ...options,
+      tone: rank === 1 ? 'rival' : 'second-rival',
+      describe: ({ marks }) => marks.rival(node, index),
+      legend: ({ marks: { legend } }) => [legend.rival, legend.rivalMeans],
+    });
+  });
 }

@@ -1,7 +1,7 @@
 /** A topic supplies the sentences, the subject and the marks of the steps that concern it. */
 
 import type { Index, NodeId } from '#raft';
-import type { ClusterSetup, Frame, Happening, History, MessageId, MomentType } from '#sim';
+import type { ClusterSetup, Frame, FrameNumber, Happening, History, MessageId, MomentType } from '#sim';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import type { Clauses, Context, RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
@@ -37,6 +37,8 @@ export interface MarkContext {
   /** The event that the step is about. It precedes `frame` if the node then waited for its disk, and is undefined at a scene with a routine event. */
   readonly event: RunEvent | undefined;
   readonly scene: Scene | undefined;
+  /** The step shows what was lost after this frame: the previous scene's, the previous stop's, or the one before its event. */
+  readonly since: FrameNumber;
   readonly subject: Subject;
   readonly setup: ClusterSetup;
   readonly history: History;

@@ -50,6 +50,7 @@ function upcomingScene(session: Session, text: Catalogue): Upcoming {
     scenario: session.portableScenario(),
     frame,
     step: { ...beat, view: scriptedView(session, frame) },
+    scenes: beatsOf(session),
     hidden: [],
     layout: slideLayoutOf(beatsOf(session), beat),
   };

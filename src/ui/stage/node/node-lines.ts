@@ -15,6 +15,8 @@ import type { FirstPageCatalogue } from '#view/text';
 
 /** A node as the picture shows it. */
 export interface NodeModel {
+  /** The node has a tally, beside it or under the logs. */
+  readonly isCounting?: boolean;
   /** The step is about this node. */
   readonly acting: boolean;
   readonly node: NodeView;
@@ -93,10 +95,10 @@ export function insetLines(wording: Wording, model: NodeModel): NodeLines | unde
 }
 
 function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
-  const { node, role, majority, standing, notes = [] } = model;
+  const { node, role, isCounting, standing, notes = [] } = model;
   const { leader } = text.stage;
   // Beside an incomplete tally, "can commit" would read as a contradiction.
-  const showsStanding = standing === 'stale' || (standing !== undefined && !few && majority === undefined);
+  const showsStanding = standing === 'stale' || (standing !== undefined && !few && !isCounting);
   const isOrdinary = standing !== undefined || (role === 'follower' && !node.paused && setup.zones.length === 0);
   const title = few && isOrdinary ? undefined : standing === undefined ? roleWords(text, setup, model).title : leader.of(node.term);
   const ordered = [...notes.filter(({ isProminent }) => isProminent), ...notes.filter(({ isProminent }) => !isProminent)];

@@ -13,6 +13,7 @@ import { useSession, useSessionState, useSetup } from '../../session-context.tsx
 import { useHighlight } from '../../state/highlight.ts';
 import { useIsAsking } from '../../state/open-lesson.ts';
 import { usePicks } from '../../state/picks.ts';
+import { useAreLogsShown } from '../../state/shown-logs.ts';
 import { useMarks } from '../../state/step.ts';
 import type { FrameLabels } from '../labels/use-frame-labels.ts';
 import type { NodeModel } from './node-lines.ts';
@@ -41,16 +42,20 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
     marksOf(marks, 'countdown'),
     marksOf(marks, 'halo'),
   ];
+  // The logs draw the tally of copies at its entry's column.
+  const hasLogs = useAreLogsShown();
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
     const news = nodeNews(frame, previous, node.id, setup);
+    const counts = marksOf(tallies, 'tally', node.id).map(({ majority }) => majority);
     return {
       node,
       role: crashed ? 'down' : shownRole(node, leader),
       crashed,
       standing: rivals?.get(node.id),
-      majority: marksOf(tallies, 'tally', node.id)[0]?.majority,
+      majority: counts.find(({ of }) => of !== 'copies' || !hasLogs),
+      isCounting: counts.length > 0,
       notes: marksOf(notes, 'note', node.id),
       countdown: marksOf(countdowns, 'countdown', node.id)[0],
       news,
@@ -66,7 +71,7 @@ export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
 
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
 
-  return models.map(({ node, notes: _notes, ...model }, i) => (
+  return models.map(({ node, notes: _notes, isCounting: _isCounting, ...model }, i) => (
     <NodeMark
       key={node.id}
       node={node}

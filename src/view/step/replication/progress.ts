@@ -46,7 +46,7 @@ function entriesInFlight({ flights }: Frame, leader: NodeView, { id, match, next
 }
 
 function stateTag({ id, state, paused }: ProgressView, isSubject: boolean): Mark {
-  return tag(id, 'status', ({ views, marks }) => [views.logs.states[state], ...(paused ? [marks.paused[state]] : [])], {
+  return tag(id, 'state', ({ views, marks }) => [views.logs.states[state], ...(paused ? [marks.paused[state]] : [])], {
     // A full window or a snapshot explains why nothing is sent, so slides show it too.
     isProgress: !paused || state === 'StateProbe',
     legend: ({ marks, layout }) => [marks.columns.status, layout.legend.progressState],

@@ -2,20 +2,21 @@
 
 import type { Index, NodeId } from '#raft';
 import { entryAt, lastIndexOf, nodeOf } from '#sim';
-import { majorityOf } from '../../frame/majority.ts';
 import { waitsForDisk } from '../../frame/news.ts';
 import { commandText } from '../../log/cell-text.ts';
 import { refer } from '../../text/references.ts';
 import { committedAsLeader, MAX_WRITE_LETTERS, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { outputSummary } from '../etcd/topic.ts';
-import { type Mark, note, tag, tally } from '../mark.ts';
+import { type Mark, note, tag } from '../mark.ts';
 import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { narrateAppend, narrateHeartbeat } from './append.ts';
 import { checkMarks } from './append-check.ts';
+import { copyTallies } from './copies.ts';
 import { discardedHeadline, discardedWrites } from './discarded.ts';
 import { narrateStored } from './disk-write.ts';
 import { narrateTimer } from './heartbeat-timer.ts';
+import { lostMarks } from './lost-entries.ts';
 import { progressMarks } from './progress.ts';
 import { narrateProposal } from './proposal.ts';
 import { narrateAppendAnswer, narrateHeartbeatAnswer } from './replies.ts';
@@ -39,6 +40,7 @@ export const REPLICATION: Topic = {
   },
   marks: (context) => [
     ...copyTallies(context),
+    ...lostMarks(context),
     ...diskNotes(context),
     ...checkMarks(context),
     ...slowDiskTags(context),
@@ -73,14 +75,6 @@ function changedIndex(event: RunEvent): Index | undefined {
   if (after.commit > before.commit && (!hasAppended || committedAsLeader(event))) return after.commit;
   if (hasAppended) return last;
   return after.stable > before.stable ? after.stable : undefined;
-}
-
-function copyTallies({ frame, previous, setup }: MarkContext): readonly Mark[] {
-  return frame.nodes.flatMap((node) => {
-    const hasLed = node.state === 'StateLeader' || previous?.nodes[node.id - 1]?.state === 'StateLeader';
-    const majority = hasLed ? majorityOf(frame, previous, node, setup.brokenRules) : undefined;
-    return majority?.of === 'copies' ? tally(node.id, majority) : [];
-  });
 }
 
 /** Marks the nodes at which a request has arrived and whose reply waits for the disk. */

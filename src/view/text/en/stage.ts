@@ -50,7 +50,6 @@ export const STAGE_EN = {
     replaces: (term: Term) => `just replaced an entry of term ${term}`,
     earlier: (last: Index) => `… to ${last}`,
     endsAt: (last: Index) => `Its last entry, ${last}, is further left.`,
-    majorityMeans: (index: Index) => `All entries up to ${index} are stored on a majority.`,
     whyNot: 'Why not committed?',
     whyNotTitle: (stable: Index, commit: Index) => `Entry ${stable} is stored on a majority, but the commit index is ${commit}.`,
     markers: (stable: Index, commit: Index, applied: Index) =>

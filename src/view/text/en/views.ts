@@ -26,7 +26,6 @@ export const VIEWS_EN = {
       `Leader ${leader} tracks node ${node}: nextIndex ${next}, matchIndex ${match}${state === undefined ? '' : `, ${state}`}`,
     matchIndex: 'matchIndex',
     nextIndex: 'nextIndex',
-    majority: 'stored on a majority',
     check: {
       pending: (node: NodeId, index: Index, term: Term) => `AppendEntries will check: is node ${node}’s entry ${index} of term ${term}?`,
       passed: (node: NodeId, index: Index, term: Term) => `Check passed: node ${node}’s entry ${index} is of term ${term}.`,

@@ -45,7 +45,6 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     replaces: (term) => `刚覆盖了任期 ${term} 的条目`,
     earlier: (last) => `… 到 ${last}`,
     endsAt: (last) => `最后一个条目是 ${last}，位于左侧。`,
-    majorityMeans: (index) => `截至 ${index} 的条目均已存储在多数派节点上。`,
     whyNot: '为何未提交？',
     whyNotTitle: (stable, commit) => `条目 ${stable} 已存储在多数派节点上，但提交索引为 ${commit}。`,
     markers: (stable, commit, applied) => `已落盘至 ${stable}，已提交至 ${commit}，已应用至 ${applied}`,

@@ -26,7 +26,6 @@ export const VIEWS_ZH: Catalogue['views'] = {
       `领导者 ${leader} 记录的节点 ${node} 进度：nextIndex ${next}，matchIndex ${match}${state === undefined ? '' : `，${state}`}`,
     matchIndex: 'matchIndex',
     nextIndex: 'nextIndex',
-    majority: '已存于多数派',
     check: {
       pending: (node, index, term) => `AppendEntries 将检查：节点 ${node} 的条目 ${index} 是否属于任期 ${term}？`,
       passed: (node, index, term) => `检查通过：节点 ${node} 的条目 ${index} 属于任期 ${term}。`,

@@ -1,0 +1,71 @@
+/** The tallies of copies under the logs, each at its entry's column. Their room is reserved, so that no row moves. */
+
+import { type ReactNode, useContext } from 'react';
+import { entryAt, type Frame, nodeOf } from '#sim';
+import { cellText, TALLY_LINE } from '#view/log';
+import { copyTallyLines, lineWidth, TALLY } from '#view/stage';
+import type { MarkOf } from '#view/step';
+import { useFirstPageText } from '../session-context.tsx';
+import { Tally } from '../stage/node/node-words.tsx';
+import { SlideContext } from '../state/slide.ts';
+import styles from './log-grid.module.css';
+import { endOf, type GridPlace } from './row-marks.tsx';
+import { WhyNotCommitted } from './why-not-committed.tsx';
+
+/** The widths of the link "Why not committed?" and of its short form. */
+const LINK = { long: 156, short: 26 };
+const MARGIN = 4;
+const COMMAND_LETTERS = 12;
+
+interface CopyTalliesProps {
+  readonly tallies: readonly MarkOf<'tally'>[];
+  readonly frame: Frame;
+  readonly grid: GridPlace;
+  readonly playing: boolean;
+}
+
+export function CopyTallies({ tallies, frame, grid, playing }: CopyTalliesProps): ReactNode {
+  const text = useFirstPageText();
+  const isSlide = useContext(SlideContext) !== undefined;
+  const { tallyLines, tallyScale: scale, tallyHeight: height } = grid.geometry;
+  const { view } = grid;
+  const room = (view.width - (isSlide ? MARGIN : LINK.short)) / scale;
+  const hasRivals = frame.nodes.filter(({ state, health }) => state === 'StateLeader' && health === 'up').length > 1;
+  const shown = tallies.slice(0, tallyLines);
+  const lines = shown.flatMap((mark, position) => {
+    const { node, majority } = mark;
+    const log = nodeOf(frame.nodes, node)?.log;
+    const entry = log && entryAt(log, majority.index);
+    const command = entry?.type === 'EntryNormal' ? cellText(text, entry, COMMAND_LETTERS) : '';
+    const count = { majority, entry: command || text.marks.entry(majority.index), leader: hasRivals ? node : undefined };
+    const centre = ((endOf(grid, majority.index - 1) + endOf(grid, majority.index)) / 2 - view.left) / scale;
+    return copyTallyLines(count, room - MARGIN, position === 0 ? tallyLines - shown.length + 1 : 1, text).map((rows) => {
+      const width = lineWidth(rows);
+      const dots = rows[0]?.bar ? TALLY.bar : (rows[0]?.dots.length ?? 0) * TALLY.pitch;
+      return { mark, rows, width, left: Math.max(MARGIN, Math.min(centre - (dots || width) / 2, room - width)) };
+    });
+  });
+  const [first] = lines;
+  const hasShortLink = first !== undefined && (first.left + first.width) * scale + LINK.long > view.width;
+  return (
+    <div className={styles.tallies} style={{ width: view.width, height }}>
+      {first !== undefined && (
+        <svg width={view.width} height={height} role="img" aria-label={shown.map(({ describe }) => describe(text)).join('; ')}>
+          {lines.map(({ mark, rows, left }, line) =>
+            rows.map((row, position) => (
+              <g
+                key={`${mark.node} ${row.text}`}
+                transform={`scale(${scale}) translate(${left + lineWidth(rows.slice(0, position))} ${(line + 0.5) * TALLY_LINE})`}
+                data-tip={mark.describe(text)}
+                data-copies-of={mark.majority.index}
+              >
+                <Tally row={row} counts="copies" />
+              </g>
+            )),
+          )}
+        </svg>
+      )}
+      {!playing && !isSlide && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+/** The entries that a node has lost, whole and struck out above their places. */
+
+import type { CSSProperties, ReactNode } from 'react';
+import type { History } from '#sim';
+import { lettersOf } from '#view/drawing';
+import { termLook } from '#view/frame';
+import { entryLabel } from '#view/log';
+import { lostText, type MarkOf } from '#view/step';
+import { useFirstPageText } from '../session-context.tsx';
+import styles from './log-marks.module.css';
+import { type GridPlace, isInSight, laneFont, spanOf } from './row-marks.tsx';
+
+/** The negative letter spacing of the style sheet. */
+const TIGHTENING = 0.8;
+
+interface LostEntriesProps {
+  readonly mark: MarkOf<'lost'>;
+  readonly grid: GridPlace;
+  readonly history: History;
+}
+
+export function LostEntries({ mark, grid, history }: LostEntriesProps): ReactNode {
+  const text = useFirstPageText();
+  const { geometry } = grid;
+  const fontSize = Math.min(laneFont(geometry), geometry.fontSize);
+  return mark.entries
+    .filter(({ index }) => isInSight(grid, index))
+    .map((entry) => {
+      const { index, term } = entry;
+      const { left, width } = spanOf(grid, index, index);
+      const label = entryLabel(text, entry, history, geometry.letters);
+      const fits = (words: string): boolean => label !== '' && lettersOf(words) * (fontSize * 0.6 - TIGHTENING) + 2 <= width;
+      const style = { left, fontSize, '--width': `${width}px`, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
+      return (
+        <span
+          key={index}
+          className={styles.lost}
+          style={style}
+          title={lostText(text, mark.node, [entry])}
+          data-lost={index}
+          aria-hidden="true"
+        >
+          {/* Where only one fits, the command stays, because the colour also shows the term. */}
+          {(fits(`${term}${label}`) || !fits(label)) && <b>{term}</b>}
+          {fits(label) && <span>{label}</span>}
+          <svg viewBox="0 0 10 10" preserveAspectRatio="none" aria-hidden="true">
+            <path d="M0 9 10 1" vectorEffect="non-scaling-stroke" />
+          </svg>
+        </span>
+      );
+    });
+}

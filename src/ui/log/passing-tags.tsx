@@ -1,0 +1,64 @@
+/** The tags of a row that have no column, such as a vote or a rejection. */
+
+import type { ReactNode } from 'react';
+import type { Index } from '#raft';
+import { type LogGeometry, tagPlace } from '#view/log';
+import { textWidth } from '#view/stage';
+import { type Mark, type MarkOf, marksOf } from '#view/step';
+import { useFirstPageText } from '../session-context.tsx';
+import styles from './log-marks.module.css';
+import { hasTwoLines, Tag, tagIn } from './row-end.tsx';
+import { endOf, type GridPlace } from './row-marks.tsx';
+
+/** The room around a tag's text, which includes a pause sign. */
+const PADDING = { plain: 8, paused: 20 };
+
+/** Returns the row's status, and those tags that matter now and whose columns have no room. */
+export function passingTags(marks: readonly Mark[], { tags, lane }: LogGeometry, isAboutProgress: boolean): readonly MarkOf<'tag'>[] {
+  const state = tags.state === undefined ? tagIn(marks, 'state') : undefined;
+  const isStateNews = !state?.isProgress || (isAboutProgress && lane > 0);
+  const status = tagIn(marks, 'status') ?? (isStateNews ? state : undefined);
+  const members = tags.members === undefined ? tagIn(marks, 'members') : undefined;
+  return [status, members].filter((tag) => tag !== undefined);
+}
+
+interface PassingTagsProps {
+  readonly tags: readonly MarkOf<'tag'>[];
+  /** All marks of the row, and the last index of its log. */
+  readonly marks: readonly Mark[];
+  readonly last: Index;
+  readonly grid: GridPlace;
+}
+
+export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): ReactNode {
+  const text = useFirstPageText();
+  const { geometry, view, axis } = grid;
+  const linesOf = (tag: MarkOf<'tag'>, level: 'row' | 'lane'): readonly string[] =>
+    level === 'row' && hasTwoLines(geometry) ? tag.lines(text) : [tag.lines(text).join(' · ')];
+  const widthAt = (level: 'row' | 'lane'): number =>
+    tags.reduce((sum, tag) => {
+      const widths = linesOf(tag, level).map((line) => textWidth(line, geometry.tagFont));
+      return sum + Math.max(...widths) + PADDING[tag.tone === 'paused' ? 'paused' : 'plain'];
+    }, 0);
+  const above = [
+    ...marksOf(marks, 'check').flatMap(({ check }) => [check.prevLogIndex, check.prevLogIndex + (check.entries?.length ?? 0)]),
+    ...marksOf(marks, 'lost').flatMap(({ entries }) => entries.map(({ index }) => index)),
+  ];
+  const edge = view.left + view.width;
+  const room = {
+    visible: { from: view.left + geometry.names + geometry.snapshots, to: edge - geometry.stats },
+    edge,
+    logsEnd: endOf(grid, axis.last),
+    rowEnd: endOf(grid, Math.max(last, above[0] ?? 0)),
+    hasLane: geometry.lane > 0,
+    taken: above.length === 0 ? undefined : { from: endOf(grid, Math.min(...above) - 1), to: endOf(grid, Math.max(...above)) },
+  };
+  const { left, level } = tagPlace(room, { row: widthAt('row'), lane: widthAt('lane') });
+  return (
+    <span className={styles.passing} style={{ left, fontSize: geometry.tagFont }} data-level={level} aria-hidden="true">
+      {tags.map((tag) => (
+        <Tag key={tag.column} tag={tag} lines={linesOf(tag, level)} />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,61 @@
+/** Collects what the sizes of the log grid depend on. */
+
+import { useContext } from 'react';
+import type { ClusterSetup, NodeView } from '#sim';
+import { lettersOf } from '#view/drawing';
+import { columnOf, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
+import { marksOf, type Step } from '#view/step';
+import { useFirstPageText } from '../session-context.tsx';
+import { SlideContext } from '../state/slide.ts';
+import { FOLD_FROM } from './columns.ts';
+
+export interface BoxSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The widths of the tags' texts at 12 pixels. */
+const TAG_WIDTH = { values: 50, members: 58, state: 74 };
+const VALUE = { letters: 12, letterWidth: 7.5 };
+const RESERVES_VALUES_FROM = 560;
+/** The shared rows of a large cluster regroup at every step, so their height is that of a fixed number. */
+export const SHARED_ROWS = 7;
+
+export function useGeometry(step: Step, axis: LogAxis, place: LogPlace, box: BoxSize): LogGeometry {
+  const { frame, history, setup, marks, isDetailed } = step;
+  const text = useFirstPageText();
+  const slide = useContext(SlideContext);
+  const blocks = marksOf(marks, 'snapshot').map(({ compacted }) => columnOf(axis, compacted) + 1);
+  const commandLetters = recentCommandLetters(text, frame, history);
+  const tags = marksOf(marks, 'tag');
+  // A narrow grid makes room for values together with the index of the first write.
+  const expectsValues = box.width >= RESERVES_VALUES_FROM && !setup.etcd && setup.logs === undefined;
+  const hasValues = expectsValues || history.longestWrite > 0 || tags.some(({ column }) => column === 'values');
+  const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : history.longestWrite);
+  const valuesWidth = Math.max(TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
+  const hasMembers = tags.some(({ column }) => column === 'members') || frame.nodes.some((node) => hasNewMembers(node, setup));
+  const slideNumbers = slide?.showsProgress ? 'spare' : undefined;
+  return logGeometry(place, box, {
+    columns: axis.columns,
+    rows: frame.nodes.length >= FOLD_FROM ? SHARED_ROWS : frame.nodes.length,
+    snapshotColumns: blocks.length > 0 ? Math.min(...blocks) : undefined,
+    tags: {
+      ...(hasValues && { values: valuesWidth }),
+      ...(hasMembers && { members: TAG_WIDTH.members }),
+      ...(slide === undefined && setup.algorithm === undefined && { state: TAG_WIDTH.state }),
+    },
+    numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : slideNumbers,
+    highestTerm: Math.max(...frame.nodes.map(({ term }) => term)),
+    lastIndex: axis.last,
+    commandLetters,
+    labelLetters: Math.max(0, ...(setup.given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
+    prefersWhole: slide !== undefined,
+    isGiven: setup.given !== undefined,
+  });
+}
+
+/** The column of voters stays after a membership change, because removing it would move the entries. */
+function hasNewMembers({ conf: { voters, learners } }: NodeView, setup: ClusterSetup): boolean {
+  if (voters.length === 0 || setup.logs !== undefined || setup.regions.length > 0) return false;
+  return voters.length !== setup.voters || voters.at(-1) !== setup.voters || learners.length !== setup.learners;
+}

@@ -1,0 +1,40 @@
+/** Offers the question why an entry that is stored on a majority is not committed. */
+
+import type { ReactNode } from 'react';
+import { entryAt, type Frame, leaderOf } from '#sim';
+import { majorityStable } from '#view/log';
+import { configurationOf } from '#view/network';
+import { TextButton } from '../controls/button.tsx';
+import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useIsAsking } from '../state/open-lesson.ts';
+import { askWhyNot, useHasKnownRules } from '../why/asking.ts';
+import styles from './log-grid.module.css';
+
+export function WhyNotCommitted({ frame, isShort }: { readonly frame: Frame; readonly isShort: boolean }): ReactNode {
+  const isAsking = useIsAsking();
+  const hasKnownRules = useHasKnownRules();
+  const session = useSession();
+  const { log } = useFirstPageText().stage;
+  const index = majorityStable(frame.nodes, configurationOf(frame));
+  const commit = Math.max(...frame.nodes.map((node) => node.commit));
+  if (commit >= index || isAsking || !hasKnownRules) return null;
+  const holder = leaderOf(frame) ?? frame.nodes.find((node) => entryAt(node.log, commit + 1) !== undefined);
+  const entry = holder === undefined ? undefined : entryAt(holder.log, commit + 1);
+  if (holder === undefined || entry === undefined) return null;
+  return (
+    <TextButton
+      className={styles.whyNot}
+      data-low=""
+      data-needs-page=""
+      aria-label={log.whyNot}
+      title={log.whyNotTitle(index, commit)}
+      onClick={() => {
+        const asked = { node: holder.id, term: entry.term, index: entry.index };
+        session.select({ type: 'entry', ...asked });
+        askWhyNot(session, { type: 'not-committed', ...asked });
+      }}
+    >
+      {isShort ? '?' : log.whyNot}
+    </TextButton>
+  );
+}

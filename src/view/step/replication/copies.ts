@@ -1,0 +1,52 @@
+/** Chooses the entry whose copies each leader's tally counts. */
+
+import { decides, entryAt, type NodeView, nodeOf } from '#sim';
+import { copiesOf, type Majority, majorityOf } from '../../frame/majority.ts';
+import { type Mark, tally } from '../mark.ts';
+import type { MarkContext } from '../topic.ts';
+
+/** The tally of the step's node comes first, and otherwise that of the latest term. */
+export function copyTallies(context: MarkContext): readonly Mark[] {
+  const { frame, previous, subject } = context;
+  const rank = ({ id }: NodeView): number => Number(subject.nodes.includes(id));
+  return frame.nodes
+    .filter(({ id, state }) => state === 'StateLeader' || nodeOf(previous?.nodes, id)?.state === 'StateLeader')
+    .sort((a, b) => rank(b) - rank(a) || b.term - a.term)
+    .flatMap((node) => {
+      const majority = countedCopies(context, node);
+      return majority === undefined ? [] : tally(node.id, majority);
+    });
+}
+
+/** Playback counts the entry that is committed next. Following each event's entry, the tally would jump between columns. */
+export function playbackTallies(context: MarkContext): readonly Mark[] {
+  return copyTallies({ ...context, subject: { ...context.subject, nodes: [], entries: [] } });
+}
+
+/** A step that marks entries counts one of them, or none. Other steps count the entry that the leader's next commit depends on. */
+function countedCopies(context: MarkContext, node: NodeView): Majority | undefined {
+  const { frame, previous, subject, setup } = context;
+  const next = majorityOf(frame, previous, node, setup.brokenRules);
+  // The step in which the node wins its election shows the votes.
+  if (next !== undefined && next.of !== 'copies') return undefined;
+  if (node.state !== 'StateLeader' || node.health !== 'up' || node.progress.length === 0) return next;
+  if (subject.entries.length === 0) return olderOnMajority(context, node) ?? next;
+  const marked = subject.entries.filter(({ node: holder, index }) => {
+    const log = nodeOf(frame.nodes, holder)?.log;
+    const own = entryAt(node.log, index);
+    return holder === node.id || (log !== undefined && own !== undefined && entryAt(log, index)?.term === own.term);
+  });
+  if (marked.some(({ index }) => index === next?.index)) return next;
+  const open = marked.find(({ index }) => index > node.commit && entryAt(node.log, index) !== undefined);
+  return open && copiesOf(node, open.index, setup.brokenRules);
+}
+
+/** Returns the last entry that the leader knows to be on a majority, if only its term keeps it from being committed. */
+function olderOnMajority({ setup }: MarkContext, leader: NodeView): Majority | undefined {
+  const matches = new Set(leader.progress.map(({ match }) => match));
+  return [...matches]
+    .filter((index) => index > leader.commit && entryAt(leader.log, index)?.term !== leader.term)
+    .sort((a, b) => b - a)
+    .map((index) => copiesOf(leader, index, setup.brokenRules))
+    .find(({ halves, olderTerm }) => olderTerm !== undefined && decides(halves));
+}

@@ -1,0 +1,46 @@
+/** Marks the entries that nodes have lost in a step, or at a scene since the previous one. */
+
+import type { Entry, Index, NodeId } from '#raft';
+import { entryAt, nodeIn, nodeOf } from '#sim';
+import { cellText } from '../../log/cell-text.ts';
+import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import { MAX_WRITE_LETTERS } from '../context.ts';
+import type { Mark } from '../mark.ts';
+import type { MarkContext } from '../topic.ts';
+import { removedEntries } from './discarded.ts';
+
+export function lostMarks({ frame, history, since }: MarkContext): readonly Mark[] {
+  const lost = new Map<NodeId, Map<Index, Entry>>();
+  for (const truncation of history.truncationsAfter(since)) {
+    const node = nodeOf(frame.nodes, nodeIn(truncation.frame));
+    if (node === undefined) continue;
+    for (const entry of removedEntries(truncation.frame, truncation.previous)) {
+      // The node may have received the entry again. A later snapshot hides whether it has.
+      const isHidden = entry.index <= node.log.snapshot.index && truncation.frame.number < frame.number;
+      if (isHidden || entryAt(node.log, entry.index)?.term === entry.term) continue;
+      const entries = lost.get(node.id) ?? new Map<Index, Entry>();
+      // Of several entries at one index, the previous scene showed the first.
+      if (!entries.has(entry.index)) lost.set(node.id, entries.set(entry.index, entry));
+    }
+  }
+  return [...lost].map(([node, byIndex]): Mark => {
+    const entries = [...byIndex.values()].sort((a, b) => a.index - b.index);
+    return {
+      shape: 'lost',
+      node,
+      entries,
+      describe: (text) => lostText(text, node, entries),
+      legend: ({ marks: { legend } }) => [legend.lost, legend.lostMeans],
+      isTransient: true,
+      concepts: ['logs'],
+    };
+  });
+}
+
+export function lostText(text: FirstPageCatalogue, node: NodeId, entries: readonly Entry[]): string {
+  const { marks } = text;
+  const [first] = entries;
+  if (first === undefined) return '';
+  if (entries.length > 1) return marks.lost(node, marks.lostRange(entries.length, first.index));
+  return marks.lost(node, marks.lostEntry(first.index, first.term, cellText(text, first, MAX_WRITE_LETTERS)));
+}
