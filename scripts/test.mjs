@@ -4,12 +4,13 @@
  * A failed stage counts as at least one failure, even if it has no tests or all of them passed (a file may fail to load).
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { DEFAULT_ARGUMENTS } from './testing/default-tests.mjs';
+import { DEFAULT_ARGUMENTS, missingFromReport } from './testing/default-tests.mjs';
 import { ensureBrowser, tryBrowser } from './testing/find-browser.mjs';
+import { describeMachine } from './testing/machine.mjs';
 import { readPlaywright, readVitest } from './testing/reports.mjs';
 
 const root = resolve(import.meta.dirname, '..');
@@ -26,6 +27,14 @@ const vitest = (project, report = project) =>
   );
 
 const NO_TESTS = { passed: 0, failed: 0, skipped: 0, files: [] };
+
+/** A listed file or a guide without a test counts as a failure. */
+function readEndToEnd(report) {
+  const counts = readPlaywright(report);
+  const missing = missingFromReport(report);
+  for (const name of missing) console.error(`No end-to-end test ran for ${name}.`);
+  return { ...counts, failed: counts.failed + missing.length };
+}
 
 const STAGES = [
   { name: 'check', command: node('scripts/check.mjs') },
@@ -44,7 +53,7 @@ const STAGES = [
     name: 'e2e',
     command: node('node_modules/playwright/cli.js', 'test', '--config=e2e/playwright.config.ts'),
     report: 'e2e.json',
-    read: readPlaywright,
+    read: readEndToEnd,
     needsBrowser: true,
     needsEngines: true,
   },
@@ -61,11 +70,11 @@ Without options, the stages slow, browser and e2e run a selection (scripts/testi
 If no browser is found, runs the other stages and then installs Chromium; on a terminal it asks first.
 
 Options:
-  --all              run every test, with the chaos campaigns at ten times their size, as CI does
+  --all              run every test, with the chaos campaigns at ten times their size, as before a release
   --only STAGE       run every test of one stage (unit includes slow; e2e builds first)
   --quick            run check, and the unit tests that need no browser, real server or long campaign
   --no-install       never install a browser; fail if a stage needs one and there is none
-  --install-engines  try to install Firefox and WebKit with apt-get, and run every test
+  --install-engines  try to install Firefox and WebKit with apt-get, and run every test, as CI does
   --whole-campaigns  another name for --all
   -h, --help         print this text
 
@@ -141,11 +150,15 @@ async function prepareBrowser(options) {
   }
 }
 
-function printSlowest(outcomes) {
+/** Stores the time of every file, and prints the ten slowest. */
+function reportTimes(outcomes, machine) {
   const files = outcomes.flatMap((outcome) => outcome.files).sort((a, b) => b.millis - a.millis);
-  if (files.length > 0) console.log('\nThe slowest files:');
-  for (const { path, millis } of files.slice(0, 10))
-    console.log(`${(millis / 1000).toFixed(1).padStart(7)} s  ${relative(root, resolve(root, path))}`);
+  if (files.length === 0) return;
+  const lines = files.map(({ path, millis }) => `${(millis / 1000).toFixed(1).padStart(7)} s  ${relative(root, resolve(root, path))}`);
+  mkdirSync(results, { recursive: true });
+  writeFileSync(resolve(results, 'timings.txt'), [machine, ...lines, ''].join('\n'));
+  console.log('\nThe slowest files (test-results/timings.txt has all):');
+  console.log([...lines.slice(0, 10), machine].join('\n'));
 }
 
 function summary(outcomes) {
@@ -165,6 +178,8 @@ async function runStages(options) {
   const stages = (options.quick ? QUICK_STAGES : STAGES).filter(({ name, for: others }) =>
     [undefined, name, ...(others ?? [])].includes(options.only),
   );
+  const machine = describeMachine();
+  console.log(machine);
   if (options.all) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
   const installed = options['install-engines'] && stages.some((stage) => stage.needsEngines) ? installEngines() : undefined;
   const outcomes = [];
@@ -179,7 +194,7 @@ async function runStages(options) {
     if (stage.needsBrowser && problem !== undefined) outcomes.push({ name: stage.name, ...NO_TESTS, failed: 1, problem });
     else outcomes.push(run(stage, options.isUnfiltered ? [] : DEFAULT_ARGUMENTS[stage.name]));
   }
-  printSlowest(outcomes);
+  reportTimes(outcomes, machine);
   console.log(`\nall stages: ${minutes(BEGAN)}`);
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');

@@ -36,6 +36,17 @@ async function checkAndRunExercise(page: Page): Promise<void> {
   await expect(new ClusterPage(page).leader()).toHaveCount(1, SLOW);
 }
 
+/** Shortens the page's later checks. check.test.ts makes all the runs, in Node. */
+async function limitRunsPerStage(page: Page, runs: number): Promise<void> {
+  await page.evaluate((limit) => {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      if (message?.type === 'check') message.options.runs = limit;
+      post.call(this, message, ...rest);
+    };
+  }, runs);
+}
+
 test.beforeEach(() => test.setTimeout(600_000));
 
 test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab' }, async ({ page, browser }) => {
@@ -67,8 +78,10 @@ test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab
   await button(page, 'Show in the code').click();
   await expect(page.locator('.cm-activeLine')).toHaveText(/onRequestVote\(args\)/);
   await write(page, REFERENCE);
+  const isWhole = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
+  if (!isWhole) await limitRunsPerStage(page, 2);
   await button(page, 'Check').click();
-  await expect(page.getByText('All five stages passed: no violation in 300 runs.')).toBeVisible({ timeout: 480_000 });
+  await expect(page.getByText(`All five stages passed: no violation in ${isWhole ? 300 : 10} runs.`)).toBeVisible({ timeout: 480_000 });
   await expect(verdict(page)).toBeHidden();
 });
 

@@ -1,5 +1,6 @@
 /** The tests that `npm test` selects without `--all`, as arguments for each stage. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { specsOf } from './reports.mjs';
 
 export const DEFAULT_TESTS = readFileSync(new URL('default-tests.txt', import.meta.url), 'utf8').match(/^[^#\s]\S*/gm);
 
@@ -11,3 +12,12 @@ export const DEFAULT_ARGUMENTS = {
   browser: DEFAULT_TESTS.filter((path) => path.endsWith('.browser.test.ts')),
   e2e: ['--grep', ['@guide', '@default', ...DEFAULT_TESTS.filter((path) => path.startsWith('e2e/')).map(specPattern)].join('|')],
 };
+
+/** Returns the listed end-to-end files and the guides that have no test in a Playwright report. */
+export function missingFromReport(report) {
+  const pages = readdirSync(new URL('../../docs', import.meta.url));
+  const guides = pages.flatMap((name) => /^guide-\w+(?=\.md$)/.exec(name) ?? []);
+  const files = DEFAULT_TESTS.filter((path) => path.startsWith('e2e/'));
+  const found = new Set(specsOf(report).flatMap(({ file, tags }) => [`e2e/${file}`, ...tags]));
+  return [...new Set([...files, 'guide-tour', ...guides])].filter((name) => !found.has(name));
+}

@@ -47,6 +47,7 @@ test.each([
 test.skipIf(usualPaths().some(existsSync))('a stage without its browser fails, and the summary says what to install', () => {
   const { status, stdout } = runTestCommand('--no-install', '--only=browser');
   expect(status).toBe(1);
+  expect(stdout).toMatch(/^.+, \d+ cores, Node v[\d.]+; fixed workload: \d+ ms\n/);
   expect(stdout).toMatch(/✗ browser +not run\. .*--no-install forbids installing one\. Install Chromium.*\n\n0 passed, 1 failed\n$/);
 });
 

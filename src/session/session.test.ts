@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { encodeLink, PRESETS, presetScenario, readScenarioFile, runScenario, runScenarioFile, type Scenario } from '#scenario';
+import { encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { LIMITS } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { playedPreset } from '#testkit/scenario/played-preset';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { memoryStorage, openDesk, shown, testRoom } from './session.testkit.ts';
 import type { Session } from './session.ts';
@@ -169,9 +170,7 @@ test.each(PRESETS.map(({ id }) => id))('preset %s opens at its first scene with 
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
   const { cursor, head, name, acts } = session.store.getState();
   expect({ name, acts }).toEqual({ name: id, acts: scenario?.acts.length });
-  const read = readScenarioFile(PRESETS.find((preset) => preset.id === id).text);
-  const steps = read.file.steps.slice(0, read.file.steps.findIndex(({ action }) => action.type === 'beat') + 1);
-  expect(cursor).toBe(runScenarioFile({ ...read.file, steps }, WITH_PROGRAMS).beats[0].frame);
+  expect(cursor).toBe(playedPreset(id).beats[0].frame);
   expect(session.store.getState().isAtStart).toBe(true);
   expect(session.frame(head).hash).toBe(playedOnce(scenario as Scenario, head).last.hash);
 });

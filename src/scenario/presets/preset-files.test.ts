@@ -7,6 +7,7 @@ import { bookmarksOf } from '../bookmark-text.ts';
 import { printScenarioFile } from '../file/print.ts';
 import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
+import { playedPreset } from '../played-preset.testkit.ts';
 import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { PRESETS, presetScenario, presetWords } from './library.ts';
 import { fileOfRun } from './preset-file.ts';
@@ -144,7 +145,7 @@ test.each(PINNED)('%s does what it did, with its seed %i and with others', (id, 
 });
 
 describe.each(PRESETS)('$id', ({ id, text, chapter }) => {
-  const run = runScenarioFile(fileOf(id), WITH_PROGRAMS);
+  const run = playedPreset(id);
 
   test('tells what it says, with comments and expectations', () => {
     expect(run.trouble).toBeUndefined();
@@ -152,7 +153,7 @@ describe.each(PRESETS)('$id', ({ id, text, chapter }) => {
     const said = run.expectations.map((each) => each.text);
     // Where a rule is broken or a disk is beyond the model, the violation is what is expected.
     expect(said).toContainEqual(expect.stringMatching(/^expect (safe$|violation [a-z-]+)/));
-    expect(said.some((each) => each.startsWith('expect violation'))).toBe(run.frames.at(-1)?.violations.length !== 0);
+    expect(said.some((each) => each.startsWith('expect violation'))).toBe(run.last.violations.length !== 0);
     expect(text).toMatch(/^(# .*\n){2,6}scenario: /);
     if (chapter === 'bugs') expect(text).toMatch(/\n {2}brokenRules: M\d\d\n/);
   });

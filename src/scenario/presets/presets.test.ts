@@ -173,9 +173,11 @@ test('async-writes commits at the leader what is not yet on its disk', () => {
   expect(frames.some(ahead)).toBe(true);
 });
 
+const OTHER_SEEDS = process.env.FLOTILLA_WHOLE_CAMPAIGNS === undefined ? 1 : 10;
+
 test.each(PRESETS.map((preset) => preset.id))('%s is a scenario with any seed', (id) => {
   const file = presetFile(id) ?? expect.unreachable();
-  for (let seed = 100; seed < 110; seed++) {
+  for (let seed = 100; seed < 100 + OTHER_SEEDS; seed++) {
     const { scenario, frames } = runCommands({ ...file, seed }, WITH_PROGRAMS);
     expect(scenario).toMatchObject({ name: id, seed });
     // Without acts there was nothing to play.

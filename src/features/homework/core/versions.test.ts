@@ -1,11 +1,12 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { fetchProgram } from '#programs';
 import { readJson, writeDocument } from './documents.ts';
 import { entryOf } from './entry.ts';
 import { withVersion } from './format.ts';
 import { Gradebook } from './gradebook.ts';
 import { perfectResult, SAMPLE, sheetOf } from './homework.testkit.ts';
+import * as logQuestions from './log-question.ts';
 import { keepVariants, versionsOf, withEarlier } from './versions.ts';
 import { variantOf, worksheetOf } from './worksheet.ts';
 
@@ -14,6 +15,18 @@ const source = `scenario: Logs\nlogs:\n  1: 1 1 2\n  2: 1 1\n  3: 1\nsteps:\n  s
 const LOGS = { type: 'logs', question: 'electable', nodes: 3, count: 2 };
 const CHANGE = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?exercise=a' };
 const FIRST = { ...SAMPLE, items: [{ type: 'lesson', source }, SAMPLE.items[1], LOGS, { ...LOGS, count: 1 }, CHANGE] };
+
+// Generating a question plays many runs, and these tests ask for the same few questions repeatedly.
+beforeAll(() => {
+  const { generateQuestion } = logQuestions;
+  const generated = new Map();
+  vi.spyOn(logQuestions, 'generateQuestion').mockImplementation((...args) => {
+    const key = JSON.stringify(args);
+    if (!generated.has(key)) generated.set(key, generateQuestion(...args));
+    return generated.get(key);
+  });
+});
+afterAll(() => vi.restoreAllMocks());
 
 const throughFile = (document) => readJson(writeDocument(document)).document;
 const rewrite = (from, to) => (items) => items.map((item) => (item.source ? { ...item, source: item.source.replace(from, to) } : item));

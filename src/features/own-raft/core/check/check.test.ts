@@ -17,9 +17,10 @@ function withBug(name: string): string {
 }
 
 test('the reference program passes every stage', () => {
-  const { stages, failure } = finish(check(native(REFERENCE), { runs: 15 }));
+  const { stages, failure } = finish(check(native(REFERENCE), {}));
   expect(failure?.verdict).toBeUndefined();
-  expect(stages.map(({ stage, passed, runs }) => [stage, passed, runs])).toEqual([1, 2, 3, 4, 5].map((stage) => [stage, true, 15]));
+  expect(stages).toMatchObject([1, 2, 3, 4, 5].map((stage) => ({ stage, passed: true })));
+  expect(stages.reduce((sum, { runs }) => sum + runs, 0)).toBe(300);
 });
 
 test('a program that never calls persist passes the stages before crashes', () => {
