@@ -36,6 +36,7 @@ const INTERFACES = [
   'kit/disk.ts',
   'kit/editing.ts',
   'kit/files.ts',
+  'kit/free-play.ts',
   'kit/keyboard.ts',
   'kit/language.ts',
   'kit/lesson.ts',

@@ -187,7 +187,7 @@ export class Session {
     this.#player.runBack(condition);
   }
 
-  /** Does the command right after the frame shown, then `others`: undo takes back all of them. In the past this cuts the future, which undo brings back. Keeps playing. */
+  /** Does the command right after the frame shown, then `others`: undo takes back all of them. In the past this cuts the future, which undo brings back. Keeps playing, except in manual mode, where it shows the command's last event. */
   act(wanted: Command, ...others: readonly Command[]): Promise<void> {
     return this.#change(async () => {
       const command = this.#run.inRegion(wanted);
@@ -202,6 +202,7 @@ export class Session {
       if (!isThere) return;
       await this.#run.act(command, at);
       for (const other of others) await this.#run.act(this.#run.inRegion(other), at);
+      await this.#player.finishManualCommand();
       if (command.type === 'request') {
         if (this.store.getState().chosenRegion === null) this.#run.look(command.region ?? 1);
         else this.chooseRegion(command.region ?? 1);

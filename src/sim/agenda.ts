@@ -113,7 +113,7 @@ export class Agenda {
     // A member that was added before its machine was: what is sent to it is lost.
     if (machine === undefined) return 'passes';
     const { view } = machine;
-    if (due.type === 'timer') return this.isStaleTimer(machine, item) ? 'stale' : 'event';
+    if (due.type === 'timer') return !due.isChosen && this.isStaleTimer(machine, item) ? 'stale' : 'event';
     if (due.type === 'deliver' && this.isStaleDelivery(item, due.message)) return 'stale';
     if (due.type === 'stored' && due.incarnation !== view.incarnation) return 'stale';
     if (due.type === 'boot') return due.isRequested && !machine.isStartRequested ? 'stale' : 'event';

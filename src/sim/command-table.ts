@@ -5,9 +5,9 @@ import type { MomentType } from './moments/moment.ts';
 
 /**
  * The part of the simulation that a command acts on. With several regions, `region` (a node's Raft replica) and `message` concern one
- * region, and the other scopes concern all of them.
+ * region, and the other scopes concern all of them. Regions and etcd servers have no manual mode.
  */
-export type CommandScope = 'region' | 'node' | 'links' | 'message' | 'cluster';
+export type CommandScope = 'region' | 'node' | 'links' | 'message' | 'cluster' | 'manual';
 
 /** `running`: up and not paused. `terminal`: running, or down on a host whose terminal still takes input. `down`: and able to restart. */
 type NodePrecondition = 'running' | 'up' | 'terminal' | 'paused' | 'down';
@@ -59,6 +59,10 @@ export const COMMANDS = {
   'conf-change': { scope: 'region', needs: 'running', inFigure2: false, moment: 'change-proposed' },
   'report-unreachable': { scope: 'region', needs: 'running', inFigure2: false, moment: null },
   'report-snapshot': { scope: 'region', needs: 'running', inFigure2: false, moment: null },
+  manual: { scope: 'manual', needs: 'nothing', inFigure2: true, moment: 'network' },
+  timeout: { scope: 'manual', needs: 'running', inFigure2: true, moment: null },
+  'deliver-all': { scope: 'manual', needs: 'nothing', inFigure2: true, moment: null },
+  'drop-all': { scope: 'manual', needs: 'nothing', inFigure2: true, moment: 'network' },
   cut: { scope: 'links', needs: 'two-nodes', inFigure2: true, moment: null },
   heal: { scope: 'links', needs: 'two-nodes', inFigure2: true, moment: null },
   partition: { scope: 'links', needs: 'nothing', inFigure2: true, moment: null },

@@ -71,7 +71,17 @@ type AnyCommand =
     }
   | { readonly type: 'report-unreachable'; readonly node: NodeId; readonly peer: NodeId }
   | { readonly type: 'report-snapshot'; readonly node: NodeId; readonly peer: NodeId; readonly ok: boolean }
+  | ManualCommand
   | NetworkCommand;
+
+/** Manual mode, in which messages wait and no timer fires unless a command says so. All but `manual` need that mode. */
+export type ManualCommand =
+  | { readonly type: 'manual'; readonly on: boolean }
+  /** Runs one node's clock until it starts an election or, at a leader, until it has sent to every follower or stepped down. */
+  | { readonly type: 'timeout'; readonly node: NodeId }
+  /** Delivers the waiting messages, oldest first, and those that they cause. */
+  | { readonly type: 'deliver-all' }
+  | { readonly type: 'drop-all' };
 
 /** Links, all of the network, and messages on their way. */
 export type NetworkCommand =

@@ -10,7 +10,8 @@ export const LANE = { boot: 0, timer: 1, stored: 2, deliver: 3, feedback: 4, cal
 export type Due =
   /** `isRequested`: the machine's own terminal has asked for it. */
   | { readonly type: 'boot'; readonly isRequested?: true }
-  | { readonly type: 'timer' }
+  /** `isChosen`: a `timeout` command runs the node's stopped clock up to this timer. */
+  | { readonly type: 'timer'; readonly isChosen?: true }
   | { readonly type: 'stored'; readonly thread: StorageThread; readonly id: number; readonly incarnation: number }
   | { readonly type: 'deliver'; readonly message: MessageId }
   | { readonly type: 'feedback'; readonly peer: NodeId; readonly ok: boolean; readonly lost?: FrameNumber }
@@ -68,6 +69,16 @@ export class EventQueue {
     const last = this.heap.pop();
     if (top !== last && last !== undefined) this.sink(last);
     return top;
+  }
+
+  /** Removes the items that match, and returns them in the order in which they were due. */
+  extract(matches: (item: QueueItem) => boolean): readonly QueueItem[] {
+    const extracted: QueueItem[] = [];
+    for (const item of this.heap.splice(0)) {
+      if (matches(item)) extracted.push(item);
+      else this.restore(item);
+    }
+    return extracted.sort((a, b) => (before(a, b) ? -1 : 1));
   }
 
   /** Puts `item` into the empty place at the top and lets it sink to where it belongs. */

@@ -4,7 +4,7 @@ import type { NodeOutput } from '#node';
 import type { Frame, FrameEvent, NodeView } from './frame.ts';
 import { chain, finish, mix, mixMessage, mixText } from './hash.ts';
 import { nodeOf } from './role.ts';
-import type { SimEvent } from './simulation.ts';
+import type { SimEvent } from './world-types.ts';
 
 const EVENTS: Record<FrameEvent['type'], number> = {
   origin: 0,

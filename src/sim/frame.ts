@@ -85,6 +85,8 @@ export interface NodeView {
   /** The reads that wait at this node, if any. They are not part of the hash. */
   readonly reads?: readonly ReadView[] | undefined;
   readonly asOf: VirtualTime;
+  /** In manual mode: the reading of the node's stopped clock, which takes the place of `now`. `asOf` is then a reading of that clock too. */
+  readonly clockStoppedAt?: VirtualTime | undefined;
   readonly durable: DurableView;
   readonly log: LogView;
   readonly conf: ConfState;
@@ -219,6 +221,10 @@ export type CommandNote =
   | 'not-inside'
   /** The cluster runs a Raft program, and Figure 2 has no such operation. */
   | 'not-in-figure-2'
+  /** The command needs manual mode, which is off. */
+  | 'not-manual'
+  /** etcd servers and regions have no manual mode. */
+  | 'no-manual-mode'
   | 'disk-is-lost';
 
 export type PropertyName =
@@ -322,6 +328,11 @@ export interface Frame {
   readonly handled?: readonly HandlerCall[];
   /** The lines that the node's etcd process has logged in this event. They are not part of the hash. */
   readonly logged?: readonly LoggedLine[];
+  /**
+   * Present in manual mode. `busy`: the last command has further events. `waits`: only a command can continue the run. `at-limit`: the
+   * same, because the last command has reached its bound.
+   */
+  readonly manual?: 'busy' | 'waits' | 'at-limit';
   /** All so far; the run stops at the first. */
   readonly violations: readonly Violation[];
   /** Of this frame and all before it; equal hashes = equal runs. */

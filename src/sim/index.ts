@@ -12,6 +12,7 @@ export type {
   Filter,
   FrameNumber,
   HeartbeatWay,
+  ManualCommand,
   MessageId,
   NetworkCommand,
   PlacementReach,
@@ -43,6 +44,7 @@ export { finish, mixText } from './hash.ts';
 export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
 export { emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, hasChangeAfter, lastIdOf, lastIndexOf } from './log-view.ts';
 export { foldNode, Machine, tickOf, unborn } from './machine.ts';
+export { deliverableFlights, hasManualMode } from './manual-mode.ts';
 export type { EventKind, Happening, KeyEvents, Moment, MomentType, Pace, RegionScene, StopEvents, StoreChange } from './moments/index.ts';
 export {
   crossing,
@@ -89,7 +91,7 @@ export {
   regionOfKey,
   regionSetup,
 } from './setup.ts';
-export type { SimEvent, SimulationOptions, Upcoming, World } from './simulation.ts';
 export { Simulation } from './simulation.ts';
 export { STREAM, stream } from './streams.ts';
 export { prepareWorld, worldOf } from './world.ts';
+export type { SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';

@@ -8,8 +8,8 @@ import type { NodeId } from '#raft';
 import type { Command, FrameNumber, VirtualTime } from './command.ts';
 import type { Frame } from './frame.ts';
 import { type ClusterSetup, nodeConfig } from './setup.ts';
-import type { SimulationOptions, World } from './simulation.ts';
 import { worldOf } from './world.ts';
+import type { SimulationOptions, World } from './world-types.ts';
 
 /** The code that a run needs in addition to the engine. */
 export interface RunOptions {

@@ -83,6 +83,8 @@ export class Machine {
   private tickMicros: number;
   private firstTick = 0;
   private firstTickAt: VirtualTime;
+  /** The reading of its clock while manual mode has stopped it. */
+  private stoppedAt: VirtualTime | undefined;
   private readonly chance: Random;
   private readonly disk: DiskClock;
 
@@ -102,15 +104,44 @@ export class Machine {
 
   /** Ticks of its clock up to and with `time`. */
   ticksAt(time: VirtualTime): number {
-    return this.firstTick + Math.floor((time - this.firstTickAt) / this.tickMicros);
+    return this.firstTick + Math.floor(((this.stoppedAt ?? time) - this.firstTickAt) / this.tickMicros);
   }
 
   timeOfTick(tick: number): VirtualTime {
     return this.firstTickAt + (tick - this.firstTick) * this.tickMicros;
   }
 
+  /** Has no effect on a clock that is already stopped. */
+  stopClock(now: VirtualTime): void {
+    if (this.stoppedAt !== undefined) return;
+    this.stoppedAt = now;
+    this.timerQueued = 0;
+    this.view = { ...this.view, clockStoppedAt: now };
+  }
+
+  /** Sets the stopped clock forward to the node's next timer. */
+  advanceClock(): void {
+    this.stoppedAt = Math.max(this.stoppedAt ?? 0, this.timeOfTick(this.wakeTick));
+  }
+
+  /** The clock continues from its reading, so every timer has the time that it had left. */
+  startClock(now: VirtualTime): void {
+    const shift = now - (this.stoppedAt ?? now);
+    this.stoppedAt = undefined;
+    this.firstTickAt += shift;
+    this.view = { ...this.view, asOf: this.view.asOf + shift, clockStoppedAt: undefined };
+  }
+
+  /** Takes the node's state after an event. */
+  fold(delta: NodeDelta, time: VirtualTime, incarnation: number): void {
+    const { stoppedAt } = this;
+    const view = foldNode(this.view, delta, stoppedAt ?? time, incarnation, this.diskWork);
+    this.view = stoppedAt === undefined ? view : { ...view, clockStoppedAt: stoppedAt };
+  }
+
   /** Its clock goes on from where it stands, at another rate. */
-  setClock(perMille: number, now: VirtualTime): void {
+  setClock(perMille: number, time: VirtualTime): void {
+    const now = this.stoppedAt ?? time;
     const [before, tick] = [this.tickMicros, this.ticksAt(now)];
     const after = tickOf(this.setup, { tickPerMille: perMille });
     const gone = Math.floor(((now - this.timeOfTick(tick)) * after) / before);
@@ -142,9 +173,9 @@ export class Machine {
     return ticks;
   }
 
-  /** Timers do not fire while it is paused or saves a Ready. Those of a terminal do not wait for the disk. */
+  /** Timers do not fire while it is paused, saves a Ready or has a stopped clock. Those of a terminal do not wait for the disk. */
   get isTimerBlocked(): boolean {
-    return this.view.paused || (this.view.saving && !this.hasShell);
+    return this.view.paused || this.stoppedAt !== undefined || (this.view.saving && !this.hasShell);
   }
 
   /** The process stands still; the ticks of the meantime will never reach it. */

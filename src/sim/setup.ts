@@ -205,6 +205,9 @@ export const LIMITS = {
   /** A key or value of the key-value store, in UTF-16 units. */
   text: 64,
   acts: 2_000,
+  /** In manual mode: the deliveries of one `deliver-all`, and the timer events of one `timeout`. */
+  deliveries: 2_000,
+  timerEvents: 200,
   /** What is typed into a terminal at once, in UTF-16 units. */
   line: 4_096,
   /** A disk of this size, in bytes, counts as endless: no run writes as much. */

@@ -5,7 +5,7 @@
 import type { AnyFact, ClientOp, HostInput, NodeConfig, NodeInput, NodeOutput, PeerMessage, StorageThread } from '#node';
 import type { NodeId } from '#raft';
 import { assert, assertNever } from '#raft';
-import { Agenda, type Begins } from './agenda.ts';
+import { Agenda } from './agenda.ts';
 import { Calls } from './calls.ts';
 import type { Command, FrameNumber, MessageId, VirtualTime } from './command.ts';
 import { hasScope } from './command-table.ts';
@@ -16,76 +16,26 @@ import { EventQueue, type QueueItem } from './event-queue.ts';
 import type { Frame, FrameEvent, NodeView, Violation } from './frame.ts';
 import { hashFrame } from './frame-hash.ts';
 import { withWholeLog } from './given-start.ts';
-import { type DiskClock, foldNode, Machine } from './machine.ts';
+import { Machine } from './machine.ts';
 import { applyToMachine } from './machine-commands.ts';
+import { ManualMode } from './manual-mode.ts';
 import { Clusters } from './monitors/clusters.ts';
 import type { Finding } from './monitors/monitor.ts';
 import { Monitors } from './monitors/monitors.ts';
-import { Network, type Pipes } from './network/network.ts';
+import { Network } from './network/network.ts';
 import { applyToNetwork, joinNetwork } from './network/network-commands.ts';
 import type { ClusterSetup } from './setup.ts';
 import { foundingIds, isMember, LIMITS, nodeConfig } from './setup.ts';
 import { STREAM, streamSeed } from './streams.ts';
+import type { Shared, SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';
 
 const NO_FACTS: readonly AnyFact[] = [];
 const NO_VIOLATIONS: readonly Violation[] = [];
-
-/** One thing that is due. `input` is for the machine `node`; without one, nobody is asked. */
-export interface SimEvent {
-  readonly time: VirtualTime;
-  readonly node: NodeId;
-  readonly input: NodeInput | undefined;
-  readonly event: FrameEvent;
-}
-
-/** What is about to happen, if nobody intervenes. */
-export interface Upcoming {
-  /** Where there are many. */
-  readonly region?: number;
-  readonly type: FrameEvent['type'];
-  readonly node: NodeId;
-  readonly time: VirtualTime;
-}
 
 /** A command that waits to be the next event. */
 interface PlannedAct {
   readonly command: Command;
   readonly at: VirtualTime;
-}
-
-/** What one group shares with the others on the same machines: the count of frames, disks and pipes. */
-export interface Shared {
-  /** Number of the newest frame of the whole run. */
-  head(): FrameNumber;
-  disk(node: NodeId): DiskClock | undefined;
-  /** It comes to life where a split is applied, not at the beginning. */
-  readonly isUnborn?: boolean;
-  /** Where members come and go. */
-  readonly begins?: Begins | undefined;
-  /** What is wrong between groups with one member after an event. */
-  readonly watch?: ((before: NodeView | undefined, after: NodeView) => readonly Finding[]) | undefined;
-  readonly pipes: Pipes;
-}
-
-/** What a run asks: of one group, or of many on the same machines. */
-export interface World {
-  readonly origin: Frame;
-  readonly cost: Readonly<Cost>;
-  isFull(): boolean;
-  configOf(node: NodeId): NodeConfig;
-  act(command: Command, at?: VirtualTime): void;
-  peek(): Upcoming | undefined;
-  next(): SimEvent | undefined;
-  settle(event: SimEvent, output: NodeOutput | undefined): Frame;
-}
-
-export interface SimulationOptions {
-  /** For tests: every tick is an event, as on a real machine. Must change nothing but the number of frames. */
-  readonly eagerTicks?: boolean;
-  /** For tests: the groups of a run share machines, and neither disks nor connections. */
-  readonly apart?: boolean;
-  /** For measuring: false: no property is watched. */
-  readonly watched?: boolean;
 }
 
 export class Simulation implements World {
@@ -101,6 +51,7 @@ export class Simulation implements World {
   private readonly monitors: Monitors | Clusters | undefined;
   private readonly machines: Machine[] = [];
   protected readonly agenda: Agenda;
+  private readonly manual: ManualMode;
   private readonly acts: PlannedAct[] = [];
   private readonly etcd: { readonly hosts: EtcdHosts; readonly clusters: Clusters } | undefined;
   protected readonly shared: Shared | undefined;
@@ -116,6 +67,7 @@ export class Simulation implements World {
     this.calls = new Calls(setup.clientRetries);
     this.network = new Network(setup, seed, this.queue, shared?.pipes);
     this.agenda = new Agenda(this.queue, this.network, this.calls, this.machines, setup.etcd ? isForShell : shared?.begins);
+    this.manual = new ManualMode(setup, this.queue, this.agenda, this.network, this.machines);
     const viewOf = (node: NodeId) => this.machines[node - 1]?.view;
     this.etcd = setup.etcd ? { hosts: new EtcdHosts(this.network, this.machines), clusters: new Clusters(setup, viewOf) } : undefined;
     this.monitors = this.etcd?.clusters ?? (options.watched === false ? undefined : new Monitors(setup, viewOf));
@@ -198,7 +150,10 @@ export class Simulation implements World {
     if (event.event.type === 'command') this.applyCommand(event.event, time, number);
     if (event.event.type === 'call-timeout') this.calls.giveUp(event.event.call, time);
     const broken = output === undefined ? NO_VIOLATIONS : this.settleNode(event, output, number);
-    this.frame = this.makeFrame(event, output, number, broken);
+    this.manual.settle(event.event, output, time);
+    const frame = this.makeFrame(event, output, number, broken);
+    const manual = this.manual.state;
+    this.frame = manual === undefined ? frame : { ...frame, manual };
     return this.frame;
   }
 
@@ -231,10 +186,11 @@ export class Simulation implements World {
     return [...facts, { type: 'MessagesDropped', count }];
   }
 
-  /** Machines change one at a time, except that one may have joined. */
+  /** Machines change one at a time, except that one may have joined, and that a change of mode stops or starts every clock. */
   private currentNodes(changed: NodeId): Frame['nodes'] {
     const old = this.frame.nodes;
-    if (old.length !== this.machines.length) return this.machines.map((machine) => machine.view);
+    const changesMode = (this.frame.manual === undefined) !== (this.manual.state === undefined);
+    if (old.length !== this.machines.length || changesMode) return this.machines.map((machine) => machine.view);
     const machine = this.machines[changed - 1];
     if (machine === undefined || machine.view === old[changed - 1]) return old;
     const nodes = old.slice();
@@ -263,6 +219,7 @@ export class Simulation implements World {
       isLost: (node) => this.machine(node).view.faults.lost,
       isPaused: (node) => this.machine(node).view.paused,
       isMember: (node) => this.isMember(node),
+      modeObstacle: (each) => this.manual.obstacleTo(each),
       hasFlight: (message) => isOnItsWay(this.network, message),
     });
     const node = what.type === 'nothing' ? 0 : what.node;
@@ -323,6 +280,7 @@ export class Simulation implements World {
         return { time, node, input: this.startInput(node), event: { type: 'boot', node } };
       case 'timer':
         machine.timerQueued = 0;
+        if (due.isChosen) machine.advanceClock();
         return { time, node, input: { type: 'tick', ticks: machine.takeTicks(time) }, event: { type: 'timer', node } };
       case 'stored': {
         const { thread, id } = due;
@@ -385,7 +343,7 @@ export class Simulation implements World {
     if (output.node.health !== 'up') this.agenda.stop(machine, time);
     this.etcd?.hosts.settle(machine, output.host, time);
     this.schedule(machine, output, time, incarnation, event.event);
-    machine.view = foldNode(machine.view, output.node, time, incarnation, machine.diskWork);
+    machine.fold(output.node, time, incarnation);
     this.countKept(output, machine.view);
     const wakeIn = machine.view.saving && output.host !== undefined ? output.host.wakeIn : output.wakeIn;
     machine.wakeTick = wakeIn === 0 ? 0 : machine.ticksGiven + (this.eager ? 1 : wakeIn);
@@ -438,7 +396,7 @@ export class Simulation implements World {
 
   private applyCommand(event: FrameEvent & { type: 'command' }, time: VirtualTime, number: FrameNumber): void {
     const { command, note } = event;
-    if (note !== undefined) return;
+    if (note !== undefined || this.manual.apply(command, time)) return;
     switch (command.type) {
       case 'pause':
         return this.machine(command.node).pause(time);

@@ -2,7 +2,8 @@
 import { prepareProgram } from '#compat';
 import { worldOfGroups } from './regions/many-groups.ts';
 import type { ClusterSetup } from './setup.ts';
-import { Simulation, type SimulationOptions, type World } from './simulation.ts';
+import { Simulation } from './simulation.ts';
+import type { SimulationOptions, World } from './world-types.ts';
 
 /** @deprecated Regions need no preparation. For etcd, pass `{ program }` to the run; this loads the program given to `offerProgram`. */
 export async function prepareWorld({ etcd, algorithm }: Pick<ClusterSetup, 'regions' | 'etcd' | 'algorithm'>): Promise<void> {

@@ -44,7 +44,7 @@ const store = create<SidePanelState>(() => ({
 
 export const useSidePanel: <T>(selector: (state: SidePanelState) => T) => T = store;
 export const sidePanel: () => SidePanelState = store.getState;
-export const onSidePanelChange: (listener: (state: SidePanelState) => void) => () => void = store.subscribe;
+export const onSidePanelChange: (listener: (state: SidePanelState, before: SidePanelState) => void) => () => void = store.subscribe;
 export const changeSidePanel: (changes: Partial<SidePanelState>) => void = store.setState;
 
 /** Shows a place, also where the side panel is closed. */

@@ -1,10 +1,11 @@
 /** Which commands a challenge allows. */
-import type { Command } from '#sim';
+import { type Command, hasScope } from '#sim';
 import type { CourseHead } from '../file/lesson.ts';
 import { writeCommand } from '../file/write.ts';
 
 /** False if the command's verb is missing from `may:`, or if the command is addressed to the `spare:` node. */
 export function allowsCommand({ may, spare }: Pick<CourseHead, 'may' | 'spare'>, command: Command): boolean {
   const [verb = ''] = writeCommand(command).split(' ');
-  return (may?.includes(verb) ?? true) && !('node' in command && command.node === spare);
+  // Manual mode would make most challenges trivial, so a challenge has to name its commands.
+  return (may?.includes(verb) ?? !hasScope(command, 'manual')) && !('node' in command && command.node === spare);
 }

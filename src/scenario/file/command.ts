@@ -48,7 +48,9 @@ const fixed =
   () =>
     command;
 
-function atNode(type: 'restart' | 'pause' | 'resume' | 'fail-flush' | 'lose-disk' | 'campaign' | 'forget-leader' | 'snapshot'): Reader {
+function atNode(
+  type: 'restart' | 'pause' | 'resume' | 'fail-flush' | 'lose-disk' | 'campaign' | 'timeout' | 'forget-leader' | 'snapshot',
+): Reader {
   return (line) => {
     const node = line.node();
     return (cast) => ({ type, node: cast.node(node) });
@@ -378,7 +380,14 @@ const NETWORK = {
   duplicate: oneMessage('duplicate'),
 } satisfies Partial<Record<Verb, Reader>>;
 
-const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NETWORK };
+const MANUAL = {
+  manual: (line) => fixed({ type: 'manual', on: line.onOff() }),
+  timeout: atNode('timeout'),
+  'deliver-all': () => fixed({ type: 'deliver-all' }),
+  'drop-all': () => fixed({ type: 'drop-all' }),
+} satisfies Partial<Record<Verb, Reader>>;
+
+const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NETWORK, ...MANUAL };
 
 /** The words with which a command may begin, for the help. */
 export const FILE_VERBS: readonly string[] = Object.keys(VERBS);

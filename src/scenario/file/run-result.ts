@@ -48,6 +48,7 @@ export type RunTroubleCode =
   | 'no-scene'
   /** `found` is a command that `algorithm: paper` lacks. */
   | 'not-in-paper'
+  | 'no-manual-mode'
   /** The file leaves the run of its `recording`, whose last frame is `found`. */
   | 'not-recorded'
   /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */

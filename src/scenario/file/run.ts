@@ -25,7 +25,8 @@ import { fromCompact, toCompact } from '../schema.ts';
 import { isNodeView, type StageView } from '../stage-view.ts';
 import { answerQuestion } from './answer.ts';
 import { Bindings } from './bindings.ts';
-import { type Cast, exceedsLegacyChange, type MessageRef } from './command.ts';
+import { checkCommand } from './check-command.ts';
+import type { Cast, MessageRef } from './command.ts';
 import type { Definition } from './definitions.ts';
 import type { Claim } from './expect.ts';
 import { findMessage } from './find-message.ts';
@@ -38,7 +39,6 @@ import { isRecordedRun } from './recording.ts';
 import type { Beat, Expectation, FileRun, LessonStep, RunTrouble, RunWarning } from './run-result.ts';
 import { type Deferred, failingWithRequests, giveUp, type OpenQuestion, Trouble } from './run-state.ts';
 import type { ViewStep } from './view.ts';
-import { writeCommand } from './write.ts';
 
 export type * from './run-result.ts';
 
@@ -292,27 +292,8 @@ class FilePlayer implements Cast {
     }
     const at = yield* this.#reach(this.#file.experiment ? failingWithRequests({ moment, action }) : moment);
     switch (action.type) {
-      case 'command': {
-        if (this.#acts.length >= LIMITS.acts) throw new Trouble('limit-acts', `${LIMITS.acts}`);
-        const command = this.#made(action);
-        // What was written down by its frames may hold acts that did nothing.
-        if (moment.type !== 'step' && 'node' in command && nodeOf(this.#head.nodes, command.node) === undefined)
-          throw new Trouble('no-machine', `${command.node}`);
-        const { region = 1 } = command;
-        if (moment.type !== 'step' && region > (this.#run.head.regions?.length ?? 1)) throw new Trouble('no-region', `${region}`);
-        if (moment.type !== 'step') yield* this.#awaitStart(command);
-        const after = moment.type === 'step' ? moment.frame : this.#head.number;
-        this.#acts.push({ after, command, ...(at === undefined ? {} : { at }) });
-        const first = this.#head.number === this.#row.last ? this.#row.first : this.#head.number;
-        const { event, number } = regionFrame(this.#run.act(command, at), region);
-        if (event.type === 'command' && event.note === 'not-in-figure-2')
-          throw new Trouble('not-in-paper', writeCommand(command).split(' ')[0]);
-        if (event.type === 'command' && event.note !== undefined) this.#warnings.push({ line, frame: number, reason: event.note });
-        else if (exceedsLegacyChange(command)) this.#warnings.push({ line, frame: number, reason: 'legacy-change' });
-        this.#row = { first, last: this.#head.number };
-        this.#now = Math.max(this.#now, this.#head.time);
-        return;
-      }
+      case 'command':
+        return yield* this.#give(action, moment, at, line);
       case 'region':
         this.#region = action.region;
         return;
@@ -347,6 +328,33 @@ class FilePlayer implements Cast {
         this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now, ...(reason && { reason }) });
       }
     }
+  }
+
+  *#give(action: Action & { type: 'command' }, moment: Moment, at: VirtualTime | undefined, line: number): Generator<FrameNumber, void> {
+    if (this.#acts.length >= LIMITS.acts) throw new Trouble('limit-acts', `${LIMITS.acts}`);
+    yield* this.#finishManualStep();
+    const command = this.#made(action);
+    const { region = 1 } = command;
+    // A recorded step may hold a command that did nothing.
+    if (moment.type !== 'step') {
+      if ('node' in command && nodeOf(this.#head.nodes, command.node) === undefined) throw new Trouble('no-machine', `${command.node}`);
+      if (region > (this.#run.head.regions?.length ?? 1)) throw new Trouble('no-region', `${region}`);
+      yield* this.#awaitStart(command);
+    }
+    const after = moment.type === 'step' ? moment.frame : this.#head.number;
+    this.#acts.push({ after, command, ...(at === undefined ? {} : { at }) });
+    const first = this.#head.number === this.#row.last ? this.#row.first : this.#head.number;
+    const { event, number } = regionFrame(this.#run.act(command, at), region);
+    const reason = checkCommand(command, event);
+    if (reason !== undefined) this.#warnings.push({ line, frame: number, reason });
+    this.#row = { first, last: this.#head.number };
+    yield* this.#finishManualStep();
+    this.#now = Math.max(this.#now, this.#head.time);
+  }
+
+  /** In manual mode, a command finishes before the next step begins. A recorded step names its own frame instead. */
+  *#finishManualStep(): Generator<FrameNumber, void> {
+    while (!this.#isRecorded && this.#head.manual === 'busy' && this.#makeOne() !== undefined) yield this.#head.number;
   }
 
   #define(action: Definition): void {

@@ -34,7 +34,12 @@ function writeOne(command: Command): string {
       return `crash ${command.node}${survive === undefined ? '' : ` keep ${survive.keep} torn ${survive.tornBytes}`}`;
     }
     case 'add-machine':
+    case 'deliver-all':
+    case 'drop-all':
       return type;
+    case 'manual':
+      return `${type} ${onOff(command.on)}`;
+    case 'timeout':
     case 'restart':
     case 'pause':
     case 'resume':

@@ -12,7 +12,7 @@ import { Stops } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Narration } from '../state/narration.ts';
 import type { Animate } from '../state/scheduler.ts';
-import { notify, type SessionState, stop, update } from '../state/store.ts';
+import { notify, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import { isSame, type Pacer } from './pacer.ts';
@@ -118,6 +118,14 @@ export class Player {
     }
     this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
     void this.#queue.enqueue(() => this.#run.goLive());
+  }
+
+  /** In manual mode, pauses and makes the events of the last command. A violation or a breakpoint stops them early. */
+  async finishManualCommand(): Promise<void> {
+    if (this.#run.frames().last().manual === undefined) return;
+    update(this.#store, { playing: false, isStepping: true });
+    const isDone = (): boolean => this.#run.frames().last().manual !== 'busy';
+    if (!isDone()) await this.#makeUntil(isDone, Number.POSITIVE_INFINITY, () => true);
   }
 
   /** Ends a search. */
@@ -399,7 +407,7 @@ export class Player {
     if (reach !== undefined) this.#publishNarration(this.#pacer.arrive(this.#cursor, reach));
     const isBehind = this.#extending;
     if (wanted >= this.#run.horizon()) this.#extend(wanted);
-    else if (this.#run.horizon() === Number.POSITIVE_INFINITY && this.isAtHead()) stop(this.#store, 'quiet');
+    else if (this.#run.horizon() === Number.POSITIVE_INFINITY && this.isAtHead()) stopAtQuietEnd(this.#store, this.#run.frames().last());
     const isNews = !this.#isPlaying() || this.#store.getState().telling !== telling;
     this.#skippedUpdates = isBehind && !isNews ? (this.#skippedUpdates + 1) % PICTURES_BEHIND : 0;
     if (this.#skippedUpdates === 0) this.#onMove();

@@ -9,7 +9,7 @@ import type { Scenario } from '#scenario';
 import { type Command, type Frame, type FrameNumber, LIMITS, type VirtualTime } from '#sim';
 import type { MachineRoom } from '../machines/machines.ts';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
-import { notify, type SessionState, stop, update } from '../state/store.ts';
+import { notify, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
 import { actsUpTo, lastCommonFrame } from './acts.ts';
 import { differingDisks } from './compare-disks.ts';
 import { loadEngine } from './engine.ts';
@@ -106,7 +106,8 @@ export class LiveRun implements Run {
       return 'quiet';
     }
     const result = await this.#world.step();
-    if (result === 'quiet') stop(this.#store, this.#world.isAtEndOfRecording() ? 'recording-end' : 'quiet');
+    if (result === 'quiet' && this.#world.isAtEndOfRecording()) stop(this.#store, 'recording-end');
+    else if (result === 'quiet') stopAtQuietEnd(this.#store, this.#world.frames.last());
     await this.#recover(result);
     // The event may have started a new node.
     this.goLive();

@@ -6,7 +6,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Index, NodeId, Term } from '#raft';
 import type { Bookmark, LinkedLesson, SetBreakpoint, StageView } from '#scenario';
-import type { FrameNumber, MessageId } from '#sim';
+import type { Frame, FrameNumber, MessageId } from '#sim';
 import { type Narration, NO_NARRATION } from './narration.ts';
 
 /** What is selected, in every view at once. */
@@ -150,4 +150,10 @@ export function notify(store: StoreApi<SessionState>, code: string, detail: stri
 export function stop(store: StoreApi<SessionState>, code: string, detail = ''): void {
   store.setState({ playing: false });
   notify(store, code, detail);
+}
+
+/** Stops playback where no event follows. In manual mode that is the normal state, and needs no notice. */
+export function stopAtQuietEnd(store: StoreApi<SessionState>, last: Frame): void {
+  if (last.manual === undefined) stop(store, 'quiet');
+  else update(store, { playing: false });
 }

@@ -4,7 +4,7 @@
  */
 
 import type { NodeId } from '#raft';
-import type { FrameNumber, MessageId, VirtualTime } from '../command.ts';
+import type { CommandType, FrameNumber, MessageId, VirtualTime } from '../command.ts';
 import type { Frame, NodeView } from '../frame.ts';
 import { entryAt, lastIndexOf } from '../log-view.ts';
 import { lastAtMost } from '../ordered.ts';
@@ -17,6 +17,9 @@ import { type Pace, paceOf } from './pace.ts';
 
 /** A disk write counts as slow if it takes longer than this, and longer than half the flight of a message. */
 const SLOW_WRITE: VirtualTime = 5_000;
+
+/** The commands of manual mode whose result is the next event. */
+const CHOOSING_COMMANDS: ReadonlySet<CommandType> = new Set(['deliver', 'release', 'deliver-all', 'timeout'] as const);
 
 export interface KeyEvent {
   /** The kind and the node of the decision. */
@@ -53,7 +56,8 @@ export class KeyEvents {
     if (event.type === 'command' && 'message' in event.command) this.#touched.add(event.command.message);
     const isTouched = event.type === 'deliver' && (this.#touched.has(event.flight.id) || this.#touched.has(event.flight.copyOf));
     const happening = happeningIn(previous, frame) ?? (isTouched ? happeningOf(frame, { type: 'minor' }) : undefined);
-    if (happening !== undefined) this.#record(previous, frame, happening);
+    if (frame.manual !== undefined) this.#recordManual(previous, frame, happening ?? happeningOf(frame, { type: 'minor' }));
+    else if (happening !== undefined) this.#record(previous, frame, happening);
     else if (this.#startsIdleRound(frame)) {
       this.#rounds.push(frame.number);
       this.#lastRoundTime = frame.time;
@@ -108,6 +112,22 @@ export class KeyEvents {
     if (type !== 'violation' && !wasWriting && node !== undefined && this.#startsShortWait(frame, node))
       this.#waiting.set(id, frame.number);
     else this.#frames.push(frame.number);
+  }
+
+  /** In manual mode the user has chosen each event, so each is a stop, together with the disk writes that follow it. */
+  #recordManual(previous: Frame, frame: Frame, happening: Happening): void {
+    const { event, number } = frame;
+    const id = nodeIn(frame);
+    const before = this.#events.get(previous.number);
+    const completesWrite = event.type === 'stored' && (happening.type === 'store' || happening.type === 'minor');
+    const decision = completesWrite ? (this.#waiting.get(id) ?? (before?.node === id ? before.decision : number)) : number;
+    const kind = this.#events.get(decision)?.kind ?? eventKind(previous, frame, happening);
+    this.#events.set(number, { kind, node: id, decision, waiting: [] });
+    this.#waiting.delete(id);
+    this.#lastEventTime = frame.time;
+    const choosesNext = event.type === 'command' && CHOOSING_COMMANDS.has(event.command.type);
+    const isWriting = (nodeOf(frame.nodes, id)?.flushDue ?? 0) > 0;
+    if (frame.manual !== 'busy' || happening.type === 'violation' || !(choosesNext || isWriting)) this.#frames.push(number);
   }
 
   /** A leader does not wait: it sends its entries while it writes them. */

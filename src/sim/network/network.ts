@@ -176,14 +176,27 @@ export class Network {
     this.queue.push(now + this.setup.latency, from, { type: 'feedback', peer: to, ok: false, lost: sentIn });
   }
 
-  hold(flight: Flight, now: VirtualTime): void {
-    this.replace({ ...flight, status: 'held', ...waypointOf(flight, now) });
+  /** `part`: where on its link the message is drawn. */
+  hold(flight: Flight, now: VirtualTime, part: number = partAt(flight, now)): void {
+    this.replace({ ...flight, status: 'held', waypoint: { time: now, part } });
   }
 
   /** Arrives at `due`, whatever it did before. */
   schedule(flight: Flight, due: VirtualTime, now: VirtualTime): void {
     this.replace({ ...flight, status: 'flying', due, ...waypointOf(flight, now) });
     this.queue.push(due, flight.message.to, { type: 'deliver', message: flight.id });
+  }
+
+  /** Sends a held message on its way again, unless its link holds messages of its type. */
+  resend(flight: Flight, now: VirtualTime): void {
+    const { message } = flight;
+    const link = this.link(message.from, message.to);
+    if (!isHeld(link.view, message.type)) this.schedule(flight, this.arrival(link, message, now), now);
+  }
+
+  /** Returns a copy of the list of flights, oldest first. */
+  list(): readonly Flight[] {
+    return this.flights.slice();
   }
 
   wait(flight: Flight): void {

@@ -5,7 +5,7 @@ import type { Cost } from '../cost.ts';
 import type { Frame, NodeView } from '../frame.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import type { ClusterSetup } from '../setup.ts';
-import type { SimEvent } from '../simulation.ts';
+import type { SimEvent } from '../world-types.ts';
 import type { Group, Plan, Turn } from './groups.ts';
 
 /** The fields of a frame that components own. A field keeps its value, and its identity, until its component replaces it. */

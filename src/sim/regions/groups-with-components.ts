@@ -4,7 +4,7 @@ import type { VirtualTime } from '../command.ts';
 import type { Frame } from '../frame.ts';
 import { hashTogether } from '../frame-hash.ts';
 import type { ClusterSetup } from '../setup.ts';
-import type { Shared, SimEvent, SimulationOptions } from '../simulation.ts';
+import type { Shared, SimEvent, SimulationOptions } from '../world-types.ts';
 import type { Component, ComponentClass, ComponentHost, ComponentViews } from './component.ts';
 import type { Plan } from './groups.ts';
 import { GroupsWithEpochs } from './groups-with-epochs.ts';

@@ -7,7 +7,7 @@ import { lastIndexOf } from '../log-view.ts';
 import type { DiskClock } from '../machine.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import { type ClusterSetup, isThere, type Keys, LIMITS } from '../setup.ts';
-import type { Shared, SimEvent, SimulationOptions, Upcoming } from '../simulation.ts';
+import type { Shared, SimEvent, SimulationOptions, Upcoming } from '../world-types.ts';
 import { type Again, isOlder, RegionClients, type Wish } from './clients.ts';
 import { type Group, ManyGroups, type Plan, type Turn } from './groups.ts';
 import { LostMembers } from './lost-members.ts';

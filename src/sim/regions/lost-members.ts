@@ -6,7 +6,7 @@ import type { NodeId } from '#raft';
 import type { VirtualTime } from '../command.ts';
 import type { Frame, NodeView } from '../frame.ts';
 import type { ClusterSetup } from '../setup.ts';
-import type { Upcoming } from '../simulation.ts';
+import type { Upcoming } from '../world-types.ts';
 
 interface Lost {
   readonly region: number;

@@ -6,7 +6,8 @@ import type { Frame } from '../frame.ts';
 import { leaderOf } from '../index.ts';
 import { LocalRun } from '../local-run.ts';
 import { type ClusterSetup, DEFAULT_SETUP, nodeConfig, regionSetup } from '../setup.ts';
-import { type SimEvent, Simulation, type World } from '../simulation.ts';
+import { Simulation } from '../simulation.ts';
+import type { SimEvent, World } from '../world-types.ts';
 import { ManyGroups, seedOfRegion } from './groups.ts';
 import { regionFrame } from './region-frame.ts';
 

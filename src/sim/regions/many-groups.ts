@@ -1,6 +1,6 @@
 /** A run with many Raft groups, fetched when the first is opened: with regions as in TiKV, or as links from before them have it. */
 import type { ClusterSetup } from '../setup.ts';
-import type { SimulationOptions, World } from '../simulation.ts';
+import type { SimulationOptions, World } from '../world-types.ts';
 import { ManyGroups } from './groups.ts';
 import { GroupsWithComponents } from './groups-with-components.ts';
 import { GroupsWithEpochs } from './groups-with-epochs.ts';

@@ -8,7 +8,7 @@ import { BYTES } from '../cost.ts';
 import type { Frame, NodeView } from '../frame.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import { leaderOf } from '../role.ts';
-import type { SimEvent } from '../simulation.ts';
+import type { SimEvent } from '../world-types.ts';
 import type { Component, ComponentHost, ComponentViews } from './component.ts';
 import type { Group, Plan, Turn } from './groups.ts';
 import { placementFindings } from './monitor-placement.ts';

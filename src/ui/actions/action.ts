@@ -5,6 +5,7 @@ import type { Command, Frame } from '#sim';
 import type { Catalogue } from '#view/text';
 import type { Chord } from '../keys/chord.ts';
 import type * as pageControls from './page-controls.ts';
+import { perform } from './perform.ts';
 
 /** The input of an action's condition and effect. */
 export interface ActionContext {
@@ -23,8 +24,10 @@ export interface ActionContext {
 interface ActionProperties {
   /** The name in the palette and in Help. */
   readonly label: (text: Catalogue) => string;
-  /** The name in a node's menu, if it differs. */
+  /** The name in the menu of a node or a message, if it differs. */
   readonly menuLabel?: (text: Catalogue, context: ActionContext) => string;
+  /** A word or two. With it, the action stands in the bar beside the selected node or message. */
+  readonly barLabel?: (text: Catalogue, context: ActionContext) => string | undefined;
   /** Further words by which the palette finds the action. */
   readonly keywords?: (text: Catalogue) => string;
   /**
@@ -76,5 +79,5 @@ export function runAction(action: Action, context: ActionContext): void {
   if (!isEnabled(action, context)) return;
   if (!('command' in action)) return void action.run(context);
   const command = action.command(context);
-  if (command !== undefined) void context.session.act(command);
+  if (command !== undefined) void perform(context.session, command);
 }

@@ -7,6 +7,7 @@ import { useSession } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
 import { type Action, isEnabled, runAction } from './action.ts';
 import { useActionContext } from './context.ts';
+import { perform } from './perform.ts';
 
 type ButtonProps = Omit<ComponentProps<typeof Button>, 'onClick' | 'command'>;
 
@@ -20,5 +21,5 @@ export function ActionButton({ action, node, ...button }: ButtonProps & { readon
 export function CommandButton({ command, disabled, ...button }: ButtonProps & { readonly command: Command | undefined }): ReactNode {
   const session = useSession();
   const canGive = useCanGive();
-  return <Button {...button} disabled={disabled || !canGive(command)} onClick={() => command && void session.act(command)} />;
+  return <Button {...button} disabled={disabled || !canGive(command)} onClick={() => command && void perform(session, command)} />;
 }

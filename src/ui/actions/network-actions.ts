@@ -1,6 +1,7 @@
 /** The actions on links and on messages in flight. */
-import type { Command, Flight } from '#sim';
-import type { ActionContext, Shortcut } from './action.ts';
+import { type Command, deliverableFlights, type Flight, type Frame } from '#sim';
+import type { Catalogue } from '#view/text';
+import type { Action, ActionContext, Shortcut } from './action.ts';
 
 const hasFlights = ({ frame }: ActionContext): boolean => frame.flights.length > 0;
 
@@ -31,25 +32,84 @@ export const NETWORK_ACTIONS = {
     applies: hasFlights,
     run: (context) => selectMessage(context, -1),
   },
-  drop: { label: ({ actions }) => actions.drop, key: 'd', command: onMessage(({ id }) => ({ type: 'drop', message: id })) },
+  deliver: {
+    label: ({ actions }) => actions.deliver,
+    key: 'e',
+    menuLabel: ({ network }) => network.menu.short.deliver,
+    barLabel: ({ network }) => network.menu.short.deliver,
+    command: onMessage(({ id, status }) => (status === 'waiting' ? undefined : { type: 'deliver', message: id })),
+  },
+  drop: {
+    label: ({ actions }) => actions.drop,
+    key: 'd',
+    menuLabel: ({ screen }) => screen.act.drop,
+    barLabel: ({ screen }) => screen.act.drop,
+    command: onMessage(({ id }) => ({ type: 'drop', message: id })),
+  },
   duplicate: {
     label: ({ actions }) => actions.duplicate,
     key: 'Shift d',
+    menuLabel: ({ screen }) => screen.act.duplicate,
     command: onMessage(({ id }) => ({ type: 'duplicate', message: id })),
   },
   hold: {
     label: ({ actions }) => actions.hold,
     key: 'l',
-    command: onMessage(({ id, status }) =>
-      status === 'waiting' ? undefined : { type: status === 'held' ? 'release' : 'hold', message: id },
+    menuLabel: holdLabel,
+    barLabel: holdLabel,
+    command: onMessage(({ id, status }, { manual }) =>
+      status === 'waiting' || manual !== undefined ? undefined : { type: status === 'held' ? 'release' : 'hold', message: id },
     ),
+  },
+  manual: {
+    label: ({ actions }) => actions.manual,
+    key: 'Shift m',
+    command: ({ frame }) => ({ type: 'manual', on: frame.manual === undefined }),
+  },
+  deliverAll: {
+    label: ({ actions }) => actions.deliverAll,
+    key: 'Shift e',
+    command: ({ frame }) => (frame.manual !== undefined && deliverableFlights(frame).length > 0 ? { type: 'deliver-all' } : undefined),
+  },
+  dropAll: {
+    label: ({ actions }) => actions.dropAll,
+    key: 'Shift l',
+    command: ({ frame: { manual, flights } }) =>
+      manual !== undefined && flights.some(({ status }) => status !== 'lost') ? { type: 'drop-all' } : undefined,
   },
 } satisfies Record<string, Shortcut>;
 
-function onMessage(make: (flight: Flight) => Command | undefined): (context: ActionContext) => Command | undefined {
-  return ({ state: { selection }, frame }) => {
-    const flight = selection?.type === 'message' ? frame.flights.find(({ id }) => id === selection.message) : undefined;
-    return flight === undefined || flight.status === 'lost' ? undefined : make(flight);
+export const DELAY_MICROS = 10_000;
+
+const DELAY: Action = {
+  label: ({ screen }) => screen.act.delay,
+  command: onMessage(({ id }, { manual }) => (manual === undefined ? { type: 'delay', message: id, micros: DELAY_MICROS } : undefined)),
+};
+
+const SHOW_DETAILS: Action = {
+  label: ({ network }) => network.menu.open,
+  barLabel: ({ network }) => network.menu.short.details,
+  run: ({ page }) => page.openTab('details'),
+};
+
+/** The menu of the selected message, in sections. */
+export const MESSAGE_MENU: readonly (readonly Action[])[] = [
+  [NETWORK_ACTIONS.deliver, NETWORK_ACTIONS.drop, NETWORK_ACTIONS.hold, DELAY, NETWORK_ACTIONS.duplicate],
+  [SHOW_DETAILS],
+];
+
+export function selectedFlight({ state: { selection }, frame }: ActionContext): Flight | undefined {
+  return selection?.type === 'message' ? frame.flights.find(({ id }) => id === selection.message) : undefined;
+}
+
+function holdLabel({ screen }: Catalogue, context: ActionContext): string {
+  return selectedFlight(context)?.status === 'held' ? screen.act.release : screen.act.hold;
+}
+
+function onMessage(make: (flight: Flight, frame: Frame) => Command | undefined): (context: ActionContext) => Command | undefined {
+  return (context) => {
+    const flight = selectedFlight(context);
+    return flight === undefined || flight.status === 'lost' ? undefined : make(flight, context.frame);
   };
 }
 

@@ -3,6 +3,7 @@
 import { type Command, type Frame, leaderOf, type NodeView, nodeOf } from '#sim';
 import { isolateCommand, machineIn } from '#view/network';
 import { readCommand, writeCommand } from '#view/story';
+import type { Catalogue } from '#view/text';
 import type { Action, ActionContext, Shortcut } from './action.ts';
 
 export const NODE_ACTIONS = {
@@ -16,6 +17,7 @@ export const NODE_ACTIONS = {
     label: ({ actions }) => actions.crash,
     key: 'k',
     menuLabel: ({ network }, context) => (machineOf(context)?.health === 'up' ? network.menu.crash : network.menu.restart),
+    barLabel: ({ views }, context) => views.shortActs[machineOf(context)?.health === 'up' ? 'crash' : 'restart'],
     command: (context) => {
       const machine = machineOf(context);
       if (machine?.health === 'up') return { type: 'crash', node: machine.id };
@@ -25,13 +27,18 @@ export const NODE_ACTIONS = {
   timeout: {
     label: ({ actions }) => actions.timeout,
     key: 't',
-    menuLabel: ({ network }) => network.menu.campaign,
-    command: onRunningNode(({ id, state }) => (state === 'StateLeader' ? undefined : { type: 'campaign', node: id })),
+    menuLabel: (text, context) => (context.frame.manual === undefined ? text.network.menu.campaign : timeoutLabel(text, context)),
+    barLabel: timeoutLabel,
+    command: onRunningNode(({ id, state }, { manual }) => {
+      if (manual !== undefined) return { type: 'timeout', node: id };
+      return state === 'StateLeader' ? undefined : { type: 'campaign', node: id };
+    }),
   },
   freeze: {
     label: ({ actions }) => actions.freeze,
     key: 'z',
     menuLabel: ({ network }, context) => (machineOf(context)?.paused === true ? network.menu.resume : network.menu.pause),
+    barLabel: ({ network }, context) => (machineOf(context)?.paused === true ? network.menu.resume : undefined),
     command: (context) => {
       const machine = machineOf(context);
       return machine?.health === 'up' ? { type: machine.paused ? 'resume' : 'pause', node: machine.id } : undefined;
@@ -66,17 +73,23 @@ export const NODE_ACTIONS = {
   },
 } satisfies Record<string, Shortcut>;
 
-export const WRITE: Action = { label: ({ network }) => network.menu.write, command: request(writeCommand) };
+export const WRITE: Action = {
+  label: ({ network }) => network.menu.write,
+  barLabel: ({ views }) => views.shortActs.write,
+  command: request(writeCommand),
+};
 export const READ: Action = { label: ({ story }) => story.acts.read, command: request(readCommand) };
 
 export const ISOLATE: Action = {
   label: ({ network }) => network.menu.isolate,
+  barLabel: ({ network }) => network.menu.isolate,
   command: ({ frame, node }) => (node === undefined ? undefined : isolateCommand(frame, node)),
 };
 
 /** Heals the links of one node, and leaves the other cuts as they are. */
 const RECONNECT: Action = {
   label: ({ network }) => network.menu.join,
+  barLabel: ({ network }) => network.menu.join,
   command: ({ frame, node }) => {
     const cut = frame.links.filter((link) => link.cut);
     const others = cut.filter(({ from, to }) => from !== node && to !== node);
@@ -86,6 +99,7 @@ const RECONNECT: Action = {
 
 const SHOW_DETAILS: Action = {
   label: ({ network }) => network.menu.open,
+  barLabel: ({ network }) => network.menu.short.details,
   run: ({ session, node, page }) => {
     if (node !== undefined) session.select({ type: 'node', node });
     page.openTab('details');
@@ -117,6 +131,10 @@ export const MEMBERSHIP_ACTIONS: readonly Action[] = [
 ];
 
 type CommandFor = (context: ActionContext) => Command | undefined;
+
+function timeoutLabel({ network }: Catalogue, { frame, node = 0 }: ActionContext): string {
+  return nodeOf(frame.nodes, node)?.state === 'StateLeader' ? network.menu.short.heartbeat : network.menu.short.timeout;
+}
 
 /** With several regions, a node may be up without holding a replica of the region shown. */
 function machineOf({ frame, node }: ActionContext): Pick<NodeView, 'id' | 'health' | 'paused' | 'faults'> | undefined {

@@ -7,13 +7,14 @@ const GAP = 8;
 
 /**
  * Shows an element with `popover="manual"` above the page, and keeps it beside its anchor and inside the window. It sets `--room` to the
- * height that is available. `isMoving`: the anchor may move in any animation frame.
+ * height that is available. `isMoving`: the anchor may move in any animation frame. The popup changes sides rather than leave `boundary`.
  */
 export function useAnchored(
   popup: RefObject<HTMLElement | null>,
   anchor: () => ReferenceElement | null,
   placement: Placement,
   isMoving = false,
+  boundary?: Element,
 ): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a popup keeps its anchor.
   useLayoutEffect(() => {
@@ -22,7 +23,12 @@ export function useAnchored(
     element.showPopover?.();
     const pixels = (value: number): string => `${value.toFixed(1)}px`;
     const limit = size({ padding: GAP, apply: ({ availableHeight }) => element.style.setProperty('--room', pixels(availableHeight)) });
-    const middleware = [offset(GAP), flip({ padding: GAP, crossAxis: false }), shift({ padding: GAP }), limit];
+    const middleware = [
+      offset(GAP),
+      flip({ padding: GAP, crossAxis: false, ...(boundary && { boundary }) }),
+      shift({ padding: GAP }),
+      limit,
+    ];
     const place = async (): Promise<void> => {
       const { x, y } = await computePosition(reference, element, { placement, strategy: 'fixed', middleware });
       element.style.translate = `${pixels(x)} ${pixels(y)}`;

@@ -7,7 +7,14 @@ import { useAnchored } from './anchored.ts';
 import styles from './menu.module.css';
 
 export type MenuItem =
-  | { readonly type: 'act'; readonly label: string; readonly disabled: boolean; readonly run: () => void }
+  /** `barLabel`: the item also stands in the bar beside its object. */
+  | {
+      readonly type: 'act';
+      readonly label: string;
+      readonly barLabel?: string | undefined;
+      readonly disabled: boolean;
+      readonly run: () => void;
+    }
   | { readonly type: 'check'; readonly label: string; readonly disabled: boolean; readonly checked: boolean; readonly run: () => void }
   /** One of several values; they unfold under it. */
   | {

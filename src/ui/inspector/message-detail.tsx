@@ -7,6 +7,7 @@ import { namedType, termLook } from '#view/frame';
 import { type MessageField, messageFields } from '#view/inspector';
 import { cellText } from '#view/log';
 import { CommandButton } from '../actions/buttons.tsx';
+import { DELAY_MICROS } from '../actions/network-actions.ts';
 import { useMessageNaming } from '../language/message-naming.ts';
 import { AskWhatIf } from '../network/ask-what-if.tsx';
 import { useSetup, useText } from '../session-context.tsx';
@@ -14,9 +15,6 @@ import { useMoreDetail } from '../state/layout.ts';
 import { KindChip } from '../text/kind-chip.tsx';
 import { Fact } from './cluster-panel.tsx';
 import styles from './panels.module.css';
-
-/** A person's delay: about one more latency. */
-const DELAY = 10_000;
 
 interface MessageDetailProps {
   readonly flight: Flight;
@@ -112,7 +110,7 @@ function MessageActions({ flight }: { readonly flight: Flight }) {
       <CommandButton disabled={gone || flight.status === 'waiting'} command={{ type: held ? 'release' : 'hold', message }}>
         {held ? act.release : act.hold}
       </CommandButton>
-      <CommandButton disabled={gone} command={{ type: 'delay', message, micros: DELAY }}>
+      <CommandButton disabled={gone} command={{ type: 'delay', message, micros: DELAY_MICROS }}>
         {act.delay}
       </CommandButton>
       <CommandButton disabled={gone} command={{ type: 'duplicate', message }}>

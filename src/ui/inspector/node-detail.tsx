@@ -166,7 +166,7 @@ function NodeActions({ node, frame }: NodeDetailProps) {
           {machine.paused ? act.resume : act.pause}
         </ActionButton>
         <ActionButton action={NODE_ACTIONS.timeout} node={id}>
-          {act.campaign}
+          {node.state === 'StateLeader' && node.clockStoppedAt !== undefined ? network.menu.short.heartbeat : act.campaign}
         </ActionButton>
         <EtcdOnly>
           <ActionButton action={NODE_ACTIONS.transfer} node={id}>

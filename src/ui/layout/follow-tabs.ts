@@ -6,7 +6,10 @@ import type { Selection, Session } from '#session';
 import { leaderOf } from '#sim';
 import { currentView } from '../current-view.ts';
 import { switchView } from '../main-view/view-switch.tsx';
+import { barTargetOf } from '../stage/bar-target.ts';
+import { hasMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
+import { isPresenting } from '../state/presenting.ts';
 import { changeSidePanel, closeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
 
 const LINKED_TAB = TAB_NAMES.find((tab) => tab === pageParameter('tab'));
@@ -77,7 +80,9 @@ function showInRun(session: Session, tab: TabName): void {
 }
 
 function followSelection(session: Session, selection: Selection | null): void {
-  const { pane, tool } = sidePanel();
+  const { pane, tool, isOpened } = sidePanel();
+  // The bar of actions has Details, which opens the inspector.
+  if (!isOpened && (isPresenting() || (!hasMoreDetail() && barTargetOf(session) !== undefined))) return;
   if (selection === null) {
     if (pane === 'inspector' && tool === null) changeSidePanel({ isOpened: false });
   } else if (!staysOnSelection(session, selection)) changeSidePanel({ isOpened: true, pane: 'inspector', tool: null });

@@ -90,7 +90,7 @@ function MoreDetail(): ReactNode {
   const isOn = useMoreDetail();
   const isInLesson = useLesson().open !== null;
   return (
-    <label className={styles.check} hidden={isInLesson}>
+    <label className={styles.check} hidden={isInLesson} data-needs-page="">
       <input type="checkbox" checked={isOn} onChange={toggleMoreDetail} />
       {side.moreDetail}
     </label>

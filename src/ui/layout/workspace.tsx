@@ -9,6 +9,7 @@ import { MayWait } from '../loading/not-loaded.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { Throttled, useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
+import { allowsFreePlay, useIsFreePlay } from '../state/free-play.ts';
 import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, openTab, sidePanel, useSidePanel } from '../tabs.ts';
@@ -50,7 +51,9 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   }, [session, layout, lesson]);
   const parts = useParts(mode === 'panels' && !isDeciding, aside !== undefined);
   const isLarge = useIsLargeCluster();
-  const withCommands = mode === 'panels' && (lesson === null || lesson.kind === 'challenges');
+  const isFreePlay = useIsFreePlay();
+  const isOwnRun = lesson === null || lesson.kind === 'challenges';
+  const withCommands = mode === 'panels' && (isOwnRun || isFreePlay);
   const side = parts.hasSide && (
     <MayWait>
       <Side isSheet={parts.hasSheet} hasEvents={!parts.hasEventsColumn} canClose={parts.canCloseSide} />
@@ -67,6 +70,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       data-layout={layout}
       data-lesson={lesson?.kind}
       data-mode={mode}
+      data-commands={mode !== 'bare' && (isOwnRun || allowsFreePlay(lesson))}
       data-deciding={isDeciding || undefined}
       data-aside={aside !== undefined || undefined}
       data-panels={parts.hasSide}

@@ -6,6 +6,7 @@ import { setLessonView } from '../current-view.ts';
 import { useSession } from '../session-context.tsx';
 import { useOnPage } from '../stage/pointing.ts';
 import { leadInside } from '../stage/zoom/inside.ts';
+import { useIsFreePlay } from '../state/free-play.ts';
 import { setAsking, setDeciding, setHidden } from '../state/open-lesson.ts';
 import { setScenes } from '../state/scene.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
@@ -93,8 +94,10 @@ interface LessonPosition {
 /** Makes the stage follow a lesson that a feature drives: it shows the step's view, and hides what the lesson or its question holds back. */
 export function useLessonOnStage(position: LessonPosition | undefined): void {
   useOnPage('lesson', position?.run.of.kind ?? '');
-  useHidden(position?.run.file.course.hide ?? []);
-  useAsking(position?.step?.question !== undefined);
+  // Free play shows the whole stage.
+  const isFreePlay = useIsFreePlay();
+  useHidden(isFreePlay ? [] : (position?.run.file.course.hide ?? []));
+  useAsking(!isFreePlay && position?.step?.question !== undefined);
   const step = position?.step ?? (position?.isEnd ? undefined : position?.run.steps[0]);
-  useStepView(withPreviousScene(step, position?.run.steps ?? []), true, position?.isAsked);
+  useStepView(isFreePlay ? {} : withPreviousScene(step, position?.run.steps ?? []), true, position?.isAsked);
 }

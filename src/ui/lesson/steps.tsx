@@ -1,6 +1,6 @@
 /** A lesson, step by step: a text over the picture, a question, a guess; then the run plays the answer. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { decisionWords, type LessonStep, type Place, placeAt, type Question, situationText, wantedAct } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
@@ -15,6 +15,7 @@ import { Choices } from './choices.tsx';
 import type { OpenRun } from './course-run.ts';
 import { BackToQuestion, DecisionStep } from './decision-step.tsx';
 import { End } from './end.tsx';
+import { FreePlay } from './free-play.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
 import { Head } from './head.tsx';
 import { HostBar } from './host-bar.tsx';
@@ -22,14 +23,17 @@ import styles from './lesson.module.css';
 import { useAsking, useDeciding, useHidden, useStepView, withPreviousScene } from './mark.ts';
 import { Next } from './next.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
-import { submittedAnswer, useTaking } from './use-taking.ts';
+import { submittedAnswer, type Taking, useTaking } from './use-taking.ts';
 import { verdictOf } from './verdict.ts';
 
-export function Steps({ run }: { readonly run: OpenRun }) {
+export function Steps({ run }: { readonly run: OpenRun }): ReactNode {
+  const taking = useTaking(run);
+  return taking.isFreePlay ? <FreePlay /> : <Step run={run} taking={taking} />;
+}
+
+function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking }): ReactNode {
   const { steps, file, of, next } = run;
   const text = useText();
-
-  const taking = useTaking(run);
   const { place, state, goOn, goTo } = taking;
   const isHere = state === 'here';
   useHidden(file.course.hide ?? []);

@@ -1,14 +1,16 @@
-/** The session follows the lesson: it plays to where the next step rests. Whoever does something else has left the lesson. */
+/** The session follows the lesson: it plays to where the next step rests. A command that the lesson did not ask for starts free play. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { type Choice, type Place, placeAfter, placeAt, questionsOf, restOf, wantedAct } from '#scenario';
 import { lastCommonFrame } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { allowsFreePlay, continuesFreePlay, freePlayStart, useIsFreePlay, useScript } from '../state/free-play.ts';
 import { leaveLesson } from '../state/open-lesson.ts';
 import { type OpenRun, openLessonRun, playTo, useLessonPace } from './course-run.ts';
 import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 
-interface Taking {
+export interface Taking {
+  readonly isFreePlay: boolean;
   readonly place: Place;
   /** At rest at the step; on the way to it; stopped on the way. */
   readonly state: 'here' | 'coming' | 'stopped';
@@ -28,9 +30,6 @@ export function useTaking(run: OpenRun): Taking {
   const [isOpen, setOpen] = useState(false);
   const isThere = useSessionState(({ cursor }) => cursor === rest);
   const playing = useSessionState((state) => state.playing);
-  const played = useSessionState(() => session.scenario());
-  // Until then a command is only half done.
-  const isReady = useSessionState(({ status }) => status === 'ready');
 
   useLessonPace();
   useEffect(() => {
@@ -38,7 +37,7 @@ export function useTaking(run: OpenRun): Taking {
     void session.idle().then(async () => {
       if (!isWanted) return;
       const frame = first.current;
-      await openLessonRun(session, scenario, frame);
+      if (!continuesFreePlay(session, of, scenario)) await openLessonRun(session, scenario, frame);
       // The learner can choose another step while the run opens.
       if (first.current !== frame) await session.runTo(first.current);
       setOpen(true);
@@ -46,7 +45,7 @@ export function useTaking(run: OpenRun): Taking {
     return () => {
       isWanted = false;
     };
-  }, [session, scenario]);
+  }, [session, scenario, of]);
 
   // Without motion nothing plays, and the way may take a while all the same.
   const [isGoing, setGoing] = useState(false);
@@ -72,16 +71,10 @@ export function useTaking(run: OpenRun): Taking {
     [go, run, steps, place, of],
   );
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asked whenever something has been done.
-  useEffect(() => {
-    if (!isOpen || !isReady || lastCommonFrame(scenario, played) === Number.MAX_SAFE_INTEGER) return;
-    const wanted = wantedAct(run, place)?.command;
-    if (wanted === undefined || JSON.stringify(played.acts.at(-1)?.command) !== JSON.stringify(wanted)) return leaveLesson();
-    // Done by hand: the lesson's own run has the same command.
-    void session.undo().then(() => goOn());
-  }, [isOpen, isReady, played]);
+  const isFreePlay = useCommands(run, place, isOpen, goOn);
 
   return {
+    isFreePlay,
     place,
     state: isOpen && isThere ? 'here' : playing || isGoing || !isOpen ? 'coming' : 'stopped',
     goOn,
@@ -99,6 +92,31 @@ export function useTaking(run: OpenRun): Taking {
       else go(rest);
     },
   };
+}
+
+/** Continues the lesson after the command that it asked for. Returns true after any other, if that starts free play; else it ends the lesson. */
+function useCommands(run: OpenRun, place: Place, isOpen: boolean, goOn: () => void): boolean {
+  const session = useSession();
+  const { scenario, steps, of } = run;
+  const played = useSessionState(() => session.scenario());
+  // Until then a command is only half done.
+  const isReady = useSessionState(({ status }) => status === 'ready');
+  const hasScript = isOpen && allowsFreePlay(of) && steps[place.step]?.question?.decision === undefined;
+  useScript(hasScript ? scenario : undefined, () => openLessonRun(session, scenario, restOf(steps, place)));
+  const isChanged = useIsFreePlay();
+  const [isFreePlay, setFreePlay] = useState(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once for each change of the run.
+  useEffect(() => {
+    if (!isOpen || !isReady) return;
+    if (lastCommonFrame(scenario, played) === Number.MAX_SAFE_INTEGER) return setFreePlay(false);
+    const wanted = wantedAct(run, place)?.command;
+    const isWanted = !isFreePlay && wanted !== undefined && JSON.stringify(played.acts.at(-1)?.command) === JSON.stringify(wanted);
+    // The lesson's own run has the same command.
+    if (isWanted) void session.undo().then(() => goOn());
+    else if (freePlayStart(session) !== undefined) setFreePlay(true);
+    else leaveLesson();
+  }, [isOpen, isReady, played]);
+  return isFreePlay && isChanged;
 }
 
 /** Returns the answer that the host has for the question of a step. It has no choice if the learner only asked to see the answer. */

@@ -8,16 +8,14 @@ import { useFirstPageText, useSession, useSessionState } from '../session-contex
 import { useShownFrame } from '../state/shown-frame.ts';
 import { useReportLogsShown } from '../state/shown-logs.ts';
 import { FOLDED_UPDATE, HISTOGRAM_FROM } from './columns.ts';
-import { useIsEditingLogs } from './editing.ts';
 import { LogGrid } from './log-grid.tsx';
 import styles from './log-panel.module.css';
 import { useScrollBox } from './use-follow.ts';
 
 const MatchHistogram = lazy(async () => (await import('./match-histogram.tsx')).MatchHistogram);
-const LogsEditor = lazy(async () => (await import('../given/editor.tsx')).LogsEditor);
 
 export const SideLogs = () => <Logs place="side" />;
-export const LogsView = () => (useIsEditingLogs() ? <LogsEditor /> : <Logs place="main" />);
+export const LogsView = () => <Logs place="main" />;
 
 function Logs({ place }: { readonly place: LogPlace }): ReactNode {
   const { screen } = useFirstPageText();

@@ -3,7 +3,6 @@ import type { ComponentType } from 'react';
 import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
 import type { ClusterSetup } from '#sim';
 import type { FirstPageCatalogue } from '#view/text';
-import type { IconName } from '../controls/icon.tsx';
 import type { Feature, FeatureFigure } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -11,7 +10,6 @@ import { lazy } from '../loading/lazy.ts';
 export interface MainView {
   readonly name: ViewName;
   readonly title: (text: FirstPageCatalogue) => string;
-  readonly icon: { readonly name: IconName } | { readonly path: string };
   /** Absent for the cluster view, which is the ring beside the logs. */
   readonly Body?: ComponentType;
   /** The logs are shown beside this view where there is room. */
@@ -19,11 +17,10 @@ export interface MainView {
 }
 
 const BUILT_IN: readonly MainView[] = [
-  { name: 'cluster', title: ({ views }) => views.cluster, icon: { name: 'cluster' }, withLogs: true },
+  { name: 'cluster', title: ({ views }) => views.cluster, withLogs: true },
   {
     name: 'space-time',
     title: ({ layout }) => layout.tabs['space-time'],
-    icon: { name: 'space-time' },
     Body: lazy(async () => (await import('../space-time/space-time.tsx')).SpaceTime),
     withLogs: true,
   },
@@ -36,7 +33,6 @@ function viewsOf({ id, view }: Feature): readonly MainView[] {
     {
       name: view.name,
       title: ({ language }) => view.title[language],
-      icon: { path: view.icon },
       Body,
       withLogs: view.withLogs,
     },
@@ -47,7 +43,6 @@ function figureView({ number, withLogs, load }: FeatureFigure): MainView {
   return {
     name: `figure-${number}`,
     title: ({ views }) => views.figure(number),
-    icon: { path: 'M3 4h14v12H3zM3 14l4-5 4 4 2-2 4 4' },
     Body: lazy(load),
     withLogs: withLogs === true,
   };

@@ -1,7 +1,6 @@
 /** The control that switches the main view of the stage. */
 import { isFigureView, isNodeView, type ViewName } from '#scenario';
 import type { Session } from '#session';
-import { Icon } from '../controls/icon.tsx';
 import { Segmented } from '../controls/segmented.tsx';
 import { chooseView, currentView, scriptedView, useView } from '../current-view.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
@@ -23,7 +22,7 @@ export function switchToNextView(session: Session): void {
   switchView(session, names[(names.indexOf(mainView(currentView(session).name).name) + 1) % names.length] ?? 'cluster');
 }
 
-export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean }) {
+export function ViewSwitch({ withInside = false }: { readonly withInside?: boolean }) {
   const session = useSession();
   const text = useFirstPageText();
   const shown = useView().name;
@@ -31,18 +30,17 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
   const current = useIsEditingLogs() && shown === 'logs' ? shown : mainView(shown).name;
   const scripted = useSessionState(() => scriptedView(session).name);
   // A figure opens from a scene or a link.
-  // Inside and Disk open from a node's menu or inspector. A presentation has neither, and room for one more button.
+  // Inside and Disk open from a node's menu or inspector. A presentation has room for one more button.
   const views = availableViews(useSetup()).filter(
-    ({ name }) => !(isNodeView(name) || isFigureView(name)) || name === current || name === scripted || (iconsOnly && name === 'inside'),
+    ({ name }) => !(isNodeView(name) || isFigureView(name)) || name === current || name === scripted || (withInside && name === 'inside'),
   );
   return (
     <Segmented
       label={text.views.label}
-      data-icons={iconsOnly}
       data-paper="no"
-      segments={views.map(({ name, title, icon }) => ({
+      segments={views.map(({ name, title }) => ({
         value: name,
-        content: iconsOnly ? <Icon {...icon} size={22} /> : title(text),
+        content: title(text),
         title: text.views.hint(title(text)),
         'aria-label': text.views.named(title(text)),
         'data-view-name': name,

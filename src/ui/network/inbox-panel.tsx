@@ -3,35 +3,19 @@
 import { useState } from 'react';
 import type { MessageId } from '#sim';
 import type { Inbox } from '#view/network';
-import { holdsAll, inboxes } from '#view/network';
+import { inboxes } from '#view/network';
 import { CommandButton } from '../actions/buttons.tsx';
-import { useFrame, useSession, useText } from '../session-context.tsx';
-import { useCanGive } from '../state/allowed-commands.ts';
+import { useFrame, useText } from '../session-context.tsx';
 import { InboxItem } from './inbox-item.tsx';
 import styles from './inbox-panel.module.css';
 
 export function InboxPanel() {
-  const session = useSession();
-  const canGive = useCanGive();
   const { inbox: words } = useText().network;
   const frame = useFrame();
-  const holding = holdsAll(frame);
   const boxes = inboxes(frame);
   const [asked, setAsked] = useState<MessageId>(0);
   return (
     <>
-      <label className={styles.holdAll}>
-        <input
-          type="checkbox"
-          checked={holding}
-          disabled={!canGive({ type: 'hold-all', on: !holding })}
-          onChange={() => void session.act({ type: 'hold-all', on: !holding })}
-        />
-        <span>
-          {words.holdAll}
-          <small className={styles.hint}>{words.holdAllHint}</small>
-        </span>
-      </label>
       {boxes.every((box) => box.flights.length === 0) && <p className={styles.hint}>{words.empty}</p>}
       {boxes.map((box) => (
         <NodeInbox key={box.node} box={box} asked={asked} onAsk={setAsked} />

@@ -7,7 +7,9 @@ import { linkOf } from '#view/stage';
 import type { MenuItem } from '../controls/context-menu.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
+import { openTab } from '../tabs.ts';
 import { useTypeName } from '../text/type-names.ts';
+import type { ObjectMenu } from './action-menus.ts';
 
 /** Microseconds: a good network, one between continents, one that is worse than an election timeout. */
 const LATENCIES = [1_000, 8_000, 40_000, 120_000, 400_000] as const;
@@ -17,10 +19,10 @@ const CHANCES = [0, 50, 200, 500, 1_000] as const;
 
 type Quantity = 'latency' | 'jitter' | 'loss' | 'duplicate';
 
-export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly title: string; readonly items: readonly MenuItem[] } {
+export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): ObjectMenu {
   const session = useSession();
   const setup = useSetup();
-  const { network, filter } = useText();
+  const { network, filter, views } = useText();
   const nameOf = useTypeName();
   const { menu } = network;
   const canGive = useCanGive();
@@ -29,12 +31,8 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
   const hold = linkOf(frame, a, b)?.hold === true || linkOf(frame, b, a)?.hold === true;
   const manner = mannerOf(frame.links, setup, a, b);
   const both = { from: a, to: b, both: true } as const;
-  const act = (label: string, command: Command): MenuItem => ({
-    type: 'act',
-    label,
-    disabled: !canGive(command),
-    run: () => void session.act(command),
-  });
+  const giving = (command: Command) => ({ disabled: !canGive(command), run: () => void session.act(command) });
+  const act = (label: string, command: Command, barLabel?: string): MenuItem => ({ type: 'act', label, barLabel, ...giving(command) });
   const way = (from: NodeId, to: NodeId): MenuItem =>
     act(cut(from, to) ? menu.healWay(from, to) : menu.cutWay(from, to), { type: cut(from, to) ? 'heal' : 'cut', from, to, both: false });
   const choice = (quantity: Quantity, values: readonly number[], word: (value: number) => string): MenuItem => ({
@@ -64,18 +62,17 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
       })),
     };
   };
-  const check = (label: string, checked: boolean, command: Command): MenuItem => ({
-    type: 'check',
-    label,
-    checked,
-    disabled: !canGive(command),
-    run: () => void session.act(command),
-  });
+  const check = (label: string, checked: boolean, command: Command): MenuItem => ({ type: 'check', label, checked, ...giving(command) });
+  const showDetails = (): void => {
+    session.select({ type: 'link', from: a, to: b });
+    openTab('details');
+  };
   const items: readonly MenuItem[] = [
-    ...(ab && ba ? [] : [act(menu.cutBoth, { type: 'cut', ...both })]),
-    ...(ab || ba ? [act(menu.healBoth, { type: 'heal', ...both })] : []),
+    ...(ab && ba ? [] : [act(menu.cutBoth, { type: 'cut', ...both }, menu.short.cut)]),
+    ...(ab || ba ? [act(menu.healBoth, { type: 'heal', ...both }, views.shortActs.heal)] : []),
     way(a, b),
     way(b, a),
+    { type: 'act', label: menu.open, barLabel: menu.short.details, disabled: false, run: showDetails },
     { type: 'rule', key: 'manner' },
     choice('latency', LATENCIES, menu.millis),
     choice('jitter', JITTERS, menu.millis),

@@ -1,37 +1,97 @@
-/** The menu of a node or of a link on the stage. */
+/** The actions of a node, a message or a link on the stage: all of them as a menu, or the main ones as a bar beside the object. */
+import { type ReactNode, useEffect, useRef } from 'react';
 import type { NodeId } from '#raft';
+import type { Selection } from '#session';
+import { useAnchored } from '../controls/anchored.ts';
+import { Button } from '../controls/button.tsx';
 import { ContextMenu } from '../controls/context-menu.tsx';
-import { useFrame } from '../session-context.tsx';
+import { Icon } from '../controls/icon.tsx';
+import { useFrame, useText } from '../session-context.tsx';
+import { type ObjectMenu, useMessageMenu, useNodeMenu } from './action-menus.ts';
 import { useLinkMenu } from './link-menu.ts';
-import { useNodeMenu } from './node-menu.ts';
+import styles from './stage-menu.module.css';
+
+export type StageObject = Extract<Selection, { readonly type: 'node' | 'message' | 'link' }>;
 
 export interface MenuPlace {
-  readonly on: { readonly type: 'node'; readonly node: NodeId } | { readonly type: 'link'; readonly a: NodeId; readonly b: NodeId };
+  readonly on: StageObject;
   /** In the window, pixels. */
   readonly x: number;
   readonly y: number;
   readonly origin: SVGElement;
 }
 
-interface StageMenuProps {
-  readonly place: MenuPlace;
+export function StageMenu({ place, onClose }: { readonly place: MenuPlace; readonly onClose: () => void }): ReactNode {
+  return <MenuOf on={place.on} render={(menu) => <ContextMenu {...menu} {...place} onClose={onClose} />} />;
+}
+
+interface ActionBarProps extends Pick<MenuPlace, 'on' | 'origin'> {
+  readonly onMore: (place: MenuPlace) => void;
   readonly onClose: () => void;
 }
 
-export function StageMenu({ place, onClose }: StageMenuProps) {
-  return place.on.type === 'node' ? (
-    <NodeMenu id={place.on.node} place={place} onClose={onClose} />
-  ) : (
-    <LinkMenu a={place.on.a} b={place.on.b} place={place} onClose={onClose} />
+export function ActionBar(props: ActionBarProps): ReactNode {
+  return <MenuOf on={props.on} render={(menu) => <Bar {...menu} {...props} />} />;
+}
+
+function Bar({ title, items, on, origin, onMore, onClose }: ObjectMenu & ActionBarProps): ReactNode {
+  const { short } = useText().network.menu;
+  const bar = useRef<HTMLDivElement>(null);
+  const anchor = (on.type === 'node' && origin.querySelector('g[data-role]')) || origin;
+  useAnchored(bar, () => anchor, 'top', on.type === 'message', origin.closest('[data-part="picture"]') ?? undefined);
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-action-bar', true);
+    return () => document.documentElement.removeAttribute('data-action-bar');
+  }, []);
+  const actions = items.flatMap((item) => (item.type === 'act' && item.barLabel !== undefined && !item.disabled ? item : []));
+  return (
+    <div ref={bar} className={styles.bar} popover="manual" role="toolbar" aria-label={title} data-part="actions" data-paper="no">
+      {actions.map(({ barLabel, run }) => (
+        <Button
+          key={barLabel}
+          aria-label={`${barLabel}: ${title}`}
+          onClick={({ detail }) => {
+            run();
+            onClose();
+            // The keyboard continues from the object. After a click, the arrow keys keep stepping through the run.
+            if (detail === 0) origin.focus();
+          }}
+        >
+          {barLabel}
+        </Button>
+      ))}
+      <Button
+        kind="icon"
+        aria-label={`${short.more}: ${title}`}
+        aria-haspopup="menu"
+        onClick={({ currentTarget }) => {
+          const { x, y } = currentTarget.getBoundingClientRect();
+          onMore({ on, x, y, origin });
+        }}
+      >
+        <Icon name="more" />
+      </Button>
+    </div>
   );
 }
 
-function NodeMenu({ id, place, onClose }: StageMenuProps & { readonly id: NodeId }) {
-  const { title, items } = useNodeMenu(id);
-  return <ContextMenu title={title} items={items} {...place} onClose={onClose} />;
+interface Rendered {
+  readonly render: (menu: ObjectMenu) => ReactNode;
 }
 
-function LinkMenu({ a, b, place, onClose }: StageMenuProps & { readonly a: NodeId; readonly b: NodeId }) {
-  const { title, items } = useLinkMenu(useFrame(), a, b);
-  return <ContextMenu title={title} items={items} {...place} onClose={onClose} />;
+function MenuOf({ on, render }: Rendered & { readonly on: StageObject }): ReactNode {
+  if (on.type === 'node') return <NodeMenu id={on.node} render={render} />;
+  return on.type === 'link' ? <LinkMenu a={on.from} b={on.to} render={render} /> : <MessageMenu render={render} />;
+}
+
+function NodeMenu({ id, render }: Rendered & { readonly id: NodeId }): ReactNode {
+  return render(useNodeMenu(id));
+}
+
+function LinkMenu({ a, b, render }: Rendered & { readonly a: NodeId; readonly b: NodeId }): ReactNode {
+  return render(useLinkMenu(useFrame(), a, b));
+}
+
+function MessageMenu({ render }: Rendered): ReactNode {
+  return render(useMessageMenu());
 }

@@ -12,6 +12,7 @@ import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
+import { chooseMessage } from './flight/choose-message.ts';
 import { Client, ClientArrows } from './flight/client-layer.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
@@ -92,7 +93,7 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
   const selectMessage = useCallback(
     (message: number) => {
       session.pause();
-      session.select({ type: 'message', message });
+      if (!chooseMessage(session, 'deliver', message)) session.select({ type: 'message', message });
     },
     [session],
   );

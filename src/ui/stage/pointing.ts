@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import type { NodeId } from '#raft';
 import type { Point } from '#sim';
 import { useSession } from '../context/use-session.ts';
+import { isPresenting } from '../state/presenting.ts';
 import { closeSidePanel, openTab } from '../tabs.ts';
 
 export function useGuess(node: NodeId | undefined): void {
@@ -18,7 +19,7 @@ export function usePoints(points: readonly Point[] = []): void {
   const panel = places.findLast((place) => 'panel' in place)?.panel;
   useMark('point', [...points.filter((point) => typeof point === 'number').map(nodeMark), ...links].join() || undefined);
   useEffect(() => {
-    if (panel === undefined) return undefined;
+    if (panel === undefined || isPresenting()) return undefined;
     openTab(panel);
     return () => {
       closeSidePanel();

@@ -1,14 +1,18 @@
 /**
- * Opens the menu of a node or a link: by the context menu (mouse, Shift+F10, the menu key), a long press, or, for a link, Enter.
+ * Shows the bar of actions beside the selection, and opens the menu of a node, a message or a link:
+ * by the context menu (mouse, Shift+F10, the menu key), a long press, or, for a link, Enter.
  * It listens to the stage around it, so that nodes and links need not know of it.
  */
 
-import { Suspense, useEffect, useRef } from 'react';
+import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
 import { lazy } from '../loading/lazy.ts';
 import type { MenuPlace } from '../network/stage-menu.tsx';
 import { useSession } from '../session-context.tsx';
 import { runState } from '../state/run-state.ts';
+import { onSidePanelChange, sidePanel } from '../tabs.ts';
+import { barTargetOf } from './bar-target.ts';
 
+const ActionBar = lazy(async () => (await import('../network/stage-menu.tsx')).ActionBar);
 const StageMenu = lazy(async () => (await import('../network/stage-menu.tsx')).StageMenu);
 
 /** How long a finger rests (milliseconds), and how far it may stray (pixels). */
@@ -21,17 +25,42 @@ export function StageMenus() {
   const anchor = useRef<HTMLSpanElement>(null);
   const session = useSession();
   const { place } = openMenu.useValue();
+  const [bar, setBar] = useState<ReturnType<typeof barTargetOf>>();
+  useEffect(
+    () =>
+      session.store.subscribe(({ selection, cursor, playing, acts, view }, before) => {
+        const staysInPlace = playing && selection?.type !== 'message';
+        if (selection !== before.selection) setBar(barTargetOf(session));
+        else if (acts !== before.acts || view !== before.view || (cursor !== before.cursor && !staysInPlace)) setBar(undefined);
+      }),
+    [session],
+  );
+  useEffect(() => onSidePanelChange(({ request }, before) => request !== before.request && setBar(undefined)), []);
+  const closeBar = (): void => {
+    setBar(undefined);
+    // The selection stays only for the inspector.
+    if (!sidePanel().isOpened) session.select(null);
+  };
+  const open = useCallback(
+    (place: MenuPlace): void => {
+      if (place.on.type === 'message') session.select(place.on);
+      setBar(undefined);
+      openMenu.set(session, { place });
+    },
+    [session],
+  );
   useEffect(() => {
     const stage = anchor.current?.parentElement;
     if (stage === null || stage === undefined) return;
-    const stop = listen(stage, (place) => openMenu.set(session, { place }));
+    const stop = listen(stage, open);
     return () => {
       stop();
       openMenu.set(session, { place: undefined });
     };
-  }, [session]);
+  }, [session, open]);
   return (
     <span ref={anchor}>
+      {bar !== undefined && <ActionBar key={JSON.stringify(bar.on)} {...bar} onMore={open} onClose={closeBar} />}
       {place !== undefined && (
         <Suspense>
           <StageMenu key={`${place.x} ${place.y}`} place={place} onClose={() => openMenu.set(session, { place: undefined })} />
@@ -96,10 +125,11 @@ function onLongPress(on: On, openAt: (event: Event, x: number, y: number) => boo
 
 function placeOf(target: EventTarget | null, x: number, y: number): MenuPlace | undefined {
   if (!(target instanceof Element)) return undefined;
-  const origin = target.closest<SVGElement>('[data-node], [data-link]');
-  const { node, link } = origin?.dataset ?? {};
+  const origin = target.closest<SVGElement>('[data-node], [data-link], [data-message]');
+  const { node, link, message } = origin?.dataset ?? {};
   if (origin === null) return undefined;
   if (node !== undefined) return { on: { type: 'node', node: Number(node) }, x, y, origin };
+  if (message !== undefined) return { on: { type: 'message', message: Number(message) }, x, y, origin };
   const [a, b] = (link ?? '').split('-').map(Number);
-  return a === undefined || b === undefined ? undefined : { on: { type: 'link', a, b }, x, y, origin };
+  return a === undefined || b === undefined ? undefined : { on: { type: 'link', from: a, to: b }, x, y, origin };
 }

@@ -1,11 +1,13 @@
 /** Decides which commands the user may give. Every control that gives a command asks here. */
 import type { Session } from '#session';
-import { type ClusterSetup, type Command, isFigure2Command } from '#sim';
+import { type ClusterSetup, type Command, hasManualMode, hasScope, isFigure2Command } from '#sim';
 import { useSessionState, useSetup } from '../session-context.tsx';
 import { type ChallengeRule, challengeRule, useChallengeRule } from './open-lesson.ts';
 
 /** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
-export function isAllowed(command: Command, { algorithm, snapshots }: ClusterSetup, rule: ChallengeRule | null): boolean {
+export function isAllowed(command: Command, setup: ClusterSetup, rule: ChallengeRule | null): boolean {
+  const { algorithm, snapshots } = setup;
+  if (hasScope(command, 'manual') && !hasManualMode(setup)) return false;
   return (algorithm === undefined || isFigure2Command(command.type, snapshots)) && (rule?.(command) ?? true);
 }
 

@@ -47,6 +47,10 @@ export function useLesson(): State {
   return store();
 }
 
+export function openedLesson(): OpenLesson | null {
+  return store.getState().open;
+}
+
 export function isLessonOpen(): boolean {
   return store.getState().open !== null;
 }

@@ -16,6 +16,10 @@ export function usePresenting(): boolean {
   return useRoute().screen === SCREEN;
 }
 
+export function isPresenting(): boolean {
+  return currentRoute().screen === SCREEN;
+}
+
 export function useFullScreenRefused(): boolean {
   return store((state) => state.isFullScreenRefused);
 }

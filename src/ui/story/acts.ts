@@ -12,7 +12,7 @@ export function doAct(session: Session, act: StageAct, playsOn = true): void {
   const [action, context] = [STAGE_ACTIONS[act], actionContext(session)];
   if (!('command' in action) || !isEnabled(action, context)) return runAction(action, context);
   dropDrawingTool(session);
-  const startsPlayback = playsOn && !context.state.isStepping;
+  const startsPlayback = playsOn && !context.state.isStepping && context.frame.manual === undefined;
   void session.act(action.command(context) as Command).then(() => startsPlayback && session.play());
 }
 

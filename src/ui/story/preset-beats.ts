@@ -8,6 +8,7 @@ import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
 import { currentCatalogue } from '../language/language.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { freePlayStart } from '../state/free-play.ts';
 import { sessionState } from '../state/run-state.ts';
 import { sceneLoading } from '../state/scene.ts';
 
@@ -75,6 +76,9 @@ export function onPresetBeats(session: Session, listener: () => void): () => voi
 export function roadNow(session: Session): Road {
   const { preset } = store.get(session);
   const { bookmarks } = session.store.getState();
+  // In free play, the user's own scenes describe the run only as far as it is unchanged.
+  const changedAt = freePlayStart(session);
+  if (changedAt !== undefined && bookmarks.length > 0) return roadOf([], bookmarks, changedAt);
   const common = preset === undefined ? -1 : lastCommonFrame(preset.scenario, session.scenario());
   return roadOf(bookmarks, preset?.beats ?? [], common);
 }

@@ -10,10 +10,10 @@ export function WaysOn() {
   const session = useSession();
   const text = useText();
   const frame = useFrame();
-  const { left } = useLesson();
+  const { left, open } = useLesson();
   const calm = useSessionState(({ telling, playing }) => playing && telling.calm);
   if (left !== null) return <Button onClick={() => openLesson(left)}>{text.screen.top.backToLesson}</Button>;
-  if (!calm || suggestion(text, frame, commandsOf(session), session.setup()).act !== undefined) return null;
+  if (open?.kind === 'lessons' || !calm || suggestion(text, frame, commandsOf(session), session.setup()).act !== undefined) return null;
   return (
     <Button kind="strong" data-needs-page="" onClick={() => navigate({ screen: 'learn' })}>
       {text.course.all}

@@ -5,6 +5,7 @@ import { isEnabled, runAction } from '../actions/action.ts';
 import { useActionContext } from '../actions/context.ts';
 import { TIME_ACTIONS } from '../actions/time-actions.ts';
 import { Menu, MenuItem } from '../controls/menu.tsx';
+import { ModeSwitch } from '../free-play/manual-controls.tsx';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { useFirstPageText, useFrame, useSessionState, useShownTime, useText } from '../session-context.tsx';
@@ -26,6 +27,7 @@ export function TimeMenu({ withSpeed }: { readonly withSpeed: boolean }): ReactN
       <hr />
       <StepByKind />
       {withSpeed && <Speed />}
+      <ModeSwitch />
     </Menu>
   );
 }

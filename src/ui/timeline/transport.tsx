@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
+import { ModeSwitch, useIsManual, WaitingMessageButtons } from '../free-play/manual-controls.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { pauseAtHeadline, stepOnce } from '../time/step.ts';
@@ -14,12 +15,15 @@ import styles from './transport.module.css';
 export function Transport(): ReactNode {
   const { screen } = useFirstPageText();
   const isNarrow = useIsNarrow();
+  const isManual = useIsManual();
   return (
-    <section className={styles.transport} aria-label={screen.transport.label} id="transport" data-paper="no">
+    <section className={styles.transport} aria-label={screen.transport.label} id="transport" data-paper="no" data-manual={isManual}>
       <Steps />
+      {isManual && <WaitingMessageButtons />}
       <Scrubber />
       <TimeMenu withSpeed={isNarrow} />
       {!isNarrow && <SpeedMenu />}
+      <ModeSwitch />
     </section>
   );
 }

@@ -22,7 +22,10 @@ function OpenTip({ element }: { readonly element: Element }) {
   const [isGone, setGone] = useState(false);
   // A message moves during playback, and glides to its place after a step.
   const isPlaying = useSessionState(({ playing }) => playing);
-  useAnchored(box, () => element, 'top', isPlaying || element.hasAttribute('data-message'));
+  const { mode } = useText().views;
+  // The cross that drops a waiting message is above it.
+  const isOffered = element.getAttribute('data-status') === 'offered';
+  useAnchored(box, () => element, isOffered ? 'bottom' : 'top', isPlaying || element.hasAttribute('data-message'));
   useEffect(() => {
     const timer = setInterval(() => setGone(!element.isConnected), CHECK_EVERY);
     return () => clearInterval(timer);
@@ -30,7 +33,7 @@ function OpenTip({ element }: { readonly element: Element }) {
   return (
     <div ref={box} className={styles.tip} id="tip" role="tooltip" popover="manual" hidden={tip === undefined || isGone}>
       {tip?.title !== undefined && <strong className={styles.title}>{tip.title}</strong>}
-      {tip?.text}
+      {isOffered ? mode.clickToDeliver : tip?.text}
     </div>
   );
 }

@@ -1,9 +1,9 @@
 /** A cluster of one's own: its size, its timing, its options, its disks and its seed. Opens as a scenario without a past; undo goes back. */
-import type { FormEvent } from 'react';
+import type { FormEvent, ReactNode } from 'react';
 import { useState } from 'react';
 import { encodeLink, presetScenario } from '#scenario';
 import type { ClusterSetup } from '#sim';
-import { NEW_CLUSTER } from '#sim';
+import { hasManualMode, NEW_CLUSTER } from '#sim';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -53,7 +53,7 @@ const AS_ETCD = {
 
 export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSession();
-  const { newCluster: words } = useText();
+  const { newCluster: words, views } = useText();
   const now = useSetup();
   const [seed, setSeed] = useState(anySeed);
   const [chosen, setChosen] = useState<ClusterSetup>(() => ({
@@ -61,6 +61,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     ...Object.fromEntries(ASKED.map((option) => [option, now[option]])),
   }));
   const [isPaper, setPaper] = useState(now.algorithm === 'paper');
+  const [isManual, setManual] = useState(false);
   const [groups, setGroups] = useState(ONE_GROUP);
   const [hasPaperMembership, setPaperMembership] = useState(now.membership === 'paper');
   const withGroups: ClusterSetup = { ...chosen, ...setupOf(groups, chosen.voters) };
@@ -72,8 +73,10 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     const cluster: ClusterSetup = isPaper
       ? paperCluster(chosen)
       : { ...withGroups, ...(offersMembership && hasPaperMembership && { membership: 'paper' }) };
-    const scenario = { version: 1, name: words.name(cluster.voters, cluster.learners), seed, cluster, acts: [] } as const;
-    await session.openLink(await encodeLink({ scenario, step: undefined }, presetScenario));
+    const manual = { after: cluster.voters + cluster.learners, command: { type: 'manual', on: true } } as const;
+    const acts = isManual && hasManualMode(cluster) ? [manual] : [];
+    const scenario = { version: 1, name: words.name(cluster.voters, cluster.learners), seed, cluster, acts } as const;
+    await session.openLink(await encodeLink({ scenario, step: acts.length > 0 ? manual.after + 1 : undefined }, presetScenario));
   };
   return (
     <Dialog title={words.title} onClose={onClose}>
@@ -86,6 +89,9 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           </div>
         )}
         <div className={styles.fields}>
+          {(isPaper || offersMembership) && (
+            <Option label={views.mode.manual} hint={views.mode.manualMeans} value={isManual} onChange={setManual} />
+          )}
           {isPaper ? (
             <PaperFields chosen={chosen} choose={choose} />
           ) : (
@@ -102,12 +108,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
               <GroupFields groups={groups} voters={chosen.voters} choose={(change) => setGroups((before) => ({ ...before, ...change }))} />
             </>
           )}
-          <div className={styles.seed}>
-            <Count label={words.seed} value={seed} high={MOST_SEED} onChange={setSeed} />
-            <Button kind="icon" label={words.another} onClick={() => setSeed(anySeed())}>
-              <Icon name="dice" />
-            </Button>
-          </div>
+          <SeedField seed={seed} onChange={setSeed} />
         </div>
         <div className={styles.ways}>
           <Button onClick={onClose}>{words.cancel}</Button>
@@ -117,6 +118,18 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
         </div>
       </form>
     </Dialog>
+  );
+}
+
+function SeedField({ seed, onChange }: { readonly seed: number; readonly onChange: (seed: number) => void }): ReactNode {
+  const { newCluster: words } = useText();
+  return (
+    <div className={styles.seed}>
+      <Count label={words.seed} value={seed} high={MOST_SEED} onChange={onChange} />
+      <Button kind="icon" label={words.another} onClick={() => onChange(anySeed())}>
+        <Icon name="dice" />
+      </Button>
+    </div>
   );
 }
 

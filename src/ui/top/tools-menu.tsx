@@ -90,6 +90,7 @@ function RunTools(): ReactNode {
   const addNode = async (): Promise<void> => {
     await session.act(ADD_NODE);
     session.select({ type: 'node', node: session.frame(session.store.getState().cursor).nodes.length });
+    openTab('details');
   };
   return (
     <div>

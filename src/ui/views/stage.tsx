@@ -38,7 +38,7 @@ interface ViewsProps {
   /** The space-time diagram, which stands under the ring. */
   readonly diagram?: ReactNode;
   readonly hasDivider?: boolean;
-  /** A phone's sheet has taken the room of the logs. */
+  /** A phone's sheet, or a slide's panel, has taken the room of the logs. */
   readonly hasSheet?: boolean;
 }
 

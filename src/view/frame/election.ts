@@ -11,8 +11,8 @@ export interface Timing {
 }
 
 /** Ticks that its clock has made since its own were counted; a part of one counts too. */
-function ticksSince({ paused, saving, asOf, faults, member }: NodeView, now: VirtualTime, timing: Timing): number {
-  return paused || saving || member?.isAsleep === true ? 0 : Math.max(0, now - asOf) / tickOf(timing, faults);
+function ticksSince({ paused, saving, asOf, faults, member, clockStoppedAt }: NodeView, now: VirtualTime, timing: Timing): number {
+  return paused || saving || member?.isAsleep === true ? 0 : Math.max(0, (clockStoppedAt ?? now) - asOf) / tickOf(timing, faults);
 }
 
 /** The part (0..1) of the timer that is left at `now`: of the heartbeat for a leader, of the election timeout for all others. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { MessageType } from '#raft';
 import { run, settledRun, until } from '#testkit/sim/run';
 import { EN } from '../text/en.ts';
-import { holdsAll, inboxes, messageSentence } from './inbox.ts';
+import { inboxes, messageSentence } from './inbox.ts';
 import { linkSigns, mannerOf } from './link-signs.ts';
 
 test('an inbox has what is on its way to a node: what arrives first stands first, what is held last, what is lost nowhere', () => {
@@ -55,15 +55,6 @@ test('every kind of message of a run with elections, appends, reads and a snapsh
     expect(said.get(type), type).toMatch(/^[A-Z].*\.$/);
   }
   expect([...said].filter(([type, sentence]) => type === sentence)).toEqual([]);
-});
-
-test('all is held only while every way holds', () => {
-  const { world } = settledRun({ voters: 3 });
-  expect(holdsAll(world.head)).toBe(false);
-  world.act({ type: 'hold-all', on: true });
-  expect(holdsAll(world.head)).toBe(true);
-  world.act({ type: 'link', from: 1, to: 2, both: false, hold: false });
-  expect(holdsAll(world.head)).toBe(false);
 });
 
 test('a link has a sign for each way in which it differs', () => {

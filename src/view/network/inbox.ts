@@ -24,12 +24,6 @@ function byArrival(a: Flight, b: Flight): number {
   return waits(a) - waits(b) || (waits(a) === 0 ? a.due - b.due : 0) || a.id - b.id;
 }
 
-/** Does every way of the network hold what is sent? */
-export function holdsAll(frame: Frame): boolean {
-  const { length } = frame.nodes;
-  return length > 1 && frame.links.filter((link) => link.hold).length === length * (length - 1);
-}
-
 /** A message in one sentence. */
 export function messageSentence(message: Message, { network: { says }, handlers }: Catalogue): string {
   const { term, index, logTerm, commit, reject } = message;

@@ -2,7 +2,7 @@
 
 export { groupColumns, groupsFrom, placesOf } from './group-table.ts';
 export type { Inbox } from './inbox.ts';
-export { holdsAll, inboxes, messageSentence } from './inbox.ts';
+export { inboxes, messageSentence } from './inbox.ts';
 export type { Standing } from './leaders.ts';
 export { rivalLeaders } from './leaders.ts';
 export type { FilterFate, FilterScope } from './link-filter.ts';

@@ -16,7 +16,7 @@ export function keepsLeadership(frame: Frame, setup: ClusterSetup, leader: NodeV
     if (!channels.carries(leader, node, 'MsgHeartbeat') || !channels.isLossless(leader, node)) return false;
     const tick = tickOf(setup, node.faults);
     const gap = heartbeat + channels.delay(leader, node);
-    const left = (node.electionTimeout - node.electionElapsed - 1) * tick - (frame.time - node.asOf);
+    const left = (node.electionTimeout - node.electionElapsed - 1) * tick - ((node.clockStoppedAt ?? frame.time) - node.asOf);
     // Twice the gap, so that the result does not change between two heartbeats.
     return 2 * gap <= setup.electionTick * tick && (node.state === 'StateLeader' || left > gap);
   };
@@ -34,7 +34,7 @@ export function keepsLeadership(frame: Frame, setup: ClusterSetup, leader: NodeV
 
 function passesQuorumChecks(frame: Frame, setup: ClusterSetup, leader: NodeView, channels: Channels): boolean {
   const tick = tickOf(setup, leader.faults);
-  const untilCheck = (setup.electionTick - leader.electionElapsed - 1) * tick - (frame.time - leader.asOf);
+  const untilCheck = (setup.electionTick - leader.electionElapsed - 1) * tick - ((leader.clockStoppedAt ?? frame.time) - leader.asOf);
   return hasMajority(leader.conf, (id) => {
     const node = nodeOf(frame.nodes, id);
     if (node === leader) return true;

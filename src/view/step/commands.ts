@@ -2,7 +2,7 @@
 
 import type { ConfChangeSingle, NodeId } from '#raft';
 import { assertNever } from '#raft';
-import type { Command, Frame, MessageId, NetworkCommand } from '#sim';
+import { type Command, type Frame, hasScope, type MessageId, type NetworkCommand } from '#sim';
 import { namedType } from '../frame/looks.ts';
 import { opText } from '../narrate/request.ts';
 import { majorityText } from '../network/partition-text.ts';
@@ -11,6 +11,7 @@ import type { Clauses, Context } from './context.ts';
 import { factOf, isFigure2, say, sentences } from './context.ts';
 import { narrateCampaign } from './elections/campaign.ts';
 import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartReason, restartText } from './faults/commands.ts';
+import { manualClauses } from './manual/topic.ts';
 import { proposalResult } from './replication/proposal.ts';
 import { snapshotRestartText } from './snapshots/paper.ts';
 
@@ -174,7 +175,7 @@ export function commandText(context: Context, command: Command): string {
     case 'report-snapshot':
       return reportText(context, command);
     default:
-      return networkText(context, command);
+      return hasScope(command, 'manual') ? manualClauses(context, command).what : networkText(context, command);
   }
 }
 

@@ -7,6 +7,7 @@ import { type EventKind, type Frame, type FrameNumber, paceOf, Stops } from '#si
 import type { Catalogue } from '../text/catalogue.ts';
 import { type Sentence, sentenceOf, withReferences } from '../text/references.ts';
 import { type RunEvent, runEventOf, sentences } from './context.ts';
+import { manualHint } from './manual/topic.ts';
 import type { Mark } from './mark.ts';
 import type { NarratedRun } from './run.ts';
 import { historyAt } from './run.ts';
@@ -30,7 +31,7 @@ export interface StepSentences {
   readonly reason?: Sentence | undefined;
   /** At a scene, the sentence of its event if that is a key event. */
   readonly event?: Sentence | undefined;
-  /** The time and the events that the step buttons skip on their way here. */
+  /** The time and the events that the step buttons skip on their way here; in manual mode, what the user can do next. */
   readonly skipped?: string | undefined;
 }
 
@@ -84,7 +85,8 @@ function sentencesOf(
   const own = isDetailed ? eventSentences(frame, previous, tagged, true, run.topics) : keyEventSentences(run, frame.number, tagged);
   const named = subject.region === undefined ? own.headline : tagged.events.inRegion(subject.region, own.headline);
   const headline = isStartingPoint(frame) ? text.story.state.start : named;
-  const skipped = isDetailed ? undefined : skippedText(run, frame, text);
+  const hint = scene === undefined ? manualHint(frame, text) : undefined;
+  const skipped = hint ?? (isDetailed ? undefined : skippedText(run, frame, text));
   const optional = (sentence: string | undefined): Sentence | undefined => (sentence ? sentenceOf(sentence) : undefined);
   if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
   const eventText = isDetailed || !scene.note ? sentences({ text }, headline, own.reason) : headline;

@@ -6,6 +6,7 @@ import { ELECTIONS } from './elections/topic.ts';
 import { ETCD_STORE } from './etcd/store.ts';
 import { ETCD_SERVERS } from './etcd/topic.ts';
 import { FAULTS } from './faults/topic.ts';
+import { MANUAL } from './manual/topic.ts';
 import { narrateHandlers } from './programs/trace.ts';
 import { READS } from './reads/topic.ts';
 import { REGIONS, SPLITS } from './regions/topic.ts';
@@ -14,6 +15,7 @@ import { SNAPSHOTS } from './snapshots/topic.ts';
 import type { Topic } from './topic.ts';
 
 export const TOPICS: readonly Topic[] = [
+  MANUAL,
   { narrate: narrateHandlers },
   ETCD_SERVERS,
   REGIONS,

@@ -15,6 +15,7 @@ import { EXPORT_ZH } from './zh/export.ts';
 import { FACTS_ZH } from './zh/facts.ts';
 import { FAULTS_ZH } from './zh/faults.ts';
 import { FILTER_ZH } from './zh/filter.ts';
+import { MANUAL_ZH } from './zh/free-play/manual.ts';
 import { GOTO_ZH } from './zh/goto.ts';
 import { HANDLERS_ZH } from './zh/handlers.ts';
 import { ACTIONS_ZH, KEYS_ZH } from './zh/keys.ts';
@@ -63,6 +64,7 @@ export const ZH: Catalogue = withoutReferences({
   network: NETWORK_ZH,
   signs: SIGNS_ZH,
   views: VIEWS_ZH,
+  manual: MANUAL_ZH,
   reasons: REASONS_ZH,
   breakpoints: BREAKPOINTS_ZH,
   changes: CHANGES_ZH,

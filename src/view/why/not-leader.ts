@@ -64,6 +64,7 @@ function timerCheck(node: NodeView, context: WhyNotContext): Check {
   if (node.state !== 'StateFollower') return check(true, '', leader.timer, leader.timerOut);
   if (node.paused) return check(false, 'paused', leader.timer, leader.frozenTimer);
   if (!node.promotable) return check(false, 'timer', leader.timer, leader.noTimer);
+  if (frame.manual !== undefined) return check(false, 'timer', leader.timer, text.manual.stoppedClock);
   if (node.saving) return check(false, 'disk', leader.timer, leader.savingTimer);
   const tick = tickOf(setup, node.faults);
   const passed = node.electionElapsed * tick + (frame.time - node.asOf) - pausedTime(node, context);

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
 import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
 import { useNarration } from '#ui/kit/stage.tsx';
-import { useText } from '#ui/session-context.tsx';
+import { useSessionState, useText } from '#ui/session-context.tsx';
 import cards from './card.module.css';
 import { type HallScene, useHallScene } from './hall.ts';
 import styles from './present.module.css';
@@ -36,7 +36,14 @@ function keepEquations(text = ''): string {
 
 /** Between stops, the caption describes the step that is shown. */
 function Narration(): ReactNode {
-  return <p className={styles.title}>{useNarration().headline.text}</p>;
+  const { headline, reason, skipped } = useNarration();
+  const isPlaying = useSessionState(({ playing }) => playing);
+  return (
+    <>
+      <p className={styles.title}>{headline.text}</p>
+      {!isPlaying && <p className={styles.sentence}>{[reason?.text, skipped].filter(Boolean).join(' ')}</p>}
+    </>
+  );
 }
 
 function Asked({ question, answers }: HallScene) {

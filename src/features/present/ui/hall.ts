@@ -1,4 +1,4 @@
-/** A lesson that is presented: which stop of it the hall sees, and the ways to the others. The run is the lesson's own, whatever has been done to it. */
+/** A lesson that is presented: which stop of it the hall sees, and the ways to the others. */
 
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
@@ -16,6 +16,7 @@ import {
   stopsOf,
 } from '#scenario';
 import { lastCommonFrame, type Session } from '#session';
+import { continuesFreePlay, freePlayStart, useScript } from '#ui/kit/free-play.ts';
 import {
   type OpenLesson,
   openLesson,
@@ -70,6 +71,8 @@ export function useHall(): string | undefined {
     store.setState({ failure });
     return () => store.setState({ failure: undefined });
   }, [failure]);
+  const shown = store((state) => state.run);
+  useScript(shown?.scenario, async () => shown && returnTo(session, shown, store.getState().at));
   const isFirst = useRef(true);
   useLessonPace();
   useAutoSpeedAtRest(session, run !== undefined);
@@ -80,7 +83,9 @@ export function useHall(): string | undefined {
     let isWanted = true;
     void session
       .idle()
-      .then(() => (isWanted ? openLessonRun(session, run.scenario, restAt(run, at)) : undefined))
+      .then(() =>
+        isWanted && !continuesFreePlay(session, run.of, run.scenario) ? openLessonRun(session, run.scenario, restAt(run, at)) : undefined,
+      )
       .then(() => {
         if (!isWanted) return;
         store.setState({ run, at });
@@ -152,7 +157,8 @@ export function hallScene(session: Session): HallScene | undefined {
     step: shown === COVER ? undefined : run.steps[step],
     isEnd: step >= run.steps.length,
     stop: shown,
-    isAtStop: cursor === restAt(run, shown) && cursor <= lastCommonFrame(run.scenario, session.scenario()),
+    isAtStop:
+      cursor === restAt(run, shown) && freePlayStart(session) === undefined && cursor <= lastCommonFrame(run.scenario, session.scenario()),
     question,
     isAsked,
     answers: question === undefined ? [] : answersOf(question),

@@ -1,7 +1,8 @@
-/** The run for a room: the picture and one sentence, and controls that go when nobody moves. Fetched when somebody presents. */
+/** The run for a room: the picture and one sentence, above a row of controls. Fetched when somebody presents. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
+import { useIsFreePlay } from '#ui/kit/free-play.ts';
 import { focusContent } from '#ui/kit/screens.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, TextSlide } from '#ui/kit/slides.ts';
 import { useText } from '#ui/session-context.tsx';
@@ -11,6 +12,7 @@ import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
 import styles from './present.module.css';
 import { PresenterControls } from './presenter-controls.tsx';
+import { useScenarioScript } from './scenario-script.ts';
 import { SceneWords } from './scene-words.tsx';
 import { BEATS } from './show.ts';
 import { Slide } from './slide.tsx';
@@ -38,6 +40,8 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   const part = place?.deck.parts[place.position];
   const hasRun = part === undefined || part.type === 'lesson';
   const failure = useHall();
+  useScenarioScript(lesson === null && place === undefined);
+  const isFreePlay = useIsFreePlay();
   const show = useShow(lesson === null && place === undefined ? BEATS : STOPS);
   const speaker = useSpeaker(show, place);
   // A slide has no run to step through.
@@ -70,17 +74,11 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
           <Slide />
         </>
       )}
-      {place !== undefined && place.position > 0 && (
-        <p className={styles.footer}>
-          <span>{hasRun ? part?.title : place.deck.title}</span>
-          {present.part(place.position, place.deck.parts.length - 1)}
-        </p>
-      )}
       <Ink key={show.page} on={show.ink} />
       <Laser />
       {(lesson !== null || !hasRun) && <SlideAnnouncer parent={root} slide={`${place?.position} ${lesson?.id} ${failure}`} />}
-      <PresenterControls show={show} hasRun={hasRun} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />
-      {show.qr && (hasVotes || !hasRun ? <CardCode /> : <MomentCode />)}
+      <PresenterControls show={show} hasRun={hasRun} place={place} onSpeaker={speaker.open} blocked={speaker.blocked} />
+      {show.qr && ((hasVotes && !isFreePlay) || !hasRun ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
     </section>
   );
@@ -114,7 +112,7 @@ function useContrast(on: boolean): void {
   }, [on]);
 }
 
-/** Milliseconds without a movement after which controls and pointer go. */
+/** Milliseconds without a movement after which the pointer is hidden. */
 const STILL_AFTER = 2_000;
 
 function useStill(): boolean {

@@ -1,67 +1,114 @@
-/** The buttons of the presentation; each has a key, and each name says which. */
+/** The row under the picture: the commands in words, and the other tools in a menu. Each tool's name gives its key. */
+import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import type { IconName } from '#ui/controls/icon.tsx';
-import { Icon } from '#ui/controls/icon.tsx';
+import { Icon, type IconName } from '#ui/controls/icon.tsx';
+import { Menu, MenuItem } from '#ui/controls/menu.tsx';
+import { BackToSlideButton, RunCommands, useIsFreePlay } from '#ui/kit/free-play.ts';
 import { toggleFullScreen, useFullScreenRefused } from '#ui/kit/screens.ts';
+import type { DeckPlace } from '#ui/kit/slides.ts';
 import { ViewSwitch } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
+import { useHallScene } from './hall.ts';
 import styles from './present.module.css';
 import type { Show } from './use-show.ts';
 
-interface PresenterControlsProps {
+interface ToolsProps {
   readonly show: Show;
   /** False on a slide without a stage. */
   readonly hasRun: boolean;
-  readonly still: boolean;
   readonly onSpeaker: () => void;
+}
+
+interface PresenterControlsProps extends ToolsProps {
+  readonly place: DeckPlace | undefined;
   /** The browser has refused the speaker's window. */
   readonly blocked: boolean;
 }
 
-export function PresenterControls({ show, hasRun, still, onSpeaker, blocked }: PresenterControlsProps) {
+export function PresenterControls({ place, blocked, ...tools }: PresenterControlsProps): ReactNode {
+  const { show, hasRun } = tools;
+  const { present } = useText();
+  const isFreePlay = useIsFreePlay();
+  const scene = useHallScene();
+  const isDeciding = scene?.isAsked === true && scene.isAtStop && scene.question?.decision !== undefined;
+  const isRefused = useFullScreenRefused();
+  const problem = blocked ? present.noPopup : isRefused ? present.noFullScreen : '';
+  return (
+    <div className={styles.bottom}>
+      {isFreePlay ? <BackToSlideButton /> : problem === '' && <PartName place={place} hasRun={hasRun} />}
+      <div className={styles.controls} role="toolbar" aria-label={present.controls}>
+        <p className={styles.hint} role="status">
+          {isFreePlay && !blocked ? '' : problem}
+        </p>
+        {hasRun && !isDeciding && <RunCommands />}
+        <Button kind="icon" label={present.previous} onClick={show.previous}>
+          <Icon name="back" size={22} />
+        </Button>
+        <Button kind="icon" label={present.next} onClick={show.next}>
+          <Icon name="forward" size={22} />
+        </Button>
+        <Menu
+          label={present.more}
+          title={present.more}
+          name="present"
+          align="end"
+          tone="bare"
+          opensUp
+          face={<Icon name="more" size={22} />}
+        >
+          <Tools {...tools} />
+        </Menu>
+      </div>
+    </div>
+  );
+}
+
+function PartName({ place, hasRun }: Pick<PresenterControlsProps, 'place' | 'hasRun'>): ReactNode {
+  const { present } = useText();
+  if (place === undefined || place.position === 0) return null;
+  const { deck, position } = place;
+  return (
+    <p className={styles.footer}>
+      {present.part(position, deck.parts.length - 1)}
+      <span>{hasRun ? deck.parts[position]?.title : deck.title}</span>
+    </p>
+  );
+}
+
+function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
   const { present, screen, views } = useText();
   const playing = useSessionState((state) => state.playing);
-  const hint = useFullScreenRefused() ? present.noFullScreen : present.laser;
   return (
-    <div className={styles.controls} role="toolbar" aria-label={present.controls} data-still={still}>
+    <>
       <Tool icon="start" label={present.first} onClick={show.first} />
-      <Tool icon="back" label={present.previous} onClick={show.previous} />
-      <Tool icon="forward" label={present.next} onClick={show.next} />
-      <Tool disabled={!hasRun} icon="next" label={present.event} onClick={show.event} />
-      <Tool
-        disabled={!hasRun}
-        icon={playing ? 'pause' : 'play'}
-        label={playing ? screen.transport.pause : screen.transport.play}
-        onClick={show.play}
-      />
-      <Tool disabled={!hasRun} icon="undo" label={present.reset} onClick={show.reset} />
-      <Tool icon="ink" label={present.ink} on={show.ink} onClick={() => show.turn('ink')} />
-      <Tool icon="qr" label={present.qr} on={show.qr} onClick={() => show.turn('qr')} />
-      <Tool icon="contrast" label={present.contrast} on={show.contrast} onClick={() => show.turn('contrast')} />
-      <Tool icon="stop" label={present.blank} on={show.dark} onClick={() => show.turn('dark')} />
+      {hasRun && (
+        <>
+          <Tool icon="next" label={present.event} onClick={show.event} />
+          <Tool icon={playing ? 'pause' : 'play'} label={playing ? screen.transport.pause : screen.transport.play} onClick={show.play} />
+          <Tool icon="undo" label={present.reset} onClick={show.reset} />
+          <ViewSwitch withInside={true} />
+        </>
+      )}
+      <hr />
+      <Tool icon="ink" label={present.ink} isOn={show.ink} onClick={() => show.turn('ink')} />
+      <Tool icon="qr" label={present.qr} isOn={show.qr} onClick={() => show.turn('qr')} />
+      <Tool icon="contrast" label={present.contrast} isOn={show.contrast} onClick={() => show.turn('contrast')} />
+      <Tool icon="stop" label={present.blank} isOn={show.dark} onClick={() => show.turn('dark')} />
       <Tool icon="look" label={present.speaker} onClick={onSpeaker} />
-      <Tool icon="close" label={present.leave} onClick={show.leave} />
-      <div className={styles.views}>{hasRun && <ViewSwitch iconsOnly={true} />}</div>
       <Tool icon="present" label={views.fullScreen} onClick={toggleFullScreen} />
-      <p className={styles.hint} role="status">
-        {blocked ? present.noPopup : hint}
-      </p>
-    </div>
+      <Tool icon="close" label={present.leave} onClick={show.leave} />
+      <p className={styles.hint}>{present.laser}</p>
+    </>
   );
 }
 
 interface ToolProps {
   readonly icon: IconName;
   readonly label: string;
-  readonly disabled?: boolean;
-  readonly on?: boolean;
+  readonly isOn?: boolean;
   readonly onClick: () => void;
 }
 
-function Tool({ icon, label, on, disabled, onClick }: ToolProps) {
-  return (
-    <Button kind="icon" label={label} aria-pressed={on} disabled={disabled} onClick={onClick}>
-      <Icon name={icon} size={24} />
-    </Button>
-  );
+function Tool({ icon, label, isOn, onClick }: ToolProps): ReactNode {
+  return <MenuItem icon={<Icon name={icon} size={20} />} title={label} aria-pressed={isOn} onClick={onClick} />;
 }

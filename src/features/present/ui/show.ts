@@ -2,7 +2,7 @@
 import type { LinkContent } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { beatsKnown, roadNow } from '#ui/kit/run.ts';
+import { beatsKnown, roadNow, stepOnce } from '#ui/kit/run.ts';
 import type { Beat } from '#view/time';
 import { beatAt } from '#view/time';
 
@@ -51,6 +51,7 @@ async function next(session: Session): Promise<void> {
   const { beats, until } = roadNow(session);
   const scene = beats.find(({ frame }) => frame > session.store.getState().cursor);
   if (scene !== undefined) await runToScene(session, scene.frame);
+  else if (session.frame(session.store.getState().cursor).manual !== undefined) await stepOnce(session, 1);
   else if (until < Number.MAX_SAFE_INTEGER) await session.stepToKeyEvent(1);
 }
 

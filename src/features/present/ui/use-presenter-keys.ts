@@ -28,6 +28,8 @@ const REMOTE_KEYS: ReadonlySet<string> = new Set(['PageDown', 'PageUp', 'F5', 'E
 
 function leavesToControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
+  // An open menu has its own keys, and closes with Escape.
+  if (target.closest('[popover]:not([role="toolbar"])') !== null) return key !== 'PageDown' && key !== 'PageUp';
   // In the etcd terminal the presenter types. The keys of a remote still turn the scenes.
   if (target.closest('textarea, input:not([type]), input[type="text"], input[type="search"]') !== null) return !REMOTE_KEYS.has(key);
   return key === ' ' && target.closest('button') !== null;

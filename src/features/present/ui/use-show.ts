@@ -1,10 +1,12 @@
 /** The presentation's own state and what can be done in it; each act is one function, for keys, buttons and the speaker's window. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Session } from '#session';
+import { backToSlide, freePlayStart } from '#ui/kit/free-play.ts';
 import { walkInside } from '#ui/kit/ring.ts';
 import { currentRun, pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
 import { stopPresenting } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { closeSidePanel, sidePanel } from '#ui/tabs.ts';
 import type { Road } from './show.ts';
 
 /** Milliseconds between two changes of the whole screen, at least: fewer than three a second. What is wished sooner waits, and is not lost. */
@@ -59,14 +61,29 @@ export function useShow(road: Road): Show {
       calmly(async () => {
         setOver((now) => ({ ...now, ...NOTHING }));
         await move();
+        if (freePlayStart(session) === undefined) closeSidePanel();
         setPage((old) => old + 1);
       });
+    const unlessFree = (scripted: () => Promise<void>, free: () => Promise<void>) =>
+      toBeat(async () => {
+        await session.idle();
+        await (freePlayStart(session) === undefined ? scripted() : free());
+      });
     return {
-      next: toBeat(() => road.next(session)),
-      previous: toBeat(() => road.previous(session)),
+      next: unlessFree(
+        () => road.next(session),
+        () => stepOnce(session, 1),
+      ),
+      previous: unlessFree(
+        () => road.previous(session),
+        () => stepOnce(session, -1),
+      ),
       first: toBeat(() => road.first(session)),
       last: toBeat(() => road.last(session)),
-      reset: toBeat(() => road.reset(session, beat.current)),
+      reset: unlessFree(
+        () => road.reset(session, beat.current),
+        () => backToSlide(session),
+      ),
       event: () => {
         if (!walkInside(session, 1)) void stepOnce(session, 1);
       },
@@ -85,6 +102,8 @@ export function useShow(road: Road): Show {
   }, [session, road, beat]);
   const leave = () => {
     if (over.dark || over.ink || over.qr) setOver((now) => ({ ...now, ...NOTHING }));
+    else if (sidePanel().isOpened) closeSidePanel();
+    else if (document.querySelector('[data-part="actions"]') !== null) session.select(null);
     else stopPresenting();
   };
   return { ...over, page, ...acts, leave };
@@ -95,7 +114,7 @@ function useBeatStart(session: Session, page: number) {
   const start = useRef(currentRun(session));
   // biome-ignore lint/correctness/useExhaustiveDependencies: anew at every beat.
   useEffect(() => {
-    start.current = currentRun(session);
+    if (freePlayStart(session) === undefined) start.current = currentRun(session);
   }, [session, page]);
   return start;
 }

@@ -5,6 +5,7 @@ import type { Flight } from '#sim';
 import { messageKind, messageLabel, messageShape, namedType } from '#view/frame';
 import type { MessageContent, QueuePlace, Trip } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
+import { DropCross } from './drop-cross.tsx';
 import styles from './flight-mark.module.css';
 import { Card, Sign } from './message-body.tsx';
 import type { Register } from './use-traffic.ts';
@@ -38,6 +39,8 @@ interface FlightMarkProps extends TrailProps, QueuePlace, Pick<Trip, 'label' | '
   readonly cause: Cause;
   /** It is no longer in flight, and is drawn only while it moves out of the picture. */
   readonly arrived: boolean;
+  /** It waits in manual mode, and the user may drop it. */
+  readonly canDrop: boolean;
   readonly onSelect: (id: number) => void;
 }
 
@@ -59,7 +62,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       data-kind={messageKind(message.type)}
       data-shape={body.shape}
       data-reject={message.reject}
-      data-status={status}
+      data-status={props.canDrop ? 'offered' : status}
       data-arrived={arrived}
       data-selected={selected}
       data-lit={props.lit}
@@ -88,6 +91,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
           <Card {...body} card={short} />
         </g>
       )}
+      {props.canDrop && <DropCross id={flight.id} label={label} short={short} />}
     </g>
   );
 });

@@ -7,6 +7,7 @@ import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, queuePlace } f
 import { useSession, useSessionState } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useCauses } from './causes.ts';
+import { canChooseMessage } from './choose-message.ts';
 import { FlightMark, Trail } from './flight-mark.tsx';
 import { degreesOf } from './flight-shape.ts';
 import { useContents } from './use-content.ts';
@@ -63,6 +64,7 @@ export function Flights({ frame, withMessages, walls, layout, space, onSelect, c
             selected={isSelected}
             lit={!hasArrived && lit.messages.has(flight.id)}
             cause={hasArrived ? 'none' : causeOf(flight.sentIn)}
+            canDrop={!playing && canChooseMessage(session, 'drop', flight.id)}
             arrived={hasArrived}
           />
         ))}

@@ -15,11 +15,11 @@ interface Contents {
 }
 
 /** Returns the contents of a frame's messages. Heartbeats are labelled on request, and at a paused step that sends them or has nothing else. */
-export function useContents({ flights, number }: Frame): Contents {
+export function useContents({ flights, number, manual }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
   const [showsHeartbeats] = useHeartbeats();
-  const labelsHeartbeats = pointsAt(useStep().scene, 'messages') || showsHeartbeats;
+  const labelsHeartbeats = pointsAt(useStep().scene, 'messages') || showsHeartbeats || manual !== undefined;
   const playing = useSessionState((state) => state.playing);
   const { hidden } = useLesson();
   const contentOf = useMemo(() => {

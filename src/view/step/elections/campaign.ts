@@ -51,7 +51,7 @@ function candidacyText({ frame, id, t }: Context): string | undefined {
 
 function timeoutReason({ frame, previous, before, after, t }: Context): string | undefined {
   if (frame.event.type !== 'timer' || before === undefined) return undefined;
-  const elapsed = Math.round((frame.time - before.asOf) / 1_000);
+  const elapsed = Math.round(((after?.clockStoppedAt ?? frame.time) - before.asOf) / 1_000);
   const waited =
     before.electionElapsed > 0
       ? Math.max(elapsed, Math.round((before.electionTimeout * before.faults.tickPerMille) / TICK_PER_MILLE.asSetUp))

@@ -55,6 +55,8 @@ export const CHANGES_EN = {
       ? filtered(link, `Links to ${ref.node(link.to)}`, '', nameOf)
       : filtered(link, `Link ${link.from} ${link.both ? '⇄' : '→'} ${link.to}`, 's', nameOf),
   'filter-all': (filter: Of<'filter-all'>, _: Message | undefined, nameOf: MessageNamer) => filtered(filter, 'All links', '', nameOf),
+  manual: ({ on }: Of<'manual'>) => (on ? 'Messages and timers now wait for you' : 'Messages and timers continue'),
+  'drop-all': () => 'All waiting messages are dropped',
   'hold-all': ({ on }: Of<'hold-all'>) => (on ? 'From now on every message is held' : 'All held messages are released'),
   drop: (_: Of<'drop'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is dropped`,
   hold: (_: Of<'hold'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is held`,

@@ -358,6 +358,8 @@ export const EVENTS_EN = {
     'same-node': 'Nothing happens: a node has no link to itself.',
     'disk-is-lost': 'Nothing happens: its disk is lost, so it can rejoin only as a new member.',
     limit: 'Nothing happens: a limit is reached.',
+    'not-manual': 'Nothing happens: this command needs manual mode.',
+    'no-manual-mode': 'Nothing happens: etcd servers and regions have no manual mode.',
     'not-in-figure-2': 'Nothing happens: this cluster’s program has no such operation.',
     'not-inside': 'Nothing happens: the key is not inside this region.',
   } satisfies Record<CommandNote, string>,

@@ -89,6 +89,7 @@ const TROUBLES = {
   answers: (count: string) =>
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
+  'no-manual-mode': (command: string) => `“${command}” belongs to manual mode, which etcd servers and regions do not have.`,
   'not-in-paper': (command: string) =>
     command === 'snapshot'
       ? 'With “algorithm: paper”, “snapshot” needs the cluster option “snapshots: on”.'

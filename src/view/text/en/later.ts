@@ -13,6 +13,7 @@ import { EXPORT_EN } from './export.ts';
 import { FACTS_EN } from './facts.ts';
 import { FAULTS_EN } from './faults.ts';
 import { FILTER_EN } from './filter.ts';
+import { MANUAL_EN } from './free-play/manual.ts';
 import { GOTO_EN } from './goto.ts';
 import { HANDLERS_EN } from './handlers.ts';
 import { ACTIONS_EN, KEYS_EN } from './keys.ts';
@@ -43,6 +44,7 @@ export const EN_LATER = withoutReferences({
   diskFiles: DISK_FILES_EN,
   events: EVENTS_EN,
   exports: EXPORT_EN,
+  manual: MANUAL_EN,
   reasons: REASONS_EN,
   facts: FACTS_EN,
   goto: GOTO_EN,

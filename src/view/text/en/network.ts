@@ -104,6 +104,7 @@ export const NETWORK_EN = {
 
   /** Menus on the stage. */
   menu: {
+    short: { timeout: 'Time out', heartbeat: 'Heartbeat', deliver: 'Deliver', cut: 'Cut', details: 'Details', more: 'More' },
     write: 'Write to this node',
     node: (id: NodeId) => `Node ${id}`,
     link: (a: NodeId, b: NodeId) => `Link ${a} – ${b}`,
@@ -135,8 +136,6 @@ export const NETWORK_EN = {
 
   /** An inbox for each node. */
   inbox: {
-    holdAll: 'Hold all messages',
-    holdAllHint: 'New messages wait until you deliver or release them.',
     of: (id: NodeId, count: number) => `Node ${id}: ${count === 0 ? 'nothing in flight' : count === 1 ? '1 message' : `${count} messages`}`,
     empty: 'No messages in flight.',
     list: (id: NodeId) => `Messages to node ${id}`,

@@ -2,6 +2,8 @@
 export const PRESENT_EN = {
   label: 'Presentation',
   controls: 'Presenter controls',
+  more: 'More tools',
+  backToSlide: 'Back to the slide',
   leave: 'Exit (Esc)',
   next: 'Next scene (→, Page down)',
   previous: 'Previous scene (←, Page up)',

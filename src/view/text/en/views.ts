@@ -16,6 +16,16 @@ export const VIEWS_EN = {
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
   cluster: 'Cluster',
   divider: { label: 'The ring’s share of the stage', hint: 'Drag to resize the ring and the logs. A double click or Enter resets them' },
+  mode: {
+    label: 'Who chooses the next event',
+    timed: 'Timed',
+    manual: 'Manual',
+    timedMeans: 'Messages arrive and timers fire by themselves',
+    manualMeans: 'Messages and timers wait for you',
+    deliverAll: 'Deliver all',
+    dropAll: 'Drop all',
+    clickToDeliver: 'Click to deliver',
+  },
   showDisk: 'Show the disk',
   lookInside: 'Look inside',
   logs: {

@@ -293,6 +293,8 @@ const ACTS = {
     'same-node': '操作无效：节点没有通向自己的链路。',
     'disk-is-lost': '操作无效：它的磁盘已丢失，只能作为新成员重新加入。',
     limit: '操作无效：已达上限。',
+    'not-manual': '没有任何效果：此命令需要手动模式。',
+    'no-manual-mode': '没有任何效果：etcd 服务器和 Region 没有手动模式。',
     'not-in-figure-2': '没有任何效果：此集群运行的程序没有这种操作。',
     'not-inside': '操作无效：该键不在此 Region 的范围内。',
   },

@@ -90,6 +90,7 @@ const TROUBLES: Exports['trouble'] = {
   answers: (count) =>
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
+  'no-manual-mode': (command) => `“${command}”属于手动模式，而 etcd 服务器和 Region 没有手动模式。`,
   'not-in-paper': (command) =>
     command === 'snapshot'
       ? '使用“algorithm: paper”时，“snapshot”需要集群选项“snapshots: on”。'

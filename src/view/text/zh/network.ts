@@ -13,8 +13,6 @@ const GROUP_NAMES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const groupName = (place: number): string => GROUP_NAMES[place] ?? `${place + 1}`;
 
 const INBOX: Words<typeof NETWORK_EN>['inbox'] = {
-  holdAll: '拦截所有消息',
-  holdAllHint: '新消息将被拦截，直到手动投递或放行。',
   of: (id, count) => `节点 ${id}：${count === 0 ? '没有传输中的消息' : `${count} 条消息`}`,
   empty: '没有传输中的消息。',
   list: (id) => `发往节点 ${id} 的消息`,
@@ -144,6 +142,7 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
   },
 
   menu: {
+    short: { timeout: '超时', heartbeat: '心跳', deliver: '投递', cut: '切断', details: '详情', more: '更多' },
     write: '向此节点写入',
     node: (id) => `节点 ${id}`,
     link: (a, b) => `链路 ${a} – ${b}`,

@@ -6,6 +6,8 @@ import type { PRESENT_EN } from '../en/present.ts';
 export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
   label: '演示',
   controls: '演示控制',
+  more: '更多工具',
+  backToSlide: '返回幻灯片',
   leave: '退出（Esc）',
   next: '下一场景（→，Page down）',
   previous: '上一场景（←，Page up）',

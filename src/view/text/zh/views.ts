@@ -16,6 +16,16 @@ export const VIEWS_ZH: Catalogue['views'] = {
   commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
   cluster: '集群',
   divider: { label: '节点环占舞台的比例', hint: '拖动以调整节点环和日志的大小；双击或按 Enter 复原' },
+  mode: {
+    label: '由谁选择下一个事件',
+    timed: '计时',
+    manual: '手动',
+    timedMeans: '消息自行到达，计时器自行触发',
+    manualMeans: '消息和计时器等待你的操作',
+    deliverAll: '全部投递',
+    dropAll: '全部丢弃',
+    clickToDeliver: '点击以投递',
+  },
   showDisk: '查看磁盘',
   lookInside: '查看内部',
   logs: {

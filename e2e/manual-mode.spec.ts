@@ -1,0 +1,194 @@
+/** Staging an answer by hand: manual mode, the actions on the picture, and free play on a slide. */
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
+
+/** A user who counts inputs. `way` is `click` or `tap`. */
+function userOf(page, way = 'click') {
+  const cluster = new ClusterPage(page);
+  const input = async (locator) => {
+    user.inputs += 1;
+    await locator[way]();
+  };
+  const command = async (locator) => {
+    const before = await cluster.hash();
+    await input(locator);
+    await expect(cluster.root).not.toHaveAttribute('data-hash', before);
+    await cluster.settled();
+  };
+  const message = (from, to) =>
+    page
+      .locator('[data-status="offered"]')
+      .and(page.getByLabel(new RegExp(`from node ${from} to node ${to}`)))
+      .last();
+  const user = {
+    cluster,
+    inputs: 0,
+    press: (name) => command(cluster.button(new RegExp(`^${name}`))),
+    async node(id, action) {
+      await input(cluster.node(id).locator('> g[data-role]').first());
+      await command(cluster.button(`${action}: Node ${id}`));
+    },
+    deliver: (from, to) => command(message(from, to).locator('> g:visible').first()),
+    drop: (from, to) => command(message(from, to).locator('[data-drops]')),
+  };
+  return user;
+}
+
+const cellsAt = (page, index) => page.locator(`[data-part="logs"] [data-state][data-index="${index}"]`);
+const narration = (page) => page.getByRole('region', { name: 'What just happened' });
+
+async function expectSameInFreshProfile(page, browser) {
+  const cluster = new ClusterPage(page);
+  await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}\\b`));
+  const other = await browser.newPage({ serviceWorkers: 'block' });
+  await other.goto(page.url());
+  await expect(new ClusterPage(other).root).toHaveAttribute('data-hash', await cluster.hash());
+  await other.close();
+}
+
+/** Opens a cluster with a leader, and switches to Manual. Returns the leader and its followers. */
+async function openManual(user, parameters = '') {
+  await user.cluster.open(`#calm-election?step=60${parameters}`, 'learn');
+  await user.press('Manual');
+  user.inputs = 0;
+  const leader = await user.cluster.leaderId();
+  return [leader, ...[1, 2, 3, 4, 5].filter((id) => id !== leader)];
+}
+
+test('in Present, an entry reaches one follower before the leader crashes', { tag: '@default' }, async ({ page, browser }) => {
+  const user = userOf(page);
+  const [leader, follower] = await openManual(user, '&screen=present');
+  await user.press('Write');
+  await user.deliver(leader, follower);
+  await expect(narration(page)).toContainText(`Node ${follower} appends`);
+  await user.press('Drop all');
+  await user.node(leader, 'Crash');
+  await expect(cellsAt(page, 2)).toHaveCount(2);
+  expect(user.inputs).toBeLessThanOrEqual(6);
+  await expectSameInFreshProfile(page, browser);
+});
+
+test('the leader crashes, and the vote splits', async ({ page, browser }) => {
+  const user = userOf(page);
+  const [leader, a, b, c, d] = await openManual(user);
+  await user.node(leader, 'Crash');
+  await user.node(a, 'Time out');
+  await user.node(d, 'Time out');
+  await user.deliver(a, b);
+  await user.deliver(d, c);
+  await user.press('Deliver all');
+  await expect(user.cluster.button(/^Node \d, candidate, term 2/)).toHaveCount(2);
+  await expect(user.cluster.button(/^Deliver all/)).toBeDisabled();
+  expect(user.inputs).toBeLessThanOrEqual(10);
+  await expectSameInFreshProfile(page, browser);
+});
+
+test('Figure 8 is staged from a new cluster', async ({ page, browser }) => {
+  const user = userOf(page);
+  await user.cluster.open('#you-are-the-network', 'learn');
+  await page.keyboard.press('a');
+  await user.cluster.button(/^New cluster/).click();
+  await page.getByRole('checkbox', { name: /^Manual/ }).check();
+  await page.getByRole('spinbutton', { name: 'Seed' }).fill('8');
+  await user.press('Create');
+  const story = [
+    '1 Time out, Deliver all, Write a, Deliver all, Write a, 1>2, Drop all',
+    '1 Crash, 5 Time out, Deliver all, Write a, Drop all',
+    '5 Crash, 1 Restart, 1 Time out, 1 Time out, 1>2, 2>1, 1>3, 3>1, 1>3, 3>1, 1>3, Drop all',
+    '1 Crash, 5 Restart, 5 Time out, 5 Time out, Deliver all',
+  ];
+  const copies = [];
+  for (const part of story) {
+    for (const step of part.split(', ')) {
+      if (step[1] === '>') await user.deliver(step[0], step[2]);
+      else if (step[1] === ' ') await user.node(step[0], step.slice(2));
+      else await user.press(step);
+    }
+    copies.push(await cellsAt(page, 2).filter({ hasText: 'x=8' }).count());
+  }
+  expect(copies).toEqual([2, 2, 3, 1]);
+  expect(user.inputs).toBeLessThanOrEqual(45);
+  await expectSameInFreshProfile(page, browser);
+});
+
+test('by keyboard, the arrow delivers the oldest message', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  const leader = await cluster.leaderId();
+  const [a, , , d] = [1, 2, 3, 4, 5].filter((id) => id !== leader);
+  for (const key of `Shift+M Shift+L ${leader} k ${a} t ${d} t ArrowRight Shift+J e Shift+E`.split(' ')) {
+    await page.keyboard.press(key);
+    await cluster.settled();
+  }
+  await expect(cluster.button(/^Node \d, candidate, term 2/)).toHaveCount(2);
+  await expect(cluster.button(/^Deliver all/)).toBeDisabled();
+});
+
+test.describe('by touch', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+
+  test('a tap delivers a message, and its cross drops it', async ({ page }) => {
+    const user = userOf(page, 'tap');
+    await user.cluster.open('#you-are-the-network', 'learn');
+    await user.node(1, 'Time out');
+    await user.press('Deliver all');
+    await user.press('Write a');
+    await user.drop(1, 3);
+    await expect(user.cluster.button('Deliver all 3')).toBeVisible();
+    await user.deliver(1, 2);
+    await user.press('Drop all');
+    await user.node(1, 'Crash');
+    await expect(cellsAt(page, 1)).toHaveCount(2);
+  });
+});
+
+test('in Timed, Deliver shows what the receiver did', async ({ page }) => {
+  const user = userOf(page);
+  await user.cluster.open('#calm-election?step=7', 'learn');
+  await page.keyboard.press('j');
+  await user.press('Deliver: ');
+  await expect(narration(page)).toContainText(/Node \d (votes for|grants)/);
+});
+
+test.describe('a changed slide', () => {
+  const crashed = (page) => page.locator('[data-mark="node"][data-node="2"][data-role="down"]');
+
+  async function change(page, address) {
+    const user = userOf(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`./${address}`);
+    await expect(page.locator(address.startsWith('#?') ? '[data-stop]' : '[data-narrates]')).toBeVisible();
+    await user.cluster.settled();
+    const slide = await user.cluster.hash();
+    await user.node(2, 'Crash');
+    await expect(user.cluster.button('Back to the slide')).toBeVisible();
+    return { cluster: user.cluster, slide };
+  }
+
+  const LECTURE = '#?screen=present&from=lecture&unit=elections&item=7';
+  for (const address of [LECTURE, '#log-replication?screen=present', '#?lesson=lessons/04-log']) {
+    test(`continues with →, and returns with ←: ${address}`, async ({ page }) => {
+      const { cluster, slide } = await change(page, address);
+      const changed = await cluster.hash();
+      await page.keyboard.press('ArrowRight');
+      await expect(cluster.root).not.toHaveAttribute('data-hash', changed);
+      await expect(crashed(page)).toBeVisible();
+      await expect(page.locator('[data-part="logs"]')).toBeVisible();
+      await page.keyboard.press('ArrowLeft');
+      await expect(cluster.root).toHaveAttribute('data-hash', changed);
+      await page.keyboard.press('ArrowLeft');
+      await expect(cluster.button('Back to the slide')).toBeHidden();
+      await expect(cluster.root).toHaveAttribute('data-hash', slide);
+    });
+  }
+
+  test('survives leaving Present and a reload', async ({ page }) => {
+    const { cluster, slide } = await change(page, LECTURE);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('#transport')).toBeVisible();
+    await page.reload();
+    await expect(crashed(page)).toBeVisible();
+    await cluster.button('Back to the slide').click();
+    await expect(cluster.root).toHaveAttribute('data-hash', slide);
+  });
+});

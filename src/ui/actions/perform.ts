@@ -1,0 +1,19 @@
+/** Gives a user's command so that its result is seen. */
+import type { Session } from '#session';
+import { type Command, type Frame, nodeOf } from '#sim';
+
+/** After Deliver, a paused page goes on to what the receiver did. In manual mode the session does that for every command. */
+export async function perform(session: Session, command: Command): Promise<void> {
+  await session.act(command);
+  const { cursor, playing } = session.store.getState();
+  const { event, flights, nodes, manual } = session.frame(cursor);
+  if (command.type !== 'deliver' || event.type !== 'command' || manual !== undefined || playing) return;
+  const flight = flights.find(({ id, status }) => id === command.message && status === 'flying');
+  const receiver = flight && nodeOf(nodes, flight.message.to);
+  if (receiver?.health !== 'up' || receiver.paused) return;
+  const isHandled = (frame: Frame): boolean =>
+    !frame.flights.some(({ id }) => id === command.message) &&
+    session.keyEvents().at(frame.number)?.node === receiver.id &&
+    session.keyEvents().last() === frame.number;
+  await session.runUntil({ name: 'delivery', happens: (_previous, frame) => isHandled(frame) });
+}

@@ -1,0 +1,47 @@
+/** The controls of manual mode, for the time row and for Present. */
+import type { ReactNode } from 'react';
+import { deliverableFlights } from '#sim';
+import { ActionButton } from '../actions/buttons.tsx';
+import { NETWORK_ACTIONS } from '../actions/network-actions.ts';
+import { Segmented } from '../controls/segmented.tsx';
+import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
+
+export function useIsManual(): boolean {
+  const session = useSession();
+  return useSessionState(({ cursor }) => session.frame(cursor).manual !== undefined);
+}
+
+/** Is absent where the mode cannot be changed. */
+export function ModeSwitch(): ReactNode {
+  const session = useSession();
+  const { mode } = useFirstPageText().views;
+  const isManual = useIsManual();
+  const command = { type: 'manual', on: !isManual } as const;
+  if (!useCanGive()(command)) return null;
+  return (
+    <Segmented
+      label={mode.label}
+      data-part="mode"
+      segments={[
+        { value: 'timed', content: mode.timed, title: mode.timedMeans },
+        { value: 'manual', content: mode.manual, title: mode.manualMeans },
+      ]}
+      chosen={isManual ? 'manual' : 'timed'}
+      onChoose={(value) => (value === 'manual') !== isManual && void session.act(command)}
+    />
+  );
+}
+
+export function WaitingMessageButtons(): ReactNode {
+  const { mode } = useFirstPageText().views;
+  const count = deliverableFlights(useFrame()).length;
+  return (
+    <>
+      <ActionButton kind="strong" action={NETWORK_ACTIONS.deliverAll} style={{ minWidth: 'min(8.4em, 25vw)' }}>
+        {mode.deliverAll} {count > 0 && count}
+      </ActionButton>
+      <ActionButton action={NETWORK_ACTIONS.dropAll}>{mode.dropAll}</ActionButton>
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+/** The commands in Present's row. None starts playback: the presenter continues with →. */
+import type { ReactNode } from 'react';
+import { ActionButton } from '../actions/buttons.tsx';
+import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
+import { Button } from '../controls/button.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { useIsFreePlay } from '../state/free-play.ts';
+import { PartitionMenu } from '../views/partition-menu.tsx';
+import { ModeSwitch, useIsManual, WaitingMessageButtons } from './manual-controls.tsx';
+
+export function RunCommands(): ReactNode {
+  const session = useSession();
+  const { views, screen } = useText();
+  const isManual = useIsManual();
+  const canHeal = useFrame().links.some(({ cut }) => cut);
+  // Outside free play, undo would open the run of an earlier slide.
+  const isFreePlay = useIsFreePlay();
+  const canUndo = useSessionState((state) => state.canUndo) && isFreePlay;
+  return (
+    <>
+      {isManual && <WaitingMessageButtons />}
+      <ActionButton action={STAGE_ACTIONS.write}>{views.shortActs.write}</ActionButton>
+      <ActionButton action={STAGE_ACTIONS.read}>{views.shortActs.read}</ActionButton>
+      <div data-part="network">
+        {canHeal ? <ActionButton action={STAGE_ACTIONS.heal}>{views.shortActs.heal}</ActionButton> : <PartitionMenu />}
+      </div>
+      <Button disabled={!canUndo} onClick={() => void session.undo()}>
+        {screen.transport.undo}
+      </Button>
+      <ModeSwitch />
+    </>
+  );
+}

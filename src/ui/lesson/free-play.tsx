@@ -1,0 +1,26 @@
+/** Takes the place of a lesson's text while its run is changed: the narration, the way back, and the time row. */
+import { type ReactNode, useEffect } from 'react';
+import { BackToSlideButton } from '../free-play/back-button.tsx';
+import { useSession } from '../session-context.tsx';
+import { WithRing } from '../stage/with-ring.tsx';
+import { Strip } from '../story/strip.tsx';
+import { Transport } from '../timeline/transport.tsx';
+import styles from './lesson.module.css';
+
+export function FreePlay(): ReactNode {
+  const session = useSession();
+  useEffect(() => {
+    session.pause();
+    session.setPlay({ byMeaning: true });
+    return () => session.setPlay({ byMeaning: false });
+  }, [session]);
+  return (
+    <div className={styles.freePlay}>
+      <WithRing>
+        <Strip isDetailed={false} />
+      </WithRing>
+      <BackToSlideButton />
+      <Transport />
+    </div>
+  );
+}

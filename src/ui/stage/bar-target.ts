@@ -1,0 +1,20 @@
+/** Decides whether a selection gets a bar of actions on the ring. */
+import { isClusterView } from '#scenario';
+import type { Session } from '#session';
+import { currentView } from '../current-view.ts';
+import type { StageObject } from '../network/stage-menu.tsx';
+import { isPresenting } from '../state/presenting.ts';
+
+/** Returns the selection with its element on the ring, if it gets a bar of actions. Any other selection opens the inspector. */
+export function barTargetOf(session: Session): { readonly on: StageObject; readonly origin: SVGElement } | undefined {
+  const { selection: on, access } = session.store.getState();
+  if (on?.type !== 'node' && on?.type !== 'message' && on?.type !== 'link') return undefined;
+  if (access !== 'write' || !(isPresenting() || isClusterView(currentView(session).name))) return undefined;
+  const origin = document.querySelector<SVGElement>(`[data-commands="true"] [data-part="ring"] ${selectorOf(on)}`);
+  return origin === null ? undefined : { on, origin };
+}
+
+function selectorOf(on: StageObject): string {
+  if (on.type === 'node') return `[data-mark="node"][data-node="${on.node}"]`;
+  return on.type === 'message' ? `[data-message="${on.message}"]` : `[data-link="${Math.min(on.from, on.to)}-${Math.max(on.from, on.to)}"]`;
+}
