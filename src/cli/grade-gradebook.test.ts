@@ -9,14 +9,17 @@ const change = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe'
 const ASSIGNMENT = { ...SAMPLE, items: [change, change, change] };
 const sheet = await sheetOf(ASSIGNMENT);
 
-function resultOf(student, score) {
+function resultOf(student, score, name = '=1+1') {
   const answers = Object.fromEntries([1, 2, 3].map((item) => [`${item}.1`, item <= score ? 'unsafe' : 'harmless']));
-  return { ...emptyResult(sheet, student, '=1+1'), answers };
+  return { ...emptyResult(sheet, student, name), answers };
 }
 
-/** `results`: the typed id and the score, by file name. `written` has one character for each byte. */
+/** `results`: the typed id, the score and the typed name, by file name. `written` has one character for each byte. */
 async function fill(list, results, ...options) {
-  const files = Object.entries(results).map(([name, [student, score]]) => [`in/${name}`, writeDocument(resultOf(student, score))]);
+  const files = Object.entries(results).map(([name, [student, score, typed = '']]) => [
+    `in/${name}`,
+    writeDocument(resultOf(student, score, typed)),
+  ]);
   const bytes = typeof list === 'string' ? Buffer.from(list, 'latin1') : list;
   const folder = folderWith({ 'a.json': writeDocument(ASSIGNMENT), 'in/list.csv': bytes, ...Object.fromEntries(files) });
   const [out, ...paths] = ['out.csv', 'in/list.csv', 'a.json', 'in'].map((name) => join(folder, name));
@@ -58,7 +61,23 @@ test.each(['0', '0.00'])('an existing grade of %s is kept and listed', async (ze
 test('a file name and a typed id of different students list both, and fill neither cell', async () => {
   const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { '008.json': ['007', 2], 'r.json': ['009', 1] });
   expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
-  expect(out).toMatch(/To check.*suggests Bob \(008\), but the typed id belongs to Ada \(007\)/s);
+  expect(out).toMatch(/To check.*suggests Bob \(008\)\. The typed id 007 belongs to Ada \(007\)/s);
+});
+
+test.each([
+  ['007-result-Week-3.json', 'Bob'],
+  ['007-result-Week-3 - Bob.json', ''],
+])('a classmate’s id in %s with the typed name %j fills neither cell', async (file, name) => {
+  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { [file]: ['007', 2, name], 'r.json': ['009', 1] });
+  expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
+  expect(out).toMatch(/To check.*suggests Bob \(008\)\. The typed id 007 belongs to Ada \(007\)/s);
+});
+
+test('a name that is not in the list is shown, and confirms nothing', async () => {
+  const results = { '007-result-Week-3.json': ['007', 2, 'Bobby'], '009-result-Week-3.json': ['009', 1, 'cy doe'] };
+  const { out } = await fill('id,name\n007,Ada\n009,"Doe, Cy"\n', results);
+  expect(out).toMatch(/Ada, who typed “Bobby”\n.*Doe, Cy\n/);
+  expect(out).toContain('1 score rests on a typed id alone.');
 });
 
 const moodle = (grades, text = '') =>

@@ -1,7 +1,15 @@
 /** The output of `flotilla grade`: the report and its JSON form. */
 import type { ClassList, FilledList, Gradebook, Note, Rejection } from '#features/homework/core/index.ts';
 import { HOMEWORK_WORDS } from '#features/homework/text/index.ts';
-import { answerLabel, changedQuestionLines, filledLines, noteText, rejectionText, taskTitle } from '#features/homework/view/index.ts';
+import {
+  answerLabel,
+  changedQuestionLines,
+  filledLines,
+  noteText,
+  rejectionText,
+  shownName,
+  taskTitle,
+} from '#features/homework/view/index.ts';
 
 export interface Grading {
   readonly book: Gradebook;
@@ -50,6 +58,7 @@ export function summaryOf({ book, returned }: Grading, base: string): object {
         column: returned.column,
         outOf: returned.outOf,
         filled: [...book.listed].filter(([, result]) => !kept.has(result)).map(([{ id, name }, { score }]) => ({ id, name, score })),
+        unconfirmed: returned.unconfirmed,
         missing: book.missing,
         warnings: returned.warnings.map((warning) => WORDS.classList.warnings[warning]),
       },
@@ -73,7 +82,8 @@ function optionHints({ differences, warnings }: FilledList): readonly string[] {
 /** Everything but the scores. */
 export function remarksOf({ book, returned }: Grading): readonly string[] {
   const { grade, notes, classList } = WORDS;
-  const noteLine = (note: Note): string => `  ${notes.who(book.nameOf(note.result), book.idOf(note.result))}: ${noteText(WORDS, note)}`;
+  const noteLine = (note: Note): string =>
+    `  ${notes.who(shownName(WORDS, book, note.result), book.idOf(note.result))}: ${noteText(WORDS, note)}`;
   const carried = book.results.filter(({ changed }) => changed !== undefined).length;
   return [
     ...part(
@@ -99,7 +109,7 @@ export function reportOf(grading: Grading, base: string): readonly string[] {
   const { book } = grading;
   const { results, rejected } = book;
   const { tasks, assignment } = book.sheet;
-  const named = results.map((result) => ({ ...result, name: book.nameOf(result) }));
+  const named = results.map((result) => ({ ...result, name: shownName(WORDS, book, result) }));
   const rows = [
     ['Student', 'Score', ...tasks.map(({ key }) => key), 'Name'],
     ...named.map(({ student, name, score, claimed, marks }) => [

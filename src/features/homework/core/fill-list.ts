@@ -23,6 +23,8 @@ export interface FilledList {
   readonly outOf: number;
   /** The number of students whose cell has the score. */
   readonly filled: number;
+  /** How many of those scores rest on a typed id alone. */
+  readonly unconfirmed: number;
   /** One for each cell that had another grade. */
   readonly differences: readonly GradeDifference[];
   readonly warnings: readonly ListWarning[];
@@ -83,7 +85,9 @@ export function fillList(list: ClassList, book: Gradebook, choices: ListChoices 
     if (!NO_GRADE.test(existing)) differences.push({ kind: 'different-grade', result, cell, existing, computed, isReplaced });
     if (NO_GRADE.test(existing) || isReplaced) values.set(row, computed);
   }
-  const counts = { outOf, differences, filled: book.listed.size - differences.filter(({ isReplaced }) => !isReplaced).length };
+  const kept = new Set(differences.flatMap(({ isReplaced, result }) => (isReplaced ? [] : result)));
+  const unconfirmed = book.unconfirmed.filter((result) => !kept.has(result)).length;
+  const counts = { outOf, differences, unconfirmed, filled: book.listed.size - kept.size };
   if (column !== undefined) {
     const bytes = table.edited([...values].map(([row, value]) => cellEdit(list, row, column, value)));
     return {

@@ -5,7 +5,7 @@ import type { Entry, Rejection, Submission } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
 import { choiceLabel, type Mark, OVER_BUDGET, pointsOf } from './marks.ts';
 import { compareText, type Merged, type MergeRules, mergeResults } from './merge.ts';
-import { groupBy, type Rival, Roster, resultKey } from './roster.ts';
+import { type Attribution, type Clue, groupBy, type Rival, Roster, resultKey, strongestOf } from './roster.ts';
 import { isLate, type Submitter } from './submitter.ts';
 import type { ChangedQuestion } from './versions.ts';
 import type { Task, Worksheet } from './worksheet.ts';
@@ -34,9 +34,10 @@ export type Note = { readonly result: GradedResult } & (
     }
   /** The typed id is not the submitter's. `owner`: the student of the list who has it. */
   | { readonly kind: 'other-id'; readonly owner: string | undefined }
-  /** The file's name suggests `rival`, and the typed id is that of `owner`. Neither gets the score until the lecturer chooses. */
-  | { readonly kind: 'other-name'; readonly rival: Rival; readonly owner: ListedStudent }
-  | { readonly kind: 'assigned'; readonly row: ListedStudent }
+  /** The clues fit no single student. Nobody gets the score until the lecturer chooses. */
+  | { readonly kind: 'other-name'; readonly clues: readonly Clue[] }
+  /** `assigned`: the lecturer chose the row. `by-name`: the typed id is nobody's, and the other clues fit only this row. */
+  | { readonly kind: 'assigned' | 'by-name'; readonly row: ListedStudent }
   | { readonly kind: 'over-budget'; readonly key: string }
 );
 
@@ -75,6 +76,9 @@ export class Gradebook {
   readonly listed = new Map<ListedStudent, GradedResult>();
   /** The other students of the class list. */
   readonly missing: readonly MissingStudent[];
+  /** The results in `listed` that only their typed id connects with the student. */
+  readonly unconfirmed: readonly GradedResult[];
+  readonly #attributions: ReadonlyMap<GradedResult, Attribution>;
   readonly #rows: ReadonlyMap<GradedResult, ListedStudent>;
 
   constructor(
@@ -89,14 +93,20 @@ export class Gradebook {
     const roster = new Roster(
       list,
       entries.filter((entry) => entry.kind === 'marked'),
+      sheet.assignment.title,
     );
     const students = roster
       .groups()
       .map(({ submitter, submissions }) => {
         const { result: merged, unused } = mergeResults(submissions, { tasks, dropped, preferred });
-        const rival = roster.rivalOf({ ...merged, submitter });
+        const withSameId = submissions.filter(({ student }) => studentKey(student) === studentKey(merged.student));
+        const attribution = roster.attribute(
+          submitter,
+          withSameId.sort((a, b) => compareText(a.source, b.source)),
+        );
+        const { rival } = attribution;
         const result: GradedResult = { ...merged, ...(submitter && { submitter }), ...(rival && { rival }) };
-        return { result, unused, submissions, order: orderOf(result) };
+        return { result, unused, submissions, attribution, order: orderOf(result) };
       })
       .sort((a, b) => compareText(a.order, b.order));
     const excess = students.splice(HOMEWORK_LIMITS.results).flatMap(({ submissions }) => submissions);
@@ -111,13 +121,19 @@ export class Gradebook {
       ...students.flatMap(({ unused }) => unused),
       ...excess.map(({ source }): Rejection => ({ source, kind: 'too-many' })),
     ].sort((a, b) => compareText(a.source, b.source));
-    const rowNotes = list === undefined ? [] : this.#assignRows(roster).map((note) => this.#applyChoice(note, assigned, list));
+    this.#attributions = new Map(students.map(({ result, attribution }) => [result, attribution]));
+    const rowNotes = list === undefined ? [] : this.#assignRows(roster, list, assigned);
     this.#rows = new Map([...this.listed].map(([row, result]) => [result, row]));
     this.notes = [
       ...this.#resultNotes(),
       ...rowNotes,
       ...students.flatMap(({ result, submissions }) => this.#submissionNotes(result, submissions)),
     ];
+    const byLecturer = new Set(rowNotes.flatMap(({ kind, result }) => (kind === 'assigned' ? result : [])));
+    this.unconfirmed = students
+      .filter(({ result }) => this.#rows.has(result) && !byLecturer.has(result))
+      .filter(({ result, submissions }) => submissions.some((each) => each.source === result.source && roster.hasOnlyTypedId(each)))
+      .map(({ result }) => result);
     this.missing = this.#missingOf(list?.students ?? [], roster);
   }
 
@@ -128,7 +144,7 @@ export class Gradebook {
 
   /** The id to show beside the name. It is the typed one, unless that is known not to be the submitter's. */
   idOf(result: GradedResult): string {
-    const isMistyped = this.notes.some((note) => note.kind === 'other-id' && note.result === result);
+    const isMistyped = this.notes.some((note) => ['other-id', 'by-name'].includes(note.kind) && note.result === result);
     return (isMistyped && this.#rows.get(result)?.id) || result.student;
   }
 
@@ -147,14 +163,10 @@ export class Gradebook {
     const rejectedRows = this.rejected.flatMap((each) =>
       roster.rowsOf(roster.submitterOf(each.source), 'student' in each ? each.student : ''),
     );
-    const unassigned = this.results.filter((result) => !this.#rows.has(result));
-    const [withFiles, claimed] = [
-      new Set(rejectedRows),
-      new Set(unassigned.flatMap((each) => roster.rowsOf(each.submitter, each.student))),
-    ];
-    const rivals = new Set(unassigned.map(({ rival }) => rival?.id));
-    const reasonOf = (student: ListedStudent) =>
-      claimed.has(student) || rivals.has(student.id) ? 'unassigned' : withFiles.has(student) ? 'noResult' : 'nothing';
+    const withFiles = new Set(rejectedRows);
+    const unassigned = [...this.#attributions].flatMap(([result, attribution]) => (this.#rows.has(result) ? [] : attribution));
+    const claimed = new Set(unassigned.flatMap(({ rows, clues }) => (rows.length > 0 ? rows : clues.flatMap((clue) => clue.students))));
+    const reasonOf = (student: ListedStudent) => (claimed.has(student) ? 'unassigned' : withFiles.has(student) ? 'noResult' : 'nothing');
     return students.filter((each) => !this.listed.has(each)).map((each) => ({ id: each.id, name: each.name, reason: reasonOf(each) }));
   }
 
@@ -173,18 +185,28 @@ export class Gradebook {
   }
 
   /** Fills `listed`, and returns the notes about results that do not fit the list. */
-  #assignRows(roster: Roster): readonly Note[] {
-    const rowsOf = ({ submitter, student }: GradedResult) => roster.rowsOf(submitter, student);
-    const claims = groupBy(this.results, (result) =>
-      rowsOf(result).length === 1 && result.rival === undefined ? rowsOf(result)[0] : undefined,
-    );
+  #assignRows(roster: Roster, list: ClassList, assigned: Readonly<Record<string, string>>): readonly Note[] {
+    const chosen = this.#assignByIds(roster).map((note) => this.#applyChoice(note, assigned, list));
+    // A name alone gives way to the lecturer's choices.
+    return chosen.map((note) => {
+      if (note.kind !== 'by-name') return note;
+      if (this.listed.has(note.row)) return { result: note.result, kind: 'ambiguous-row' };
+      this.listed.set(note.row, note.result);
+      return note;
+    });
+  }
+
+  #assignByIds(roster: Roster): readonly Note[] {
+    const claims = groupBy([...this.#attributions.values()], ({ rows }) => (rows.length === 1 ? rows[0] : undefined));
     // A worksheet may have no column with the ids that students type. Then an unknown id is no disagreement.
     const hasTypedIds = 2 * this.results.filter(({ student }) => roster.withTypedId(student).length > 0).length >= this.results.length;
-    return this.results.flatMap((result): readonly Note[] => {
-      const [row, ...others] = rowsOf(result);
+    return [...this.#attributions].flatMap(([result, attribution]): readonly Note[] => {
+      const { rows, clues, basis } = attribution;
+      const [row] = rows;
+      if (rows.length !== 1 && clues.length > 0 && (row === undefined || basis === 'name')) return [{ result, kind: 'other-name', clues }];
       if (row === undefined) return [{ result, kind: 'not-listed' }];
-      if (result.rival !== undefined) return [{ result, kind: 'other-name', rival: result.rival, owner: row }];
-      if (others.length > 0 || roster.rightfulOf(row, claims.get(row) ?? []) !== result) return [{ result, kind: 'ambiguous-row' }];
+      if (strongestOf(claims.get(row) ?? []) !== attribution) return [{ result, kind: 'ambiguous-row' }];
+      if (basis === 'name') return [{ result, kind: 'by-name', row }];
       this.listed.set(row, result);
       const owners = roster.withTypedId(result.student);
       return owners.includes(row) || (owners.length === 0 && !hasTypedIds)
@@ -196,13 +218,13 @@ export class Gradebook {
   /** Gives a result without a row the one that the lecturer chose, unless another result has it. */
   #applyChoice(note: Note, assigned: Readonly<Record<string, string>>, { students }: ClassList): Note {
     const { kind, result } = note;
-    if (kind !== 'not-listed' && kind !== 'ambiguous-row' && kind !== 'other-name') return note;
-    // Release 1.0.0 read fewer file names, and stored those choices under the typed id.
+    if (kind === 'other-id') return note;
+    // Earlier releases read less evidence, and stored those choices under the typed id.
     const typedKey = resultKey({ student: result.student });
     const isSole = (): boolean => this.results.every((each) => each === result || resultKey({ student: each.student }) !== typedKey);
     const chosen = assigned[resultKey(result)] ?? (typedKey in assigned && isSole() ? assigned[typedKey] : undefined);
     const row = students.find((each) => each.id === chosen && !this.listed.has(each));
-    if (row === undefined) return note;
+    if (row === undefined) return kind === 'by-name' && chosen !== undefined ? { result, kind: 'not-listed' } : note;
     this.listed.set(row, result);
     return { result, kind: 'assigned', row };
   }

@@ -7,6 +7,7 @@ export type { DocumentProblem, HomeworkDocument, ReadDocument } from './document
 export { documentFragment, fingerprintOf, isResult, readDocuments, readJson, readPayload, studentKey, writeDocument } from './documents.ts';
 export type { Entry, Received, Rejection } from './entry.ts';
 export { entryOf, rejectionOf } from './entry.ts';
+export { fileName, resultFileName } from './file-name.ts';
 export type { FilledList, GradeDifference } from './fill-list.ts';
 export { fillList, hasAssignments, scoreColumns, titledColumn } from './fill-list.ts';
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
@@ -18,6 +19,7 @@ export type { LogQuestion, QuestionSpec } from './log-question.ts';
 export { FATES, generateQuestion, NEW_SERIES, nodesAnswer, POSSIBILITIES, seriesOf } from './log-question.ts';
 export type { Mark } from './marks.ts';
 export { markOf, marksOf, pointsOf, scoreOf } from './marks.ts';
+export { isSameName } from './name-index.ts';
 export { pairQuestions } from './question-identity.ts';
 export { reasonsOf } from './reasons.ts';
 export { repairSteps } from './repair.ts';

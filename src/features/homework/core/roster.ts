@@ -2,7 +2,8 @@
 import { type ClassList, idIndex, type ListedStudent, textAt } from './class-list.ts';
 import { studentKey } from './documents.ts';
 import type { Submission } from './entry.ts';
-import { aliasesOf, nameIndex } from './name-index.ts';
+import { withoutResultName } from './file-name.ts';
+import { aliasesOf, commonTo, NameIndex, type Students } from './name-index.ts';
 import { type Candidate, partsOf, type Submitter, submittersIn } from './submitter.ts';
 
 export interface Group {
@@ -11,22 +12,50 @@ export interface Group {
   readonly submissions: Submission[];
 }
 
-/** The student whom a file's name suggests, against its typed id. */
+/** The student whom the path or the typed name suggests, against the typed id. */
 export type Rival = Pick<ListedStudent, 'id' | 'name'>;
 
-/** The evidence of whose result a file is. */
-interface Claim {
-  readonly source: string;
-  /** The typed id. */
+/** What a file says about its author. `student` is the typed id, and `name` the typed name. */
+type Claim = Pick<Submission, 'source' | 'student' | 'name'>;
+
+/** The listed students whom one piece of evidence fits; never none. A `number` is one in the path that may be a user's id. */
+export interface Clue {
+  readonly kind: 'path' | 'number' | 'name' | 'id';
+  readonly students: Students;
+}
+
+/** What an attribution rests on, the strongest first. */
+const BASES = ['system', 'id-and-name', 'id', 'name'] as const;
+
+export interface Attribution {
+  /** The students whom all evidence fits. A cell is filled only if there is exactly one. */
+  readonly rows: Students;
+  readonly basis: (typeof BASES)[number];
+  /** Empty if the course system's id decides. */
+  readonly clues: readonly Clue[];
+  readonly rival: Rival | undefined;
+}
+
+/** Returns the attribution with a stronger basis than all others, if there is one. */
+export function strongestOf(attributions: readonly Attribution[]): Attribution | undefined {
+  const byBasis = BASES.map((basis) => attributions.filter((each) => each.basis === basis));
+  const strongest = byBasis.find(({ length }) => length > 0);
+  return strongest?.length === 1 ? strongest[0] : undefined;
+}
+
+interface ResultIdentity {
   readonly student: string;
   readonly submitter?: Submitter | undefined;
+  readonly rival?: Rival | undefined;
 }
+
+const DATES = /\b\d{4}(?:-\d\d){2}\b/g;
 
 /** A number in the names of files with more typed ids than this is no user's id. */
 const MAX_TYPED_IDS = 2;
 
 /** Identifies a result, whichever of the student's files counts. */
-export function resultKey({ student, submitter, rival }: Omit<Claim, 'source'> & { readonly rival?: Rival | undefined }): string {
+export function resultKey({ student, submitter, rival }: ResultIdentity): string {
   return submitter === undefined ? `typed ${studentKey(student)}${rival === undefined ? '' : ` ${rival.id}`}` : keyOf(submitter);
 }
 
@@ -48,6 +77,16 @@ function sharedLength(lists: readonly (readonly string[])[]): number {
 
 type Lookup = (text: string) => readonly ListedStudent[];
 
+/**
+ * One rule says whose result a file is. An id that the course system supplied decides. Otherwise the typed id, the typed name and each
+ * mention in the path each give a set of listed students, and the file belongs to the one student who is in all non-empty sets.
+ *
+ * Invariants:
+ * - No clue outranks another. Neither their order nor that of the submissions changes who gets a score.
+ * - Shared folders, a course system's serial numbers and the name that the page gave to the file are no evidence.
+ * - Every submission is in exactly one group. A disputed file joins an undisputed one only if they have the same submitter, or the same
+ *   typed id that nobody in the list has.
+ */
 export class Roster {
   /** The students of the list who have a typed id. */
   readonly withTypedId: Lookup;
@@ -55,7 +94,8 @@ export class Roster {
   readonly #submissions: readonly Submission[];
   readonly #byId: ReadonlyMap<string, readonly ListedStudent[]>;
   readonly #withAlias: Lookup;
-  readonly #mentionedIn: Lookup;
+  readonly #names: NameIndex;
+  readonly #title: string;
   /** The number of different pairs of typed id and name among the files of each candidate. */
   readonly #typedCounts: ReadonlyMap<string, number>;
   /** The folders that hold a file which a course system has certainly named. */
@@ -67,14 +107,15 @@ export class Roster {
   /** Whether the list has the usernames that are in Blackboard's names. */
   readonly #hasUsernames: boolean;
 
-  constructor(list: ClassList | undefined, submissions: readonly Submission[]) {
+  constructor(list: ClassList | undefined, submissions: readonly Submission[], title: string) {
     const { students = [], idColumns = [] } = list ?? {};
     this.#list = list;
     this.#submissions = submissions;
     this.#byId = groupBy(students, ({ id }) => id);
     this.withTypedId = idIndex(students, ({ row }) => idColumns.map((column) => textAt(row, column)));
     this.#withAlias = idIndex(students, (student) => (list === undefined ? [] : aliasesOf(list, student)));
-    this.#mentionedIn = nameIndex(list);
+    this.#names = new NameIndex(list);
+    this.#title = title;
     const candidates = submissions.flatMap(({ source, student }) => submittersIn(source).map((each) => ({ ...each, student })));
     this.#typedCounts = new Map(
       [...groupBy(candidates, keyOf)].map(([key, same]) => [
@@ -97,6 +138,10 @@ export class Roster {
     return endings.find((ending) => this.#withAlias(ending).length > 0) ?? endings.at(-1) ?? '';
   }
 
+  #mentionedIn(text: string): Students {
+    return this.#names.mentionsIn(text).flat();
+  }
+
   /** The rows with the submitter's id, or undefined if the list does not have such ids. */
   #rowsById(submitter: Submitter | undefined): readonly ListedStudent[] | undefined {
     if (submitter === undefined) return undefined;
@@ -112,67 +157,104 @@ export class Roster {
     return this.#rowsById(candidate)?.some((row) => name === '' || this.#mentionedIn(name).includes(row)) === true;
   }
 
-  /** A guess never joins results with different typed ids, and never overrules the typed id of a listed student. */
-  #isSafeGuess(candidate: Candidate, typed: string): boolean {
+  /** A guess never joins results with different typed ids, and never overrules the typed id or name of a listed student. */
+  #isSafeGuess(candidate: Candidate, typed: string, typedName: string): boolean {
     if ((this.#typedCounts.get(keyOf(candidate)) ?? 0) > 1) return false;
     const rows = this.#rowsById(candidate);
     if (rows === undefined) return candidate.isLikely;
     if (this.#mentionedIn(candidate.name).length > 0) return false;
     if (rows[0] === undefined) return candidate.isLikely;
+    const named = this.#names.named(typedName);
+    if (named.length > 0 && !named.includes(rows[0])) return false;
     const owners = this.withTypedId(typed);
     return owners.length === 0 ? this.#archives.has(candidate.folder) : owners.includes(rows[0]);
   }
 
-  submitterOf(source: string, typed = ''): Submitter | undefined {
+  #acceptedCandidate({ source, student, name }: Claim): Candidate | undefined {
     const candidates = submittersIn(source);
-    const found = candidates.find((each) => this.#isCertain(each)) ?? candidates.find((each) => this.#isSafeGuess(each, typed));
+    return candidates.find((each) => this.#isCertain(each)) ?? candidates.find((each) => this.#isSafeGuess(each, student, name));
+  }
+
+  submitterOf(source: string, student = '', name = ''): Submitter | undefined {
+    const found = this.#acceptedCandidate({ source, student, name });
     return found && { system: found.system, id: found.system === 'blackboard' ? this.#usernameIn(found.id) : found.id, name: found.name };
   }
 
-  /** The students whom a file's name suggests. The outermost mention counts, because a student chose the rest of the path. */
-  #suggestedBy(source: string, submitter: Submitter | undefined): readonly ListedStudent[] {
-    const isPersonal = (guess: Candidate): boolean => (this.#typedCounts.get(keyOf(guess)) ?? 0) <= MAX_TYPED_IDS;
-    const suggestions = [
-      this.#mentionedIn(submitter?.system === 'blackboard' ? submitter.id : (submitter?.name ?? '')),
-      ...submittersIn(source).flatMap((guess) => [this.#mentionedIn(guess.name), (isPersonal(guess) && this.#rowsById(guess)) || []]),
-      // Serial numbers and dates could equal an id by coincidence.
-      ...(submitter === undefined ? partsOf(source).slice(this.#sharedFolders).map(this.#mentionedIn) : []),
-    ];
-    return suggestions.find((rows) => rows.length > 0) ?? [];
+  /** The students that each mention in the path may mean. */
+  #mentionsInPath(claim: Claim): readonly Students[] {
+    const mentionsIn = (text: string): readonly Students[] =>
+      this.#names.mentionsIn(withoutResultName(text, claim.student, this.#title).replace(DATES, ' '));
+    const accepted = this.#acceptedCandidate(claim);
+    const candidate = accepted ?? submittersIn(claim.source).find(({ name }) => mentionsIn(name).length > 0);
+    if (candidate === undefined) return partsOf(claim.source).slice(this.#sharedFolders).flatMap(mentionsIn);
+    const { system, id, name, folder, rest } = candidate;
+    // The folders around a course system's names are its archive, which all students share.
+    const folders = accepted === undefined ? partsOf(folder).slice(this.#sharedFolders) : [];
+    const inName = mentionsIn(system === 'blackboard' ? this.#usernameIn(id) : name);
+    return [...(inName.length > 0 ? inName : [this.#names.named(name)]), ...[...folders, ...partsOf(rest)].flatMap(mentionsIn)];
   }
 
-  /** Returns the student whom a file's name suggests, if the typed id is not theirs and no id of the course system settles it. */
-  rivalOf({ source, student, submitter }: Claim): Rival | undefined {
-    if (this.#rowsById(submitter) !== undefined) return undefined;
-    const suggested = this.#suggestedBy(source, submitter);
-    if (this.withTypedId(student).some((row) => suggested.includes(row))) return undefined;
-    const rival = suggested[0] ?? (submitter?.system === 'blackboard' && this.#hasUsernames ? submitter : undefined);
-    return rival && { id: rival.id, name: rival.name };
+  #cluesOf(claim: Claim): readonly Clue[] {
+    const mentions = this.#mentionsInPath(claim).filter(({ length }) => length > 0);
+    const isPersonal = (guess: Candidate): boolean => (this.#typedCounts.get(keyOf(guess)) ?? 0) <= MAX_TYPED_IDS;
+    // Beside a mention, an unconfirmed number is a serial number.
+    const guesses = mentions.length > 0 ? [] : submittersIn(claim.source).filter(isPersonal);
+    const clues: readonly Clue[] = [
+      ...mentions.map((students): Clue => ({ kind: 'path', students })),
+      ...guesses.map((guess): Clue => ({ kind: 'number', students: this.#rowsById(guess) ?? [] })),
+      { kind: 'name', students: this.#names.named(claim.name) },
+      { kind: 'id', students: this.withTypedId(claim.student) },
+    ];
+    return clues.filter(({ students }) => students.length > 0);
+  }
+
+  /** Applies the rule to files with the same typed id. */
+  attribute(submitter: Submitter | undefined, claims: readonly Claim[]): Attribution {
+    const decided = this.#rowsById(submitter);
+    if (decided !== undefined) return { rows: decided, basis: 'system', clues: [], rival: undefined };
+    const clues = claims.flatMap((claim) => this.#cluesOf(claim));
+    const sets = clues.map(({ students }) => students);
+    const owners = clues.find(({ kind }) => kind === 'id')?.students ?? [];
+    const isNamed = clues.some(({ kind }) => kind === 'path' || kind === 'name');
+    // The list has Blackboard's usernames, but not this one.
+    const isStranger = submitter?.system === 'blackboard' && this.#hasUsernames && this.#mentionedIn(submitter.id).length === 0;
+    const rows = isStranger || (owners.length === 0 && !isNamed) ? [] : commonTo(sets);
+    const dissenting = sets.find((students) => commonTo([students, owners]).length === 0);
+    const rival = isStranger ? submitter : dissenting && (rows[0] ?? dissenting[0]);
+    const basis = owners.length === 0 ? 'name' : isNamed ? 'id-and-name' : 'id';
+    return { rows, basis, clues, rival: rival && { id: rival.id, name: rival.name } };
+  }
+
+  /** True if neither a course system, a name nor the path says whose file this is. */
+  hasOnlyTypedId(claim: Claim): boolean {
+    const { basis, rows } = this.attribute(this.submitterOf(claim.source, claim.student, claim.name), [claim]);
+    return basis === 'id' || rows.length === 0;
   }
 
   /** Groups the results by student. A result from outside the archive joins the submitter to whom its typed id belongs. */
   groups(): readonly Group[] {
     const claims = this.#submissions.map((submission) => {
-      const claim = { ...submission, submitter: this.submitterOf(submission.source, submission.student) };
-      return { ...claim, submission, rival: this.rivalOf(claim) };
+      const { source, student, name } = submission;
+      const submitter = this.submitterOf(source, student, name);
+      const { rows, rival } = this.attribute(submitter, [submission]);
+      return { submission, source, student, submitter, rival, row: rows.length === 1 ? rows[0] : undefined };
     });
     const undisputed = claims.filter(({ submitter, rival }) => submitter !== undefined && rival === undefined);
-    const identityOf = ({ submitter, student }: Claim): ListedStudent | string => {
-      const [row, ...others] = this.rowsOf(submitter, student);
-      return row !== undefined && others.length === 0 ? row : studentKey(student);
-    };
-    const [byRow, byTyped] = [groupBy(undisputed, identityOf), groupBy(undisputed, ({ student }) => studentKey(student))];
-    const ownerOf = (claim: Claim): Submitter | undefined => {
-      const [identity, system] = [identityOf(claim), this.#list?.system ?? 'other'];
-      const isListed = typeof identity !== 'string';
-      const submitters = (isListed ? byRow.get(identity) : byTyped.get(identity))?.flatMap(({ submitter }) => submitter ?? []) ?? [];
-      const isSole = new Set(submitters.map(keyOf)).size === 1;
-      if (isListed && isSole) return submitters[0];
-      if (isListed && system !== 'other') return { system, id: identity.id, name: identity.name };
+    const byRow = groupBy(undisputed, ({ row }) => row);
+    const byTyped = groupBy(undisputed, ({ student }) => studentKey(student));
+    const soleSubmitter = (files: typeof claims = []): Submitter | undefined =>
+      new Set(files.map(resultKey)).size === 1 ? files[0]?.submitter : undefined;
+    const system = this.#list?.system ?? 'other';
+    const ownerOf = ({ source, student, rival, row }: (typeof claims)[number]): Submitter | undefined => {
+      const withSameId = byTyped.get(studentKey(student));
+      // A name alone joins nothing: it may be that of a namesake outside the list.
+      if (rival !== undefined) return row && soleSubmitter(withSameId?.filter((each) => each.row === row));
+      if (row !== undefined)
+        return soleSubmitter(byRow.get(row)) ?? (system === 'other' ? undefined : { system, id: row.id, name: row.name });
       // A rejected guess may still be right, and then the file is not this submitter's.
-      return isSole && !submittersIn(claim.source).some(({ isLikely }) => isLikely) ? submitters[0] : undefined;
+      return submittersIn(source).some(({ isLikely }) => isLikely) ? undefined : soleSubmitter(withSameId);
     };
-    const owned = claims.map((claim) => ({ ...claim, owner: claim.submitter ?? (claim.rival ? undefined : ownerOf(claim)) }));
+    const owned = claims.map((claim) => ({ ...claim, owner: claim.submitter ?? ownerOf(claim) }));
     const groups = groupBy(owned, ({ student, owner, rival }) => resultKey({ student, submitter: owner, rival }));
     return [...groups.values()].map((group) => ({
       submitter: (group.find(({ submitter }) => submitter) ?? group[0])?.owner,
@@ -182,15 +264,5 @@ export class Roster {
 
   rowsOf(submitter: Submitter | undefined, typed: string): readonly ListedStudent[] {
     return this.#rowsById(submitter) ?? this.withTypedId(typed);
-  }
-
-  /** Returns the claimant of a row whom the archive names by its id, or else by its name. */
-  rightfulOf<T extends { readonly submitter?: Submitter }>({ row }: ListedStudent, claimants: readonly T[]): T | undefined {
-    if (claimants.length === 1) return claimants[0];
-    const text = studentKey(row.map((cell) => cell.text).join('')).replace(/\P{L}/gu, '');
-    const isNamed = ({ submitter }: T): boolean =>
-      submitter?.name.match(/\p{L}+/gu)?.every((word) => text.includes(studentKey(word))) === true;
-    const named = claimants.filter(isNamed);
-    return claimants.find(({ submitter }) => this.#rowsById(submitter)) ?? (named.length === 1 ? named[0] : undefined);
   }
 }

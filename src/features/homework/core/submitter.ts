@@ -12,6 +12,8 @@ export interface Submitter {
 /** One reading of a file's name. For Blackboard, `id` still begins with the assignment's title: both may contain underscores. */
 export interface Candidate extends Submitter {
   readonly folder: string;
+  /** The rest of the path, after the course system's numbers and dates. The student chose it. */
+  readonly rest: string;
   /** False for a name outside Canvas's archive, where `week_3_2026_ada.json` is probably an ordinary one. */
   readonly isLikely: boolean;
 }
@@ -28,12 +30,17 @@ const PATTERNS: readonly (readonly [Submitter['system'], RegExp])[] = [
   ['canvas', /^(?<name>.*?)_(?<late>LATE_|late_)?(?<id>\d+)_(?:\d+_|text\.html|link\.html)/],
 ];
 
+/** Brightspace's dates have no fixed form, and end at the next dash. */
+const BRIGHTSPACE_PREFIX = /^.+? - .+?- .+?(?: - |$)/;
+
 export const partsOf = (path: string): readonly string[] => path.split(/[/\\]/);
 
-function readName(part: string): (Submitter & { readonly isLate: boolean }) | undefined {
+function readName(part: string): (Submitter & { readonly isLate: boolean; readonly rest: string }) | undefined {
   for (const [system, pattern] of PATTERNS) {
     const { id, name = '', late } = pattern.exec(part)?.groups ?? {};
-    if (id !== undefined) return { system, id: plainOf(id, ' '), name: plainOf(name, ' '), isLate: late !== undefined };
+    if (id === undefined) continue;
+    const rest = part.replace(system === 'brightspace' ? BRIGHTSPACE_PREFIX : pattern, '');
+    return { system, id: plainOf(id, ' '), name: plainOf(name, ' '), isLate: late !== undefined, rest };
   }
   return undefined;
 }
@@ -48,6 +55,7 @@ export function submittersIn(path: string): readonly Candidate[] {
       : {
           ...found,
           folder: parts.slice(0, at).join('/'),
+          rest: [found.rest, ...parts.slice(at + 1)].join('/'),
           isLikely: found.system !== 'canvas' || /^submissions/i.test(parts[at - 1] ?? ''),
         };
   });

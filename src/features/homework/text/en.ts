@@ -97,7 +97,7 @@ export const HOMEWORK_EN = {
   solve: {
     about: 'Your student id decides which variants you get, so type it exactly. Only your first answer to each question counts.',
     student: 'Student id',
-    name: 'Name (optional)',
+    name: 'Name (optional; protects against a mistyped id)',
     begin: 'Begin',
     workingAs: (student: string, name: string) => (name === '' ? `Student ${student}` : `${name}, student ${student}`),
     elsewhere: 'Began on another device? Open your result link in this browser, or choose your result file.',
@@ -261,13 +261,18 @@ export const HOMEWORK_EN = {
     sharedId: 'Another submitter typed the same id. Each has their own score.',
     otherId: (student: string, owner: string, username: string) =>
       `The typed id ${student} ${owner === '' ? 'is not the submitter’s in the class list' : `belongs to ${owner}`}. The score goes to the submitter${username && `, ${username}`}.`,
-    otherName: (file: string, named: string, owner: string) =>
-      `The file name “${file}” suggests ${named}, but the typed id belongs to ${owner}. The score is not filled in.`,
+    withTypedName: (name: string, typed: string) => `${name}, who typed “${typed}”`,
+    pathSuggests: (file: string, students: readonly string[]) => `The file name “${file}” suggests ${students.join(' or ')}.`,
+    nameSuggests: (name: string, students: readonly string[]) => `The typed name “${name}” suggests ${students.join(' or ')}.`,
+    otherName: (suggestions: readonly string[], id: string, owners: readonly string[]) =>
+      `${suggestions.join(' ')} The typed id ${id} belongs to ${owners.join(' or ') || 'no student in the class list'}. The score is not filled in.`,
+    byName: (id: string, student: string) =>
+      `The typed id ${id} is not in the class list. The score goes to ${student}, whom the typed name or the file name identifies.`,
     assignTo: 'Give the score to',
     nobody: 'No student',
     assigned: (student: string) => `You gave this score to ${student}.`,
     notListed: 'This student is not in the class list, so the score is not filled in.',
-    ambiguousRow: 'The id fits several rows of the class list, or several submitters typed it. The score is not filled in.',
+    ambiguousRow: 'The id fits several rows of the class list, or another result fits the same student. The score is not filled in.',
     overBudget: (key: string) => `The solution of ${key} has too many commands, nodes or events to be replayed, and gets no point.`,
   },
   classList: {
@@ -283,6 +288,7 @@ export const HOMEWORK_EN = {
     },
     outOf: 'Out of',
     badOutOf: (most: number) => `Enter a number above 0 and up to ${most}, with at most two decimals.`,
+    unconfirmed: (count: number) => `${plural(count, 'score')} ${count === 1 ? 'rests' : 'rest'} on a typed id alone.`,
     kept: (count: number) => `${plural(count, 'different grade')} kept; see “To check”.`,
     tooLarge: (rows: number, columns: number, cells: number) =>
       `It exceeds the limit of ${rows.toLocaleString('en')} rows, ${columns.toLocaleString('en')} columns or ${cells.toLocaleString('en')} cells. Empty rows do not count.`,

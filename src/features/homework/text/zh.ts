@@ -81,7 +81,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
   solve: {
     about: '学号决定你拿到的题目，请准确输入。每道题只计第一次作答。',
     student: '学号',
-    name: '姓名（可选）',
+    name: '姓名（可选，可防止输错学号而记错分数）',
     begin: '开始作答',
     workingAs: (student, name) => (name === '' ? `学号 ${student}` : `${name}，学号 ${student}`),
     elsewhere: '已在另一台设备上开始作答？请在此浏览器中打开你的结果链接，或选择你的结果文件。',
@@ -227,12 +227,17 @@ export const HOMEWORK_ZH: HomeworkWords = {
     sharedId: '另一位提交者输入了相同的学号，两人分别计分。',
     otherId: (student, owner, username) =>
       `输入的学号 ${student} ${owner === '' ? '与名单中提交者的学号不符' : `属于 ${owner}`}。分数记给提交者${username && ` ${username}`}。`,
-    otherName: (file, named, owner) => `文件名“${file}”指向 ${named}，但输入的学号属于 ${owner}，因此未填入分数。`,
+    withTypedName: (name, typed) => `${name}，输入的姓名为“${typed}”`,
+    pathSuggests: (file, students) => `文件名“${file}”指向 ${students.join('或 ')}。`,
+    nameSuggests: (name, students) => `输入的姓名“${name}”指向 ${students.join('或 ')}。`,
+    otherName: (suggestions, id, owners) =>
+      `${suggestions.join('')}输入的学号 ${id} ${owners.length === 0 ? '不在名单中' : `属于 ${owners.join('或 ')}`}。未填入分数。`,
+    byName: (id, student) => `输入的学号 ${id} 不在名单中。根据输入的姓名或文件名，分数记给 ${student}。`,
     assignTo: '把分数记给',
     nobody: '不记给任何人',
     assigned: (student) => `你已把这个分数记给 ${student}。`,
     notListed: '名单中没有这位学生，因此未填入分数。',
-    ambiguousRow: '该学号对应名单中的多行，或有多位提交者输入了它，因此未填入分数。',
+    ambiguousRow: '该学号对应名单中的多行，或另有结果对应同一位学生，因此未填入分数。',
     overBudget: (key) => `第 ${key} 题的解法包含的命令、节点或事件过多，不予重放，不得分。`,
   },
   classList: {
@@ -248,6 +253,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
     },
     outOf: '满分',
     badOutOf: (most) => `请输入大于 0 且不超过 ${most} 的数，最多两位小数。`,
+    unconfirmed: (count) => `有 ${count} 个分数仅凭输入的学号确定归属。`,
     kept: (count) => `保留了 ${count} 个不同的成绩，请核对。`,
     tooLarge: (rows, columns, cells) => `它超出了 ${rows} 行、${columns} 列或 ${cells} 个单元格的上限。空行不计。`,
     warnings: {

@@ -3,13 +3,12 @@ import { type ReactNode, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
-import { HOMEWORK_LIMITS, type MissingStudent, readOutOf, scoreColumns } from '../core/index.ts';
+import { fileName, HOMEWORK_LIMITS, type MissingStudent, readOutOf, scoreColumns } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { filledLines, listProblemText } from '../view/index.ts';
 import grades from './grades.module.css';
 import styles from './homework.module.css';
 import type { Outcome } from './outcome.ts';
-import { fileName } from './share-document.tsx';
 import type { GradingChoices } from './stored-grading.ts';
 
 interface ClassListProps {

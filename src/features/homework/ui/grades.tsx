@@ -6,7 +6,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
 import { type Decisions, type Gradebook, type GradeDifference, type Mark, type Note, resultKey } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { answerLabel, changedQuestionLines, noteText, rejectionText, taskTitle } from '../view/index.ts';
+import { answerLabel, changedQuestionLines, noteText, rejectionText, shownName, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
 import type { GradingChoices } from './stored-grading.ts';
@@ -23,8 +23,8 @@ const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
 
 export function ResultsTable({ book }: BookProps): ReactNode {
   const { sheet, maximum, dropped } = book;
-  const results = book.results.map((result) => ({ ...result, name: book.nameOf(result) }));
   const all = useWords(HOMEWORK_WORDS).homework;
+  const results = book.results.map((result) => ({ ...result, name: shownName(all, book, result) }));
   const { grade: words } = all;
   return (
     <section className={shared.card} aria-label={words.results}>
@@ -150,7 +150,7 @@ export function Notes({ book, differences, decisions, onChoose }: NotesProps & D
           const others = preferred.filter((each) => !conflict.some((version) => version.source === each));
           return (
             <li key={`${conflict[0]?.source ?? source} ${needsRow(note) || note.kind} ${'key' in note && note.key}`}>
-              <strong>{words.who(book.nameOf(note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
+              <strong>{words.who(shownName(all, book, note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
               {needsRow(note) && <RowChoice note={note} book={book} decisions={decisions} onChoose={onChoose} />}
               {note.kind === 'conflict' && (
                 <div className={shared.row}>
@@ -197,7 +197,7 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
     <>
       {differences.map((note) => (
         <li key={note.result.source}>
-          <strong>{words.who(book.nameOf(note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
+          <strong>{words.who(shownName(all, book, note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
           {checkbox(words.replace, [note])}
         </li>
       ))}
@@ -206,12 +206,12 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
   );
 }
 
-const needsRow = ({ kind }: Note): boolean => ['not-listed', 'ambiguous-row', 'other-name', 'assigned'].includes(kind);
+const needsRow = ({ kind }: Note): boolean => ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'assigned'].includes(kind);
 
 /** Gives a result with a mistyped id to a student of the class list who has none. */
 function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: Note }): ReactNode {
   const { notes: words } = useWords(HOMEWORK_WORDS).homework;
-  const chosen = note.kind === 'assigned' ? [note.row] : [];
+  const chosen = 'row' in note ? [note.row] : [];
   const rows = new Map([...chosen, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
   const choose = (id: string): void => onChoose({ assigned: { ...assigned, [resultKey(note.result)]: id } });
   if (rows.size === 0) return null;

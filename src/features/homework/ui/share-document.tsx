@@ -7,15 +7,9 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DownloadHint, save } from '#ui/kit/files.ts';
 import { copyText, LONG_LINK, LocalAddress } from '#ui/kit/links.ts';
-import { documentFragment, type HomeworkDocument, isResult, writeDocument } from '../core/index.ts';
+import { documentFragment, fileName, type HomeworkDocument, isResult, resultFileName, writeDocument } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
-
-/** A file name without characters that some system forbids. */
-export function fileName(parts: readonly string[], extension: string): string {
-  const stem = parts.join(' ').match(/[\p{L}\p{N}]+/gu) ?? [];
-  return `${stem.join('-').slice(0, 80)}.${extension}`;
-}
 
 interface ShareDocumentProps {
   readonly document: HomeworkDocument;
@@ -45,8 +39,8 @@ export function ShareDocument({ document, readLatest = () => document, onShare }
   };
   const download = (): void => {
     onShare?.();
-    const parts = isResult(document) ? [document.student, 'result', document.title] : [document.title, 'assignment'];
-    save(fileName(parts, 'json'), writeDocument(readLatest()), 'application/json');
+    const name = isResult(document) ? resultFileName(document.student, document.title) : fileName([document.title, 'assignment'], 'json');
+    save(name, writeDocument(readLatest()), 'application/json');
   };
   return (
     <>

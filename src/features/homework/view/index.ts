@@ -14,5 +14,6 @@ export {
   promptOf,
   rejectionText,
   sectionTitle,
+  shownName,
   taskTitle,
 } from './sentences.ts';

@@ -18,8 +18,10 @@ import {
   type ActionPart,
   decisionWords,
   FATES,
+  type GradedResult,
   groupBy,
   HOMEWORK_LIMITS,
+  isSameName,
   POSSIBILITIES,
   reasonsOf,
   repairSteps,
@@ -89,7 +91,7 @@ export function changedQuestionLines(words: HomeworkWords, book: Gradebook): rea
   );
   return [...groups].map(
     ([text, notes]) =>
-      `${text} ${words.notes.affected(notes.map(({ result }) => words.notes.who(book.nameOf(result), book.idOf(result))))}`,
+      `${text} ${words.notes.affected(notes.map(({ result }) => words.notes.who(shownName(words, book, result), book.idOf(result))))}`,
   );
 }
 
@@ -97,11 +99,38 @@ export function changedQuestionLines(words: HomeworkWords, book: Gradebook): rea
 export function filledLines(
   { classList: words }: HomeworkWords,
   list: ClassList,
-  { filled, column, outOf, differences, warnings }: FilledList,
+  { filled, unconfirmed, column, outOf, differences, warnings }: FilledList,
 ): readonly string[] {
   const kept = differences.filter(({ isReplaced }) => !isReplaced).length;
   const summary = words.filled(words.systems[vendorOf(list.header) ?? list.system], filled, list.students.length, column, outOf);
-  return [summary, ...(kept === 0 ? [] : [words.kept(kept)]), ...warnings.map((warning) => words.warnings[warning])];
+  return [
+    summary,
+    ...(unconfirmed === 0 ? [] : [words.unconfirmed(unconfirmed)]),
+    ...(kept === 0 ? [] : [words.kept(kept)]),
+    ...warnings.map((warning) => words.warnings[warning]),
+  ];
+}
+
+/** The student's name, followed by the typed one where that differs. */
+export function shownName({ notes: words }: HomeworkWords, book: Gradebook, result: GradedResult): string {
+  const name = book.nameOf(result);
+  return result.name === '' || isSameName(name, result.name) ? name : words.withTypedName(name, result.name);
+}
+
+function disputeText(words: HomeworkWords['notes'], { result, clues }: Extract<Note, { kind: 'other-name' }>): string {
+  const { source, name, student, submitter, rival } = result;
+  const studentsOf = (...kinds: readonly string[]): readonly string[] => {
+    const students = clues.flatMap((clue) => (kinds.includes(clue.kind) ? clue.students : []));
+    return [...new Set(students)].map((each) => words.who(each.name, each.id));
+  };
+  const stranger = submitter?.system === 'blackboard' && rival?.id === submitter.id ? [submitter.id] : [];
+  const byPath = [...stranger, ...studentsOf('path', 'number')];
+  const byName = studentsOf('name');
+  const suggestions = [
+    ...(byPath.length === 0 ? [] : [words.pathSuggests(source, byPath)]),
+    ...(byName.length === 0 ? [] : [words.nameSuggests(name, byName)]),
+  ];
+  return words.otherName(suggestions, student, studentsOf('id'));
 }
 
 export function noteText({ notes: words }: HomeworkWords, note: Note): string {
@@ -116,7 +145,9 @@ export function noteText({ notes: words }: HomeworkWords, note: Note): string {
     case 'other-id':
       return words.otherId(student, note.owner ?? '', submitter?.system === 'blackboard' ? submitter.id : '');
     case 'other-name':
-      return words.otherName(source, words.who(note.rival.name, note.rival.id), words.who(note.owner.name, note.owner.id));
+      return disputeText(words, note);
+    case 'by-name':
+      return words.byName(student, words.who(note.row.name, note.row.id));
     case 'not-listed':
       return words.notListed;
     case 'ambiguous-row':
