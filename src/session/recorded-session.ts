@@ -90,6 +90,9 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     this.#player.play(until);
   }
 
+  /** A recording is complete when it opens. */
+  stopOpening(): void {}
+
   pause(): void {
     this.#player.pause();
   }

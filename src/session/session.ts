@@ -114,10 +114,15 @@ export class Session {
     this.#player.play(until);
   }
 
-  /** Stops play, a search, or what takes long to open: there the steps made so far are the run. */
+  /** Cancels a slow opening, at the user's explicit request. The steps computed so far become the run. */
+  stopOpening(): void {
+    if (this.store.getState().opening !== null) this.#run.cancelBuild('stopped');
+    this.pause();
+  }
+
+  /** Stops playback or a search. An opening continues. */
   pause(): void {
-    const { playing, lookingFor, opening } = this.store.getState();
-    if (opening !== null) this.#run.cancelBuild('stopped');
+    const { playing, lookingFor } = this.store.getState();
     if (!playing && lookingFor === null) return;
     this.#player.pause();
     this.#keeper.flush();

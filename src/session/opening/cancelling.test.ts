@@ -22,7 +22,7 @@ test('a link that takes long says its name and how far it is, and stops where a 
   const { session } = await openDesk({ breath: slowBreath() });
   const opened = session.openLink(LONG);
   expect(await takingLong(session)).toEqual({ name: 'leader-crash', made: 8, of: STEPS });
-  session.pause();
+  session.stopOpening();
   await opened;
   const { name, head, cursor, opening, status } = session.store.getState();
   expect({ name, cursor, opening, status }).toEqual({ name: 'leader-crash', cursor: head, opening: null, status: 'ready' });
@@ -51,7 +51,7 @@ test('an undo or an act in the past that is stopped on its way changes nothing',
   for (const begin of [() => session.undo(), () => session.act({ type: 'crash', node: 2 }), () => session.fork()]) {
     const done = begin();
     await Promise.race([takingLong(session), done]);
-    session.pause();
+    session.stopOpening();
     await done;
     expect(session.store.getState()).toMatchObject({ name: 'leader-crash', acts, head, status: 'ready' });
   }
@@ -65,7 +65,7 @@ test('a run that was stopped before all its acts were done stays whole as a bran
   await session.openPreset('calm-election');
   const opened = session.openLink(link);
   await takingLong(session);
-  session.pause();
+  session.stopOpening();
   await opened;
   expect(session.store.getState().acts).toBeLessThan(whole.acts);
   const [branch] = session.branches();
@@ -78,7 +78,18 @@ test('while a first link takes long, its own cluster stands there and no other',
   await takingLong(session);
   expect(session.store.getState()).toMatchObject({ name: 'leader-crash', status: 'opening', cursor: 0 });
   expect(session.frame(0).nodes).toHaveLength(session.setup().voters);
-  session.pause();
+  session.stopOpening();
   await session.settled();
   expect(session.store.getState()).toMatchObject({ name: 'leader-crash', status: 'ready' });
+});
+
+test.each(['pause', 'next', 'nextMoment', 'stepToKeyEvent'])('%s does not cut an opening short', async (method) => {
+  const fragment = '#leader-crash';
+  const { session: undisturbed } = await openDesk({ fragment });
+  const { session } = beginDesk({ fragment, breath: slowBreath() });
+  await takingLong(session);
+  await session[method](1);
+  await session.idle();
+  expect(session.scenario()).toEqual(undisturbed.scenario());
+  expect(session.branches()).toEqual([]);
 });

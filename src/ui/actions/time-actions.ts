@@ -102,9 +102,9 @@ function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext)
   };
 }
 
-/** The same key also stops a search or a slow opening. */
-function togglePlay({ session, page, state: { playing, lookingFor, opening } }: ActionContext): void {
-  if (playing || lookingFor !== null || opening !== null) page.pauseAtHeadline(session);
+/** The same key also stops a search. */
+function togglePlay({ session, page, state: { playing, lookingFor } }: ActionContext): void {
+  if (playing || lookingFor !== null) page.pauseAtHeadline(session);
   else session.play();
 }
 

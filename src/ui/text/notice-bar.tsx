@@ -69,7 +69,7 @@ function OpeningBar({ name, made, of }: Opening) {
         <p role="status">{screen.openingSoFar(name, made, of)}</p>
         <progress value={made} max={of} aria-label={screen.busy} />
       </div>
-      <Button onClick={() => session.pause()}>{screen.stopHere}</Button>
+      <Button onClick={() => session.stopOpening()}>{screen.stopHere}</Button>
     </div>
   );
 }
