@@ -298,3 +298,22 @@ test('the notice of a dropped file is not printed, and stays behind on its scree
   await button(page, 'Present').click();
   await expect(notice).toBeHidden();
 });
+
+test('a pasted table becomes markup, and Undo restores what was pasted', async ({ page }) => {
+  await page.goto('./#lecture');
+  await button(page, 'Add a slide').click();
+  const pasted = '\tRaft\nLeader\tyes';
+  await page.getByLabel('Speaker notes').fill(pasted);
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+c');
+  const text = page.getByLabel('Text of the slide');
+  await text.fill('Compare');
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(text).toHaveValue('Compare\n|  | Raft |\n| --- | --- |\n| Leader | yes |');
+  await expect(page.locator('[inert] th')).toHaveText(['Raft']);
+  await expect(page.getByText('The pasted text was converted.')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(text).toHaveValue(`Compare${pasted}`);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(text).toHaveValue('Compare');
+});

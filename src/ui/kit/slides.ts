@@ -1,6 +1,8 @@
 /** Slides: the deck that a feature passes to Present, slides of text, and still pictures of scenes. */
 export { type Deck, type DeckPart, type DeckPlace, deckPlaceOf, RESUME_DECK } from '../slides/deck.ts';
 export { ExperimentSlide, useExperiments } from '../slides/experiments.ts';
+export { convertPasted } from '../slides/pasted-text.ts';
+export { SlideAnnouncer } from '../slides/slide-announcer.tsx';
 export { slideLayoutOf } from '../slides/slide-layout.ts';
 export { SlideText } from '../slides/slide-text.tsx';
 export { lessonStill, type Still, StillStage } from '../slides/still-stage.tsx';

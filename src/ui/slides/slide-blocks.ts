@@ -29,7 +29,14 @@ type Lines = readonly string[];
 const ITEM = /^\s*((?:[-+*]|\d{1,9}[.)])(?=[ \t])|[o§·Ø–](?=\t)|[•◦▪‣●\uf000-\uf0ff])[ \t]?/;
 /** Word shows a level by its bullet, without indentation. */
 const WORD_LEVELS: Readonly<Record<string, number>> = { o: 1, '◦': 1, '§': 2, '▪': 2, '\uf0a7': 2 };
-const FENCE = /^\s*(`{3,}|~{3,})[^`]*$/;
+const COUNTER = String.raw`(?:\d{1,9}|[a-z]|[ivx]{2,6}|\p{sc=Han}{1,3})`;
+const BULLET = String.raw`[-+*o§·Ø–•‣\u25a0-\u27bf\uf000-\uf0ff]`;
+/** An item as a word processor pastes it: a bullet or a counter, such as `a.`, `(1)` or `1.1`, and one tab. */
+export const TABBED_ITEM: RegExp = new RegExp(
+  String.raw`^(?<indent>\s*)(?:(?<bullet>${BULLET})|(?<counter>[(（]?${COUNTER}[.)）、]|\d+(?:\.\d+)+\.?|[①-⑳])) *\t(?<text>[^\t]*)$`,
+  'iu',
+);
+export const FENCE: RegExp = /^\s*(`{3,}|~{3,})[^`]*$/;
 const TAB_WIDTH = 4;
 
 const isBlank = (line: string): boolean => line.trim() === '';
@@ -114,7 +121,7 @@ function list(lines: Lines, start: number): Parsed | undefined {
 }
 
 function table(lines: Lines, start: number): Parsed | undefined {
-  return markdownTable(lines, start) ?? pastedTable(lines, start);
+  return markdownTable(lines, start) ?? tabbedTable(lines, start);
 }
 
 function cellsOf(line: string): readonly string[] {
@@ -130,11 +137,12 @@ function markdownTable(lines: Lines, start: number): Parsed | undefined {
   return [{ type: 'table', rows: [header, ...lines.slice(start + 2, end)].map(cellsOf), alignments }, end];
 }
 
-/** Spreadsheets and word processors paste rows with equal numbers of tabs. */
-function pastedTable(lines: Lines, start: number): Parsed | undefined {
+/** Release 1.1.0 stored a pasted table as rows with equal numbers of tabs. */
+function tabbedTable(lines: Lines, start: number): Parsed | undefined {
   const header = lines[start] ?? '';
   if (!/\S *\t+ *\S/.test(header)) return undefined;
   const end = endOf(lines, start, (line) => line.split('\t').length === header.split('\t').length);
+  if (lines.slice(start, end).every((line) => TABBED_ITEM.test(line))) return undefined;
   const rows = lines.slice(start, end).map((line) => line.split('\t'));
   return rows.length < 2 ? undefined : [{ type: 'table', rows, alignments: [] }, end];
 }

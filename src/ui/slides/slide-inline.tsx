@@ -6,18 +6,33 @@ const WORD = String.raw`\w\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}`;
 const OPENS = String.raw`(?<![${WORD})\]*/])`;
 /** Emphasis neither starts nor ends with a space, and does not end inside code. */
 const EMPHASISED = '(?!\\s)(?:`[^`]*`|[^`])+?(?<![\\s\\\\])';
-const URL_CHARACTER = String.raw`[\w#%&+,./:;=?@~!$-]`;
+/** The second star of `*non*voting` or `*n*th`. That of `2*f` or `a*b` multiplies. */
+const STAR_IN_WORD = String.raw`(?<=\p{L}{2}|(?<!\w)\*\p{L})\*\p{L}`;
+const STARRED = String.raw`(?!\s)(?:\x60[^\x60]*\x60|(?!${STAR_IN_WORD})[^\x60])+?(?<![\s\\])`;
+/** After a slash or a bracket, signs must enclose words, unlike those of a file pattern or of `(n-1)*(f+1)*2`. */
+const enclosed = (sign: string, group: string): string =>
+  String.raw`(?<=[/)\]])${sign}(?=[\p{L}\d\x60"“])(?<${group}>(?:\x60[^\x60]*\x60|[^\x60*])+?)(?<![\s\\/])${sign}(?![${WORD}*(])`;
+
+/** A sentence may continue without a space after a host or a file's extension. */
+const SENTENCE_RESUMES = String.raw`(?=[\p{sc=Han}'’*[|])(?<=//[\w.:-]*\w|\.(?:pdf|html?|md))`;
+const URL_CHARACTER = String.raw`(?:(?!${SENTENCE_RESUMES})[\p{L}\p{M}\p{N}\p{So}_#%&+,./:;=?@~!$'’*|^–·-])`;
+const URL_PART = String.raw`${URL_CHARACTER}|(?!${SENTENCE_RESUMES})[([{]${URL_CHARACTER}*[)\]}]`;
+/** An address ends before closing punctuation. If it seems to go on after a backslash or an open bracket, none of it is linked. */
+const ADDRESS = String.raw`https://(?!(?:${URL_PART})*(?:\\\S|[([{]${URL_CHARACTER}+(?:[([{]|$)))(?:${URL_PART})+(?<![,.:;?!'’*|–·])`;
 
 const MARKUP = new RegExp(
   [
     '\\\\(?<escaped>[!-/:-@[-`{-~])',
     '(?<!`)(?<ticks>`+)(?!`)(?<code>.+?)(?<!`)\\k<ticks>(?!`)',
     String.raw`(?<!!)\[(?<label>(?:[^[\]]|\[[^[\]]*\])+)\]\((?<target>(?:#|https://)(?:[^\s()]|\([^\s()]*\))+)\)`,
-    String.raw`(?<url>https://(?:${URL_CHARACTER}|\(${URL_CHARACTER}*\))+(?<![,.:;?!]))`,
+    `(?<url>${ADDRESS})`,
     String.raw`__\w+__`,
     String.raw`${OPENS}(?<double>\*\*|__)(?![*_]{2})(?<strong>${EMPHASISED})\k<double>(?!\*)`,
-    String.raw`${OPENS}\*(?!\*)(?<starred>${EMPHASISED})(?<![^*]\*)\*(?![${WORD}*])`,
+    String.raw`${OPENS}\*(?!\*)(?<starred>${STARRED})(?<![^*]\*)\*(?![${WORD}*])`,
     String.raw`(?<![\p{L}\w)\]}])_(?!_)(?<underscored>${EMPHASISED})_(?![\p{L}\w])`,
+    enclosed(String.raw`\*\*`, 'strongAfterSign'),
+    enclosed('__', 'underscoredAfterSign'),
+    enclosed(String.raw`\*`, 'starredAfterSign'),
   ].join('|'),
   'gsu',
 );
@@ -36,7 +51,9 @@ export function renderInline(typed: string, page: string | undefined): ReactNode
 }
 
 function renderMarkup(groups: Partial<Record<string, string>>, page: string | undefined): ReactNode {
-  const { escaped, code, strong, underscored, starred: emphasised = underscored, label = '', url, target = url } = groups;
+  const { escaped, code, label = '', url, target = url } = groups;
+  const strong = groups.strong ?? groups.strongAfterSign ?? groups.underscoredAfterSign;
+  const emphasised = groups.starred ?? groups.underscored ?? groups.starredAfterSign;
   if (code !== undefined) return <code>{code}</code>;
   if (strong !== undefined) return <strong>{renderInline(strong, page)}</strong>;
   if (emphasised !== undefined) return <em>{renderInline(emphasised, page)}</em>;

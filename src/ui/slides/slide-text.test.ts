@@ -1,6 +1,8 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
+import SLIDES_1_0_0 from './golden/slides-1.0.0.json';
+import SLIDES_1_1_0 from './golden/slides-1.1.0.json';
 import { SlideText } from './slide-text.tsx';
 
 const html = (text) => renderToStaticMarkup(createElement(SlideText, { text })).replace(/^<div[^>]*>|<\/div>$/g, '');
@@ -57,6 +59,46 @@ test('an https link opens another tab, and ends before punctuation', () => {
   expect(html(`[a](${url}) (${url}). ${url}。`)).toBe(`<p>${link('a')} (${link(url)}). ${link(url)}。</p>`);
 });
 
-test.each(['- ', '**', ' *a', '[', '`a', '\n-\t'])('a slide full of %j is rendered', (sign) => {
+test.each(['- ', '**', ' *a', '[', '`a', '\n-\t', '/*a ', 'https://a(', 'a.\tb\n'])('a slide full of %j is rendered', (sign) => {
   expect(html(`${sign.repeat(1_996 / sign.length)}end`)).toContain('end');
 });
+
+test.each(['a.', 'ii.', '(1)', '1.1', '➢', '■', '一、'])('lines that begin with %s and a tab are no table', (marker) => {
+  const text = `${marker}\tYes\n${marker}\tNo`;
+  expect(html(text)).toBe(`<p>${text}</p>`);
+});
+
+test('lettered items stay inside their numbered item', () => {
+  expect(html('1.\tA\na.\tB\nb.\tC\n2.\tD')).toBe('<ol><li value="1">A\na.\tB\nb.\tC</li><li value="2">D</li></ol>');
+});
+
+test('emphasis does not run past its own closing sign', () => {
+  expect(html('*non*voting vote*s*')).toBe('<p>*non*voting vote*s*</p>');
+  expect(html('the *n*th is *safe*')).toBe('<p>the *n*th is <em>safe</em></p>');
+});
+
+test.each(['共识机制', 'Paxos算法', "Lamport's_bakery", 'Chandra–Toueg', 'Gödel', 'A*_search', '?a[]=1|2'])(
+  'an address with %s is linked whole',
+  (end) => {
+    const url = `https://example.org/wiki/${end}`;
+    const targets = [...html(`'${url}' ${url}，见 **${url}**`).matchAll(/href="(.*?)"/g)];
+    expect(targets.map(([, target]) => target.replaceAll('&#x27;', "'"))).toEqual([url, url, url]);
+  },
+);
+
+test.each(['a\\b', 'a_(b_(c))', 'a_(b'])('an address with %s, whose end is unclear, is not linked', (end) => {
+  expect(html(`https://example.org/${end}`)).not.toContain('<a');
+});
+
+/** Each golden file has texts with the HTML that its release gave them. Never edit one: another meaning needs a new version of lectures. */
+test.each(SLIDES_1_1_0)('$text is shown as in 1.1.0', (slide) => expect(html(slide.text)).toBe(slide.html));
+
+/** Release 1.0.0 numbered a list by its start, and kept a tab in code. Later ones write other HTML for the same picture. */
+function inLaterNotation(markup) {
+  return markup.replaceAll('\n\t', '\n    ').replace(/<ol start="(\d+)">(.*?)<\/ol>/gs, (_, start, items) => {
+    let number = Number(start);
+    return `<ol>${items.replaceAll('<li>', () => `<li value="${number++}">`)}</ol>`;
+  });
+}
+
+test.each(SLIDES_1_0_0)('$text is shown as in 1.0.0', (slide) => expect(html(slide.text)).toBe(inLaterNotation(slide.html)));

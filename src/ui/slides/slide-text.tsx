@@ -16,9 +16,12 @@ function renderBlock(block: Block, page: string): ReactNode {
 
 function renderList({ isNumbered, items }: List, page: string): ReactNode {
   // In a list of advantages and drawbacks, the signs carry the meaning.
-  const hasSigns = items.some(({ marker }) => marker === '+');
-  const content = renderEach(items, ({ marker, blocks }) => (
-    <li value={isNumbered ? Number.parseInt(marker, 10) : undefined} data-sign={hasSigns ? marker : undefined}>
+  const hasSigns = ['+', '-'].every((sign) => items.some(({ marker }) => marker.replace('–', '-') === sign));
+  const numbers = items.map(({ marker }) => Number.parseInt(marker, 10));
+  // Markdown's authors often give every item the same number.
+  const values = new Set(numbers).size === 1 ? numbers.map((number, at) => number + at) : numbers;
+  const content = renderEach(items, ({ marker, blocks }, position) => (
+    <li value={isNumbered ? values[position] : undefined} data-sign={hasSigns ? marker : undefined}>
       {renderEach(blocks, (block, at) =>
         at === 0 && block.type === 'paragraph' ? renderInline(block.text, page) : renderBlock(block, page),
       )}

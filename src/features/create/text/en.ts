@@ -95,6 +95,7 @@ export const CREATE_EN = {
     titleSlide: 'Title slide',
     slideTitle: 'Title of the slide',
     slideText: 'Text of the slide',
+    converted: 'The pasted text was converted. Undo restores it as it was pasted.',
     markup:
       'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code. You can paste lists, tables and https links.',
     notes: 'Speaker notes',

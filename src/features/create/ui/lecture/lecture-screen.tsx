@@ -1,13 +1,13 @@
 /** A lecture: its editor for the author, its list of parts for a reader, one of its slides, or its handout. */
 
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { navigate, type RouteParameters, useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { WorkElsewhere } from '#ui/kit/editing.ts';
 import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
-import { ExperimentSlide, RESUME_DECK, SlideText, TextSlide } from '#ui/kit/slides.ts';
+import { ExperimentSlide, RESUME_DECK, SlideAnnouncer, SlideText, TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS, type CreateText } from '../../text/index.ts';
 import styles from '../create.module.css';
 import { unitLecture } from '../unit/unit.ts';
@@ -136,6 +136,7 @@ function SlideReader({ deck, position }: { readonly deck: LectureDeck; readonly 
     present,
   } = useWords(CREATE_WORDS);
   const part = deck.parts[position];
+  const root = useRef<HTMLDivElement>(null);
   const last = deck.parts.length - 1;
   if (part === undefined || part.type === 'lesson') return null;
   return (
@@ -152,9 +153,10 @@ function SlideReader({ deck, position }: { readonly deck: LectureDeck; readonly 
           {words.presentFrom}
         </Button>
       </div>
-      <div className={styles.slide} data-reading>
+      <div ref={root} className={styles.slide} data-reading data-spoken="">
         {part.type === 'experiment' ? <ExperimentSlide key={position} experiment={part.experiment} /> : <TextSlide {...part} />}
       </div>
+      <SlideAnnouncer parent={root} slide={`${position}`} />
       {position > 0 && <p className={styles.muted}>{present.part(position, last)}</p>}
     </>
   );

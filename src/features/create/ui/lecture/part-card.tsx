@@ -13,6 +13,7 @@ import { ICONS } from '../icons.ts';
 import { drafts, openDraft } from '../open-draft.ts';
 import { LECTURE_LIMITS, type Lecture, type Part, sourceOf } from './lecture.ts';
 import { isUnknown, type LectureDeck } from './lecture-parts.ts';
+import { SlideTextField } from './slide-text-field.tsx';
 
 export interface Editing {
   readonly lecture: Lecture;
@@ -35,7 +36,13 @@ export function TitleCard({ deck, expanded, expand, change }: Editing): ReactNod
           <small>{words.titleSlide}</small>
         </button>
       </div>
-      {isOpen && <PartForm deck={deck} position={0} onChange={(field, value) => change({ [field]: value }, field)} />}
+      {isOpen && (
+        <PartForm
+          deck={deck}
+          position={0}
+          onChange={(field, value, isOwnStep) => change({ [field]: value }, isOwnStep ? undefined : field)}
+        />
+      )}
     </li>
   );
 }
@@ -104,7 +111,11 @@ export function PartCard({ editing: { lecture, deck, expanded, expand, change },
         </p>
       )}
       {isOpen && !isUnknown(part) && (
-        <PartForm deck={deck} position={position} onChange={(field, value) => update({ [field]: value }, `${at} ${field}`)}>
+        <PartForm
+          deck={deck}
+          position={position}
+          onChange={(field, value, isOwnStep) => update({ [field]: value }, isOwnStep ? undefined : `${at} ${field}`)}
+        >
           {source !== undefined && <Button onClick={() => editLesson(source)}>{words.lecture.editLesson}</Button>}
         </PartForm>
       )}
@@ -115,7 +126,7 @@ export function PartCard({ editing: { lecture, deck, expanded, expand, change },
 interface PartFormProps {
   readonly deck: LectureDeck;
   readonly position: number;
-  readonly onChange: (field: 'title' | 'text' | 'notes', value: string) => void;
+  readonly onChange: (field: 'title' | 'text' | 'notes', value: string, isOwnStep?: boolean) => void;
   /** Further buttons. */
   readonly children?: ReactNode;
 }
@@ -139,14 +150,7 @@ function PartForm({ deck, position, onChange, children }: PartFormProps): ReactN
                 onChange={(value) => onChange('title', value)}
               />
             )}
-            <Field
-              label={words.slideText}
-              value={part.text}
-              max={LECTURE_LIMITS.text}
-              isLong
-              onChange={(value) => onChange('text', value)}
-            />
-            <p className={styles.muted}>{words.markup}</p>
+            <SlideTextField value={part.text} onChange={(value, isOwnStep) => onChange('text', value, isOwnStep)} />
           </div>
           <div className={styles.slide} inert>
             <TextSlide {...part} />

@@ -2,14 +2,14 @@
 
 import type { RefObject } from 'react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { Announcer } from '#ui/text/announcer.tsx';
+import { Announcer } from '../text/announcer.tsx';
 
-/** Reads the element in `parent` that has `data-spoken`. `slide` changes when that element may have been replaced. */
+/** Reads the element that has `data-spoken`: `parent`, or one inside it. `slide` changes when that element may have been replaced. */
 export function SlideAnnouncer({ parent, slide }: { readonly parent: RefObject<HTMLElement | null>; readonly slide: string }): ReactNode {
   const [text, setText] = useState('');
   // biome-ignore lint/correctness/useExhaustiveDependencies: another slide has another element.
   useEffect(() => {
-    const element = parent.current?.querySelector<HTMLElement>('[data-spoken]');
+    const element = parent.current?.closest<HTMLElement>('[data-spoken]') ?? parent.current?.querySelector<HTMLElement>('[data-spoken]');
     const read = (): void => setText(element?.innerText ?? '');
     const observer = new MutationObserver(read);
     if (element) observer.observe(element, { childList: true, characterData: true, subtree: true });
