@@ -2,6 +2,7 @@
  * `npm run own-evidence -- correct [RUNS [PATTERN]]`: gives each correct test program many runs of stage 5, after the other stages.
  * `npm run own-evidence -- mutants [PATTERN]`: changes the reference program in one place at a time, and lists the mutants that pass.
  * `npm run own-evidence -- snapshot-mutants [PATTERN]`: the same for the built-in program with snapshots, in all six stages.
+ * `npm run own-evidence -- short-mutants [PATTERN]` and `short-snapshot-mutants [PATTERN]`: the same for programs that send short requests.
  * `npm run own-evidence -- changes [RUNS [PATTERN]]`: changes one condition of the paper's program at a time, and asks "Is it still correct?".
  * `npm run own-evidence -- snapshots [RUNS [PATTERN]]`: seeks each snapshot bug with five seeds, and gives each correct program many runs of stage 6.
  */
@@ -12,6 +13,7 @@ import { changeCheckOptions } from '#features/own-raft/core/paper/changes.ts';
 import { PAPER_SOURCE, SNAPSHOT_SOURCE } from '#features/own-raft/core/paper/source.ts';
 import { recordedFrames } from '#features/own-raft/core/recording.ts';
 import { CORRECT_PROGRAMS, edited, native, REFERENCE, SAFE_PROGRAMS, SNAPSHOT_PROGRAMS } from '#features/own-raft/programs.testkit.ts';
+import { SHORT_REQUESTS, SHORT_REQUESTS_WITH_SNAPSHOTS } from '#features/own-raft/short-requests.testkit.ts';
 import { SNAPSHOT_BUGS } from '#features/own-raft/snapshot-bugs.testkit.ts';
 import { handlerName } from '#view/narrate';
 
@@ -42,6 +44,7 @@ const OPERATORS: readonly Operator[] = [
   [/\bfalse\b/g, 'true'],
   [/Math\.min/g, 'Math.max'],
   [/Math\.max/g, 'Math.min'],
+  [/(?<=leaderCommit, )index/g, 'this.lastIndex()'],
   [/(?<=\bif \()/g, 'true || '],
   [/(?<=^ +)(?:this\.|if \().*;$/gm, REMOVED],
 ];
@@ -119,13 +122,16 @@ function checkSnapshots(runs: number, pattern: RegExp): void {
 const [mode, first, second] = process.argv.slice(2);
 if (mode === 'mutants') checkMutants(REFERENCE, STAGES, new RegExp(first ?? ''));
 else if (mode === 'snapshot-mutants') checkMutants(SNAPSHOT_SOURCE, [SNAPSHOT_STAGE, ...STAGES], new RegExp(first ?? ''));
+else if (mode === 'short-mutants') checkMutants(SHORT_REQUESTS, STAGES, new RegExp(first ?? ''));
+else if (mode === 'short-snapshot-mutants')
+  checkMutants(SHORT_REQUESTS_WITH_SNAPSHOTS, [SNAPSHOT_STAGE, ...STAGES], new RegExp(first ?? ''));
 else if (mode === 'changes' && /^[1-9]\d*$/.test(first ?? '1'))
   checkChanges(first === undefined ? undefined : Number(first), new RegExp(second ?? ''));
 else if (mode === 'correct' && /^[1-9]\d*$/.test(first ?? '500')) checkCorrect(Number(first ?? 500), new RegExp(second ?? ''));
 else if (mode === 'snapshots' && /^[1-9]\d*$/.test(first ?? '500')) checkSnapshots(Number(first ?? 500), new RegExp(second ?? ''));
 else {
   console.error(
-    'usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN] | snapshot-mutants [PATTERN] | changes [RUNS [PATTERN]] | snapshots [RUNS [PATTERN]]',
+    'usage: npm run own-evidence -- correct [RUNS [PATTERN]] | [short-][snapshot-]mutants [PATTERN] | changes [RUNS [PATTERN]] | snapshots [RUNS [PATTERN]]',
   );
   process.exitCode = 2;
 }

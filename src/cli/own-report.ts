@@ -41,6 +41,8 @@ export interface DescribedReport extends Pick<CheckReport, 'stages' | 'unchecked
   readonly failure: FailureReport | undefined;
   readonly faults: readonly FailureReport[];
   readonly departures: readonly FailureReport[];
+  /** For each fault, the departures from other rules in its run. */
+  readonly alsoDeparted: ReadonlyMap<FailureReport, readonly FailureReport[]>;
 }
 
 export async function describeReport(found: CheckReport, hasTrace: boolean): Promise<DescribedReport> {
@@ -48,7 +50,11 @@ export async function describeReport(found: CheckReport, hasTrace: boolean): Pro
   const all = [...found.faults, ...found.departures];
   const described = await Promise.all(all.map((failure) => describe(failure, hasTrace)));
   const [faults, departures] = [described.slice(0, found.faults.length), described.slice(found.faults.length)];
+  const alsoDeparted = await Promise.all(
+    found.faults.map((fault) => Promise.all((fault.alsoDeparted ?? []).map((verdict) => describe({ ...fault, verdict }, false)))),
+  );
   return {
+    alsoDeparted: new Map(faults.map((fault, at) => [fault, alsoDeparted[at] ?? []])),
     stages,
     unchecked,
     idleRate,
@@ -150,22 +156,41 @@ function findingText({ title, rule, message, source, values, call, steps, link, 
   ].join('\n');
 }
 
-function allowedLine({ rule, call, values }: FailureReport): string {
-  return `Allowed departure [${rule}]${call === undefined ? '' : ` in ${call.handler}`}${values === undefined ? '' : `: ${values}`}`;
+function departureLine({ rule, call, values }: FailureReport): string {
+  return `[${rule}]${call === undefined ? '' : ` in ${call.handler}`}${values === undefined ? '' : `: ${values}`}`;
+}
+
+function alsoDepartedText(departure: FailureReport): string {
+  const { node, step, call } = departure;
+  return [
+    `This run also departed from ${departureLine(departure)} (node ${node}, step ${step})`,
+    ...(call === undefined ? [] : callLines(call, MOST_LISTED, () => true)),
+  ].join('\n');
 }
 
 /**
- * The paragraphs for the findings of one stage, or of all: the faults, their likely causes, and the other departures. Of those, an allowed
- * one gets a single line, unless its trace was asked for.
+ * The paragraphs for the findings of one stage, or of all: the faults, their likely causes, and the other departures. If departures are
+ * allowed and no trace was asked for, one of a failing run gets its call, and any other a single line.
  */
 export function findingTexts(report: DescribedReport, options: CheckOptions, serve: string, stage?: Stage): readonly string[] {
   const isOfStage = (finding: FailureReport): boolean => stage === undefined || finding.stage === stage;
   const faults = report.faults.filter(isOfStage);
   const causes = report.departures.filter(({ rule }) => faults.some(({ cause }) => cause?.rule === rule));
   const others = report.departures.filter((finding) => isOfStage(finding) && !causes.includes(finding));
-  const isBrief = options.departures === 'warn' && others.some(({ trace }) => trace === undefined);
-  const paragraphs = [...faults, ...causes, ...(isBrief ? [] : others)].map((finding) => findingText(finding, serve));
-  return isBrief ? [...paragraphs, others.map(allowedLine).join('\n')] : paragraphs;
+  const isBrief = options.departures === 'warn' && [...faults, ...others].some(({ trace }) => trace === undefined);
+  const inFull = (finding: FailureReport): string => findingText(finding, serve);
+  if (!isBrief) return [...faults, ...causes, ...others].map(inFull);
+  const departuresIn = (fault: FailureReport): readonly FailureReport[] =>
+    (report.alsoDeparted.get(fault) ?? []).filter(({ rule }) => rule !== fault.cause?.rule);
+  const shown = faults.flatMap(departuresIn).map(({ rule }) => rule);
+  // Any departure may be the bug behind a failure.
+  const label = report.faults.length === 0 ? 'Allowed departure' : 'Departure';
+  const lines = others.filter(({ rule }) => !shown.includes(rule)).map((each) => `${label} ${departureLine(each)}`);
+  return [
+    ...faults.flatMap((fault) => [inFull(fault), ...departuresIn(fault).map(alsoDepartedText)]),
+    ...causes.map(inFull),
+    ...(lines.length === 0 ? [] : [lines.join('\n')]),
+  ];
 }
 
 /** The two results, and then the findings. */

@@ -53,6 +53,7 @@ test('a correct program gets a line for each stage and exit code 0', () => {
       'Safe and live: passed.',
       'Follows Figure 2: passed.',
       'Three idle nodes send 40 requests per second.',
+      'A pass is evidence, not proof: other runs may still fail.',
       'Snapshots were not checked. If the program has them, add --snapshots.',
     ],
   ]);
@@ -145,7 +146,7 @@ test('a failure prints the rule, the call and a link, with exit code 1', () => {
   );
 });
 
-test('a failure comes before an allowed departure, which gets one line', () => {
+test('the departures of a failing run follow it with their calls, and are not called allowed', () => {
   const source = edited(
     REFERENCE,
     ['= saved.currentTerm', '= saved.currentTerm || 1'],
@@ -154,9 +155,12 @@ test('a failure comes before an allowed departure, which gets one line', () => {
   const { out } = own(fileWith('raft.js', source), '--allow-departures');
   expect(out.split('\n').filter((line) => /\[program-failed\]|constructor/.test(line))).toEqual([
     expect.stringContaining('[program-failed]'),
-    'Allowed departure [restore] in constructor: currentTerm: found 1, expected 0',
-    'Allowed departure [term-change] in constructor: currentTerm: found 1, expected 0',
+    expect.stringContaining('This run also departed from [restore] in constructor: currentTerm: found 1, expected 0'),
+    expect.stringMatching(/^constructor\(/),
+    expect.stringContaining('This run also departed from [term-change] in constructor: currentTerm: found 1, expected 0'),
+    expect.stringMatching(/^constructor\(/),
   ]);
+  expect(out).not.toMatch(/allowed/i);
 });
 
 test('a sandbox that is stuck in built-in functions is ended by the clock', () => {

@@ -6,6 +6,7 @@ import { nativeProgram } from './core/adapter/program-node.ts';
 import { edited } from './core/edit-source.ts';
 import { SNAPSHOT_SOURCE } from './core/paper/source.ts';
 import REFERENCE from './programs/reference.txt?raw';
+import { SHORT_REQUESTS, SHORT_REQUESTS_WITH_SNAPSHOTS } from './short-requests.testkit.ts';
 import { SNAPSHOT_STYLES, STYLES } from './styles.testkit.ts';
 
 export { edited, REFERENCE };
@@ -16,6 +17,7 @@ const INDEPENDENT = import.meta.glob<string>('./programs/independent/*.txt', { q
 export const CORRECT_PROGRAMS: readonly (readonly [string, string])[] = [
   ...Object.entries(INDEPENDENT).map(([path, source]) => [path.replace(/^.*programs\/|\.txt$/g, ''), source] as const),
   ...STYLES.map(([name, ...edits]) => [name, edited(REFERENCE, ...edits)] as const),
+  ['sends short requests', SHORT_REQUESTS],
   ['shows no nextIndex or matchIndex', REFERENCE.replaceAll(/\.(next|match)Index\b/g, '.$1')],
 ];
 
@@ -32,6 +34,7 @@ const WITH_SNAPSHOTS = import.meta.glob<string>('./programs/snapshots/*-{js,ts}.
 export const SNAPSHOT_PROGRAMS: readonly (readonly [string, string])[] = [
   ...Object.entries(WITH_SNAPSHOTS).map(([path, source]) => [path.replace(/^.*programs\/|\.txt$/g, ''), source] as const),
   ['the built-in program', SNAPSHOT_SOURCE],
+  ['sends short requests', SHORT_REQUESTS_WITH_SNAPSHOTS],
   ...SNAPSHOT_STYLES.map(([name, ...edits]) => [name, edited(SNAPSHOT_SOURCE, ...edits)] as const),
 ];
 

@@ -25,6 +25,7 @@ export const OWN_EN = {
     departs: (rules: readonly string[]): string => `Follows Figure 2: failed. Departures: ${rules.join(', ')}.`,
     breached: (rules: readonly string[]): string => `A rule that protects safety was broken: ${rules.join(', ')}.`,
     harmed: (outcomes: readonly string[]): string => `A run failed: ${outcomes.join(', ')}.`,
+    evidence: 'A pass is evidence, not proof: other runs may still fail.',
     idleRate: (rate: number): string => `Three idle nodes send ${rate.toLocaleString('en')} requests per second.`,
     unchecked: (rules: readonly string[]): string => `These rules cannot be checked for this program: ${rules.join(', ')}.`,
   },

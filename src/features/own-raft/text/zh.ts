@@ -27,6 +27,7 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     departs: (rules) => `遵循图 2：未通过。偏离的规则：${rules.join('、')}。`,
     breached: (rules) => `违反了保护安全性的规则：${rules.join('、')}。`,
     harmed: (outcomes) => `有运行失败：${outcomes.join('、')}。`,
+    evidence: '通过只是证据，不是证明：其他运行仍可能失败。',
     idleRate: (rate) => `三个空闲节点每秒发送 ${rate.toLocaleString('en')} 个请求。`,
     unchecked: (rules) => `对这个程序无法检查以下规则：${rules.join('、')}。`,
   },

@@ -19,6 +19,7 @@ export function resultsText({ results: words }: OwnWords, { stages, unchecked, f
     departures.length > 0 ? words.departs(departures) : words.follows(isSafeAndLive),
     isSafeAndLive && unchecked.length > 0 && words.unchecked(unchecked),
     isSafeAndLive && idleRate !== undefined && words.idleRate(idleRate),
+    isSafeAndLive && words.evidence,
   ].filter((line) => line !== false);
 }
 

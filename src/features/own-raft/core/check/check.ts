@@ -47,6 +47,8 @@ export interface StageResult {
 }
 
 export interface CheckFailure {
+  /** The departures from other rules in this run. */
+  readonly alsoDeparted?: readonly Verdict[];
   readonly verdict: Verdict;
   /** The recorded run, with the verdict and without the source. */
   readonly scenario: Scenario;
@@ -274,5 +276,7 @@ function checkDeterminism(subject: Subject, trial: Trial): void {
 function failureOf(trial: Trial): CheckFailure {
   const scenario = trial.recorded();
   const retry = { ...attemptOf(trial), stage: trial.stage as Stage, steps: trial.end };
-  return { verdict: scenario.cluster.code?.verdict as Verdict, scenario, retry };
+  const verdict = scenario.cluster.code?.verdict as Verdict;
+  const alsoDeparted = trial.rulings.filter(({ rule }) => rule !== verdict.rule).map((ruling) => ({ stage: trial.stage, ...ruling }));
+  return { verdict, scenario, retry, alsoDeparted };
 }

@@ -2,8 +2,9 @@
 import { cross, range } from 'd3';
 import { expect, test } from 'vitest';
 import { edited, native, REFERENCE } from '../../programs.testkit.ts';
+import { SHORT_REQUESTS, SHORT_REQUESTS_WITH_SNAPSHOTS } from '../../short-requests.testkit.ts';
 import { SNAPSHOT_SOURCE } from '../paper/source.ts';
-import { subjectOf } from './check.ts';
+import { check, finish, subjectOf } from './check.ts';
 import { SITUATIONS } from './situations.ts';
 import { DEFAULT_RUNS, stageRun } from './stages.ts';
 
@@ -30,16 +31,20 @@ function situationOf({ input: { type, args }, before }) {
   return [type, before.role, TERMS[1 + Math.sign(args.term - before.currentTerm)], ...positions];
 }
 
-function reached(source, stage, seed, numbers) {
+function requestsIn(source, stage, seed, numbers) {
   const subject = subjectOf(native(source), { stages: [stage], seed });
   const calls = numbers.flatMap((number) => stageRun(subject, stage, seed, number).trial.frames.flatMap(({ handled = [] }) => handled));
-  return calls.filter(({ input }) => REQUESTS.includes(input.type)).map(situationOf);
+  return calls.filter(({ input }) => REQUESTS.includes(input.type));
 }
 
 const namesOf = (situations) => [...new Set(situations.map((situation) => situation.join(' ')))].sort();
 
-test.each([1, 2])('with seed %i, the scripts of stage 6 reach exactly the situations that can occur around a snapshot', (seed) => {
-  const situations = reached(SNAPSHOT_SOURCE, 6, seed, SCRIPTED_RUNS);
+test.each([
+  ['whole', 1, SNAPSHOT_SOURCE],
+  ['whole', 2, SNAPSHOT_SOURCE],
+  ['short', 1, SHORT_REQUESTS_WITH_SNAPSHOTS],
+])('with %s requests and seed %i, stage 6 reaches exactly the situations that can occur around a snapshot', (_name, seed, source) => {
+  const situations = requestsIn(source, 6, seed, SCRIPTED_RUNS).map(situationOf);
   const possible = cross(REQUESTS, ROLES, TERMS, POSITIONS, POSITIONS).filter(canOccur);
   expect(possible).toHaveLength(79);
   expect(namesOf(situations.filter(({ length }) => length > 3))).toEqual(namesOf(possible));
@@ -58,7 +63,32 @@ test.each([
   expect(SCRIPTED_RUNS.map((number) => stageRun(subject, 6, 1, number).trial.failure?.rule)).toContain(rule);
 });
 
-test('without snapshots, stage 3 gives each request to each role with each term', () => {
+test.each([
+  ['whole', REFERENCE],
+  ['short', SHORT_REQUESTS],
+])('with %s requests and without snapshots, stage 3 gives each request to each role with each term', (_name, source) => {
   const possible = cross(['requestVote', 'appendEntries'], ROLES, TERMS).filter(canOccur);
-  expect(namesOf(reached(REFERENCE, 3, 1, range(DEFAULT_RUNS[3])))).toEqual(namesOf(possible));
+  expect(namesOf(requestsIn(source, 3, 1, range(DEFAULT_RUNS[3])).map(situationOf))).toEqual(namesOf(possible));
+});
+
+const COMMIT = 'Math.min(args.leaderCommit, index)';
+
+test.each([
+  ['before', 'before'],
+  ['before', 'at'],
+  ['before', 'after'],
+  ['at', 'after'],
+  ['after', 'after'],
+])('committing a stale tail is unsafe after a short request that begins %s the snapshot and ends %s it', (begin, end) => {
+  const lies = (index, position) => `Math.sign(${index} - this.snapshot?.index) === ${POSITIONS.indexOf(position) - 1}`;
+  const limit = `${lies('args.prevLogIndex', begin)} && ${lies('index', end)} ? this.lastIndex() : index`;
+  const source = edited(SHORT_REQUESTS_WITH_SNAPSHOTS, [COMMIT, `Math.min(args.leaderCommit, ${limit})`]);
+  const subject = subjectOf(native(source), { stages: [6], departures: 'warn' });
+  expect(SCRIPTED_RUNS.slice(-3).map((number) => stageRun(subject, 6, 1, number).trial.failure?.rule)).toContain('follower-commit');
+});
+
+test('committing a stale tail after a short request is unsafe without snapshots', () => {
+  const source = edited(SHORT_REQUESTS, [COMMIT, 'Math.min(args.leaderCommit, this.lastIndex())']);
+  const { faults } = finish(check(native(source), { stages: [3], departures: 'warn', shrinks: false }));
+  expect(faults[0].verdict).toMatchObject({ rule: 'follower-commit', isBreach: true });
 });

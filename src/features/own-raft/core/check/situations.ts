@@ -126,8 +126,8 @@ function copyRequests(script: Script, leader: NodeId, receiver: NodeId, types: r
 /** While the receiver's replies are lost, all AppendEntries begin at the same index. */
 const LATE_REQUESTS = ['entries', 'unacknowledged entries', 'snapshots'] as const;
 
-/** The requests of five writes arrive late. Their receiver has a snapshot of two of them, and has acknowledged the next two. */
-function lateRequests(role: ProgramRole, term: 'lower' | 'equal', requests: (typeof LATE_REQUESTS)[number]): Family {
+/** The requests of several writes arrive late. Their receiver has a snapshot of `compacted` of them, and has acknowledged the next two. */
+function lateRequests(role: ProgramRole, term: 'lower' | 'equal', requests: (typeof LATE_REQUESTS)[number], compacted = 2): Family {
   return (script, sender, receiver, other) => {
     const types: readonly MessageType[] = requests === 'snapshots' ? ['MsgSnap'] : APPENDS;
     const replies = { from: receiver, to: sender, both: false };
@@ -137,7 +137,7 @@ function lateRequests(role: ProgramRole, term: 'lower' | 'equal', requests: (typ
       copyRequests(script, sender, receiver, types);
     };
     if (requests !== 'entries') script.act({ type: 'cut', ...replies });
-    writeAndCopy();
+    for (let count = 1; count < compacted; count++) writeAndCopy();
     writeUntilCompacted(script, sender, receiver, writeAndCopy);
     if (requests === 'snapshots') script.act({ type: 'heal', ...replies });
     for (let count = 0; count < 2; count++) {
@@ -249,6 +249,57 @@ function outdatedCandidate(voterState: 'running' | 'restarted'): Family {
   };
 }
 
+/** The most requests that `repeatRequests` repeats. */
+const MOST_REPEATED = 12;
+
+/** While the receiver catches up, it takes a snapshot after every `period` requests, and then gets those again, as after a lost reply. */
+function repeatRequests(script: Script, leader: NodeId, receiver: NodeId, period: number): void {
+  const { trial } = script;
+  const copied = new Set<string>();
+  const onTheWay = (): readonly Flight[] =>
+    trial.head.flights.filter(({ status, message }) => status === 'flying' && message.to === receiver && APPENDS.includes(message.type));
+  const next = (): Flight | undefined => onTheWay().find((flight) => !copied.has(requestKey(flight)));
+  while (copied.size < MOST_REPEATED && script.node(receiver).applied < script.node(leader).applied) {
+    script.until(() => next() !== undefined, trial.timeout);
+    const request = next();
+    if (request === undefined) return;
+    copied.add(requestKey(request));
+    script.act({ type: 'duplicate', message: request.id });
+    script.act({ type: 'hold', message: request.id });
+    deliver(script, onTheWay().find((copy) => requestKey(copy) === requestKey(request))?.id);
+    if (copied.size % period !== 0) continue;
+    script.act({ type: 'snapshot', node: receiver });
+    for (const { id } of heldRequests(script, APPENDS)) deliver(script, id);
+  }
+}
+
+/**
+ * A former leader has `shared` entries of the new leader's log, and then a stale one. If the new leader backs up far and sends few entries
+ * at a time, its requests end before the stale entry, while their leaderCommit lies beyond it.
+ */
+function staleTail(receiverState: 'running' | 'restarted', shared: number, period: number): Family {
+  return (script, receiver, second, third) => {
+    for (let count = 2; count < shared; count++) writeTo(script, receiver, [second, third]);
+    script.settle();
+    // The receiver never learns that the last two shared entries are committed. After a restart, it knows that of none.
+    for (const from of [second, third]) script.act({ type: 'cut', from, to: receiver, both: false });
+    script.write(receiver, 2);
+    script.replicate(receiver, [second, third]);
+    script.connect(receiver, []);
+    script.write(receiver, 1);
+    if (receiverState === 'restarted') restart(script, receiver);
+    script.act({ type: 'pause', node: receiver });
+    script.elect(second, [third]);
+    writeTo(script, second, [third]);
+    script.elect(third, [second]);
+    script.write(third, 1);
+    script.until(() => script.node(third).applied >= lastIndexOf(script.node(third).log), script.trial.timeout);
+    script.connect(third, [second, receiver]);
+    script.act({ type: 'resume', node: receiver });
+    repeatRequests(script, third, receiver, period);
+  };
+}
+
 const ON_THREE_NODES: readonly Family[] = [
   requestsInsideSnapshot,
   snapshotBetweenTerms,
@@ -266,8 +317,20 @@ const ON_THREE_NODES: readonly Family[] = [
   ...ROLES.flatMap((role) => [voteRequests(role, 'before'), voteRequests(role, 'at'), voteRequests(role, 'after')]),
 ];
 
-export const SITUATIONS: readonly { readonly voters: number; readonly family: Family }[] = [
+interface Situation {
+  readonly voters: number;
+  readonly family: Family;
+  /** The entries between automatic snapshots, for a script whose leader must keep a long log. */
+  readonly snapshotEvery?: number;
+}
+
+export const SITUATIONS: readonly Situation[] = [
   ...ON_THREE_NODES.map((family) => ({ voters: 3, family })),
   { voters: 5, family: outdatedCandidate('running') },
   { voters: 5, family: outdatedCandidate('restarted') },
+  // Even a request of two entries reaches across a snapshot of one.
+  ...ROLES.map((role) => ({ voters: 3, family: lateRequests(role, 'lower', 'unacknowledged entries', 1) })),
+  { voters: 3, family: staleTail('running', 3, 1) },
+  { voters: 3, family: staleTail('restarted', 8, 2), snapshotEvery: 50 },
+  { voters: 3, family: staleTail('restarted', 20, 1), snapshotEvery: 50 },
 ];

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { decodeLink, encodeLink, runScenario } from '#scenario';
 import { handlerName } from '#view/narrate';
 import { edited, native, REFERENCE, SNAPSHOT_PROGRAMS } from '../../programs.testkit.ts';
+import { SHORT_REQUESTS_WITH_SNAPSHOTS } from '../../short-requests.testkit.ts';
 import { SNAPSHOT_BUGS } from '../../snapshot-bugs.testkit.ts';
 import { SNAPSHOT_SOURCE } from '../paper/source.ts';
 import { recordedFrames } from '../recording.ts';
@@ -60,4 +61,13 @@ test.each([
 test('the other stages do not read a field named snapshot', () => {
   const source = edited(REFERENCE, ['this.lastApplied = 0;', "this.lastApplied = 0; this.snapshot = 'mine';"]);
   expect(reportOf(source, { stages: [4], runs: 1 })).toEqual(reportOf(REFERENCE, { stages: [4], runs: 1 }));
+});
+
+// biome-ignore format: a table.
+test.each([
+  ['append-args', ['prevLogTerm: this.termAt(prevLogIndex)', 'prevLogTerm: prevLogIndex === this.snapshot?.index ? this.currentTerm : this.termAt(prevLogIndex)']],
+  ['match-index', ['this.saveSnapshot({ index,', "if (this.role === 'leader') for (const peer of this.env.peers) this.nextIndex[peer] = 1 + (this.matchIndex[peer] = Math.max(this.matchIndex[peer], index)); this.saveSnapshot({ index,"]],
+])('a departure from %s is the likely cause of endless rejections', (rule, edit) => {
+  const { verdict } = reportOf(edited(SHORT_REQUESTS_WITH_SNAPSHOTS, edit), { departures: 'warn' }).failure;
+  expect(verdict.cause.rule).toBe(rule);
 });

@@ -94,7 +94,8 @@ function snapshotRun(subject: Subject, stage: Stage, seed: number, number: numbe
     const cluster = { ...subject.cluster, snapshots: true, snapshotEvery: pick(random, [1, 1, 2, 2, 3, 4, 6, 10]) } as const;
     return runWithFaults({ ...subject, cluster }, stage, seed, number >> 1);
   }
-  const trial = new Trial(subject, stage, { ...subject.cluster, ...SNAPSHOT_FAMILY_CLUSTER, voters }, seed);
+  const snapshotEvery = situation?.snapshotEvery ?? SNAPSHOT_FAMILY_CLUSTER.snapshotEvery;
+  const trial = new Trial(subject, stage, { ...subject.cluster, ...SNAPSHOT_FAMILY_CLUSTER, snapshotEvery, voters }, seed);
   playSnapshotFamily(trial, random, family);
   return trial;
 }

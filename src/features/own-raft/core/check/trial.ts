@@ -135,6 +135,11 @@ export class Trial {
     for (const command of commands) if (!this.isOver) this.run.act(command);
   }
 
+  /** The first departure from each rule, up to the end of the run. */
+  get rulings(): readonly Ruling[] {
+    return [...this.#departures.values()].filter(({ frame }) => frame <= this.end);
+  }
+
   /** Records a departure. Without the referee there are none. */
   depart(ruling: Ruling, end: number = this.head.number): void {
     if (this.#referee === undefined || this.failure !== undefined) return;
