@@ -1,6 +1,7 @@
 /** The library's simulated cluster: a run whose options and commands are validated like those of a link. */
-import { type Act, fromCompact, optionOf, type Scenario } from '#scenario';
+import { type Act, fromCompact, optionOf, optionRefusal, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, type Frame, LIMITS, LocalRun, NEW_CLUSTER, NEW_REGIONS } from '#sim';
+import { EN } from '#view/text';
 import { runOptionsFor } from './run-options.ts';
 
 /** The options of a scenario file's `cluster:` section, with times in microseconds, and a 32-bit seed (default: 1). */
@@ -43,8 +44,10 @@ export class Cluster {
     const checked = fromCompact({ n: '', s: seed, c: setup, a: [] });
     if (!checked.ok) {
       const { detail } = checked.problem;
-      if (detail === 'cluster') throw new RangeError(`These cluster options cannot be combined: ${JSON.stringify(options)}.`);
-      throw new RangeError(`Invalid value for ${detail === 's' ? 'seed' : detail.replace('cluster.', '')}.`);
+      const refusal = detail === 's' ? undefined : optionRefusal(setup);
+      const reason = refusal ? EN.exports.refusal[refusal.kind](refusal.option, refusal.detail) : 'It must be a 32-bit unsigned integer.';
+      if (detail === 'cluster') throw new RangeError(`These cluster options cannot be combined: ${JSON.stringify(options)}. ${reason}`);
+      throw new RangeError(`Invalid value for ${detail === 's' ? 'seed' : detail.replace('cluster.', '')}. ${reason}`);
     }
     this.#initial = checked.value;
     this.#run = new LocalRun(checked.value.cluster, seed, runOptionsFor(checked.value.cluster));

@@ -24,13 +24,13 @@ test('a cluster has the defaults of a scenario file', () => {
 
 test.each([
   [{ voter: 3 }, 'Unknown cluster option "voter".'],
-  [{ voters: 0 }, 'Invalid value for voters.'],
+  [{ voters: 0 }, 'Invalid value for voters. The minimum for “voters” is 1.'],
   [{ preVote: 'maybe' }, 'Invalid value for preVote.'],
   [{ regions: 'somewhere' }, 'Invalid value for regions.'],
   [{ seed: -1 }, 'Invalid value for seed.'],
   [{ algorithm: 'paxos' }, 'Invalid value for algorithm.'],
   [{ algorithm: 'paper', preVote: true }, 'These cluster options cannot be combined'],
-  [{ leaseReads: true }, 'These cluster options cannot be combined: {"leaseReads":true}.'],
+  [{ leaseReads: true }, 'These cluster options cannot be combined: {"leaseReads":true}. “leaseReads” requires “checkQuorum: on”.'],
 ])('the options %j are rejected', (options, message) => {
   expect(() => new Cluster(options as ClusterOptions)).toThrow(message);
 });

@@ -59,7 +59,7 @@ export type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, S
 export { summarize, TrialStore } from './experiment/summary.ts';
 export type { ExperimentFile, Outcome, ReadExperiment, RunId, Trial } from './experiment/trial.ts';
 export { fileOfTrial, loadVariantOptions, outcomeOf, readExperiment, runTrials, trialCount, withRuns } from './experiment/trial.ts';
-export { optionOf, SETTINGS as FILE_SETTINGS, writeOptions } from './file/cluster.ts';
+export { optionOf, optionRefusal, SETTINGS as FILE_SETTINGS, writeOptions } from './file/cluster.ts';
 export type { Verb } from './file/command.ts';
 export { FILE_VERBS } from './file/command.ts';
 export { FILE_CLAIMS } from './file/expect.ts';

@@ -15,12 +15,11 @@ import {
   HEARTBEAT_WAYS,
   LIMITS,
   loadedBytes,
-  optionAgainstGiven,
-  optionAgainstPaper,
   PLACEMENT_REACHES,
   SENT_TYPES,
   TICK_PER_MILLE,
 } from '#sim';
+import { optionConflict } from './option-conflicts.ts';
 import { isPlain } from './plain-text.ts';
 import { type Decoded, problem } from './problem.ts';
 import type { Act, Scenario } from './scenario.ts';
@@ -248,87 +247,71 @@ const given = v.pipe(
   ),
 );
 
-const cluster = v.pipe(
-  v.object({
-    voters: whole(1, LIMITS.machines),
-    learners: whole(0, LIMITS.machines),
-    tick: whole(100, 1_000_000),
-    electionTick: ticks,
-    electionSpread: v.exactOptional(whole(0, 100_000)),
-    heartbeatTick: ticks,
-    preVote: flag,
-    checkQuorum: flag,
-    leaseReads: flag,
-    asyncStorageWrites: flag,
-    ticksWaitForDisk: flag,
-    maxSizePerMsg: bytes,
-    maxInflightMsgs: whole(1, 4_096),
-    maxUncommittedSize: bytes,
-    disableProposalForwarding: flag,
-    stepDownOnRemoval: flag,
-    snapshotEvery: whole(0, 1_000_000),
-    catchUpEntries: whole(0, 1_000_000),
-    compactionPause: whole(0, 1_000_000),
-    segmentBytes: whole(512, 67_108_864),
-    latency: micros,
-    jitter: micros,
-    reorder: flag,
-    bandwidth: whole(0, 1_000_000_000),
-    snapshotBytes: whole(0, 1_000_000_000),
-    oneConnection: flag,
-    reportsUnreachable: flag,
-    loss: perMille,
-    duplicate: perMille,
-    flushLatency: micros,
-    flushJitter: micros,
-    applyLatency: micros,
-    callTimeout: whole(1_000, LIMITS.micros),
-    clientRetries: whole(0, 100),
-    brokenRules: v.pipe(v.array(rule), v.maxLength(BREAK_IDS.length)),
-    firstTimeouts: v.pipe(v.array(whole(0, 200_000)), v.maxLength(LIMITS.machines)),
-    etcd: flag,
-    quotaBytes: whole(0, 1_073_741_824),
-    compactionRetention: micros,
-    compactionRevisions: whole(0, 1_000_000),
-    manualStart: flag,
-    regions,
-    syncEachRegion: flag,
-    epochs: flag,
-    regionKeys: whole(0, 1_000_000),
-    hibernate: flag,
-    liveness: flag,
-    leaderMissing: micros,
-    heartbeats,
-    placement: flag,
-    hotMembers: flag,
-    zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
-    algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
-    membership: v.exactOptional(v.literal('paper')),
-    snapshots: v.exactOptional(v.literal(true)),
-    code: v.exactOptional(code),
-    electionTimer: v.exactOptional(quoted),
-    given: v.exactOptional(given),
-  }),
-  v.check((setup) => !setup.given || (setup.given.length === setup.voters && optionAgainstGiven(setup) === undefined), 'given'),
-  v.check((setup) => setup.voters + setup.learners <= LIMITS.machines, 'machines'),
-  v.check(({ regions, voters, etcd }) => regions.every(({ on }) => !etcd && on.every((machine) => machine <= voters)), 'regions'),
-  v.check(({ manualStart, etcd }) => etcd || !manualStart, 'manualStart'),
-  v.check((setup) => setup.compactionRevisions === 0 || setup.compactionRetention === 0, 'compactionRevisions'),
-  v.check(({ placement, epochs, regions }) => !placement || (epochs && regions.length > 0), 'placement'),
-  v.check((setup) => !setup.liveness || (setup.hibernate && setup.epochs && setup.regions.length > 0), 'liveness'),
-  v.check(({ algorithm, code }) => (code === undefined ? algorithm !== 'own' : algorithm !== undefined), 'code'),
-  v.check((setup) => setup.algorithm === undefined || (!setup.etcd && setup.regions.length === 0 && setup.learners === 0), 'algorithm'),
-  v.check((setup) => setup.algorithm !== 'paper' || optionAgainstPaper(setup) === undefined, 'algorithm'),
-  v.check(({ algorithm, given = [] }) => algorithm === 'paper' || given.every(({ leader }) => leader === undefined), 'given'),
-  v.check(({ membership, algorithm, etcd, regions }) => !membership || (!algorithm && !etcd && regions.length === 0), 'membership'),
-  v.check(
-    ({ snapshots, algorithm, given = [] }) => (snapshots ? algorithm !== undefined : given.every((row) => !row.snapshot)),
-    'snapshots',
-  ),
-  v.check((setup) => setup.electionTick > setup.heartbeatTick, 'electionTick'),
-  // Where the rule against it is broken, a lease without the quorum check is what there is to see.
-  v.check((setup) => !setup.leaseReads || setup.checkQuorum || setup.brokenRules.includes('M23'), 'leaseReads'),
-);
+const cluster = v.object({
+  voters: whole(1, LIMITS.machines),
+  learners: whole(0, LIMITS.machines),
+  tick: whole(100, 1_000_000),
+  electionTick: ticks,
+  electionSpread: v.exactOptional(whole(0, 100_000)),
+  heartbeatTick: ticks,
+  preVote: flag,
+  checkQuorum: flag,
+  leaseReads: flag,
+  asyncStorageWrites: flag,
+  ticksWaitForDisk: flag,
+  maxSizePerMsg: bytes,
+  maxInflightMsgs: whole(1, 4_096),
+  maxUncommittedSize: bytes,
+  disableProposalForwarding: flag,
+  stepDownOnRemoval: flag,
+  snapshotEvery: whole(0, 1_000_000),
+  catchUpEntries: whole(0, 1_000_000),
+  compactionPause: whole(0, 1_000_000),
+  segmentBytes: whole(512, 67_108_864),
+  latency: micros,
+  jitter: micros,
+  reorder: flag,
+  bandwidth: whole(0, 1_000_000_000),
+  snapshotBytes: whole(0, 1_000_000_000),
+  oneConnection: flag,
+  reportsUnreachable: flag,
+  loss: perMille,
+  duplicate: perMille,
+  flushLatency: micros,
+  flushJitter: micros,
+  applyLatency: micros,
+  callTimeout: whole(1_000, LIMITS.micros),
+  clientRetries: whole(0, 100),
+  brokenRules: v.pipe(v.array(rule), v.maxLength(BREAK_IDS.length)),
+  firstTimeouts: v.pipe(v.array(whole(0, 200_000)), v.maxLength(LIMITS.machines)),
+  etcd: flag,
+  quotaBytes: whole(0, 1_073_741_824),
+  compactionRetention: micros,
+  compactionRevisions: whole(0, 1_000_000),
+  manualStart: flag,
+  regions,
+  syncEachRegion: flag,
+  epochs: flag,
+  regionKeys: whole(0, 1_000_000),
+  hibernate: flag,
+  liveness: flag,
+  leaderMissing: micros,
+  heartbeats,
+  placement: flag,
+  hotMembers: flag,
+  zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
+  algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
+  membership: v.exactOptional(v.literal('paper')),
+  snapshots: v.exactOptional(v.literal(true)),
+  code: v.exactOptional(code),
+  electionTimer: v.exactOptional(quoted),
+  given: v.exactOptional(given),
+});
+
+/** Checks each option by itself. Those that are left out have their default. */
+export function parseCluster(options: object): v.SafeParseResult<v.GenericSchema<unknown, ClusterSetup>> {
+  return v.safeParse<v.GenericSchema<unknown, ClusterSetup>>(cluster, { ...DEFAULT_SETUP, ...options });
+}
 
 const head = v.object({ n: text(80), s: whole(0, 0xffff_ffff), c: v.record(v.string(), v.unknown()), a: v.unknown() });
 const act = v.union([
@@ -367,8 +350,9 @@ export function fromCompact(raw: unknown): Decoded<Scenario> {
   const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'snapshots', 'code', 'electionTimer', 'electionSpread', 'given'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
-  const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });
+  const setup = parseCluster(top.output.c);
   if (!setup.success) return problem('wrong-shape', whereOf(setup.issues, 'cluster'));
+  if (optionConflict(setup.output) !== undefined) return problem('wrong-shape', 'cluster');
   const list = v.safeParse(actList, top.output.a);
   if (!list.success) return problem('wrong-shape', whereOf(list.issues, 'acts'));
   const acts: Act[] = [];

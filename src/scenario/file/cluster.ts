@@ -4,6 +4,7 @@ import {
   type ClusterSetup,
   DEFAULT_SETUP,
   type FrameNumber,
+  HEARTBEAT_WAYS,
   LIMITS,
   NEW_CLUSTER,
   NEW_REGIONS,
@@ -11,8 +12,9 @@ import {
   type RegionSetup,
 } from '#sim';
 import { NOTE_LENGTH } from '../bookmark.ts';
+import { type OptionRefusal, optionConflict } from '../option-conflicts.ts';
 import { isPlain } from '../plain-text.ts';
-import { fromCompact } from '../schema.ts';
+import { fromCompact, parseCluster } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
 import { FILE_VERBS } from './command.ts';
 import { type CourseHead, HIDDEN, readGoal } from './lesson.ts';
@@ -193,10 +195,37 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
     const place = written.get('electionTick') ?? written.get('heartbeatTick');
     throw new FileTrouble('bad-ticks', place?.at ?? 1, `${election} ≤ ${heartbeat}`, { onLine: place?.number });
   }
-  // What is wrong names the option, or none: then it is how options fit together (voters and learners, the two ticks, leases).
-  const [, option = ''] = checked.problem.detail.split('.');
-  const place = written.get(option) ?? written.get('leaseReads') ?? [...written.values()].at(-1);
-  throw new FileTrouble('bad-option', place?.at ?? 1, option || 'cluster', { onLine: place?.number });
+  const refusal = optionRefusal(given);
+  const option = refusal?.option ?? 'cluster';
+  const place = written.get(option) ?? [...written.values()].at(-1);
+  throw new FileTrouble('bad-option', place?.at ?? 1, option, { onLine: place?.number, refusal });
+}
+
+/** Returns the limit or the conflict for which these options are refused, if they are. */
+export function optionRefusal(options: object): OptionRefusal | undefined {
+  const parsed = parseCluster(options);
+  if (parsed.success) return optionConflict(parsed.output);
+  const [{ type, path, requirement }] = parsed.issues;
+  const option = `${path?.[0].key}`;
+  const detail = TIMES.has(option) ? writeTime(Number(requirement)) : `${requirement}`;
+  if (type === 'min_value') return { option, kind: 'least', detail };
+  if (type === 'max_value') return { option, kind: 'most', detail };
+  return type === 'max_length' && path?.length === 1 ? { option, kind: 'length', detail } : expectedForm(option);
+}
+
+const CHOICES: Readonly<Record<string, readonly string[]>> = {
+  algorithm: ['etcd', 'paper'],
+  membership: ['etcd', 'paper'],
+  heartbeats: HEARTBEAT_WAYS,
+  brokenRules: BREAK_IDS,
+};
+
+function expectedForm(option: string): OptionRefusal {
+  const sample = SAMPLE_SETUP[option as keyof ClusterSetup];
+  const choices = typeof sample === 'boolean' ? ['on', 'off'] : CHOICES[option];
+  if (choices !== undefined) return { option, kind: 'one-of', detail: choices.join(', ') };
+  if (option === 'regions') return { option, kind: 'regions', detail: `${LIMITS.text}` };
+  return { option, kind: 'form', detail: Array.isArray(sample) ? '1 2 3' : writeOption(option, sample) };
 }
 
 /** What can stand there: a switch, a time, a number, or several. */
@@ -207,7 +236,7 @@ function notOfItsKind(key: keyof ClusterSetup, at: number, line: number): FileTr
   const isPerMille = key === 'loss' || key === 'duplicate';
   if (typeof standard === 'number')
     return new FileTrouble('bad-number', at, isPerMille ? `0-${LIMITS.perMille} ‰ (5 % = 50 ‰)` : '1, 2, 3, …', { onLine: line });
-  return new FileTrouble('bad-option', at, key, { onLine: line });
+  return new FileTrouble('bad-option', at, key, { onLine: line, refusal: expectedForm(key) });
 }
 
 /** Parses the text of an option's value. Returns undefined if it is malformed; its range is not checked. */
@@ -222,7 +251,7 @@ export function optionOf(key: keyof ClusterSetup, text: string): unknown {
   if (key === 'heartbeats') return text;
   if (key === 'regions') return regionsOf(text);
   if (key === 'brokenRules') return parts.every((part) => BREAK_IDS.some((id) => id === part)) ? parts : undefined;
-  return parts.every((part) => /^\d{1,7}$/.test(part)) ? parts.map(Number) : undefined;
+  return parts.every((part) => /^\d{1,16}$/.test(part)) ? parts.map(Number) : undefined;
 }
 
 /** In quotes with the escapes that plain text needs, or bare; then its machines. */

@@ -1,5 +1,6 @@
 /** What can be wrong with a scenario file, with its place; the text catalogue has a sentence for each code. */
 import type { ExpressionProblem } from '../condition/names.ts';
+import type { OptionRefusal } from '../option-conflicts.ts';
 
 export type FileProblemCode =
   /** The file is longer than FILE_LIMIT, or holds what no text holds. */
@@ -84,6 +85,8 @@ export interface FileProblem {
   readonly found: string;
   /** A word that exists, and that may have been meant. */
   readonly meant?: string;
+  /** The limit or the conflict behind `bad-option`. */
+  readonly refusal?: OptionRefusal;
   /** What is wrong with a condition; `column` points at it already. */
   readonly condition?: ExpressionProblem;
 }
@@ -109,4 +112,5 @@ interface TroubleDetail {
   /** Another line than the one being read. */
   readonly onLine?: number | undefined;
   readonly meant?: string | undefined;
+  readonly refusal?: OptionRefusal | undefined;
 }

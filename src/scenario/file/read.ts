@@ -265,8 +265,8 @@ class FileReader {
     }
   }
 
-  #tell(line: number, { column, code, found, more: { condition, onLine, meant } }: FileTrouble): void {
-    const more = { ...(condition && { condition }), ...(meant !== undefined && { meant }) };
+  #tell(line: number, { column, code, found, more: { condition, onLine, meant, refusal } }: FileTrouble): void {
+    const more = { ...(condition && { condition }), ...(meant !== undefined && { meant }), ...(refusal && { refusal }) };
     this.#problems.push({ line: onLine ?? line, column, code, found: found.slice(0, 60), ...more });
   }
 

@@ -8,10 +8,12 @@ interface Problem {
   readonly code: keyof Catalogue['exports']['problem'];
   readonly found: string;
   readonly meant?: string;
+  readonly refusal?: { readonly kind: keyof Catalogue['exports']['refusal']; readonly option: string; readonly detail: string };
   readonly condition?: { readonly code: ConditionCode; readonly at: number; readonly found: string };
 }
 
-export function fileProblemText({ screen, exports, breakpoints }: Catalogue, { code, found, meant, condition }: Problem): string {
+export function fileProblemText({ screen, exports, breakpoints }: Catalogue, { code, found, meant, condition, refusal }: Problem): string {
+  if (refusal !== undefined) return exports.refusal[refusal.kind](refusal.option, refusal.detail);
   const told = exports.problem[code](condition === undefined ? found : breakpoints.problem(condition.code, condition.at, condition.found));
   return meant === undefined ? told : screen.sentences([told, exports.meant(meant)]);
 }

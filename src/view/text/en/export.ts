@@ -11,7 +11,7 @@ const PROBLEMS = {
   'unknown-key': (key: string) => `Unknown key “${key}”. A file has scenario, seed, show, cluster, logs and steps.`,
   twice: (key: string) => `“${key}” occurs twice.`,
   'unknown-option': (key: string) => `Unknown cluster option “${key}”.`,
-  'bad-option': (key: string) => `Invalid value for “${key}”, or it conflicts with another option.`,
+  'bad-option': (key: string) => `Invalid value for “${key}”.`,
   'membership-conflict': (key: string) => `“membership: paper” changes the default core of a single Raft group. Remove it, or “${key}”.`,
   'bad-ticks': (both: string) => `electionTick must be larger than heartbeatTick (here ${both}).`,
   'unknown-verb': (word: string) => `Unknown command “${word}”.`,
@@ -162,6 +162,18 @@ export const EXPORT_EN = {
   problem: PROBLEMS,
   bareTime: 'A time without a unit means microseconds. Write the unit, as in 50ms or 50us.',
   legacyChange: 'Only the first change is proposed, without joint consensus: a v1 entry holds no more. Remove “v1” to propose all of it.',
+  refusal: {
+    least: (option: string, least: string) => `The minimum for “${option}” is ${least}.`,
+    most: (option: string, most: string) => `The maximum for “${option}” is ${most}.`,
+    length: (option: string, most: string) => `“${option}” can list at most ${most} items.`,
+    'one-of': (option: string, values: string) => `“${option}” accepts only these values: ${values}.`,
+    form: (option: string, example: string) => `“${option}” takes whole numbers, as in “${option}: ${example}”.`,
+    regions: (option: string, most: string) =>
+      `Write “${option}: a on 1 2 3 | m on 2 3 4”. The keys must ascend and have at most ${most} characters, and a region names each node once.`,
+    needs: (option: string, others: string) => `“${option}” requires “${others}”.`,
+    excludes: (option: string, other: string) => `“${option}” cannot be combined with “${other}”.`,
+    total: (option: string, most: string) => `“voters” and “${option}” can add up to at most ${most}.`,
+  },
   meant: (word: string) => `Did you mean “${word}”?`,
   trouble: TROUBLES,
   trace: {

@@ -15,7 +15,7 @@ const PROBLEMS: Exports['problem'] = {
   'unknown-key': (key) => `未知的键“${key}”。文件可包含 scenario、seed、show、cluster、logs 和 steps。`,
   twice: (key) => `“${key}”重复出现。`,
   'unknown-option': (key) => `未知的集群选项“${key}”。`,
-  'bad-option': (key) => `“${key}”的值无效，或与其他选项冲突。`,
+  'bad-option': (key) => `“${key}”的值无效。`,
   'membership-conflict': (key) => `“membership: paper”只适用于使用默认核心的单个 Raft 组。请删除它，或删除“${key}”。`,
   'bad-ticks': (both) => `electionTick 必须大于 heartbeatTick（此处 ${both}）。`,
   'unknown-verb': (word) => `未知命令“${word}”。`,
@@ -154,6 +154,18 @@ export const EXPORT_ZH: Exports = {
   problem: PROBLEMS,
   bareTime: '没有单位的时间表示微秒。请写明单位，例如 50ms 或 50us。',
   legacyChange: '只提议了第一项变更，且不使用联合共识：v1 条目只能容纳这些。去掉“v1”即可提议全部内容。',
+  refusal: {
+    least: (option, least) => `“${option}”的最小值是 ${least}。`,
+    most: (option, most) => `“${option}”的最大值是 ${most}。`,
+    length: (option, most) => `“${option}”最多可列出 ${most} 项。`,
+    'one-of': (option, values) => `“${option}”只接受以下值：${values}。`,
+    form: (option, example) => `“${option}”只接受整数，例如“${option}: ${example}”。`,
+    regions: (option, most) =>
+      `请写成“${option}: a on 1 2 3 | m on 2 3 4”。键必须递增且不超过 ${most} 个字符，每个 Region 的节点不能重复。`,
+    needs: (option, others) => `“${option}”需要“${others}”。`,
+    excludes: (option, other) => `“${option}”不能与“${other}”同时使用。`,
+    total: (option, most) => `“voters”与“${option}”之和最多为 ${most}。`,
+  },
   meant: (word) => `是不是“${word}”？`,
   trouble: TROUBLES,
   trace: {

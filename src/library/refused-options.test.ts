@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { readScenarioFile } from '#scenario';
+import { DEFAULT_SETUP } from '#sim';
+import { describeProblem } from './scenario.ts';
+
+const problemOf = (...lines) => readScenarioFile(['scenario: x\ncluster:', ...lines].join('\n  ')).problems[0];
+
+test.each([
+  ['The maximum for “voters” is 101.', 'voters: 102'],
+  ['The minimum for “callTimeout” is 1ms.', 'callTimeout: 0'],
+  ['“leaseReads” requires “checkQuorum: on”.', 'leaseReads: on', 'voters: 3'],
+  ['can add up to at most 101.', 'learners: 2', 'voters: 100'],
+  ['“regions” requires “voters ≥ 7”.', 'regions: a on 1 7'],
+  ['“regions” cannot be combined with “etcd”.', 'regions: a on 1', 'etcd: on'],
+  ['The keys must ascend', 'regions: b on 1 | a on 1'],
+  ['“manualStart” requires “etcd: on”.', 'manualStart: on'],
+  ['cannot be combined with “compactionRetention”.', 'compactionRevisions: 1', 'compactionRetention: 1s'],
+  ['“placement” requires “regions, epochs: on”.', 'placement: on'],
+  ['“liveness” requires “hibernate: on”.', 'liveness: on', 'regions: a on 1'],
+  ['bundled', 'heartbeats: often'],
+  ['M23', 'brokenRules: M0'],
+  ['at most 101 items', `zones: ${'1 '.repeat(102)}`],
+])('a refusal says %j at the option’s line', (sentence, ...lines) => {
+  const problem = problemOf(...lines);
+  expect(problem.line).toBe(3);
+  expect(describeProblem(problem)).toContain(sentence);
+});
+
+test('no option is refused without a reason', () => {
+  for (const option of Object.keys(DEFAULT_SETUP)) {
+    for (const value of ['9999999999', 'x'])
+      expect(describeProblem(problemOf(`${option}: ${value}`))).not.toMatch(/Invalid value|undefined|NaN/);
+  }
+});

@@ -1,0 +1,46 @@
+/** The rules between a cluster's options. The limits of each single option are in schema.ts. */
+import { type ClusterSetup, LIMITS, optionAgainstGiven, optionAgainstPaper } from '#sim';
+
+/** Why an option is refused. The text catalogue has a sentence for each kind, and `detail` is the limit or the other option in it. */
+export interface OptionRefusal {
+  readonly option: string;
+  readonly kind: 'least' | 'most' | 'length' | 'one-of' | 'form' | 'regions' | 'needs' | 'excludes' | 'total';
+  readonly detail: string;
+}
+
+/** Returns the first option that does not fit the others. */
+export function optionConflict(setup: ClusterSetup): OptionRefusal | undefined {
+  const { algorithm, etcd, given, regions, voters, learners } = setup;
+  const hasRegions = regions.length > 0;
+  const lastReplica = Math.max(0, ...regions.flatMap(({ on }) => on));
+  const needs = (option: string, met: Readonly<Record<string, boolean>>): OptionRefusal | undefined => {
+    const unmet = Object.keys(met).filter((name) => !met[name]);
+    return unmet.length === 0 ? undefined : { option, kind: 'needs', detail: unmet.join(', ') };
+  };
+  const excludes = (option: string, other: string | undefined): OptionRefusal | undefined =>
+    other === undefined ? undefined : { option, kind: 'excludes', detail: other };
+  const firstSet = (options: Readonly<Record<string, unknown>>): string | undefined => Object.keys(options).find((name) => options[name]);
+  const conflicts: readonly (OptionRefusal | false | undefined)[] = [
+    given && needs('logs', { [`voters: ${given.length}`]: given.length === voters }),
+    given && excludes('logs', optionAgainstGiven(setup)),
+    given?.some(({ leader }) => leader) && needs('logs', { 'algorithm: paper': algorithm === 'paper' }),
+    given?.some(({ snapshot }) => snapshot) && needs('logs', { 'snapshots: on': setup.snapshots === true }),
+    voters + learners > LIMITS.machines && { option: 'learners', kind: 'total', detail: `${LIMITS.machines}` },
+    hasRegions && excludes('regions', firstSet({ etcd })),
+    needs('regions', { [`voters ≥ ${lastReplica}`]: lastReplica <= voters }),
+    setup.manualStart && needs('manualStart', { 'etcd: on': etcd }),
+    setup.compactionRevisions > 0 && setup.compactionRetention > 0 && excludes('compactionRevisions', 'compactionRetention'),
+    setup.placement && needs('placement', { regions: hasRegions, 'epochs: on': setup.epochs }),
+    setup.liveness && needs('liveness', { regions: hasRegions, 'epochs: on': setup.epochs, 'hibernate: on': setup.hibernate }),
+    algorithm === 'own' && needs('algorithm', { code: setup.code !== undefined }),
+    setup.code && needs('code', { algorithm: algorithm !== undefined }),
+    algorithm && excludes('algorithm', firstSet({ etcd, regions: hasRegions, learners })),
+    algorithm === 'paper' && excludes('algorithm', optionAgainstPaper(setup)),
+    setup.membership && excludes('membership', firstSet({ algorithm, etcd, regions: hasRegions })),
+    setup.snapshots && needs('snapshots', { 'algorithm: paper': algorithm !== undefined }),
+    needs('electionTick', { [`heartbeatTick < ${setup.electionTick}`]: setup.heartbeatTick < setup.electionTick }),
+    // Breaking rule M23 shows what a lease does without the quorum check.
+    setup.leaseReads && needs('leaseReads', { 'checkQuorum: on': setup.checkQuorum || setup.brokenRules.includes('M23') }),
+  ];
+  return conflicts.find((conflict) => typeof conflict === 'object');
+}
