@@ -41,6 +41,9 @@ export const clockDifference: Diagnosis = (run) => {
   const [worst] = unknown.toSorted((a, b) => b.fact.ahead - a.fact.ahead);
   if (worst === undefined) return undefined;
   const { peer, ahead, at } = worst.fact;
-  const proof = unknown.filter(({ member, fact }) => member === worst.member && fact.peer === peer).map(({ fact }) => fact);
+  const own = unknown.filter(({ member }) => member === worst.member).map(({ fact }) => fact);
+  const others = listed(...new Set(own.map((fact) => of(fact.peer))));
+  if (others.length > 1) return { from: own[0]?.at ?? at, members: listed(worst.member), others, span: ahead, detail: 'alone', proof: own };
+  const proof = own.filter((fact) => fact.peer === peer);
   return { from: proof[0]?.at ?? at, members: listed(worst.member, of(peer)), span: ahead, detail: 'probed', proof };
 };

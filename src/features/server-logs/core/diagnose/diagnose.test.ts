@@ -276,3 +276,30 @@ test('a member whose certificates do not fit refuses the others; a client with a
   const text = `2026-12-17 12:00:05.1 I | embed: rejected connection from "192.0.2.13:4298" (error "remote error: tls: bad certificate", ServerName "")`;
   expect(factsOf(text)).toMatchObject([{ type: 'tls-refused', host: '192.0.2.13' }]);
 });
+
+const timeouts = (minute, ...peers) =>
+  [10, 15].flatMap((second) =>
+    peers.map(
+      (peer) =>
+        `2024-01-10 08:0${minute}:${second}.000000 W | rafthttp: health check for peer ${`b${peer}`.repeat(8)} could not connect: dial tcp 192.0.2.${peer}:2380: i/o timeout`,
+    ),
+  );
+
+test.each([
+  ['one peer', { 'alpha.log': timeouts(0, 2) }, ['192.0.2.2']],
+  ['every peer', { 'alpha.log': timeouts(0, 2, 3) }, ['alpha']],
+  [
+    'two peers that another member has lost too',
+    { 'alpha.log': timeouts(0, 2, 3), 'beta.log': timeouts(1, 2, 3) },
+    ['192.0.2.2', '192.0.2.3'],
+  ],
+])('timeouts to %s point at the likeliest fault', (_name, files, who) => {
+  expect(findingsOf(files)).toMatchObject([{ code: 'member-cut-off', who }]);
+});
+
+test('a clock that differs from those of both peers is named alone', () => {
+  const probe = (at, peer) => zap(at, 'prober found high clock drift', { 'remote-peer-id': peer, 'clock-drift': '2.8s' });
+  const probes = [5, 35].flatMap((at) => [probe(at, B), probe(at, C)]);
+  const findings = diagnose(runOf({ 'm1.log': [...started(0, 'm1', A), follows(1, A, B, 2), served(2, 'm1', A), ...probes] }));
+  expect(findings).toMatchObject([{ code: 'clock-difference', members: [{ label: 'm1' }], others: { length: 2 }, proof: { length: 4 } }]);
+});

@@ -18,8 +18,9 @@ export type Change = 'removed' | 'added' | 'replaced' | 'readded' | 'several';
  * Why a member does not start, or which requests were slow. `empty`: the member found no data, although the cluster knows it.
  * `behind`: the others had a leader while the member was away. `timers`: its heartbeat interval exceeds another member's election timeout.
  * `test`: the test of a lab disconnected it. `probed`: only probes show that two clocks differ.
+ * `alone`: one member has the same trouble with all of `others`, so the fault is likely its own.
  */
-export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes' | 'behind' | 'timers' | 'test' | 'probed';
+export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes' | 'behind' | 'timers' | 'test' | 'probed' | 'alone';
 
 /** `shown`: the lines leave no other explanation. `likely`: they fit this one best, and more logs could overturn it. */
 export type Certainty = 'shown' | 'likely';

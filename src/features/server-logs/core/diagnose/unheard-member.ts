@@ -6,6 +6,7 @@ import { type ObservedRun, written } from '../run.ts';
 import { MINUTE, type Micros } from '../time.ts';
 import {
   type Code,
+  type Diagnosed,
   type Diagnosis,
   explains,
   hasLogAt,
@@ -30,9 +31,13 @@ export const unheardMember =
     // A fault of the leader breaks connections and causes vote requests too.
     const isExplained = (member: Member, at: Micros) =>
       found.some((each) => LEADER_FAULTS.has(each.code) && each.isHarmless !== true && (each.members[0] === member || isDuring(each, at)));
-    const clues = [...timedOut(run), ...ignoredRequests(run)].filter(({ member, from }) => !isExplained(member, from));
+    const isUnexplained = ({ member, from }: Clue): boolean => !isExplained(member, from);
+    const timeouts = timedOut(run).filter(isUnexplained);
+    const clues = [...timeouts, ...ignoredRequests(run).filter(isUnexplained)];
     const clue = clues.find(({ isOneLink }) => isOneLink) ?? clues[0];
     if (clue === undefined || clue.isOneLink !== isHeard) return undefined;
+    const together = timeouts.filter(({ from }) => from - clue.from < MINUTE && from < (clue.to ?? Number.POSITIVE_INFINITY));
+    if (!isHeard && together.length > 1) return severalUnreachable(run, together);
     const { member, from, to, proof, witnesses } = clue;
     const members = isHeard ? listed(member, leaderAt(run, from)) : [member];
     return { from, to, members, others: witnesses, count: 1, isLikely: true, wouldTell: [member], proof };
@@ -46,6 +51,19 @@ interface Clue {
   readonly isOneLink: boolean;
   readonly witnesses: readonly Member[];
   readonly proof: readonly Fact[];
+}
+
+/** One fault of a member that reaches no peer is likelier than a fault of each peer. `clues` are in order of time, and overlap. */
+function severalUnreachable(run: ObservedRun, clues: readonly Clue[]): Diagnosed {
+  const peers = clues.map(({ member }) => member);
+  const witnesses = [...new Set(clues.flatMap((clue) => clue.witnesses))];
+  const from = clues.at(-1)?.from ?? 0;
+  const ends = clues.flatMap(({ to }) => (to !== undefined && to > from ? to : []));
+  const to = ends.length === 0 ? undefined : Math.min(...ends);
+  const proof = clues.flatMap((clue) => clue.proof).sort((a, b) => a.at - b.at);
+  const finding = { from, to, count: 1, isLikely: true, wouldTell: peers, proof };
+  const isAlone = witnesses.length === 1 && votersAt(run, from).every((voter) => peers.includes(voter) || witnesses.includes(voter));
+  return isAlone ? { ...finding, members: witnesses, others: peers, detail: 'alone' } : { ...finding, members: peers, others: witnesses };
 }
 
 function timedOut(run: ObservedRun): readonly Clue[] {

@@ -33,6 +33,15 @@ export const FULL = 'no space left on device';
 export const TOO_LARGE = 'file too large';
 
 export const after = (words: string, value: string) => (value === '' ? '' : `${words}${value}`);
+
+function lostContact(who: string, { second, others, detail }: Pick<Told, 'second' | 'others' | 'detail'>): string {
+  if (others === '') return `${who} could not reach the other members`;
+  if (detail === 'alone') return `${who} could reach none of the peers that its log names (${others})`;
+  return second === ''
+    ? `${who} was cut off or its host was down: ${others} lost contact with it`
+    : `${who} were cut off or their hosts were down: ${others} lost contact with them`;
+}
+
 /** Behind the first one of several. */
 const times = (count: number) => (count > 1 ? ` The leader was lost this way ${count} times.` : '');
 const whyItEnded = ({ reason, wouldTell }: Told) =>
@@ -223,8 +232,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'Check the network between these two members.',
   },
   'member-cut-off': {
-    says: ({ who, at, lasted, count, isLikely, others }) =>
-      `${others === '' ? `${who} could not reach the other members` : `${who} was cut off or its host was down: ${others} lost contact with it`} from ${at}${after(', for ', lasted)}${isLikely ? '. The other members may have had a leader throughout' : '; meanwhile the cluster kept its leader'}.${count > 1 ? ` This happened ${count} times.` : ''}`,
+    says: ({ who, at, lasted, count, isLikely, ...told }) =>
+      `${lostContact(who, told)} from ${at}${after(', for ', lasted)}${isLikely ? '. The other members may have had a leader throughout' : '; meanwhile the cluster kept its leader'}.${count > 1 ? ` This happened ${count} times.` : ''}`,
     advice: ({ who }) => `Check the network between ${who} and the other members.`,
   },
   'half-open-link': {
@@ -292,10 +301,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'Check the network, the disks and the load.',
   },
   'clock-difference': {
-    says: ({ who, first, second, span, detail }) =>
-      detail === 'probed'
-        ? `The clocks of ${first || 'a member'} and ${second || 'a peer'} differ by ${span}. This does not cause elections.`
-        : `Clocks differ by up to ${span}${after(': ', who)}. This does not cause elections; the times are corrected here.`,
+    says: ({ who, first, second, span, detail, others }) =>
+      detail === 'alone'
+        ? `The clock of ${first || 'a member'} differs from those of ${others} by up to ${span}, so check it first. This does not cause elections.`
+        : detail === 'probed'
+          ? `The clocks of ${first || 'a member'} and ${second || 'a peer'} differ by ${span}. This does not cause elections.`
+          : `Clocks differ by up to ${span}${after(': ', who)}. This does not cause elections; the times are corrected here.`,
     advice: 'Synchronize the clocks with NTP.',
   },
   'healthy-start': {

@@ -161,8 +161,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '检查这两个成员之间的网络。',
   },
   'member-cut-off': {
-    says: ({ who, at, lasted, count, isLikely, others }) =>
-      `${others === '' ? `${who} 自 ${at} 起无法联系其他成员` : `${who} 被隔离或其主机已停机：${others} 自 ${at} 起与它失去联系`}${after('，持续 ', lasted)}；${isLikely ? '其他成员可能一直有领导者' : '其间集群仍有领导者'}。${count > 1 ? `共发生 ${count} 次。` : ''}`,
+    says: ({ who, at, lasted, count, isLikely, others, detail }) =>
+      `${others === '' ? `${who} 自 ${at} 起无法联系其他成员` : detail === 'alone' ? `${who} 自 ${at} 起无法联系其日志提到的任何成员（${others}）` : `${who} 被隔离或其主机已停机：${others} 自 ${at} 起与其失去联系`}${after('，持续 ', lasted)}；${isLikely ? '其他成员可能一直有领导者' : '其间集群仍有领导者'}。${count > 1 ? `共发生 ${count} 次。` : ''}`,
     advice: ({ who }) => `检查 ${who} 与其他成员之间的网络。`,
   },
   'half-open-link': {
@@ -225,10 +225,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '检查网络、磁盘和负载。',
   },
   'clock-difference': {
-    says: ({ who, first, second, span, detail }) =>
-      detail === 'probed'
-        ? `${first || '一个成员'} 与 ${second || '另一成员'} 的时钟相差 ${span}。这不会引起选举。`
-        : `时钟最多相差 ${span}${after('：', who)}。这不会引起选举；这里的时间已校正。`,
+    says: ({ who, first, second, span, detail, others }) =>
+      detail === 'alone'
+        ? `${first || '一个成员'} 的时钟与 ${others} 的都不一致，最多相差 ${span}，请先检查它。这不会引起选举。`
+        : detail === 'probed'
+          ? `${first || '一个成员'} 与 ${second || '另一成员'} 的时钟相差 ${span}。这不会引起选举。`
+          : `时钟最多相差 ${span}${after('：', who)}。这不会引起选举；这里的时间已校正。`,
     advice: '用 NTP 校准时钟。',
   },
   'healthy-start': {
