@@ -90,6 +90,16 @@ export class DiskReader {
     return this.#reading;
   }
 
+  /**
+   * Parses the whole disk into a new list, and compares it with the previous reading.
+   *
+   * Invariants:
+   * - The previous list is not changed, because the readings of earlier steps share it.
+   * - Positions start again at 0, so records of the two lists are compared by path and offset.
+   * - validEnd ≤ syncedEnd = reportedEnd ≤ end, and keptStart ≤ end.
+   * - A newly removed record lay after the last synced one, and its bytes are gone. Records of purged segments therefore do not count.
+   * - A restart that writes nothing retains what the crash before it kept and removed. A fault starts a new list of removed records.
+   */
   #readAll(cause: Removal): DiskReading {
     const before = this.#reading;
     const earlier = before.list.records.slice(before.start, before.end);
