@@ -94,7 +94,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await nodeOf(page, 1).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(lesson).toBeHidden();
-  await cluster.button('Back to the lesson').click();
+  await cluster.button('Back to the slide').click();
   await expect(lesson).toContainText('Which node will be the next leader?');
 
   // Practice: one question after another; what has been done is kept, until it is forgotten.

@@ -7,7 +7,7 @@ async function asTheNetwork(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(await momentOfPreset('calm-election', votesFly));
   await cluster.show('network');
-  await expect(page.getByRole('checkbox', { name: /^Hold all messages/ })).toBeVisible();
+  await expect(inbox(page, 1)).toBeVisible();
   return cluster;
 }
 
@@ -57,36 +57,26 @@ test('each message can be held, released, delayed, duplicated, dropped and deliv
   await act('Drop');
   await expect(box.getByRole('listitem')).toHaveCount(1);
   await act('Deliver now');
-  await expect(told(page)).toContainText('is delivered at once');
-  await cluster.button('Next event').click();
   await expect(told(page)).toContainText(`Node ${to} votes for node ${from}`);
 });
 
-test('while every message is held nothing arrives but what is delivered by hand', async ({ page }) => {
+test('in manual mode nothing arrives but what is delivered by hand', async ({ page }) => {
   const cluster = await asTheNetwork(page);
-  const hold = page.getByRole('checkbox', { name: /^Hold all messages/ });
   const { from } = await whoAsksWhom(page);
-  await hold.click();
-  await expect(told(page)).toContainText('From now on every message is held.');
-  const answers = inbox(page, from).getByRole('listitem').filter({ hasText: 'RequestVote reply' });
-  for (let i = 0; i < 30 && (await answers.count()) < 2; i++) {
-    await cluster.button('Next event').click();
+  const deliverTo = async (id) => {
+    await cluster.button(`Deliver the next message to node ${id}`).click();
     await cluster.settled();
-  }
+  };
+  await cluster.button('Manual').click();
+  await expect(told(page)).toContainText('Manual mode');
+  for (const id of [1, 2, 3].filter((each) => each !== from).slice(0, 2)) await deliverTo(id);
+  const answers = inbox(page, from).getByRole('listitem').filter({ hasText: 'RequestVote reply' });
   await expect(answers).toHaveCount(2);
   await expect(answers.first()).toContainText('held');
   await expect(cluster.node(from)).toHaveAccessibleName(/candidate/);
-
-  for (let i = 0; i < 2; i++) {
-    await cluster.button(`Deliver the next message to node ${from}`).click();
-    await cluster.settled();
-    await cluster.button('Next event').click();
-    await cluster.settled();
-  }
+  await deliverTo(from);
+  await deliverTo(from);
   await expect(cluster.node(from)).toHaveAccessibleName(/leader/);
-  await hold.click();
-  await expect(told(page)).toContainText('All held messages are released.');
-  await expect(hold).not.toBeChecked();
 });
 
 test('what would happen if: a copy answers, the run stays as it is, and doing it brings exactly that', async ({ page }) => {
@@ -106,7 +96,6 @@ test('what would happen if: a copy answers, the run stays as it is, and doing it
     .getByRole('button', { name: /^Deliver now: RequestVote from/ })
     .click();
   await cluster.settled();
-  await cluster.button('Next event').click();
   await expect(answer).toHaveCount(0);
   await expect(told(page)).toContainText(`Node ${to} votes for node ${from} in term 1.`);
   await expect(cluster.node(to)).toHaveAccessibleName(new RegExp(`term 1, .*voted for ${from}`));

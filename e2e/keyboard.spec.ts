@@ -170,7 +170,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     const on = await heartbeats.isChecked();
     await page.keyboard.press('h');
     await expect(heartbeats).toBeChecked({ checked: !on });
-    for (const view of ['Logs', 'Space-time', 'Inside', 'Disk', 'Cluster']) {
+    for (const view of ['Space-time', 'Inside', 'Disk', 'Cluster']) {
       await page.keyboard.press('v');
       await expect(page.getByRole('button', { name: `${view} view`, pressed: true })).toBeVisible();
     }
@@ -179,6 +179,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await expect(page.getByRole('region', { name: /^Inside node/ })).toBeVisible();
     await press('i');
     await expect(page.getByRole('region', { name: /^Inside node/ })).toHaveCount(0);
+    await page.keyboard.press('Alt+2');
     await page.keyboard.press('Alt+l');
     await expect(page.getByRole('checkbox', { name: 'More detail' })).not.toBeChecked();
     await page.keyboard.press('Alt+4');

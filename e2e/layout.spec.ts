@@ -66,13 +66,13 @@ async function lookAtBoxes(page: Page, { width, height }: (typeof SCREENS)[numbe
   const screen: Box = { name: 'screen', left: 0, top: 0, right: width, bottom: height };
   const parts = await boxesOf(
     page,
-    'main > header, [data-part="stage"], [data-part="sentence"], section[aria-label="Logs"], section[aria-label="Playback"]',
+    'main > header, [data-part="ring"], [data-part="sentence"], section[aria-label="Logs"], section[aria-label="Playback"]',
   );
   expect(parts).toHaveLength(5);
   expect(outside(parts, screen), 'outside of the screen').toEqual([]);
   expect(overlapping(parts), 'parts over one another').toEqual([]);
 
-  const stage = parts.find(({ name }) => name === 'stage') ?? screen;
+  const stage = parts.find(({ name }) => name === 'ring') ?? screen;
   // The halo of a node that acts is no part of it that could be misread.
   const nodes = await boxesOf(page, '[data-node] :is(path, rect, text):not([data-next])');
   expect(outside(nodes, stage), 'cut by the edge of the stage').toEqual([]);
@@ -152,8 +152,9 @@ test('while a run plays, the stage stays where it is, whatever is said, opened o
     look();
   });
   await cluster.playToLeader();
-  // Selecting opens details; a link that cannot be read brings a notice.
+  // Details opens the inspector; a link that cannot be read brings a notice.
   await cluster.leader().click();
+  await cluster.button(/^Details: /).click();
   await expect(cluster.button('Write to this node')).toBeVisible();
   expect(await stage.boundingBox()).toEqual(before);
   await page.evaluate(() => {
@@ -170,6 +171,7 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   const moreDetail = page.getByRole('checkbox', { name: 'More detail' });
+  await cluster.button('Nodes and options').click();
   await expect(moreDetail).not.toBeChecked();
   await moreDetail.check();
   expect(await cluster.share()).not.toContain('layout');
@@ -205,11 +207,11 @@ const PLACES: Record<string, (page: Page) => Locator> = {
   disk: (page) => page.getByRole('button', { name: 'Download data directory' }),
   client: (page) => page.getByRole('textbox', { name: 'Key' }),
   calls: tool('Client'),
-  legend: heading('Legend'),
+  legend: tool('Legend'),
   cluster: (page) => page.getByRole('checkbox', { name: 'Select node 1' }),
   why: heading(/^Why/),
   events: (page) => page.getByRole('region', { name: 'Events' }),
-  network: (page) => page.getByRole('checkbox', { name: /^Hold/ }),
+  network: (page) => page.getByRole('region', { name: 'Messages to node 1' }),
   groups: (page) => page.getByRole('radiogroup', { name: 'Side of node 1' }),
   time: heading('Breakpoints'),
   rules: tool('Rules'),
@@ -246,7 +248,40 @@ test('the inspector follows the selection, and a message shows the fields of Fig
   await expect(page.getByRole('tabpanel', { name: 'Client' }).getByRole('listitem').first()).toContainText(/node 5/);
   await cluster.button('Back to Inspector').click();
   await page.keyboard.press('Escape');
-  await expect(inspector.getByRole('heading', { name: 'Legend' })).toBeVisible();
+  await expect(inspector).toBeHidden();
+});
+
+for (const [width, height] of [
+  [1280, 720],
+  [820, 1180],
+  [390, 844],
+]) {
+  test(`a panel opens without moving the ring at ${width}x${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const cluster = new ClusterPage(page);
+    await cluster.open('#leader-crash?step=60', 'learn');
+    const ring = page.locator('[data-part="ring"]');
+    const before = await ring.boundingBox();
+    await cluster.button('Nodes and options').click();
+    await expect(page.getByRole('checkbox', { name: 'Select node 1' })).toBeVisible();
+    for (const [side, value] of Object.entries(await ring.boundingBox())) expect(value, side).toBeCloseTo(before[side], 0);
+  });
+}
+
+test('the divider changes the proportion by keyboard and by dragging, and does not step', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60&view=logs', 'learn');
+  const divider = page.getByRole('separator', { name: /share of the stage/ });
+  const share = async () => Math.round((await page.locator('[data-part="ring"]').boundingBox()).width / 12.8);
+  await expect.poll(share).toBe(46);
+  await divider.press('ArrowRight');
+  await expect.poll(share).toBe(48);
+  await divider.hover();
+  await page.mouse.down();
+  await page.mouse.move(832, 300);
+  await page.mouse.up();
+  await expect.poll(share).toBe(65);
+  expect(await cluster.frame()).toBe(60);
 });
 
 test('Isolate gives its place and its focus to Heal', async ({ page }) => {

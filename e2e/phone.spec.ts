@@ -26,7 +26,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   const leader = await cluster.leaderId();
 
   await cluster.tapNode(leader);
-  await cluster.button('Write to this node').tap();
+  await cluster.button(/^Write: /).tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
   await cluster.button('Partition').tap();
@@ -38,6 +38,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await playUntil(shows(cluster.node(leader), /follower/));
 
   await cluster.tapNode(leader);
+  await cluster.button(/^Details: /).tap();
   await panel.getByRole('button', { name: 'Crash', exact: true }).first().tap();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
   await panel.getByRole('button', { name: 'Restart', exact: true }).tap();
@@ -58,7 +59,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await expect(written.getByText(/^x=/)).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeVisible();
   await page.keyboard.press('j');
-  await expect(panel.getByRole('button', { name: 'Drop', exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(cluster.button(/^Drop: /)).toBeInViewport({ ratio: 1 });
   await cluster.button('Undo').tap();
   await expect.poll(() => cluster.hash()).toBe(hash);
 
@@ -78,6 +79,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
       await new Promise(requestAnimationFrame);
   });
   await cluster.tapNode(leader);
+  await cluster.button(/^Details: /).tap();
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'What just happened' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });
@@ -94,6 +96,7 @@ test('a sheet does not outlast its subject', async ({ page }) => {
   await expect(caption.getByText(/^Scene \d\/\d$/)).toBeVisible();
   const sheet = page.getByRole('tabpanel');
   await page.keyboard.press('j');
+  await cluster.button(/^Details: /).tap();
   await expect(sheet).toBeVisible();
   await cluster.button('Play').tap();
   await expect(sheet).toHaveCount(0);

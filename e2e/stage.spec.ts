@@ -121,9 +121,9 @@ for (const [width, height, query] of [
     await page.goto(`./${query}#calm-election`);
     await cluster.settled();
     for (const moment of moments) {
-      for (const view of ['cluster', 'logs']) {
+      for (const view of ['cluster', 'space-time']) {
         await cluster.follow(`${moment}&view=${view}`);
-        await expect(page.locator(`section[data-inset="${view === 'logs'}"] [data-node="1"]`)).toBeVisible();
+        await expect(page.locator(`section[data-inset="${view !== 'cluster'}"] [data-node="1"]`)).toBeVisible();
         if (view === 'cluster') await expect(page.locator('[data-node="2"] > text').first()).toHaveText('2');
         for (const reducedMotion of ['reduce', 'no-preference'] as const) {
           await page.emulateMedia({ reducedMotion });
@@ -140,7 +140,7 @@ test('in the inset, messages show their payload without their name, and a node a
   page,
 }) => {
   const cluster = new ClusterPage(page);
-  await cluster.open('#leader-crash?step=60&view=logs', 'learn');
+  await cluster.open('#leader-crash?step=60&view=space-time', 'learn');
   const inset = page.locator('section[data-inset="true"]');
   await expect(inset.locator('[data-message][data-look="label"]').first()).toBeVisible();
   await expect(inset.locator('[data-message] text').getByText('AppendEntries')).toHaveCount(0);

@@ -32,7 +32,7 @@ async function openView(page: Page, fragment: string, view: string): Promise<Clu
   const cluster = new ClusterPage(page);
   await cluster.open(`${fragment}&view=${view}`, 'learn');
   await expect(page.locator('[data-part="stage"]')).toHaveAttribute('data-view', view);
-  if (view !== 'cluster') await expect(page.locator('[data-part="main-view"]')).toContainText(/\d/);
+  if (view !== 'cluster' && view !== 'logs') await expect(page.locator('[data-part="main-view"]')).toContainText(/\d/);
   await page.waitForLoadState('networkidle');
   return cluster;
 }

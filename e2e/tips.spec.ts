@@ -87,14 +87,20 @@ test.describe('a finger', () => {
   test('asks by touching, and the next touch elsewhere takes the answer away', async ({ page }) => {
     const cluster = new ClusterPage(page);
     await cluster.open('#minority-partition?step=90', 'remembered');
-    await page.getByRole('listitem').filter({ hasText: 'on disk' }).tap();
+    await cluster.show('legend');
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: /^on disk/ })
+      .tap();
     await expect(tip(page)).toContainText(/^on disk.*survives a crash/);
     await page.locator('[data-message]').first().tap();
     await expect(cluster.button('Drop')).toBeVisible();
     await expect(tip(page)).toHaveCount(0);
     await cluster.tapNode(5);
-    await expect(tip(page)).toContainText(/^Node 5: leader/);
+    // The node's actions take the place of its tooltip.
+    await expect(page.getByRole('toolbar', { name: 'Node 5' })).toBeVisible();
+    await expect(tip(page)).toBeHidden();
     await cluster.button('Next event').tap();
-    await expect(tip(page)).toHaveCount(0);
+    await expect(page.getByRole('toolbar', { name: 'Node 5' })).toHaveCount(0);
   });
 });

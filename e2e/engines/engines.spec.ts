@@ -154,7 +154,7 @@ function journeys(engine: Engine): void {
     await journey.press(String(second));
     await journey.press('k');
     await journey.sees('button', new RegExp(`^Node ${second}, .*(crashed|down|off)`));
-    await journey.click('button', /^Restart$/);
+    await journey.click('button', /^Restart node/);
     await journey.sees('button', new RegExp(`^Node ${second}, follower, `));
     await journey.settled();
 

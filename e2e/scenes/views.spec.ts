@@ -34,7 +34,6 @@ test('a choice lasts until a scene asks for another view', async ({ page }) => {
   const presentation = page.getByRole('region', { name: 'Presentation' });
   await expect(presentation).toContainText('Scene 1/6');
   await page.keyboard.press('v');
-  await page.keyboard.press('v');
   await page.keyboard.press('PageDown');
   await expect(presentation).toContainText('Scene 2/6');
   await showsView(page, 'space-time');
@@ -77,7 +76,7 @@ test('seven logs of 24 entries fit at 1280x720, on the page and in Present', asy
   await new ClusterPage(page).open('', 'learn');
   const puts = Array.from({ length: 23 }, (_, i) => `  when agreed: put x = ${i} at leader\n`).join('');
   await letFall(page, 'long.raft', `scenario: Long\nview: logs\ncluster:\n  voters: 7\nsteps:\n${puts}  when agreed: beat "All"\n`);
-  const cells = page.locator('[data-part="main-view"] [data-state][data-index]');
+  const cells = page.locator('[data-part="logs"] [data-state][data-index]');
   for (const key of ['Shift', 'p']) {
     await page.keyboard.press(key);
     await expect(cells).toHaveCount(7 * 24);
@@ -85,7 +84,7 @@ test('seven logs of 24 entries fit at 1280x720, on the page and in Present', asy
       const { scrollWidth, clientWidth, scrollHeight, clientHeight } = grid.parentElement.parentElement;
       return [scrollWidth - clientWidth, scrollHeight - clientHeight];
     };
-    await expect.poll(() => page.locator('[data-part="main-view"] [role="grid"]').evaluate(overflow)).toEqual([0, 0]);
+    await expect.poll(() => page.locator('[data-part="logs"] [role="grid"]').evaluate(overflow)).toEqual([0, 0]);
   }
   await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
 });

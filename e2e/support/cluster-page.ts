@@ -117,14 +117,16 @@ export class ClusterPage {
     const { page } = this;
     if (['etcd', 'regions', 'inside-node', 'disk-view'].includes(name))
       return page.locator(`[data-part="stage"] [data-tool="${name}"]`).click();
-    if (!['details', 'events', 'network', 'cluster', 'leader', 'disk'].includes(name)) {
+    if (!['details', 'legend', 'events', 'network', 'cluster', 'leader', 'disk'].includes(name)) {
       return (await this.menu('tools')).locator(`[data-tool="${name}"]`).click();
     }
     const hasSelectedNode = (await page.locator('[data-mark="node"][aria-pressed="true"]').count()) > 0;
     if (name === 'leader' || (name === 'disk' && !hasSelectedNode))
       await page.locator('[data-mark="node"][data-role="leader"] > g[data-role]').first().click();
     if (name === 'cluster') await page.keyboard.press('Escape');
-    if ((await page.locator('[data-part="side"]').count()) === 0) await page.locator('[data-opens-side]').first().click();
+    // The key, unlike the button, keeps the selection.
+    if ((await page.locator('[data-part="side"]').count()) === 0) await page.keyboard.press('Alt+2');
+    if (name === 'legend') return page.locator('[role="tab"][data-pane="legend"]').click();
     const isEvents = name === 'events' || name === 'network';
     const tab = page.locator(`[role="tab"][data-pane="${isEvents ? 'events' : 'inspector'}"]`);
     if (!isEvents && (await tab.getAttribute('aria-selected')) === 'false') await tab.click();

@@ -97,7 +97,7 @@ export async function lookAtThePanels(page: Page, text: Catalogue, look: Look): 
   await page.keyboard.press('w');
   await page.keyboard.press('F2');
   const tools = ['client', 'why', 'rules', 'groups', 'time', 'text'];
-  for (const name of ['details', 'disk', 'leader', 'cluster', 'events', 'network', ...tools]) {
+  for (const name of ['details', 'disk', 'leader', 'cluster', 'legend', 'events', 'network', ...tools]) {
     await walk.cluster.show(name);
     await expect(page.getByRole('tabpanel').locator('[tabindex="0"]').first()).toHaveText(/\S/, { useInnerText: true });
     await look(`the panel ${name}`, page, PANEL);

@@ -20,16 +20,18 @@ async function click(page: Page, name: string | RegExp): Promise<void> {
 /** The parts that docs/screen.md explains, in the order of their numbers, each with the place of its number as fractions of its box. */
 const PARTS: readonly (readonly [selector: string, x: number, y: number])[] = [
   ['main > header', 0.58, 0.5],
-  ['[data-part="stage-bar"]', 0.268, 0.9],
+  ['[data-part="stage-bar"]', 0.28, 0.55],
   ['[data-part="ring"]', 0.5, 0.5],
   ['[data-part="sentence"]', 0.7, 0.25],
   ['#transport', 0.8, 0.5],
-  ['[data-part="logs"]', 0.22, 0.08],
+  ['[data-part="logs"]', 0.7, 0.5],
   ['#side-pane', 0.9, 0.08],
 ];
 
 async function numberParts(page: Page): Promise<void> {
   await page.locator('[data-message][data-status="flying"][data-arrived="false"]').first().press('Enter');
+  await page.keyboard.press('Alt+2');
+  await page.locator('#side-pane dl').first().waitFor();
   await page.evaluate((parts) => {
     (document.activeElement as HTMLElement).blur();
     for (const [i, [selector, x, y]] of parts.entries()) {

@@ -11,9 +11,6 @@ export async function perform(session: Session, command: Command): Promise<void>
   const flight = flights.find(({ id, status }) => id === command.message && status === 'flying');
   const receiver = flight && nodeOf(nodes, flight.message.to);
   if (receiver?.health !== 'up' || receiver.paused) return;
-  const isHandled = (frame: Frame): boolean =>
-    !frame.flights.some(({ id }) => id === command.message) &&
-    session.keyEvents().at(frame.number)?.node === receiver.id &&
-    session.keyEvents().last() === frame.number;
-  await session.runUntil({ name: 'delivery', happens: (_previous, frame) => isHandled(frame) });
+  const isDelivery = (frame: Frame): boolean => frame.event.type === 'deliver' && frame.event.flight.id === command.message;
+  await session.runUntil({ name: 'delivery', happens: (_previous, frame) => isDelivery(frame) });
 }

@@ -88,10 +88,15 @@ function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonl
 function MoreDetail(): ReactNode {
   const { side } = useFirstPageText().layout;
   const isOn = useMoreDetail();
+  const toggle = (): void => {
+    // The panel that holds this checkbox stays open.
+    changeSidePanel({ isOpened: true });
+    toggleMoreDetail();
+  };
   const isInLesson = useLesson().open !== null;
   return (
     <label className={styles.check} hidden={isInLesson} data-needs-page="">
-      <input type="checkbox" checked={isOn} onChange={toggleMoreDetail} />
+      <input type="checkbox" checked={isOn} onChange={toggle} />
       {side.moreDetail}
     </label>
   );

@@ -3,6 +3,7 @@
 import type { Flight, MessageId } from '#sim';
 import { namedType } from '#view/frame';
 import { messageSentence } from '#view/network';
+import { perform } from '../actions/perform.ts';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
@@ -61,7 +62,7 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
     <Button
       disabled={disabled || !canGive(command)}
       aria-label={words.actOn(word, messageName(namedType(message)), message.from, message.to)}
-      onClick={() => void session.act(command)}
+      onClick={() => void perform(session, command)}
     >
       {word}
     </Button>

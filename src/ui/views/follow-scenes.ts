@@ -25,9 +25,10 @@ export function endViewChoice(session: Session): void {
   if (view !== null && view !== FIXED_VIEW) session.chooseView(null);
 }
 
-/** Returns true if two views show the same, so that going from one to the other leaves the user's choice alone. */
-function isSamePicture(a: StageView, b: StageView): boolean {
-  return a.target === b.target && (a.name === b.name || (isClusterView(a.name) && isClusterView(b.name)));
+/** A change between `cluster` and `logs` leaves a choice of either alone, so that the stage keeps its proportion. */
+function endsChoice(choice: StageView, from: StageView, to: StageView): boolean {
+  const isOneView = [choice, from, to].every(({ name }) => isClusterView(name));
+  return from.target !== to.target || (from.name !== to.name && !isOneView);
 }
 
 export function useFollowScenes(): void {
@@ -37,7 +38,7 @@ export function useFollowScenes(): void {
     () =>
       session.store.subscribe(({ cursor, view }, before) => {
         if (view === null || cursor === before.cursor || cursor > scenesOf(session).tells) return;
-        if (!isSamePicture(scriptedView(session, cursor), scriptedView(session, before.cursor))) endViewChoice(session);
+        if (endsChoice(view, scriptedView(session, before.cursor), scriptedView(session, cursor))) endViewChoice(session);
       }),
     [session],
   );
