@@ -27,7 +27,7 @@ export function ManyLayer(props: ManyLayerProps) {
           <path key={`${side}-${name}`} className={styles.ground} d={pathOf(outline)} strokeWidth={thickness} />
         ))}
       {layout.walls?.map((wall) => (
-        <path key={pathOf(wall)} className={styles.wall} d={pathOf(wall)} />
+        <path key={pathOf(wall)} className={styles.wall} d={pathOf(wall)} data-mark="wall" />
       ))}
       {layout.level === 'arc' && <Spokes {...props} />}
       <Bundles bundles={labels.bundles} />
@@ -62,7 +62,7 @@ function Bundles({ bundles }: Pick<FrameLabels, 'bundles'>) {
   const { many } = useFirstPageText().stage;
   return bundles.map(({ key, curve, count, width, reply }) => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
-    <g key={key} className={styles.bundle} data-reply={reply} role="img" aria-label={many.bundle(count)}>
+    <g key={key} className={styles.bundle} data-reply={reply} role="img" aria-label={many.bundle(count)} data-mark={`bundle ${count}`}>
       <path d={curvePath(curve)} strokeWidth={width} />
     </g>
   ));
@@ -86,14 +86,22 @@ export function ManyLabels({ layout, annotated: { sectors, places }, labels: { c
         const place = places.sectors[i];
         return (
           place && (
-            <text key={`${side}-${name}`} className={styles.sector} x={place.x} y={place.y} dy="0.36em" data-class={name}>
+            <text
+              key={`${side}-${name}`}
+              className={styles.sector}
+              x={place.x}
+              y={place.y}
+              dy="0.36em"
+              data-class={name}
+              data-mark={`sector ${i}`}
+            >
               {sectors[i]?.[place.wording]}
             </text>
           )
         );
       })}
       {numbers.map(({ key, count, at }) => (
-        <text key={key} className={styles.count} x={at.x} y={at.y} dy="0.36em">
+        <text key={key} className={styles.count} x={at.x} y={at.y} dy="0.36em" data-mark={`bundle ${count}`}>
           {count}
         </text>
       ))}

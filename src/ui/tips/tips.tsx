@@ -4,6 +4,7 @@ import { type Tip, tipOf } from '#view/tips';
 import { useAnchored } from '../controls/anchored.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
+import { useMarks } from '../state/step.ts';
 import { useAsked } from './asked.ts';
 import styles from './tips.module.css';
 
@@ -45,8 +46,16 @@ function useTip(element: Element): Partial<Tip> | undefined {
   const [frame] = useShownFrame();
   const setup = useSetup();
   const text = useText();
+  const marks = useMarks();
   const mark = element.getAttribute('data-mark');
   if (mark === null) return { text: TEXTS.map((name) => element.getAttribute(name)).find((each) => each !== null) ?? '' };
   const node = element.closest<HTMLElement>('[data-node], [data-of]')?.dataset;
-  return tipOf(mark, Number(node?.node ?? node?.of ?? 0), { frame, setup, now: session.now(), text });
+  return tipOf(mark, Number(node?.node ?? node?.of ?? 0), {
+    frame,
+    setup,
+    now: session.now(),
+    text,
+    marks,
+    isFocused: element.matches(':focus-visible'),
+  });
 }

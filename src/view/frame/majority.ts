@@ -5,6 +5,8 @@ import { decides, entryAt, type Frame, type Half, halvesOf, lastIndexOf, type No
 export interface Majority {
   /** `confirmations`: of a read. `contacts`: the voters that a leader has heard from since its last quorum check. */
   readonly of: 'votes' | 'pre-votes' | 'copies' | 'confirmations' | 'contacts';
+  /** The term of the votes, if the picture also has votes of another term. */
+  readonly term?: Term | undefined;
   /** The voters that count against the node. */
   readonly against?: readonly NodeId[];
   /** The counting node, while its own vote or copy waits for its disk. */

@@ -1,6 +1,8 @@
 /** What is drawn on a link besides the line: a sign for each way in which it differs from how the cluster was set up. */
 import type { NodeId } from '#raft';
 import type { ClusterSetup, LinkView } from '#sim';
+import type { LinkPair } from '../stage/layout.ts';
+import { groupsOf } from './partition.ts';
 
 /** Scissors, a pin, a clock, dice, crossing arrows, a funnel. */
 export type LinkSign = 'cut' | 'hold' | 'delay' | 'chance' | 'reorder' | 'filter';
@@ -25,4 +27,9 @@ export function linkSigns(links: readonly LinkView[], setup: LinkManner, a: Node
 /** A way as it is now: its own, or as the cluster was set up. */
 export function mannerOf(links: readonly LinkView[], setup: LinkManner, from: NodeId, to: NodeId): LinkManner {
   return links.find((link) => link.from === from && link.to === to) ?? setup;
+}
+
+/** Whether a link is cut both ways between two sides of a partition. The ring draws the partition instead of that link's signs. */
+export function isAcrossPartition(count: number, links: readonly LinkView[], { a, b, cut }: LinkPair): boolean {
+  return cut === 'both' && !groupsOf(count, links).some((side) => side.includes(a) && side.includes(b));
 }

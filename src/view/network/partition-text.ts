@@ -14,8 +14,20 @@ export interface BadgeText {
 }
 
 export function badgeText(network: Catalogue['network'], { quorum, canCommit, obstacle }: PartitionGroup): BadgeText {
+  if (obstacle?.type === 'broken-rule') return { long: network.noForecast, short: network.noForecast };
   if (obstacle?.isCertain === false) return { long: network.uncertain(quorum), short: network.uncertainShort(quorum) };
   return { long: canCommit ? network.can(quorum) : network.cannot(quorum), short: network.badgeShort(quorum, canCommit) };
+}
+
+/**
+ * Returns the wordings of a side's badge on the ring, longest first. It names the side's nodes where
+ * no wall shows them. Under a broken rule it has no count, since a node may count differently.
+ */
+export function badgeWordings(network: Catalogue['network'], group: PartitionGroup, hasWall: boolean): readonly string[] {
+  const members = `{${group.nodes.join(', ')}}`;
+  if (group.obstacle?.type === 'broken-rule') return hasWall ? [] : [members];
+  const { long, short } = badgeText(network, group);
+  return hasWall ? [long, short] : [`${members} ${long}`, `${members} ${short}`, members];
 }
 
 /** The reason for a side's badge; undefined if its count of voters says it all. */

@@ -10,8 +10,8 @@ import type { LinkPair, Point, StageLayout } from './layout.ts';
 import { curvePoint, extentOf, linkCurve, placeOf, WORDS } from './layout.ts';
 import { aroundNode } from './node-labels.ts';
 import type { Area, Size, Space } from './space.ts';
-import type { Wall, WallLabel } from './walls.ts';
-import { wallLabels, wallPart } from './walls.ts';
+import type { Wall } from './walls.ts';
+import { wallPart } from './walls.ts';
 
 /** A label for a set of nodes. `widths` has one entry for each wording, longest first; an empty list means no label. */
 export interface SetLabel {
@@ -45,18 +45,14 @@ export interface Annotations {
   readonly client: LabelPlace | undefined;
   /** The number of the client's attempt at each node that it has tried. */
   readonly attempts: readonly (Area | undefined)[];
-  /** The letter of its side at each node. */
-  readonly letters: ReadonlyMap<NodeId, Area>;
-  readonly walls: readonly WallLabel[];
   /** By `a-b`. */
   readonly links: ReadonlyMap<string, Area>;
 }
 
 export const PLATE_HEIGHT = 22;
-/** The diameter of a link's sign, a side's letter and an attempt's number. */
+/** The diameter of a link's sign and an attempt's number. */
 export const DISC = 17;
 const DISC_SIZE: Size = { width: DISC, height: DISC };
-const WALL_LABEL: Size = { width: 48, height: PLATE_HEIGHT };
 /** A label further than this from its target takes a shorter wording. */
 const NEAR = 110;
 /** The diameter of the discs that stand for a wall. */
@@ -96,8 +92,6 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
     sectors,
     client,
     attempts,
-    letters: placeLetters(layout, space, request),
-    walls: placeWallLabels(layout, space, request),
     links: placeLinkSigns(layout, space, request),
   };
 }
@@ -176,42 +170,13 @@ function targetOf(layout: StageLayout, nodes: readonly NodeId[]): Point {
   return { x: centre.x + dx * toEdge, y: centre.y + dy * toEdge };
 }
 
-/** Nodes carry the letter of their side where the badges lie outside the ring, or where no wall shows the sides. */
-function placeLetters(layout: StageLayout, space: Space, { sides, walls }: AnnotationRequest): ReadonlyMap<NodeId, Area> {
-  const letters = new Map<NodeId, Area>();
-  if (layout.sectors.length > 0 || (walls.length > 0 && (layout.isInset || !layout.terse))) return letters;
-  for (const node of sides.flatMap(({ nodes }) => nodes)) {
-    const { x, y } = placeOf(layout, node);
-    const offset = extentOf(layout, node) * 0.71 + DISC / 2 + 1;
-    const corner = { x: x + offset, y: y - offset, ...DISC_SIZE };
-    // The larger gap gets past the outlines of a joint configuration.
-    const around = [1, 6].flatMap((gap) => [...aroundNode(layout, node, DISC_SIZE, false, gap)]);
-    const area = space.place([corner, { ...corner, x: x - offset }, ...around]);
-    if (area !== undefined) letters.set(node, area);
-  }
-  return letters;
-}
-
-function placeWallLabels(layout: StageLayout, space: Space, { sides }: AnnotationRequest): readonly WallLabel[] {
-  if (layout.terse) return [];
-  const groups = sides.map(({ nodes }) => nodes);
-  const lowestFirst = wallLabels(layout, groups)
-    .map((label) => ({ ...label, ...label.at, ...WALL_LABEL }))
-    .sort((a, b) => b.y - a.y);
-  // Two sides share one wall, which needs one label.
-  return (groups.length === 2 ? [lowestFirst] : lowestFirst.map((label) => [label])).flatMap((each) => space.place(each) ?? []);
-}
-
-function placeLinkSigns(layout: StageLayout, space: Space, { links, walls }: AnnotationRequest): ReadonlyMap<string, Area> {
+function placeLinkSigns(layout: StageLayout, space: Space, { links }: AnnotationRequest): ReadonlyMap<string, Area> {
   const places = new Map<string, Area>();
   for (const { a, b, cut, signs } of links) {
     const [from, to] = [placeOf(layout, a), placeOf(layout, b)];
-    const atWall = cut === 'both' ? wallPart(walls, from, to) : undefined;
-    // On a small stage the wall alone shows that a link is cut.
-    if (layout.terse && atWall !== undefined && signs === 1) continue;
     const size = { width: signs * DISC, height: DISC };
     const oneWay = cut === 'ab' ? [linkCurve(layout, a, b)] : cut === 'ba' ? [linkCurve(layout, b, a)] : [];
-    const area = space.place([...oneWay.map((curve) => ({ ...curvePoint(curve, 0.5), ...size })), ...along(from, to, atWall ?? 0.5, size)]);
+    const area = space.place([...oneWay.map((curve) => ({ ...curvePoint(curve, 0.5), ...size })), ...along(from, to, 0.5, size)]);
     if (area !== undefined) places.set(`${a}-${b}`, area);
   }
   return places;

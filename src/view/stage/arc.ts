@@ -31,6 +31,7 @@ interface Plan {
 /** Below this shorter side, the arc takes the whole width, and the node in the middle is at most medium. */
 const ROOMY = 400;
 const WIDEST = 1.7;
+const TALLEST = 1.25;
 const MOST_ROWS = 4;
 /** Pixels between the outer row and the edge of the stage, between two nodes, and between the node in the middle and the inner row. */
 const GAP = { edge: 3, nodes: 1.5, hub: 10 };
@@ -64,7 +65,7 @@ export function arcLayout(order: ArcOrder, level: 'arc' | 'field', width: number
 /** Concentric ellipses. A position is a fraction of the outline, clockwise from the bottom, and a depth inwards from the outer row. */
 function ellipses(width: number, height: number, margin: number) {
   const centre = { x: width / 2, y: height / 2 };
-  const ry = Math.max(1, height / 2 - margin);
+  const ry = Math.max(1, Math.min(height / 2 - margin, TALLEST * (width / 2 - margin)));
   const rx = Math.max(1, Math.min(width / 2 - margin, Math.min(width, height) < ROOMY ? width : ry * WIDEST));
   const radii = (depth: number) => [Math.max(1, rx - depth), Math.max(1, ry - depth)] as const;
   const known = new Map<number, ReturnType<typeof perimeterOf>>();

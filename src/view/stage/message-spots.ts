@@ -1,6 +1,7 @@
 /** Places messages so that none covers a label: a message slides along its link, and shrinks to its sign where its label has no room. */
 import { sum } from 'd3';
 import { fractions } from './candidates.ts';
+import type { Emphasis } from './emphasis.ts';
 import type { LinkCurve, Point } from './layout.ts';
 import { curvePoint } from './layout.ts';
 import type { Area, Size, Space } from './space.ts';
@@ -9,7 +10,7 @@ import { overlaps } from './space.ts';
 export const SIGN: Size = { width: 12, height: 12 };
 
 /** A message in flight. Positions are fractions of its curve. */
-export interface Traveller {
+export interface Traveller extends Emphasis {
   readonly key: string;
   /** The same for all that travel in one direction of one link. */
   readonly lane: string;
@@ -27,8 +28,6 @@ export interface Traveller {
   readonly label: Size | undefined;
   /** A smaller label, for where `label` has no room. */
   readonly short: Size | undefined;
-  /** It is placed before all others. */
-  readonly hasPriority: boolean;
 }
 
 export type MessageLook = 'label' | 'short' | 'sign';
@@ -142,7 +141,7 @@ function placeInTurn(space: Space, travellers: readonly Traveller[], fallback: '
   const spots = new Map<string, Spot>();
   const queue = lanesOf(travellers)
     .flatMap((lane) => lane.map((traveller, place) => ({ traveller, lane, place })))
-    .sort((a, b) => Number(b.traveller.hasPriority) - Number(a.traveller.hasPriority) || a.place - b.place);
+    .sort((a, b) => b.traveller.priority - a.traveller.priority || a.place - b.place);
   const pass = (free: () => Space, look: MessageLook, asides: readonly number[], keepsOrder: boolean): void => {
     for (const { traveller, lane, place } of queue) {
       if (spots.has(traveller.key) || (look !== 'sign' && traveller.label === undefined)) continue;
@@ -155,8 +154,8 @@ function placeInTurn(space: Space, travellers: readonly Traveller[], fallback: '
   };
   let labels = space.fork();
   pass(() => labels, 'label', ASIDE.label, true);
-  // Payloads matter more than names: if a label has no room, all of them are shortened.
-  if (travellers.some(({ key, label }) => label && !spots.has(key)) && travellers.some(({ short }) => short)) {
+  // Payloads matter more than names: if a label has no room, all of them are shortened. A dimmed one just loses its label.
+  if (travellers.some(({ key, label, isDimmed }) => label && !isDimmed && !spots.has(key)) && travellers.some(({ short }) => short)) {
     spots.clear();
     labels = space.fork();
     pass(() => labels, 'short', ASIDE.label, true);

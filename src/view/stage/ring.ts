@@ -12,7 +12,7 @@ const LIMITS = { full: { side: 362, nodes: 7 }, medium: { side: 200, nodes: 15 }
 /** The least space between neighbours; large nodes need it for their halos. */
 const GAP: Record<Detail, number> = { full: 16, medium: 11, small: 2, tiny: 0, dot: 0 };
 /** Limits of the ring's width relative to its height. A low stage needs a flat ring. */
-const ASPECT = { narrowest: 0.9, widest: 1.6, low: 7, lowBelow: 200 };
+const ASPECT = { tallest: 0.8, besideWords: 0.9, widest: 1.5, low: 7, lowBelow: 200 };
 /** Up to this many nodes are spaced by angle, which gives a regular shape; more are spaced evenly along the outline. */
 const REGULAR = 5;
 /** Space for the outlines of a joint configuration around a node. */
@@ -43,9 +43,11 @@ function fitRing(count: number, width: number, height: number, { top, side, bott
     const heights = points.map(([, y]) => y);
     const [highest, lowest] = [Math.min(...heights), Math.max(...heights)];
     const widest = Math.max(0.01, ...points.map(([x]) => x));
-    const ry = Math.max(1, (height - top - bottom) / Math.max(1, lowest - highest));
+    const fullWidth = Math.max(1, (width / 2 - side) / widest);
+    const fullHeight = Math.max(1, (height - top - bottom) / Math.max(1, lowest - highest));
+    const ry = Math.min(fullHeight, fullWidth / ASPECT.tallest);
     const centre = { x: width / 2, y: (top + height - bottom - (lowest + highest) * ry) / 2 };
-    return { points, centre, ry, rx: Math.max(1, Math.min((width / 2 - side) / widest, ry * (isLow ? ASPECT.low : ASPECT.widest))) };
+    return { points, centre, ry, rx: Math.min(fullWidth, ry * (isLow ? ASPECT.low : ASPECT.widest)) };
   };
   const regular = fit((fraction) => fraction * 2 * Math.PI);
   const { points, centre, rx, ry } = count > REGULAR ? fit(perimeterOf(regular.rx, regular.ry).angleAt) : regular;
@@ -72,9 +74,9 @@ function ringWithWords(count: number, width: number, height: number, detail: Det
   if (detail !== 'full' && detail !== 'medium') return layoutOf(fitRing(count, width, height, margins), detail, width, height);
   const beside = fitRing(count, width, height, { ...margins, side: extent + WORDS.gap + WORDS.width[detail] });
   const narrow: StageLayout = { ...layoutOf(beside, detail, width, height), words: 'beside' };
-  if (beside.aspect >= ASPECT.narrowest && smallestGap(narrow) >= GAP[detail]) return narrow;
+  if (beside.aspect >= ASPECT.besideWords && smallestGap(narrow) >= GAP[detail]) return narrow;
   const bottom = extent + WORDS.gap + WORDS.line * (detail === 'full' ? 2 : 1);
-  return layoutOf(fitRing(count, width, height, { ...margins, side: margins.side + WORDS.gap, bottom }), detail, width, height);
+  return layoutOf(fitRing(count, width, height, { ...margins, bottom }), detail, width, height);
 }
 
 /** `seen` is the number of nodes that the node size is chosen for; zooming makes it differ from `count`. */

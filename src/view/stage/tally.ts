@@ -42,10 +42,16 @@ export function neededText({ voters, needed }: Half, { marks }: FirstPageCatalog
   return needed !== (voters.length >> 1) + 1 ? marks.needs(needed) : isShort ? marks.shortMajority(needed) : marks.majority(needed);
 }
 
-function countText({ of, index }: Majority, half: Half & { readonly name: string }, text: FirstPageCatalogue): string {
+function isSavingVote({ of, pending }: Majority, { have }: Half): boolean {
+  return of === 'votes' && have.length === 0 && pending !== undefined;
+}
+
+function countText(majority: Majority, half: Half & { readonly name: string }, text: FirstPageCatalogue): string {
+  const { of, index } = majority;
   // The logs may show copies that the leader has not heard of yet.
   const counted = of === 'copies' ? text.marks.knownCopies : text.marks.counted[of];
-  return text.marks.tally(half.name, counted(half.have.length, index), neededText(half, text));
+  const count = isSavingVote(majority, half) ? text.marks.savingVote : counted(half.have.length, index);
+  return text.marks.tally(half.name, count, neededText(half, text));
 }
 
 export function tallyText(majority: Majority, text: FirstPageCatalogue): string {
@@ -53,6 +59,7 @@ export function tallyText(majority: Majority, text: FirstPageCatalogue): string 
   const halves = namedHalves(majority, text).map((half) => text.marks.withVoters(countText(majority, half, text), half.have));
   return [
     ...halves,
+    ...(majority.term === undefined ? [] : [text.marks.inTerm(majority.term)]),
     ...(against.length > 0 ? [text.marks.against(against)] : []),
     ...(pending === undefined ? [] : [text.marks.pending(pending)]),
     ...(olderTerm === undefined ? [] : [text.marks.copies.older(olderTerm.entry, olderTerm.leader)]),
@@ -73,13 +80,23 @@ export function halfRow({ against = [], pending }: Majority, { voters, have, nee
   );
 }
 
+/** Returns the lines without which the dots would mislead. No length omits them. */
+function captionOf({ of, term }: Majority, { marks }: FirstPageCatalogue): readonly string[] {
+  if (of === 'contacts') return marks.heardFrom;
+  return term === undefined ? [] : [marks.inTerm(term)];
+}
+
 export function tallyRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
-  const { of, index, pending } = majority;
+  const caption = captionOf(majority, text).map((line) => tallyRow(line));
+  return [...caption, ...countRows(majority, majority.of === 'contacts' ? 'dots' : length, text)];
+}
+
+function countRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
+  const { of, index } = majority;
   const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
   return namedHalves(majority, text).flatMap((half) => {
     const { have, name } = half;
     const { dots, bar } = halfRow(majority, half, '');
-    const isSavingVote = of === 'votes' && have.length === 0 && pending !== undefined;
     if (length === 'wide') return tallyRow(countText(majority, half, text), dots, bar);
     if (length === 'brief' || (length === 'long' && name !== ''))
       return tallyRow(`${name || subject} · ${neededText(half, text, true)}`, dots, bar);
@@ -87,7 +104,9 @@ export function tallyRows(majority: Majority, length: TallyLength, text: FirstPa
     return [
       tallyRow(name, dots.slice(0, wrap), bar),
       ...(wrap < dots.length ? [tallyRow('', dots.slice(wrap))] : []),
-      ...(length === 'long' ? [tallyRow(isSavingVote ? text.marks.savingVote : text.marks.counted[of](have.length, index))] : []),
+      ...(length === 'long'
+        ? [tallyRow(isSavingVote(majority, half) ? text.marks.savingVote : text.marks.counted[of](have.length, index))]
+        : []),
       ...(length === 'dots' ? [] : [tallyRow(neededText(half, text, length !== 'long'))]),
     ];
   });

@@ -1,5 +1,6 @@
 /** The path of a message across the ring, and its position on that path at a given time. */
 import type { Flight, Frame, VirtualTime } from '#sim';
+import type { Emphasis } from './emphasis.ts';
 import type { FlightPose } from './flight.ts';
 import { flightPose } from './flight.ts';
 import type { Point, StageLayout } from './layout.ts';
@@ -10,7 +11,7 @@ import { SIGN, spanOn } from './message-spots.ts';
 import type { Wall } from './walls.ts';
 import { wallPart } from './walls.ts';
 
-export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'hasPriority'> {
+export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'priority' | 'isDimmed'> {
   readonly isSelected: boolean;
   readonly label: MessageCard | undefined;
   readonly short: MessageCard | undefined;
@@ -29,6 +30,7 @@ interface TripOptions {
   readonly isSelected: boolean;
   /** It has just been delivered. */
   readonly hasArrived: boolean;
+  readonly emphasis?: Emphasis;
 }
 
 /** On a narrower stage, a payload goes without the message's name. */
@@ -36,14 +38,15 @@ const NAMED_FROM = 500;
 
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
-export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived }: TripOptions): Trip {
+export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived, emphasis }: TripOptions): Trip {
   // A member that has never started counts as being in the centre, which a single node occupies.
   const layout = ring.places.length === 1 ? { ...ring, centre: { x: 0, y: ring.centre.y } } : ring;
   const { from: sender, to: receiver } = flight.message;
   const { from, to } = linkCurve(layout, sender, receiver);
   const lostAt = flight.status === 'lost' ? wallPart(walls, from, to) : undefined;
   const cards = layout.isInset && layout.detail !== 'medium' ? undefined : content;
-  const hasName = layout.width >= NAMED_FROM || isSelected || cards?.short === undefined;
+  const isDimmed = emphasis?.isDimmed === true && !isSelected;
+  const hasName = (layout.width >= NAMED_FROM && !isDimmed) || isSelected || cards?.short === undefined;
   return {
     key: `message ${flight.id}`,
     lane: `${sender}-${receiver}`,
@@ -52,7 +55,8 @@ export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, 
     label: hasName ? cards?.label : cards?.short,
     short: hasName ? cards?.short : undefined,
     isSelected,
-    hasPriority: isSelected || flight.message.type === 'MsgSnap',
+    isDimmed,
+    priority: isSelected || flight.message.type === 'MsgSnap' ? Number.MAX_SAFE_INTEGER : (emphasis?.priority ?? 0),
     reaches: flight.status === 'lost' && flight.waypoint === undefined ? flightPose(flight, flight.due, { still: true, lostAt }).part : 1,
     poseAt: (now, still) => (hasArrived ? ARRIVED : flightPose(flight, now, { still, lostAt })),
   };
@@ -72,10 +76,10 @@ const MARGIN = 0.4;
 const CLEARANCE = 0.12;
 
 /** The trip at `part` (0..1). Its ends are moved inwards, so that the label starts and ends beside the nodes, not on them. */
-export function travellerOf({ key, lane, curve, label, short, hasPriority, reaches }: Trip, part: number): Traveller {
+export function travellerOf({ key, lane, curve, label, short, priority, isDimmed, reaches }: Trip, part: number): Traveller {
   const margin = Math.min(MARGIN, spanOn(curve, label ?? SIGN) / 2 + CLEARANCE);
   const inside = (value: number): number => margin + value * (1 - 2 * margin);
   const end = reaches < 1 ? Math.max(margin, Math.min(reaches, 1 - margin)) : inside(1);
   const wanted = reaches < 1 ? margin + Math.min(1, part / (reaches || 1)) * (end - margin) : inside(part);
-  return { key, lane, curve, label, short, hasPriority, progress: part, wanted, end, least: 0, most: reaches < 1 ? end : 1 };
+  return { key, lane, curve, label, short, priority, isDimmed, progress: part, wanted, end, least: 0, most: reaches < 1 ? end : 1 };
 }

@@ -1,4 +1,4 @@
-/** The wall between the two sides of a partition: where it stands, what it is called, and what it stops. */
+/** The wall between the two sides of a partition: where it stands, and what it stops. */
 import type { NodeId } from '#raft';
 import type { Point, StageLayout } from './layout.ts';
 import { curvePoint, placeOf } from './layout.ts';
@@ -6,63 +6,35 @@ import { curvePoint, placeOf } from './layout.ts';
 /** A line across the stage that no message passes, as a row of points. */
 export type Wall = readonly Point[];
 
-/** The name of a wall: which groups it parts (by their place), the left one first, and where that is written. */
-export interface WallLabel {
-  readonly at: Point;
-  readonly left: number;
-  readonly right: number;
-}
-
-/** How far beyond the ring a wall goes, as a part of the way from the middle. */
-const OVERSHOOT = 1.22;
+/** How far a wall reaches beyond the line between two neighbours, in node radii. */
+const OVERSHOOT = 1.1;
 /** Pieces of the curve of a wall. */
 const PIECES = 16;
 
 /**
- * The wall between groups that stand side by side on the ring: for two groups one curve through the two gaps that bends round
- * the smaller one, for more one spoke a gap. Groups that interleave have no wall; their cut links tell it.
+ * Returns a wall around each side but one, or spokes if three or more sides stand side by side.
+ * Sides that interleave have no wall, because it would cross links that work.
  */
 export function partitionWalls(layout: StageLayout, groups: readonly (readonly NodeId[])[]): readonly Wall[] {
-  const gaps = gapsOf(layout, groups).map((gap) => gap.at);
-  const [from, to] = gaps;
-  if (gaps.length === 2 && from !== undefined && to !== undefined) {
+  if (groups.length < 2) return [];
+  const gaps = groups.map((nodes) => gapsAround(layout, nodes));
+  const compact = gaps.filter((each): each is [Point, Point] => each.length === 2);
+  if (compact.length < groups.length - 1) return [];
+  if (compact.length === groups.length && groups.length > 2) return compact.map(([gap]) => [layout.centre, gap]);
+  return compact.slice(0, groups.length - 1).map(([from, to]) => {
     const curve = { from, control: layout.centre, to };
-    return [Array.from({ length: PIECES + 1 }, (_, i) => curvePoint(curve, i / PIECES))];
-  }
-  return gaps.map((gap) => [layout.centre, gap]);
-}
-
-/** A label for each gap between two groups, at the outer end of the wall there. */
-export function wallLabels(layout: StageLayout, groups: readonly (readonly NodeId[])[]): readonly WallLabel[] {
-  return gapsOf(layout, groups).map(({ at, from, to }): WallLabel => {
-    const place = { x: clamp(at.x, 34, layout.width - 34), y: clamp(at.y, 14, layout.height - 14) };
-    const leftFirst = placeOf(layout, from.node).x <= placeOf(layout, to.node).x;
-    return { at: place, left: leftFirst ? from.group : to.group, right: leftFirst ? to.group : from.group };
+    return Array.from({ length: PIECES + 1 }, (_, i) => curvePoint(curve, i / PIECES));
   });
 }
 
-interface Gap {
-  readonly at: Point;
-  readonly from: { readonly node: NodeId; readonly group: number };
-  readonly to: { readonly node: NodeId; readonly group: number };
-}
-
-/** The gaps of the ring in which one group ends and another begins; none if groups interleave. */
-function gapsOf(layout: StageLayout, groups: readonly (readonly NodeId[])[]): readonly Gap[] {
+/** The gaps of the ring at which a side ends, then those at which it begins. */
+function gapsAround(layout: StageLayout, side: readonly NodeId[]): readonly Point[] {
   const count = layout.places.length;
-  if (groups.length < 2 || count < 2) return [];
-  const groupOf = new Map(groups.flatMap((nodes, i) => nodes.map((id) => [id, i] as const)));
-  const gaps: Gap[] = [];
-  for (let id = 1; id <= count; id++) {
-    const next = (id % count) + 1;
-    const [from, to] = [groupOf.get(id) ?? 0, groupOf.get(next) ?? 0];
-    if (from !== to) gaps.push({ at: outward(layout, id, next), from: { node: id, group: from }, to: { node: next, group: to } });
-  }
-  return gaps.length === groups.length ? gaps : [];
-}
-
-function clamp(value: number, low: number, high: number): number {
-  return Math.max(low, Math.min(high, value));
+  const next = (id: NodeId): NodeId => (id % count) + 1;
+  const previous = (id: NodeId): NodeId => id - 1 || count;
+  const ends = side.filter((id) => !side.includes(next(id)));
+  const beginnings = side.map(previous).filter((id) => !side.includes(id));
+  return [...ends, ...beginnings].map((id) => outward(layout, id, next(id)));
 }
 
 /** How far along (0..1) the straight line from `a` to `b` meets a wall first; undefined when it meets none. */
@@ -99,8 +71,8 @@ function outward(layout: StageLayout, a: NodeId, b: NodeId): Point {
     const side = a < b ? 1 : -1;
     return { x: centre.x + side * layout.width * 0.3, y: centre.y };
   }
-  return {
-    x: centre.x + ((p.x + q.x) / 2 - centre.x) * OVERSHOOT,
-    y: centre.y + ((p.y + q.y) / 2 - centre.y) * OVERSHOOT,
-  };
+  const dx = (p.x + q.x) / 2 - centre.x;
+  const dy = (p.y + q.y) / 2 - centre.y;
+  const scale = 1 + (OVERSHOOT * layout.radius) / (Math.hypot(dx, dy) || 1);
+  return { x: centre.x + dx * scale, y: centre.y + dy * scale };
 }

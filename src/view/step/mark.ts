@@ -5,7 +5,7 @@ import type { Majority } from '../frame/majority.ts';
 import type { SnapshotContent } from '../log/contents.ts';
 import type { TagColumn } from '../log/geometry.ts';
 import { tallyText } from '../stage/tally.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue, FirstPageCatalogue } from '../text/catalogue.ts';
 import type { RegionCall } from './regions/calls.ts';
 import type { AppendCheck } from './replication/append-check.ts';
 
@@ -75,6 +75,8 @@ export type IndexRange = readonly [from: Index, to: Index];
 export type Mark = Shape & {
   /** The mark as a sentence, for its tooltip, the Text view and the transcripts. */
   readonly describe: (text: FirstPageCatalogue) => string;
+  /** The meaning of a note, for its tooltip. */
+  readonly explain?: (text: Catalogue) => string;
   /** Its name and meaning in the legend. */
   readonly legend?: (text: FirstPageCatalogue) => readonly [name: string, meaning: string];
   /** It belongs to this step's event alone. Playback shows it only with the event's headline, because it would flicker otherwise. */

@@ -5,7 +5,22 @@ import { run, settledRun, until } from '#testkit/sim/run';
 import { EN, fetchChinese } from '../text/index.ts';
 import { tipOf } from './marks.ts';
 
-const KINDS = ['node', 'term', 'timer', 'votes', 'copies', 'log', 'strip', 'stable', 'commit', 'applied'];
+const KINDS = [
+  'node',
+  'term',
+  'timer',
+  'votes',
+  'copies',
+  'halo',
+  'wall',
+  'quorum',
+  'sector 0',
+  'bundle 3',
+  'strip',
+  'stable',
+  'commit',
+  'applied',
+];
 
 async function tipsOf(frame: Frame) {
   const marks = [

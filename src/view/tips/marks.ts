@@ -8,10 +8,14 @@ import type { ClusterSetup, Flight, Frame, NodeView, VirtualTime } from '#sim';
 import { lastIndexOf, nodeOf } from '#sim';
 import { successorOf, timeoutMillis, timerLeft, timerMillis } from '../frame/election.ts';
 import { namedType, roleOf } from '../frame/looks.ts';
+import { troubleWord } from '../inspector/trouble.ts';
 import { cellText } from '../log/cell-text.ts';
 import { messageSentence } from '../network/inbox.ts';
-import { partitionGroups } from '../network/partition.ts';
+import { rivalLeaders } from '../network/leaders.ts';
+import { groupsOf, partitionGroups } from '../network/partition.ts';
 import { badgeText, sideReason } from '../network/partition-text.ts';
+import { sectorsOf } from '../stage/level.ts';
+import { type Mark, marksOf, markTexts } from '../step/mark.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 export interface Tip {
@@ -27,6 +31,10 @@ export interface Seen {
   /** Of the playhead. */
   readonly now: VirtualTime;
   readonly text: Catalogue;
+  /** The marks that are drawn. */
+  readonly marks?: readonly Mark[];
+  /** The keyboard cannot reach the marks around a node, so a focused node explains them too. */
+  readonly isFocused?: boolean;
 }
 
 /** Undefined for a mark that is gone. */
@@ -35,7 +43,9 @@ export function tipOf(mark: string, id: NodeId, seen: Seen): Tip | undefined {
   if (kind === 'message') return messageTip(Number(detail), seen);
   if (kind === 'client') return { title: seen.text.screen.client.title, text: seen.text.tips.client };
   if (kind === 'group') return groupTip(Number(detail), seen);
-  if (kind === 'wall') return wallTip(detail, seen);
+  if (kind === 'wall') return seen.text.tips.wall;
+  if (kind === 'sector') return sectorTip(Number(detail), seen);
+  if (kind === 'bundle') return { title: seen.text.stage.many.bundle(Number(detail)), text: seen.text.tips.bundle };
   if (kind === 'entry') return entryTip(detail, seen);
   const tell = Object.hasOwn(OF_NODE, kind) ? OF_NODE[kind as keyof typeof OF_NODE] : undefined;
   const node = nodeOf(seen.frame.nodes, id);
@@ -51,16 +61,17 @@ function groupTip(place: number, { frame, setup, text }: Seen): Tip | undefined 
   const { tips, network, screen } = text;
   const group = partitionGroups(frame, setup)[place];
   if (group === undefined) return undefined;
-  const sentences = [tips.groupCan(badgeText(network, group).long), sideReason(text, frame, group)];
+  const count = group.obstacle?.type === 'broken-rule' ? [] : [tips.sentence(badgeText(network, group).long), tips.groupCount];
+  const sentences = [...count, sideReason(text, frame, group)];
   return {
-    title: tips.group(network.groupName(place), group.nodes),
+    title: tips.group(group.nodes),
     text: screen.sentences(sentences.filter((each) => each !== undefined)),
   };
 }
 
-function wallTip(between: string, { text: { tips, network } }: Seen): Tip {
-  const [left = 0, right = 0] = between.split('-').map(Number);
-  return { title: network.wall(left, right), text: tips.wall(network.groupName(left), network.groupName(right)) };
+function sectorTip(place: number, { frame, text }: Seen): Tip | undefined {
+  const sector = sectorsOf(frame)[place];
+  return sector && { title: text.tips.nodes(sector.nodes), text: text.tips.sector[sector.class] };
 }
 
 function messageTip(id: number, { frame, text }: Seen): Tip | undefined {
@@ -77,15 +88,44 @@ export function flightTip({ message, status }: Flight, text: Catalogue): Tip {
   return { title, text: status === 'flying' ? says : screen.sentences([says, tips.status[status]]) };
 }
 
+function noteSentences({ id }: NodeView, { marks = [], text }: Seen): readonly string[] {
+  return marksOf(marks, 'note', id).map(({ explain, describe }) => explain?.(text) ?? text.tips.sentence(describe(text)));
+}
+
+const RING_SHAPES: readonly Mark['shape'][] = ['halo', 'tally', 'countdown', 'request'];
+
+function marksAround(node: NodeView, seen: Seen): readonly string[] {
+  const { frame, marks = [], text } = seen;
+  const own = marks.filter((mark) => mark.node === node.id && RING_SHAPES.includes(mark.shape));
+  const sides = groupsOf(frame.nodes.length, frame.links);
+  const side = sides.filter((nodes) => sides.length > 1 && nodes.includes(node.id)).map(text.tips.group);
+  return [...noteSentences(node, seen), ...[...markTexts(own, text), ...side].map(text.tips.sentence)];
+}
+
+/** Explains the line under a node's role: its standing among several leaders, its fault, and its notes. */
+function noteTip(node: NodeView, seen: Seen): Tip {
+  const { frame, setup, text } = seen;
+  const standing = rivalLeaders(frame, setup)?.get(node.id);
+  const trouble = troubleWord(text, node, setup);
+  const sentences = [
+    ...(standing === undefined ? [] : [text.tips.standing[standing]]),
+    ...(trouble === undefined ? [] : [text.tips.trouble(trouble)]),
+    ...noteSentences(node, seen),
+  ];
+  return { title: text.screen.node(node.id), text: text.screen.sentences(sentences) };
+}
+
 type Tell = (node: NodeView, seen: Seen) => Tip | undefined;
 
 const OF_NODE = {
-  node: (node, { frame, text }) => {
+  node: (node, seen) => {
+    const { frame, text } = seen;
     const { tips, screen } = text;
     const newer = successorOf(frame, node);
     const role = newer === undefined ? tips.role[roleOf(node)] : tips.stale(node.term, newer.term);
     const title = `${screen.node(node.id)}: ${screen.role[roleOf(node)]}`;
-    return { title, text: node.paused ? screen.sentences([role, tips.paused]) : role };
+    const around = seen.isFocused ? marksAround(node, seen) : [];
+    return { title, text: screen.sentences([role, ...(node.paused ? [tips.paused] : []), ...around]) };
   },
   term: ({ term }, { text }) => ({ title: text.screen.term(term), text: text.tips.term }),
   timer: (node, { now, setup, text }) => {
@@ -101,11 +141,8 @@ const OF_NODE = {
   confirmations: (_node, { text: { tips, reasons } }) => ({ title: tips.majority.title, text: reasons.readQuorumSo() }),
   votes: (_node, { text: { tips } }) => ({ title: tips.majority.title, text: tips.majority.votes }),
   copies: (_node, { text: { tips } }) => ({ title: tips.majority.title, text: tips.majority.copies }),
-  log: (node, { text: { tips, screen } }) => {
-    const last = lastIndexOf(node.log);
-    const says = last === 0 ? tips.log.none : tips.log.to(last, node.commit);
-    return { title: tips.log.title, text: node.vote === 0 ? says : screen.sentences([says, tips.votedFor(node.vote, node.term)]) };
-  },
+  note: noteTip,
+  halo: ({ id }, { text }) => ({ title: text.ring.legend.halo, text: text.marks.halo(id) }),
   strip: (_node, { text: { tips } }) => ({ title: tips.log.title, text: tips.log.strip }),
   stable: ({ id, log, stable }, { text: { tips } }) => ({
     title: tips.flag.stable,

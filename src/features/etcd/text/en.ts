@@ -81,6 +81,10 @@ export const ETCD_EN = {
   leases: 'Leases',
   lease: (id: string, ttl: number) => `Lease ${id}, TTL ${ttl} s`,
   left: (seconds: number, leader: number) => `${seconds} s left (leader n${leader})`,
+  deadline: {
+    ahead: (seconds: string) => `original deadline in ${seconds} s`,
+    passed: (seconds: string) => `original deadline ${seconds} s ago`,
+  },
   leaseFor: (ttl: number) => `${ttl} s lease:`,
   expired: 'expired',
   leaseExpired: 'lease expired',

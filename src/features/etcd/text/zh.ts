@@ -74,6 +74,10 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   leases: '租约',
   lease: (id, ttl) => `租约 ${id}，TTL ${ttl} 秒`,
   left: (seconds, leader) => `领导者 n${leader} 上剩余 ${seconds} 秒`,
+  deadline: {
+    ahead: (seconds) => `距原定期限还有 ${seconds} 秒`,
+    passed: (seconds) => `原定期限已过 ${seconds} 秒`,
+  },
   leaseFor: (ttl) => `${ttl} 秒租约：`,
   expired: '已过期',
   leaseExpired: '租约已过期',

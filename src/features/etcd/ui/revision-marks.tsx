@@ -1,9 +1,10 @@
 /** The marks on the table of revisions: compaction and watches under the columns, and leases at the ends of the rows. */
 import { leaderOf, type NodeView } from '#sim';
+import { alongRun } from '#ui/along-run.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useShownTime } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
-import { clipped, leftOf, type StoreScene, type WatchMark } from '../view/index.ts';
+import { clipped, extendDeadlines, leftOf, type StoreScene, type WatchMark } from '../view/index.ts';
 import styles from './etcd.module.css';
 
 /** Characters of a key in the label of a watch. */
@@ -49,6 +50,8 @@ export function RevisionSpans({
   );
 }
 
+const useDeadlines = alongRun(extendDeadlines);
+
 interface LeaseProps {
   readonly lease: NonNullable<NodeView['server']>['leases'][number];
   /** The members of the lease's cluster. */
@@ -58,10 +61,15 @@ interface LeaseProps {
 /** A lease, with the time left as the leader counts it: no other member does. */
 export function Lease({ lease: { id, ttl }, nodes }: LeaseProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const time = useShownTime(useFrame());
+  const frame = useFrame();
+  const time = useShownTime(frame);
   const leader = leaderOf({ nodes });
   const { leases = [], clock = 0, toldAt = 0 } = leader?.server ?? {};
-  const left = leftOf(leases.find((each) => each.id === id)?.end, clock, (time - toldAt) / 1_000);
+  const end = leases.find((each) => each.id === id)?.end;
+  const original = useDeadlines(({ deadlines }) => deadlines).findLast(
+    (each) => each.id === id && each.cluster === nodes[0]?.cluster && each.frame <= frame.number,
+  );
+  const left = leftOf(end, clock, (time - toldAt) / 1_000);
   const status = left === undefined ? words.notCounted : left === 0 ? words.expired : words.left(Math.ceil(left / 1_000), leader?.id ?? 0);
   return (
     <span className={styles.lease} title={words.lease(id, ttl)}>
@@ -80,6 +88,11 @@ export function Lease({ lease: { id, ttl }, nodes }: LeaseProps) {
       </svg>
       <span>
         <b>{words.leaseFor(ttl)}</b> {status}
+        {original !== undefined && original.end !== end && (
+          <span className={styles.deadline} data-passed={time > original.time}>
+            {words.deadline[time > original.time ? 'passed' : 'ahead']((Math.abs(time - original.time) / 1e6).toFixed(1))}
+          </span>
+        )}
       </span>
     </span>
   );

@@ -5,6 +5,7 @@ export type { Recovery, Write } from './cluster-history.ts';
 export { foundingCommands, SIZES } from './founding.ts';
 export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
+export { extendDeadlines } from './lease-deadlines.ts';
 export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } from './member-logs.ts';
 export { lastActiveMember, shownMembers, tallContent } from './panes.ts';
 export { pastedCommand, withoutPrompt } from './paste.ts';

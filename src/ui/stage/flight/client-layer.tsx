@@ -30,8 +30,14 @@ export function ClientArrows({ layout, annotated: { places, client }, space }: C
       space.areas(),
     );
     return (
-      // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
-      <g key={position} className={styles.arrow} data-state={state} data-arrow={isResponse ? 'response' : 'request'}>
+      <g
+        // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
+        key={position}
+        className={styles.arrow}
+        data-tip={client.description}
+        data-state={state}
+        data-arrow={isResponse ? 'response' : 'request'}
+      >
         <path d={line} fill="none" />
         <path d={head} stroke="none" />
       </g>

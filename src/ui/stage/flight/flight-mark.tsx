@@ -16,16 +16,18 @@ export type Cause = 'past' | 'future' | 'none';
 interface TrailProps extends Pick<MessageContent, 'carries'> {
   readonly tripKey: string;
   readonly flight: Flight;
+  readonly isDimmed: boolean;
   readonly register: Register;
 }
 
-export const Trail = memo(function Trail({ tripKey, flight: { message }, carries, register }: TrailProps): ReactNode {
+export const Trail = memo(function Trail({ tripKey, flight: { message }, carries, isDimmed, register }: TrailProps): ReactNode {
   const connect = useCallback((element: SVGPathElement | null) => register(tripKey, 'trail', element), [register, tripKey]);
   return (
     <path
       ref={connect}
       className={styles.trail}
       data-kind={messageKind(message.type)}
+      data-dimmed={isDimmed}
       data-carries={carries}
       data-reject={message.reject}
     />
@@ -65,6 +67,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       data-status={props.canDrop ? 'offered' : status}
       data-arrived={arrived}
       data-selected={selected}
+      data-dimmed={props.isDimmed}
       data-lit={props.lit}
       data-cause={props.cause}
       data-message={arrived ? undefined : flight.id}

@@ -34,31 +34,37 @@ export function Flights({ frame, withMessages, walls, layout, space, onSelect, c
   const lit = useHighlight();
   const causeOf = useCauses(lit.frame);
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
-  const { contentOf, hasLabel } = useContents(frame);
+  const { contentOf, hasLabel, emphasisOf } = useContents(frame);
   const departed = withMessages && (playing || before) ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
   const trips = (withMessages ? [...frame.flights, ...departed] : []).map((flight, i) => {
     const hasArrived = i >= frame.flights.length;
     const isSelected = flight.id === selected && !hasArrived;
     const content = contentOf(flight);
     const isLabelled = isSelected || hasLabel(flight);
-    const trip = flightTrip(layout, flight, { walls, content: isLabelled ? content : undefined, isSelected, hasArrived });
+    const trip = flightTrip(layout, flight, {
+      walls,
+      content: isLabelled ? content : undefined,
+      isSelected,
+      hasArrived,
+      emphasis: emphasisOf(flight),
+    });
     return { ...trip, isHeartbeat: !isLabelled, hasArrived, flight, carries: content.carries };
   });
   const register = useTraffic(space, trips);
   return (
     <>
       <g data-part="trails">
-        {trips.map(({ key, flight, carries }) => (
-          <Trail key={key} tripKey={key} {...{ flight, carries, register }} />
+        {trips.map(({ key, flight, carries, isDimmed }) => (
+          <Trail key={key} tripKey={key} {...{ flight, carries, isDimmed, register }} />
         ))}
       </g>
       {children}
       <g>
-        {trips.map(({ key, flight, curve, label, short, carries, isSelected, hasArrived }) => (
+        {trips.map(({ key, flight, curve, label, short, carries, isDimmed, isSelected, hasArrived }) => (
           <FlightMark
             key={key}
             tripKey={key}
-            {...{ flight, label, short, carries, register, onSelect }}
+            {...{ flight, label, short, carries, isDimmed, register, onSelect }}
             {...queuePlace(queues, flight.id)}
             degrees={degreesOf(curve)}
             selected={isSelected}

@@ -1,7 +1,7 @@
 /** The two forms of a message: a card with its name and payload, and a small sign. The legend draws the same. */
 import type { ReactNode } from 'react';
 import { type MessageKind, type MessageShape, termLook } from '#view/frame';
-import { arrowheadOffset, CARD, type MessageCard, type MessageContent, SIGN, type Size } from '#view/stage';
+import { arrowheadOffset, CARD, type MessageCard, type MessageContent, type Point } from '#view/stage';
 import { rectPath } from '../overlay/paint.ts';
 import styles from './flight-mark.module.css';
 
@@ -23,6 +23,7 @@ export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly ca
       <path className={styles.body} d={rectPath(-width / 2, -height / 2, width, height, corner)} />
       <path
         className={styles.arrowhead}
+        data-arrowhead
         d="M-5.5-4.5 6 0-5.5 4.5-3 0Z"
         transform={`translate(${head.x.toFixed(1)} ${head.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}
       />
@@ -34,7 +35,7 @@ export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly ca
       {cells.map((cell) => (
         <Cell key={cell.x} {...cell} y={top + lines.length * CARD.line + CARD.cell / 2} />
       ))}
-      {isLost && <Cross width={Math.min(width, 2 * height)} height={height} />}
+      {isLost && <Cross {...head} />}
     </>
   );
 }
@@ -65,10 +66,9 @@ export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][n
   );
 }
 
-function Cross({ width, height }: Size): ReactNode {
-  return (
-    <path className={styles.cross} data-cross d={`M${-width / 2} ${-height / 2}l${width} ${height}m0 ${-height}l${-width} ${height}`} />
-  );
+/** Marks a lost message. On a card it replaces the arrowhead, so the words stay readable. */
+function Cross({ x, y }: Point): ReactNode {
+  return <path className={styles.cross} data-cross d={`M${(x - 5).toFixed(1)} ${(y - 5).toFixed(1)}l10 10m0-10-10 10`} />;
 }
 
 const SIGNS = {
@@ -83,7 +83,7 @@ export function Sign({ shape, carries, degrees, isLost }: BodyProps & Pick<Messa
   return (
     <>
       <path className={styles.body} d={d} transform={`rotate(${degrees.toFixed(1)})`} />
-      {isLost && <Cross width={SIGN.width - 3} height={SIGN.height - 3} />}
+      {isLost && <Cross x={0} y={0} />}
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Message } from '#raft';
 import { type Flight, type Frame, nodeOf } from '#sim';
-import { type MessageContent, messageContent } from '#view/stage';
+import { type Emphasis, emphasisAmong, type Importance, type MessageContent, messageContent, type WeighedMessage } from '#view/stage';
 import { historyAt, pointsAt } from '#view/step';
 import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
@@ -12,6 +12,7 @@ interface Contents {
   /** Returns the same object for as long as the message is in flight. */
   readonly contentOf: (flight: Flight) => MessageContent;
   readonly hasLabel: (flight: Flight) => boolean;
+  readonly emphasisOf: (flight: Flight) => Emphasis;
 }
 
 /** Returns the contents of a frame's messages. Heartbeats are labelled on request, and at a paused step that sends them or has nothing else. */
@@ -19,7 +20,7 @@ export function useContents({ flights, number, manual }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
   const [showsHeartbeats] = useHeartbeats();
-  const labelsHeartbeats = pointsAt(useStep().scene, 'messages') || showsHeartbeats || manual !== undefined;
+  const { scene, event, subject } = useStep();
   const playing = useSessionState((state) => state.playing);
   const { hidden } = useLesson();
   const contentOf = useMemo(() => {
@@ -42,12 +43,24 @@ export function useContents({ flights, number, manual }: Frame): Contents {
     return message.type === 'MsgAppResp' && !message.reject && request?.type === 'MsgApp' && request.entries.length === 0;
   };
   const isRoutine = (flight: Flight): boolean => isHeartbeat(flight) || acknowledgesNothingNew(flight);
-  const isIdle = !playing && flights.every(isRoutine);
-  return {
-    contentOf,
-    hasLabel: (flight) =>
-      labelsHeartbeats ||
-      !isRoutine(flight) ||
-      ((isIdle || (!playing && flight.sentIn === number)) && flight.message.type === 'MsgHeartbeat'),
+  const importanceOf = (flight: Flight): Importance => {
+    if (isRoutine(flight)) return 'routine';
+    return contentOf(flight).carries === 'commit' ? 'notice' : 'news';
   };
+  // During playback, steps change too fast to have messages of their own.
+  const isOfStep = ({ id, sentIn }: Flight): boolean =>
+    !playing && event !== undefined && (sentIn === event.frame.number || sentIn === number || subject.messages.includes(id));
+  const weigh = (flight: Flight): WeighedMessage => ({
+    importance: importanceOf(flight),
+    isOfStep: isOfStep(flight),
+    isLost: flight.status === 'lost',
+  });
+  const emphasis = emphasisAmong(playing ? [] : flights.map(weigh));
+  const emphasisOf = (flight: Flight): Emphasis => emphasis(weigh(flight));
+  const hasLabel = (flight: Flight): boolean => {
+    if (showsHeartbeats || manual !== undefined || !isRoutine(flight)) return true;
+    if (playing || emphasisOf(flight).isDimmed) return false;
+    return flight.message.type === 'MsgHeartbeat' || pointsAt(scene, 'messages');
+  };
+  return { contentOf, hasLabel, emphasisOf };
 }

@@ -131,7 +131,7 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   return {
     trip,
     look,
-    body: sprites.get(name, () => readSprite(part, pose.crossed ? 'path, text' : 'path:not([data-cross]), text')),
+    body: sprites.get(name, () => readSprite(part, pose.crossed ? 'path:not([data-arrowhead]), text' : 'path:not([data-cross]), text')),
     trail: sprites.get(`trail ${colours}`, () => [{ ...readShape(trail, trail), opacity: 1 }]),
   };
 }

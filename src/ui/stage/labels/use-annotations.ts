@@ -2,11 +2,10 @@
 
 import { useMemo } from 'react';
 import type { Frame } from '#sim';
-import { badgeText, configurationOf, linkSigns, type PartitionGroup } from '#view/network';
+import { badgeWordings, configurationOf, isAcrossPartition, linkSigns, type PartitionGroup } from '#view/network';
 import type { AnnotationRequest, Annotations, Space, StageLayout, VoterSet, Wall } from '#view/stage';
 import { codeWidth, jointVoters, linkPairs, nodeSpace, OUTLINE_PADDING, placeAnnotations, textWidth, upToDateCounts } from '#view/stage';
-import type { Catalogue, FirstPageCatalogue } from '#view/text';
-import { useView } from '../../current-view.ts';
+import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
 import { useIsAsking } from '../../state/open-lesson.ts';
 import { type ClientModel, clientSize, useClient } from './use-client.ts';
@@ -25,8 +24,8 @@ export interface Annotated {
   readonly client: ClientModel | undefined;
 }
 
-/** Pixels that a plate adds to its text. A badge also holds the letter of its side. */
-const PADDING = { plate: 16, badge: 36 };
+/** Pixels that a plate adds to its text. */
+const PADDING = 16;
 
 export interface Partition {
   readonly groups: readonly PartitionGroup[];
@@ -46,7 +45,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   const widths = (wordings: Wordings, padding: number) => wordings.map((each) => textWidth(each, 12) + padding);
 
   const parts = fullText !== undefined && groups.length > 1 ? groups : [];
-  const sides = parts.map((group) => (hasBadges && fullText !== undefined ? sideWordings(fullText, group) : []));
+  const sides = parts.map((group) => (hasBadges && fullText !== undefined ? badgeWordings(fullText.network, group, walls.length > 0) : []));
   const voterSets = frame.nodes.length === 0 ? [] : jointVoters(configurationOf(frame));
   // On a small stage, the longest wording would take the room of the partition's badges.
   const voters = voterSets.map(({ name, voters: ids }) =>
@@ -56,12 +55,11 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   );
   const upToDate = upToDateCounts(frame, layout.sectors);
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
-  // The Logs view has the client's tags under its rows.
-  const hasNoTags = useView().name === 'logs' || layout.detail !== 'medium';
+  const hasNoTags = layout.detail !== 'medium';
   const client = model && layout.isInset && hasNoTags ? { ...model, wordings: [[]] } : model;
   const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
-    sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
-    voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),
+    sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING) })),
+    voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING) })),
     // A sector gets room for its longest words, so that they stay in place while followers catch up.
     sectors: sectorsAt(layout.sectors.map(({ nodes }) => nodes.length - 1)).map((each) => widths(each, codeWidth('0', 12))),
     client: client && { nodes: client.attempts.map(({ node }) => node), sizes: client.wordings.map(clientSize) },
@@ -74,11 +72,6 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   }, [key, layout, walls, links]);
 
   return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
-}
-
-function sideWordings({ network }: Catalogue, group: PartitionGroup): Wordings {
-  const { long, short } = badgeText(network, group);
-  return [long, short];
 }
 
 function sectorWordings(
@@ -98,7 +91,7 @@ function useSignedLinks({ nodes: { length: count }, links }: Frame, layout: Stag
   const setup = useSetup();
   const hasLinks = layout.sectors.length === 0;
   return useMemo(() => {
-    const changed = hasLinks ? linkPairs(count, links).filter((pair) => pair.changed) : [];
+    const changed = hasLinks ? linkPairs(count, links).filter((pair) => pair.changed && !isAcrossPartition(count, links, pair)) : [];
     return changed.map((pair) => ({ ...pair, signs: linkSigns(links, setup, pair.a, pair.b).length })).filter(({ signs }) => signs > 0);
   }, [hasLinks, count, links, setup]);
 }

@@ -14,13 +14,13 @@ import {
   detailOf,
   hubOf,
   isOnLink,
+  isTimerDecisive,
   linkCounts,
   linkLine,
   placeNodeWords,
   placeOf,
   WORDS,
 } from '#view/stage';
-import { useView } from '../../current-view.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
 import { useHidesLogs } from '../../state/open-lesson.ts';
 import { useFewWords } from '../../state/wording.ts';
@@ -49,17 +49,18 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const selection = useSessionState((state) => state.selection);
   const hasFigures = useReducedMotion() && !layout.isInset;
   const space = annotated.fork();
-  // The Logs view has the tallies under its rows, where they have room for their words.
-  const isBesideLogs = useView().name === 'logs' && layout.isInset;
   const lines = models.map((model) => {
-    if (isBesideLogs) return undefined;
     const detail = detailOf(layout, model.node.id);
     return layout.isInset || (detail === 'small' && layout.sectors.length > 0)
       ? insetLines(wording, model)
       : nodeLines(wording, model, detail);
   });
   const words = useSameItems(placeNodeWords(layout, space, lines));
-  const figures = useSameItems(models.map((model) => (hasFigures ? placeFigure(layout, space, model, wording) : undefined)));
+  const needsFigure = ({ node }: NodeModel): boolean =>
+    (selection?.type === 'node' && selection.node === node.id) || isTimerDecisive(frame, node);
+  const figures = useSameItems(
+    models.map((model) => (hasFigures && needsFigure(model) ? placeFigure(layout, space, model, wording) : undefined)),
+  );
   const votes = votesShown(frame, selection).map((line) => {
     const { from, to } = linkLine(layout, line.from, line.to);
     return { line, mark: layout.isInset ? undefined : space.place(along(from, to, 0.1, DISK)) };

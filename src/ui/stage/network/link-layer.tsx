@@ -7,7 +7,7 @@ import type { KeyboardEvent } from 'react';
 import { memo, useCallback, useMemo, useState } from 'react';
 import type { Frame } from '#sim';
 import type { LinkManner, LinkSign } from '#view/network';
-import { linkSigns } from '#view/network';
+import { isAcrossPartition, linkSigns } from '#view/network';
 import type { Area, LinkPair, Point, StageLayout } from '#view/stage';
 import { curvePath, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
 import { wasPointedAt } from '../../controls/pointed-mark.ts';
@@ -99,6 +99,8 @@ function LinkMark({ pair, links, setup, signPlace, layout, selected, tabStop, on
       aria-haspopup="menu"
       data-link={`${a}-${b}`}
       data-cut={cut}
+      data-across={isAcrossPartition(layout.places.length, links, pair)}
+      data-tip={signs.length > 0 ? name : undefined}
       data-hold={pair.hold}
       data-changed={pair.changed}
       data-selected={selected}
@@ -112,7 +114,7 @@ function LinkMark({ pair, links, setup, signPlace, layout, selected, tabStop, on
         <path className={styles.direction} d={cut === 'ab' ? chevrons(line.to, line.from) : chevrons(line.from, line.to)} />
       )}
       <path className={styles.target} d={whole} />
-      <g data-tip={name}>{signPlace && <Signs signs={signs} x={signPlace.x} y={signPlace.y} />}</g>
+      {signPlace && <Signs signs={signs} x={signPlace.x} y={signPlace.y} />}
     </g>
   );
 }

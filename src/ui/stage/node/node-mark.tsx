@@ -71,7 +71,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       onClick={() => onSelect(node.id)}
       onKeyDown={press}
     >
-      <circle ref={halo} className={styles.halo} r={size.halo} />
+      <circle ref={halo} className={styles.halo} r={size.halo} data-mark={props.acting ? 'halo' : undefined} />
       {props.acting && <Breath halo={halo} place={place} />}
       <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} />
       {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} />}

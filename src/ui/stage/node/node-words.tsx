@@ -44,7 +44,7 @@ export function NodeWords({ node, role, counts, place }: NodeWordsProps) {
         </g>
       ))}
       {fact !== undefined && (
-        <text className={styles.line} y={factTop + BASELINE} data-news={isNews} data-mark="log">
+        <text className={styles.line} y={factTop + BASELINE} data-news={isNews} data-mark="note">
           {fact}
         </text>
       )}

@@ -18,33 +18,39 @@ export function electionMarks(context: MarkContext): readonly Mark[] {
     return majority === undefined || majority.of === 'copies' ? [] : { node, majority };
   });
   const voting = pointsAt(scene, 'votes') ? frame.nodes : counts.filter(({ majority }) => majority.of === 'votes').map(({ node }) => node);
+  const terms = new Set(voting.filter(({ health }) => health === 'up').map(({ term }) => term));
+  const termOf = ({ term }: NodeView, { of }: Majority): Term | undefined => (of === 'votes' && terms.size > 1 ? term : undefined);
   return [
-    ...counts.map(({ node, majority }) => tally(node.id, majority)),
+    ...counts.map(({ node, majority }) => tally(node.id, { ...majority, term: termOf(node, majority) })),
     ...comparisonMarks(context),
     // A row has room for its vote or its progress state.
-    ...(pointsAt(scene, 'progress') && !pointsAt(scene, 'votes') ? [] : voteMarks(context, new Set(voting.map(({ term }) => term)))),
+    ...(pointsAt(scene, 'progress') && !pointsAt(scene, 'votes') ? [] : voteMarks(context, terms)),
     // Broken rule M35 takes the effect from the check.
     ...(setup.checkQuorum && !setup.brokenRules.includes('M35') ? frame.nodes.flatMap((node) => quorumCheckMarks(context, node)) : []),
     ...frame.nodes.flatMap(({ leadTransferee: target }) =>
-      target === 0 ? [] : note(target, ({ marks }) => marks.transferTarget, { isProminent: true }),
+      target === 0
+        ? []
+        : note(target, ({ marks }) => marks.transferTarget, { isProminent: true, explain: ({ tips }) => tips.notes.transferTarget }),
     ),
   ];
 }
 
-/** Shows each node's vote during an election in one of these terms. */
+/** Shows each node's vote during an election in one of these terms. If there are several, each vote names its own. */
 function voteMarks({ frame, history, scene }: MarkContext, terms: ReadonlySet<Term>): readonly Mark[] {
+  const concepts = ['votes'] as const;
   return frame.nodes.flatMap((node) => {
-    const { id, vote } = node;
-    if (node.health !== 'up' || !terms.has(node.term)) return [];
+    const { id, vote, term } = node;
+    if (node.health !== 'up' || !terms.has(term)) return [];
+    const withTerm = (words: string, { marks }: FirstPageCatalogue): readonly string[] =>
+      terms.size > 1 && term > 0 ? [words, marks.inTerm(term)] : [words];
     const denied = history.deniedBy(node);
-    if (vote === 0)
-      return denied === undefined
-        ? []
-        : tag(id, 'status', ({ marks }) => [marks.denies(denied)], { tone: 'bad', revealsAnswer: true, concepts: ['votes'] });
-    const row = tag(id, 'status', ({ marks }) => [marks.votesFor(vote)], { tone: 'good', concepts: ['votes'] });
-    return vote === id || (waitsForDisk(node) && !pointsAt(scene, 'votes'))
-      ? row
-      : [row, note(id, ({ screen }) => screen.stage.votedFor(vote), { describe: row.describe, concepts: ['votes'] })];
+    if (vote === 0 && denied !== undefined)
+      return tag(id, 'status', (text) => withTerm(text.marks.denies(denied), text), { tone: 'bad', revealsAnswer: true, concepts });
+    if (vote === 0) return pointsAt(scene, 'votes') ? tag(id, 'status', (text) => withTerm(text.marks.noVote, text), { concepts }) : [];
+    const row = tag(id, 'status', (text) => withTerm(text.marks.votesFor(vote), text), { tone: 'good', concepts });
+    if (vote === id || (waitsForDisk(node) && !pointsAt(scene, 'votes'))) return row;
+    const words = (text: FirstPageCatalogue): string => withTerm(text.screen.stage.votedFor(vote), text).join(' ');
+    return [row, note(id, words, { describe: row.describe, explain: ({ tips }) => tips.votedFor(vote, term), concepts })];
   });
 }
 

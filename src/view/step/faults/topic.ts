@@ -59,7 +59,10 @@ function reconnectionMarks({ frame: { nodes, links }, previous }: MarkContext): 
     .slice(1)
     .flat()
     .filter((id) => nodeOf(nodes, id)?.health === 'up')
-    .flatMap((id) => [note(id, ({ marks }) => marks.reconnected, { isTransient: true }), recoveryTag(id, 'reconnected')]);
+    .flatMap((id) => [
+      note(id, ({ marks }) => marks.reconnected, { isTransient: true, explain: ({ tips }) => tips.notes.reconnected }),
+      recoveryTag(id, 'reconnected'),
+    ]);
 }
 
 function recoveryTag(node: NodeId, word: 'restarted' | 'reconnected'): Mark {

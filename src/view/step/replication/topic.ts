@@ -79,7 +79,9 @@ function changedIndex(event: RunEvent): Index | undefined {
 
 /** Marks the nodes at which a request has arrived and whose reply waits for the disk. */
 function diskNotes({ frame }: MarkContext): readonly Mark[] {
-  return frame.nodes.filter(waitsForDisk).map(({ id }) => note(id, ({ ring }) => ring.writing));
+  return frame.nodes
+    .filter(waitsForDisk)
+    .map(({ id }) => note(id, ({ ring }) => ring.writing, { explain: ({ tips }) => tips.notes.writing }));
 }
 
 /** Says how far a slow disk has got, which committed cells do not show. */

@@ -38,7 +38,7 @@ export const NETWORK_EN = {
   },
 
   groupName,
-  wall: (left: number, right: number) => `${groupName(left)} | ${groupName(right)}`,
+  noForecast: 'no forecast',
   can: (quorum: Quorum) => `${counted(quorum)}: can elect and commit`,
   cannot: (quorum: Quorum) => `${counted(quorum)}: cannot commit`,
   uncertain: (quorum: Quorum) => `${counted(quorum)}: outcome uncertain`,

@@ -29,17 +29,18 @@ export const TIPS_EN = {
     heartbeat: 'Heartbeat timer',
     heartbeatLeft: (millis: number) => `The leader sends the next heartbeat in ${millis} ms.`,
     quorum: 'Quorum check',
-    quorumMeans: 'When it expires, the leader steps down unless a majority has replied.',
+    quorumMeans:
+      'When it expires, the leader steps down unless a majority has replied. A filled dot is a voter that it has heard from since the last check.',
   },
   majority: {
     title: 'Majority',
-    votes: 'One dot for each vote that is needed to win. A dot fills when this node has counted a vote, its own included.',
-    copies: 'One dot for each copy that is needed to commit the entry. A dot fills when the leader learns that a voter has stored it.',
+    votes:
+      'One dot for each voter: filled once this node has counted its vote, struck out for a denial, and dashed while its own vote waits for the disk.',
+    copies:
+      'One dot for each voter: filled once the leader knows that it has stored the entry, and dashed while the leader’s own copy waits for the disk.',
   },
   log: {
     title: 'Log',
-    none: 'It has no entries yet.',
-    to: (last: Index, commit: Index) => `Last index ${last}, commit index ${commit}.`,
     strip: 'The last entries, coloured by term; dotted in memory, pale on disk, full once this node knows that they are committed.',
   },
   votedFor: (vote: NodeId, term: Term) => `It voted for node ${vote} in term ${term}.`,
@@ -57,8 +58,31 @@ export const TIPS_EN = {
     committed: 'The entry is committed: every future leader will have it.',
     applied: 'The command has been applied to the state machine.',
   } satisfies Record<EntryState, string>,
-  group: (name: string, nodes: readonly NodeId[]) => `Side ${name}: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
-  groupCan: (what: string) => `${what}.`,
-  wall: (a: string, b: string) => `No message passes between sides ${a} and ${b}.`,
+  sentence: (what: string) => (what.endsWith('.') ? what : `${what}.`),
+  nodes: (nodes: readonly NodeId[]) => `${nodes.length === 1 ? 'Node' : 'Nodes'} ${nodes.join(', ')}`,
+  group: (nodes: readonly NodeId[]) => `This side of the partition: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
+  groupCount: 'Only running voters count.',
+  wall: { title: 'Partition', text: 'The links across this wall are cut, in one direction or both.' },
+  bundle: 'In flight to or from the node in the middle.',
+  sector: {
+    'in-step': 'They lack few of the leader’s committed entries, or none.',
+    behind: 'They reply to the leader, but lack many committed entries.',
+    silent: 'They lack many committed entries, and have not replied recently.',
+    down: 'They are not running.',
+    leaderless: 'No leader on their side replicates to them.',
+  },
+  standing: {
+    stale: 'A later term has a leader, but this node has not heard of it yet.',
+    'can-commit': 'This leader reaches a majority, so it can commit new entries.',
+    'cannot-commit': 'This leader cannot get a majority to store new entries.',
+  },
+  trouble: (what: string) => `It has a fault: ${what}. Select the node for details.`,
+  notes: {
+    writing: 'It is writing to its disk. A reply that depends on this write waits for it.',
+    joining: 'It is being added to the cluster, and does not know that yet.',
+    notMember: 'The configuration that it uses does not include it.',
+    reconnected: 'Its links have just been healed.',
+    transferTarget: 'The leader is transferring leadership to this node.',
+  },
   client: 'A client contacts one node; a follower forwards the request to the leader.',
 };

@@ -81,7 +81,7 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
   },
 
   groupName,
-  wall: (left, right) => `${groupName(left)} | ${groupName(right)}`,
+  noForecast: '不作预测',
   can: (quorum) => `${counted(quorum)}：可以选举和提交`,
   cannot: (quorum) => `${counted(quorum)}：无法提交`,
   uncertain: (quorum) => `${counted(quorum)}：结果不确定`,
