@@ -24,6 +24,8 @@ const DRAWINGS: Record<string, readonly Drawing[]> = {
     ['countdown: a quorum check', '#lease-drift?step=55&view=cluster', '[data-mark="quorum"]'],
     ['request: waiting', '#read-index?step=47&view=cluster', CLIENT],
     ['request: stale', '#lease-drift?step=92&view=cluster', CLIENT],
+    ['the step’s message among routine ones', '#leadership-transfer?step=108&view=cluster', '[data-message]'],
+    ['a partition', '#read-index?step=89&view=cluster', '[data-mark="wall"], [data-mark^="group"], [data-link]'],
     ['a crashed node', '#paper-figure-8?step=37&view=cluster', node(5)],
   ],
   logs: [
@@ -32,6 +34,8 @@ const DRAWINGS: Record<string, readonly Drawing[]> = {
     ['check: failed, with its tag', '#paper-figure-7?step=14&view=logs', row(7)],
     ['comparison', '#paper-figure-8?step=44&view=logs', '[class*="_comparison_"], [data-of] [data-tone]'],
     ['cell: a read index', '#read-index?step=47&view=logs', '[data-of] [data-tone="read"]'],
+    ['lost: an overwritten entry', '#paper-figure-8?step=98&view=logs', row(1)],
+    ['tally: copies of an older term', '#paper-figure-8?step=37&view=logs', '[data-part="logs"] [data-counts]'],
     ['snapshot', '#paper-figure-13?step=5&view=logs', row(1)],
   ],
   disk: [

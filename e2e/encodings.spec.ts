@@ -89,11 +89,13 @@ test('a term is selected where it stands, and what belongs to it lights up on th
   await expect(cells.and(page.locator('[data-lit="true"]'))).toHaveCount(10);
 });
 
-test('who wants no motion sees numbers in place of timers', async ({ page }) => {
+test('with reduced motion, timers show their milliseconds while there is no leader', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await cluster.open('#calm-election?step=60');
-  // Where words stand under the nodes there is no room for the unit.
+  await expect(cluster.leader()).toBeVisible();
+  await expect(page.locator('text[data-mark="timer"]')).toHaveCount(0);
+  await cluster.open('#calm-election?step=5');
   await expect(cluster.node(1).locator('text[data-mark="timer"]')).toHaveText(/^\d+( ms)?$/);
 });
 

@@ -2,10 +2,13 @@ import { expect, test } from 'vitest';
 import { framesOfActs, presetScenario } from '#scenario';
 import { playedOnce } from '#testkit/scenario/played';
 import { settledRun, until } from '#testkit/sim/run';
-import { placeOf } from '../stage/layout.ts';
+import { linkPairs, placeOf } from '../stage/layout.ts';
 import { ringLayout } from '../stage/ring.ts';
 import { partitionWalls, wallPart } from '../stage/walls.ts';
+import { presetRun } from '../step/presets.testkit.ts';
+import { EN } from '../text/en.ts';
 import { groupsAfterLasso, groupsOf, partitionGroups } from './partition.ts';
+import { badgeWordings } from './partition-text.ts';
 import { reachOf } from './reach.ts';
 
 const layout = ringLayout(5, 740, 680);
@@ -143,4 +146,18 @@ test('in Figure 10 each side counts the voters of its own configuration', () => 
     { voters: 2, of: 3 },
     { voters: 3, of: 5 },
   ]);
+});
+
+test('two isolated nodes that are not neighbours each get a wall, which crosses only cut links', () => {
+  const layout = ringLayout(5, 600, 400);
+  const walls = partitionWalls(layout, [[1], [2, 4, 5], [3]]);
+  const open = linkPairs(5, []).filter(({ a, b }) => wallPart(walls, layout.places[a - 1], layout.places[b - 1]) === undefined);
+  expect(open.map(({ a, b }) => `${a}-${b}`)).toEqual(['2-4', '2-5', '4-5']);
+});
+
+test('under a broken rule a badge forecasts nothing, and names its nodes only if no wall does', () => {
+  const { run } = presetRun('ongaro-2015');
+  const [side] = partitionGroups(run.frame(70), run.setup());
+  expect(badgeWordings(EN.network, side, true)).toEqual([]);
+  expect(badgeWordings(EN.network, side, false)).toEqual(['{1, 4, 5}']);
 });

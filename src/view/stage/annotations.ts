@@ -62,7 +62,7 @@ const BRICK = 14;
 export function placeAnnotations(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
   const { walls } = request;
   const client = request.client && space.place(clientCandidates(layout, request.client.sizes));
-  const walled = withWalls(layout, space, walls);
+  const walled = withWalls(layout, space, [...walls, ...rimLinks(layout, request.sides)]);
   // On a large stage, the nodes' words move aside before a label takes a shorter wording.
   const roomy = [withWords(layout, space, walled), ...(layout.terse ? [] : [walled])];
   const place = (target: Point, widths: readonly number[]) => space.place(plateCandidates(layout, roomy, walls, target, widths));
@@ -104,6 +104,14 @@ function* clientCandidates(layout: StageLayout, sizes: readonly Size[]): Generat
     const radius = wording < worded.length ? NEAR / 2 : Math.max(layout.width, layout.height);
     for (const area of near(layout.bounds, clientPlace(layout, size), radius, size)) yield { ...area, wording };
   }
+}
+
+/** The links between neighbours of one side. A badge on one would take the place of its messages. */
+function rimLinks(layout: StageLayout, sides: readonly SetLabel[]): readonly Wall[] {
+  if (layout.sectors.length > 0) return [];
+  const next = (id: NodeId): NodeId => (id % layout.places.length) + 1;
+  const starts = sides.flatMap(({ nodes }) => nodes.filter((id) => nodes.includes(next(id))));
+  return starts.map((id) => [placeOf(layout, id), placeOf(layout, next(id))]);
 }
 
 /** Returns `space` with the walls and the client's place also taken. */
@@ -149,7 +157,7 @@ function* plateCandidates(layout: StageLayout, roomy: readonly Space[], walls: r
   };
   for (const wording of widths.keys()) {
     for (const space of roomy) {
-      for (const area of candidates(wording, layout.terse && layout.sectors.length === 0 ? NEAR / 2 : NEAR))
+      for (const area of candidates(wording, layout.terse && layout.sectors.length === 0 ? 0.75 * NEAR : NEAR))
         if (space.isFree(area) && wallPart(walls, target, area) === undefined) yield area;
     }
   }

@@ -25,7 +25,7 @@ const NOTHING: AnnotationRequest = { sides: [], walls: [], voters: [], sectors: 
 
 function partitioned(layout: StageLayout, sides: readonly (readonly number[])[]): AnnotationRequest {
   const walls = layout.walls ?? partitionWalls(layout, sides);
-  return { ...NOTHING, walls, sides: sides.map((nodes) => ({ nodes, widths: [230, 100] })), sectors: layout.sectors.map(() => [200, 34]) };
+  return { ...NOTHING, walls, sides: sides.map((nodes) => ({ nodes, widths: [210, 80] })), sectors: layout.sectors.map(() => [200, 34]) };
 }
 
 /** Places everything as the page does, with node 1 as a candidate. */
@@ -36,9 +36,8 @@ function placeAll(layout: StageLayout, request: AnnotationRequest) {
   const words = placeNodeWords(layout, space, lines).map(
     (place, i) => place && { ...place, x: place.x + placeOf(layout, i + 1).x, y: place.y + placeOf(layout, i + 1).y },
   );
-  const walls = places.walls.map(({ at }) => ({ ...at, width: 48, height: 22 }));
-  const { sides, voters, sectors, client, attempts, letters, links } = places;
-  const all = [...sides, ...voters, ...sectors, client, ...attempts, ...letters.values(), ...links.values(), ...walls, ...words];
+  const { sides, voters, sectors, client, attempts, links } = places;
+  const all = [...sides, ...voters, ...sectors, client, ...attempts, ...links.values(), ...words];
   return { places, words, areas: all.filter((area): area is Area => area !== undefined) };
 }
 
@@ -69,7 +68,7 @@ test.each(STAGES)('on a stage of %i by %i each of five nodes has its role beside
   expect(words[0].tally.at(-1).text).toMatch(/majority.* 3$/);
 });
 
-test('where there is room, a badge has its whole sentence, on its own side of the wall, and the wall has one label', () => {
+test('where there is room, a badge has its whole sentence, on its own side of the wall', () => {
   const sides = [range(1, 2), range(3, 5)];
   const layout = layoutFor(sides, 1020, 620);
   const request = partitioned(layout, sides);
@@ -77,12 +76,14 @@ test('where there is room, a badge has its whole sentence, on its own side of th
   expect(places.sides.map((badge) => badge?.wording)).toEqual([0, 0]);
   for (const [i, badge] of places.sides.entries())
     expect(wallPart(request.walls, badge as Area, placeOf(layout, sides[i]?.[1] ?? 0))).toBeUndefined();
-  expect(places.walls.map(({ left, right }) => [left, right])).toEqual([[1, 0]]);
-  expect(places.letters.size).toBe(0);
 });
 
-test('on a phone each node carries the letter of its side', () => {
-  const sides = [range(1, 2), range(3, 5)];
-  const layout = layoutFor(sides, 390, 258);
-  expect([...placeAll(layout, partitioned(layout, sides)).places.letters.keys()]).toEqual(range(1, 5));
+test.each(STAGES)('on a stage of %i by %i the client keeps its request', (width, height) => {
+  const sizes = [
+    { width: 160, height: 24 },
+    { width: 112, height: 38 },
+    { width: 24, height: 24 },
+  ];
+  const { places } = placeAll(layoutFor([range(1, 5)], width, height), { ...NOTHING, client: { nodes: [], sizes } });
+  expect(places.client.wording).toBeLessThan(2);
 });

@@ -82,6 +82,7 @@ export function spanOn(curve: LinkCurve, { width, height }: Size): number {
 /** The sideways offsets that are tried, in pixels. A label stays close enough to be read as part of its link. */
 const ASIDE = {
   label: [0, 9, -9, 18, 27],
+  pausedLabel: [0, 9, -9, 18, 27, -18, -27, 36, -36],
   sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35],
   far: [42, -42, 49, -49, 56, -56, 70, -70],
 } as const;
@@ -152,13 +153,14 @@ function placeInTurn(space: Space, travellers: readonly Traveller[], fallback: '
       if (spot !== undefined) spots.set(traveller.key, spot);
     }
   };
+  const labelAsides = fallback === 'stack' ? ASIDE.label : ASIDE.pausedLabel;
   let labels = space.fork();
-  pass(() => labels, 'label', ASIDE.label, true);
+  pass(() => labels, 'label', travellers.some(({ short }) => short) ? ASIDE.label : labelAsides, true);
   // Payloads matter more than names: if a label has no room, all of them are shortened. A dimmed one just loses its label.
   if (travellers.some(({ key, label, isDimmed }) => label && !isDimmed && !spots.has(key)) && travellers.some(({ short }) => short)) {
     spots.clear();
     labels = space.fork();
-    pass(() => labels, 'short', ASIDE.label, true);
+    pass(() => labels, 'short', labelAsides, true);
   }
   const signs = labels.fork();
   pass(() => signs, 'sign', ASIDE.sign, true);

@@ -78,3 +78,12 @@ test('an outline encloses its voters and no other node, for every set of voters'
   }
   expect(outlineOf(layoutFor(whole(5), 390, 104, true), { name: 'old', voters: [1, 2, 3] })).toHaveLength(1);
 });
+
+test.each([...STAGES, [440, 900], [250, 320]])('on a stage of %i by %i the ring stays near to round', (width, height) => {
+  for (const count of [4, 5, 7, 9, 25]) {
+    const { places } = layoutFor(whole(count), width, height);
+    const span = (axis) => Math.max(...places.map((place) => place[axis])) - Math.min(...places.map((place) => place[axis]));
+    expect(span('y') / span('x'), `${count} nodes`).toBeLessThan(1.3);
+    if (count <= 9) expect(span('x') / span('y'), `${count} nodes`).toBeLessThan(1.65);
+  }
+});

@@ -20,6 +20,9 @@ const OUTLINES = 8;
 /** An inset has medium nodes only if its links stay this long. */
 const INSET_LINK = 56;
 
+/** The corner of a narrow stage is too small for the client's request, which gets a row above the ring. */
+const CLIENT_ROW = { belowWidth: 320, fromHeight: 270, height: 32 };
+
 interface Margins {
   readonly top: number;
   readonly side: number;
@@ -76,7 +79,9 @@ function ringWithWords(count: number, width: number, height: number, detail: Det
   const narrow: StageLayout = { ...layoutOf(beside, detail, width, height), words: 'beside' };
   if (beside.aspect >= ASPECT.besideWords && smallestGap(narrow) >= GAP[detail]) return narrow;
   const bottom = extent + WORDS.gap + WORDS.line * (detail === 'full' ? 2 : 1);
-  return layoutOf(fitRing(count, width, height, { ...margins, bottom }), detail, width, height);
+  const needsClientRow = width < CLIENT_ROW.belowWidth && height >= CLIENT_ROW.fromHeight;
+  const top = needsClientRow ? CLIENT_ROW.height + extent : margins.top;
+  return layoutOf(fitRing(count, width, height, { ...margins, top, bottom }), detail, width, height);
 }
 
 /** `seen` is the number of nodes that the node size is chosen for; zooming makes it differ from `count`. */

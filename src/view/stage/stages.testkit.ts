@@ -6,11 +6,13 @@ import { levelOf } from './level.ts';
 import { insetLayout, ringLayout } from './ring.ts';
 import type { Area } from './space.ts';
 
-/** The Simple layout at 1366x768, Lab, Present at 1280x720, an embed of 800x480, and a phone without and with the zoom buttons. */
+/** The Simple layout at 1366x768, Lab, Present at 1280x720 and twice at 1024x768, an embed of 800x480, and a phone without and with the zoom buttons. */
 export const STAGES = [
   [956, 465],
   [560, 400],
   [445, 335],
+  [340, 330],
+  [280, 330],
   [464, 280],
   [390, 258],
   [390, 212],

@@ -22,7 +22,10 @@ export function partitionWalls(layout: StageLayout, groups: readonly (readonly N
   if (compact.length < groups.length - 1) return [];
   if (compact.length === groups.length && groups.length > 2) return compact.map(([gap]) => [layout.centre, gap]);
   return compact.slice(0, groups.length - 1).map(([from, to]) => {
-    const curve = { from, control: layout.centre, to };
+    // Several walls stay shallow, because links that work pass between them.
+    const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+    const shallow = { x: (middle.x + layout.centre.x) / 2, y: (middle.y + layout.centre.y) / 2 };
+    const curve = { from, control: groups.length === 2 ? layout.centre : shallow, to };
     return Array.from({ length: PIECES + 1 }, (_, i) => curvePoint(curve, i / PIECES));
   });
 }

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
+import { presetRun } from '../step/presets.testkit.ts';
+import { stepAt } from '../step/step.ts';
 import { EN, fetchChinese } from '../text/index.ts';
 import { tipOf } from './marks.ts';
 
@@ -74,4 +76,20 @@ test('what is gone, or nobody knows, has no tip', () => {
   ] as const) {
     expect(tipOf(mark, id, seen)).toBeUndefined();
   }
+});
+
+function seenAt(id: string, step: number) {
+  const { frame, setup, marks } = stepAt(presetRun(id).run, step);
+  return { frame, setup, marks, now: frame.time, text: EN };
+}
+
+test('the words under a node’s role explain themselves', () => {
+  expect(tipOf('note', 3, seenAt('leadership-transfer', 108)).text).toBe('The leader is transferring leadership to this node.');
+  expect(tipOf('note', 1, seenAt('lease-drift', 75)).text).toMatch(/^A later term has a leader.*slow clock/);
+});
+
+test('a focused node also explains the marks around it', () => {
+  const { text } = tipOf('node', 3, { ...seenAt('read-index', 89), isFocused: true });
+  for (const part of ['still leader? 1 yes', 'Client, at node 3: get x', 'This side of the partition: node 3.'])
+    expect(text).toContain(part);
 });
