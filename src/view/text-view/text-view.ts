@@ -127,7 +127,7 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
     const isUncertain = group.obstacle?.isCertain === false;
     const reason = sideReason(text, frame, group);
     const outcome = isUncertain ? text.network.uncertainSide(group.nodes) : words.group(group.nodes, group.canCommit);
-    return line(reason === undefined ? outcome : text.screen.sentences([text.tips.groupCan(outcome), reason]));
+    return line(reason === undefined ? outcome : text.screen.sentences([text.tips.sentence(outcome), reason]));
   };
   const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map(sideLine);
   return [...sides, ...faultyLinks({ frame, setup, text })];
