@@ -100,3 +100,19 @@ test('Present asks the questions of the draft that is open in Create', async ({ 
     await expect(slide).toContainText(ELECTION_LESSON.questions[0].text, { timeout: 2_000 });
   }).toPass({ timeout: 20_000 });
 });
+
+test('on a small phone, a decision opens at its top, and its focus has a name', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 });
+  await page.goto('./#?lesson=decide/2');
+  await button(page, 'Step 10 of 10').click();
+  const decision = page.getByRole('region', { name: 'Decision 10 of 10' });
+  const expectTop = async (): Promise<void> => {
+    await expect(decision).toBeFocused();
+    await expect(decision.getByText('Decision 10 of 10')).toBeInViewport({ ratio: 0.9 });
+  };
+  await expectTop();
+  await button(page, /^Delete entry 7/).click();
+  await button(page, 'Reply success').click();
+  await button(page, 'Try again').click();
+  await expectTop();
+});

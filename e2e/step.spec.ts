@@ -30,7 +30,8 @@ test('after each step by hand, the live region has the text that is shown @defau
   while ((await cluster.frame()) < 17) {
     await step(cluster);
     const shown = await narration(page).locator('h2, h2 ~ p > span:first-child').allTextContents();
-    await expect(narration(page).getByRole('status')).toHaveText(shown.join(' '));
+    // A scene's name gets a full stop.
+    await expect(narration(page).getByRole('status')).toHaveText(shown.map((line) => line.replace(/\w$/, '$&.')).join(' '));
   }
   await expect(narration(page).getByRole('status')).toContainText('Node 3 wins the election');
 });
@@ -45,6 +46,14 @@ test('a message or a node that a key selects is spoken', async ({ page }) => {
 
 test('a slide of text is spoken', async ({ page }) => {
   await page.goto('./#?screen=present&from=lecture&unit=lecture-1&item=1');
+  const text = await page.locator('[data-spoken]').innerText();
+  await expect(page.getByRole('status').filter({ hasText: text })).toHaveCount(1);
+});
+
+test('the next slide is spoken outside Present', async ({ page }) => {
+  await page.goto('./#lecture?unit=elections&item=0');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(page).toHaveURL(/item=1/);
   const text = await page.locator('[data-spoken]').innerText();
   await expect(page.getByRole('status').filter({ hasText: text })).toHaveCount(1);
 });

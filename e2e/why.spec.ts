@@ -63,14 +63,21 @@ test('the button at the sentence opens the chain; a long one is folded to five, 
 });
 
 test('the live region says each step’s sentence, also when two are the same', { tag: '@default' }, async ({ page }) => {
-  const cluster = await openAt(page, '#calm-election?step=20');
-  const spoken = page.getByRole('status').first();
+  // Without node 3's replies, the rounds of heartbeats have the same sentence, and lie an even number of steps apart.
+  const command = { type: 'filter', from: 3, to: 1, both: false, drop: ['MsgHeartbeatResp'], hold: [] } as const;
+  const setup = { ...DEFAULT_SETUP, voters: 3, firstTimeouts: [155, 200, 295] };
+  const scenario: Scenario = { version: 1, name: 'idle', seed: 3, cluster: setup, acts: [{ after: 3, command }] };
+  await new ClusterPage(page).open(await momentOf(scenario, ({ number }) => number === 28), 'learn');
+  const spoken = narration(page).getByRole('status');
+  await expect(spoken).not.toBeEmpty();
+  let repeats = 0;
   for (let i = 0; i < 4; i++) {
     const before = await spoken.textContent();
     await page.keyboard.press('ArrowRight');
-    await cluster.settled();
-    await expect(spoken).not.toHaveText(before ?? '', { useInnerText: false });
+    await expect.poll(() => spoken.textContent()).not.toBe(before);
+    if ((await spoken.textContent())?.trim() === before?.trim()) repeats += 1;
   }
+  expect(repeats).toBeGreaterThan(1);
 });
 
 test('etcd vs. paper: a paused step names the difference beside the next event; ordinary steps and playback do not', async ({ page }) => {

@@ -4,6 +4,7 @@ import { actionOf, correctionsOf, type Decision, decisionWords, harmOf, type Nod
 import { Button } from '../controls/button.tsx';
 import { offerFocus, reveal } from '../controls/offer-focus.ts';
 import { useText } from '../session-context.tsx';
+import { useLesson } from '../state/open-lesson.ts';
 import { Announcer } from '../text/announcer.tsx';
 import styles from './form.module.css';
 import { DecisionForm } from './form.tsx';
@@ -24,12 +25,17 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   const words = decisionWords(language);
   const [action, setAction] = useState(() => actionOf(decision));
   const [isWrong, setWrong] = useState(false);
-  const root = useRef<HTMLDivElement>(null);
+  const root = useRef<HTMLElement>(null);
   const feedback = useRef<HTMLDivElement>(null);
+  const { isDeciding } = useLesson();
   useEffect(() => {
+    // The page removes the stage one render later, which moves the decision.
+    if (!isDeciding) return;
     offerFocus(isWrong ? feedback.current?.querySelector('button') : root.current);
     reveal((isWrong ? feedback : root).current);
-  }, [isWrong]);
+    // A decision that is taller than the screen opens at its top.
+    if (!isWrong) reveal(root.current?.firstElementChild);
+  }, [isWrong, isDeciding]);
   const submit = (answer: NodeAction): void => {
     const isRight = wrongParts(decision, answer).length === 0;
     setAction(answer);
@@ -39,7 +45,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   const corrections = isWrong ? correctionsOf(words, decision, action) : [];
   const harm = harmOf(decision, action);
   return (
-    <div ref={root} className={styles.question} tabIndex={-1}>
+    <section ref={root} className={styles.question} tabIndex={-1} aria-label={place || question}>
       <p className={styles.place}>{place}</p>
       <DecisionForm decision={decision} question={question} action={action} isJudged={isWrong} onChange={setAction} onSubmit={submit} />
       {isWrong && (
@@ -60,6 +66,6 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
         </div>
       )}
       <Announcer text={isWrong ? words.sentences([words.wrong, ...corrections]) : ''} step={0} />
-    </div>
+    </section>
   );
 }

@@ -4,9 +4,10 @@ import type { ReactNode } from 'react';
 import { linesOf } from '#view/step';
 import { useSessionState } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
+import { spokenLines } from '../text/spoken-lines.ts';
 import type { ShownNarration } from './use-narration.ts';
 
 export function StepAnnouncer({ narration }: { readonly narration: ShownNarration }): ReactNode {
   const playing = useSessionState((state) => state.playing);
-  return <Announcer text={playing ? narration.headline.text : linesOf(narration).join('\n')} step={narration.step} />;
+  return <Announcer text={playing ? narration.headline.text : spokenLines(linesOf(narration))} step={narration.step} />;
 }

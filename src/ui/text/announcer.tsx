@@ -9,21 +9,21 @@ const REST = 120;
 
 export function Announcer({ text, step }: { readonly text: string; readonly step: number }) {
   const playing = useSessionState((state) => state.playing);
-  const [spoken, setSpoken] = useState('');
+  const [spoken, setSpoken] = useState({ text: '', step, count: 0 });
   const last = useRef(0);
   useEffect(() => {
     const wait = playing ? Math.max(0, last.current + PACE - performance.now()) : REST;
-    // The same sentence twice is two events: only a text that changes is spoken.
-    const sentence = step % 2 === 0 ? text : `${text}\u00a0`;
     const timer = setTimeout(() => {
       last.current = performance.now();
-      setSpoken(sentence);
+      setSpoken((before) => (before.text === text && before.step === step ? before : { text, step, count: before.count + 1 }));
     }, wait);
     return () => clearTimeout(timer);
   }, [text, step, playing]);
+  // Only a text that changes is spoken, so every second announcement ends with a space.
+  const padding = spoken.text !== '' && spoken.count % 2 === 0 ? '\u00a0' : '';
   return (
     <span className="hidden-text" role="status">
-      {spoken}
+      {spoken.text + padding}
     </span>
   );
 }
