@@ -1,6 +1,7 @@
 /** Places the nodes of a cluster on a ring: node 1 at the top, then clockwise, at the largest size at which they stay apart. */
 
 import { pointRadial } from 'd3';
+import { CLIENT } from './client.ts';
 import { perimeterOf } from './ellipse.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { plainLayout, smallestGap, WORDS } from './layout.ts';
@@ -20,8 +21,8 @@ const OUTLINES = 8;
 /** An inset has medium nodes only if its links stay this long. */
 const INSET_LINK = 56;
 
-/** The corner of a narrow stage is too small for the client's request, which gets a row above the ring. */
-const CLIENT_ROW = { belowWidth: 320, fromHeight: 270, height: 32 };
+/** The corner of a narrow stage is too small for the client's requests, which get one or two rows above the ring. */
+const CLIENT_ROWS = { belowWidth: 320, fromHeights: [270, 315] };
 
 interface Margins {
   readonly top: number;
@@ -78,9 +79,11 @@ function ringWithWords(count: number, width: number, height: number, detail: Det
   const beside = fitRing(count, width, height, { ...margins, side: extent + WORDS.gap + WORDS.width[detail] });
   const narrow: StageLayout = { ...layoutOf(beside, detail, width, height), words: 'beside' };
   if (beside.aspect >= ASPECT.besideWords && smallestGap(narrow) >= GAP[detail]) return narrow;
-  const bottom = extent + WORDS.gap + WORDS.line * (detail === 'full' ? 2 : 1);
-  const needsClientRow = width < CLIENT_ROW.belowWidth && height >= CLIENT_ROW.fromHeight;
-  const top = needsClientRow ? CLIENT_ROW.height + extent : margins.top;
+  // On a flat stage, the words of the lowest nodes fit into its corners.
+  const isFlat = count <= REGULAR && width > ASPECT.widest * height;
+  const bottom = isFlat ? margins.bottom : extent + WORDS.gap + WORDS.line * (detail === 'full' ? 2 : 1);
+  const clientRows = width < CLIENT_ROWS.belowWidth ? CLIENT_ROWS.fromHeights.filter((least) => height >= least).length : 0;
+  const top = Math.max(margins.top, clientRows * CLIENT.tag + extent + WORDS.gap);
   return layoutOf(fitRing(count, width, height, { ...margins, top, bottom }), detail, width, height);
 }
 
