@@ -4,7 +4,7 @@ import { expect, type Page, test } from './support/test.ts';
 
 const view = (page: Page) => page.getByRole('article', { name: 'State as text' });
 const section = (page: Page, name: string) => view(page).getByRole('region', { name });
-const spoken = (page: Page) => page.getByRole('region', { name: 'What just happened' }).first().getByRole('status');
+const spoken = (page: Page) => page.locator('[data-part="sentence"]').getByRole('status');
 
 async function listening(page: Page, fragment = '#calm-election?step=5'): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
@@ -14,8 +14,8 @@ async function listening(page: Page, fragment = '#calm-election?step=5'): Promis
   // The arrows would go from tab to tab.
   await page.keyboard.press('Escape');
   // From here on nobody looks: the picture is gone.
-  await page.locator('[data-part="stage"]').evaluate((stage: HTMLElement) => {
-    stage.style.visibility = 'hidden';
+  await page.locator('[data-part="ring"], [data-part="logs"]').evaluateAll((parts) => {
+    for (const part of parts) part.style.visibility = 'hidden';
   });
   return cluster;
 }

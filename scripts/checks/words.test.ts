@@ -44,8 +44,8 @@ function wordsOfPreset(path: string): readonly Place[] {
 }
 
 const SOURCES = filesUnder('src', /(?<!\.test|\.testkit)\.tsx?$/).map((path) => path.replaceAll('\\', '/'));
-const ENGLISH = /\/text\/en(?:\/[\w-]+)?\.ts$/;
-const CHINESE = /\/text\/zh(?:\/[\w-]+)?\.ts$/;
+const ENGLISH = /\/text\/en(?:\/[\w-]+)*\.ts$/;
+const CHINESE = /\/text\/zh(?:\/[\w-]+)*\.ts$/;
 /** Data that carries both languages: a feature's titles, which are needed before it loads, and rule changes, which assignments copy. */
 const BILINGUAL = /^src\/(?:features\/[\w-]+\/about|ui\/screens\/screen-list|scenario\/course\/rule-changes)\.ts$/;
 /** The words that users type into a search field, whatever the field calls them. */

@@ -34,6 +34,8 @@ const RUN_LIMIT_LABELS: Record<keyof typeof LIMITS, string> = {
   frames: 'Events in a run',
   keptBytes: 'Memory for those events, estimated',
   acts: 'Commands in a run',
+  deliveries: 'Deliveries of one Deliver all',
+  timerEvents: 'Timer events of one Time out',
   flights: 'Messages in flight',
   micros: 'A duration in a command or option',
   perMille: 'Loss or duplication, per thousand',

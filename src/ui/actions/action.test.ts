@@ -64,5 +64,7 @@ test('a recording disables what would change the run, and nothing else', async (
   const { session } = await electedCluster();
   const recorded = new RecordedSession({ name: 'real', setup: session.setup(), frames: [session.frame(100)] }, () => () => {});
   const readOnly = ACTION_IDS.filter((id) => actionStatus(SHORTCUTS[id], contextOf(recorded, 1)) === 'read-only');
-  expect(readOnly.join(' ')).toBe('fork undo redo crash timeout freeze transfer snapshot lasso healAll drop duplicate hold');
+  expect(readOnly.join(' ')).toBe(
+    'fork undo redo crash timeout freeze transfer snapshot lasso healAll deliver drop duplicate hold manual deliverAll dropAll',
+  );
 });

@@ -1,8 +1,8 @@
 /** Computes an experiment on all cores. Recent results are kept, so that Back does not compute them again. */
 import { useEffect, useMemo } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
-import { type ExperimentResult, loadVariantOptions, runTrials, type Trial, TrialStore, trialCount } from '#scenario';
 import { startTaskWorker } from '#page/start-task-worker.ts';
+import { type ExperimentResult, loadVariantOptions, runTrials, type Trial, TrialStore, trialCount } from '#scenario';
 import { attemptNow } from '#session';
 import { features } from '#ui/installed-features.ts';
 import { isLarge, type OpenExperiment } from '../core/open.ts';
