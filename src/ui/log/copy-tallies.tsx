@@ -46,6 +46,8 @@ export function CopyTallies({ tallies, frame, grid, playing }: CopyTalliesProps)
     });
   });
   const [first] = lines;
+  // Beside the tally of a committed entry, the question would seem to be about that entry.
+  const isCommitted = first !== undefined && frame.nodes.some(({ commit }) => commit >= first.mark.majority.index);
   const hasShortLink = first !== undefined && (first.left + first.width) * scale + LINK.long > view.width;
   return (
     <div className={styles.tallies} style={{ width: view.width, height }}>
@@ -65,7 +67,7 @@ export function CopyTallies({ tallies, frame, grid, playing }: CopyTalliesProps)
           )}
         </svg>
       )}
-      {!playing && !isSlide && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
+      {!playing && !isSlide && !isCommitted && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
     </div>
   );
 }

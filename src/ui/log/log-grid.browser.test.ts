@@ -66,7 +66,7 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
 });
 
 test('a row that does not change does not render', async () => {
-  const { frames, session, host, close } = await showRandomRun(1);
+  const { frames, session, host, close } = await showRandomRun(3);
   onTestFinished(close);
   // React stores an element's props on it, and replaces them whenever its component renders.
   const propsOf = (element) => Object.entries(element).find(([key]) => key.startsWith('__reactProps'))[1];

@@ -152,8 +152,10 @@ function useLogMarks(all: readonly Mark[], frame: Frame): { readonly marks: read
 
 /** Returns the indexes to keep in sight, the most important first. */
 function markedIndexes(marks: readonly Mark[]): readonly Index[] {
+  // A snapshot's block stays in sight without scrolling.
+  const cells = marksOf(marks, 'cell').filter(({ node, index }) => index > (marksOf(marks, 'snapshot', node)[0]?.compacted ?? 0));
   return [
-    ...marksOf(marks, 'cell').map(({ index }) => index),
+    ...cells.map(({ index }) => index),
     ...marksOf(marks, 'lost').flatMap(({ entries }) => entries[0]?.index ?? []),
     ...marksOf(marks, 'check').map(({ check }) => check.prevLogIndex),
     ...marksOf(marks, 'tally').flatMap(({ majority }) => (majority.of === 'copies' ? majority.index : [])),
