@@ -41,8 +41,8 @@ const DRAWINGS: Record<string, readonly Drawing[]> = {
   disk: [
     ['an entry before its sync', '#torn-entry', 'section[aria-label="Disk of node 1"]'],
     [
-      'a vote for node 3 in term 1',
-      '#leader-crash?step=60&view=disk',
+      'a vote that differs from its term',
+      '#leader-crash?step=118&view=disk',
       '[data-part="main-view"] [class*="_plain_"], [data-part="survivors"]',
     ],
   ],

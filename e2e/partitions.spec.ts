@@ -88,7 +88,7 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await expect(told(page)).toContainText('Links are cut: 1 ⇄ 4, 1 ⇄ 5, 2 ⇄ 4, 2 ⇄ 5, 3 ⇄ 4, 3 ⇄ 5. All others are open.');
   await expect(told(page)).toContainText('Only nodes 1, 2 and 3 can reach a majority.');
   await expect(link(page, 1, 4)).toHaveAccessibleName('Link between nodes 1 and 4, cut');
-  await expect(page.getByText('B | A')).toBeVisible();
+  await expect(page.locator('[data-mark="wall"]')).toBeVisible();
 
   const fragment = await cluster.share();
   await page.keyboard.press('Control+z');

@@ -139,6 +139,8 @@ for (const [width, height, query] of [
 test('in the inset, messages show their payload without their name, and a node answers to the pointer, the keyboard and the menu', async ({
   page,
 }) => {
+  // A smaller inset draws its messages as signs.
+  await page.setViewportSize({ width: 1500, height: 1000 });
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60&view=space-time', 'learn');
   const inset = page.locator('section[data-inset="true"]');

@@ -40,6 +40,8 @@ export interface FrameLabels {
   readonly bundles: readonly (Bundle & { readonly label: Area | undefined })[];
 }
 
+/** In a narrower inset, the words of a tally would cover the links. */
+const TIGHT_WIDTH = 200;
 const DISK = { width: 14, height: 18 };
 const numberSize = (count: number) => ({ width: codeWidth(`${count}`, 12) + 2, height: 14 });
 
@@ -52,7 +54,7 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const lines = models.map((model) => {
     const detail = detailOf(layout, model.node.id);
     return layout.isInset || (detail === 'small' && layout.sectors.length > 0)
-      ? insetLines(wording, model)
+      ? insetLines(wording, model, layout.width < TIGHT_WIDTH)
       : nodeLines(wording, model, detail);
   });
   const words = useSameItems(placeNodeWords(layout, space, lines));

@@ -89,9 +89,10 @@ function talliesOf({ text }: Wording, { majority, countdown }: NodeModel): NodeL
   return [...tallies.slice(0, 2).map((rows) => [...rows, ...timer]), ...(majority.of === 'contacts' ? [timer] : []), ...tallies];
 }
 
-/** In the inset, a node has no words but its tally. */
-export function insetLines(wording: Wording, model: NodeModel): NodeLines | undefined {
-  return model.majority && { title: undefined, facts: [], isNews: false, isImportant: true, cells: 0, tallies: talliesOf(wording, model) };
+/** In the inset, a node has no words but its tally. `isTight`: only its shortest form leaves space for the messages. */
+export function insetLines(wording: Wording, model: NodeModel, isTight: boolean = false): NodeLines | undefined {
+  const tallies = talliesOf(wording, model)?.slice(isTight ? -1 : 0);
+  return model.majority && { title: undefined, facts: [], isNews: false, isImportant: true, cells: 0, tallies };
 }
 
 function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
