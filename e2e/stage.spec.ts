@@ -142,7 +142,7 @@ test('in the inset, messages show their payload without their name, and a node a
   // A smaller inset draws its messages as signs.
   await page.setViewportSize({ width: 1500, height: 1000 });
   const cluster = new ClusterPage(page);
-  await cluster.open('#leader-crash?step=60&view=space-time', 'learn');
+  await cluster.open('#leader-crash?step=60&view=disk', 'learn');
   const inset = page.locator('section[data-inset="true"]');
   await expect(inset.locator('[data-message][data-look="label"]').first()).toBeVisible();
   await expect(inset.locator('[data-message] text').getByText('AppendEntries')).toHaveCount(0);

@@ -11,9 +11,10 @@ export function unpaintedMessages(page: Page, flights: readonly Flight[]): Promi
     // The Inside view and the figures have no ring.
     if (document.querySelector('[data-part="stage"]:is([data-view="inside"], [data-view^="figure"])')) return [];
     const opacityOf = (element) => (element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement));
+    const isFilled = (shape) => /^(rgb|color)\([^/]+$/.test(getComputedStyle(shape).fill);
     const faultOf = (id) => {
       const shapes = [...document.querySelectorAll(`[data-message="${id}"] path`)];
-      const body = shapes.find((shape) => shape.getBoundingClientRect().width >= 5 && /^rgb\(/.test(getComputedStyle(shape).fill));
+      const body = shapes.find((shape) => shape.getBoundingClientRect().width >= 5 && isFilled(shape));
       if (body === undefined || opacityOf(body) < 0.99) return 'is not painted';
       const { x, y, width, height } = body.getBoundingClientRect();
       const stack = document.elementsFromPoint(x + width / 2, y + height / 2);

@@ -38,7 +38,7 @@ describe('an election', () => {
     expect(nodes[0]).toBe('No leader.');
     expect(nodes).toContain(`Node ${candidate?.id}, candidate`);
     expect(nodes).toContain(`Voted for node ${candidate?.id}`);
-    expect(told(stands)('happened').some((line) => /\d votes?; a majority is 3/.test(line))).toBe(true);
+    expect(told(stands)('happened').some((line) => /saving its vote; a majority is 3/.test(line))).toBe(true);
   });
 
   test('requests for votes are told on their ways, with when they arrive', () => {

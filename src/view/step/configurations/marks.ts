@@ -17,13 +17,11 @@ export function configurationMarks({ frame, event, scene, setup }: MarkContext):
   const leader = leaderOf(frame);
   const members = leader === undefined ? [] : [...leader.conf.voters, ...leader.conf.votersOutgoing, ...leader.conf.learners];
   // A node that is being added replays older configurations, which leave it out.
-  const notes = running
-    .filter(isOutsideConfiguration)
-    .map(({ id }) =>
-      note(id, ({ stage, marks }) => (members.includes(id) ? marks.joining : stage.node.notMember), {
-        explain: ({ tips }) => tips.notes[members.includes(id) ? 'joining' : 'notMember'],
-      }),
-    );
+  const notes = running.filter(isOutsideConfiguration).map(({ id }) =>
+    note(id, ({ stage, marks }) => (members.includes(id) ? marks.joining : stage.node.notMember), {
+      explain: ({ tips }) => tips.notes[members.includes(id) ? 'joining' : 'notMember'],
+    }),
+  );
   const now = event && nodeOf(frame.nodes, event.id);
   const changed = event?.before?.health === 'up' && now?.health === 'up' && !isSame(event.before.conf, now.conf) ? now.id : undefined;
   const differs = (node: NodeView): boolean =>
