@@ -211,6 +211,20 @@ test('every key of the map does what the map says', async ({ page }) => {
     await expect(cluster.node(1)).toHaveAttribute('aria-pressed', 'false');
   });
 
+  await test.step('the outcome, and manual mode', async () => {
+    await cluster.open('#calm-election?step=60');
+    await press('u');
+    await expect(told).toContainText('nothing is left to commit');
+    await press('Shift+M');
+    await press('j');
+    await moves('e', 1);
+    await press('Shift+L');
+    await expect(told).toContainText('waiting messages are lost');
+    await press(`${await cluster.leaderId()}`);
+    await press('t');
+    await moves('Shift+E', 1);
+  });
+
   // Whoever adds a key adds what it does above.
   const keys = Object.values(SHORTCUTS)
     .map(({ key }) => key)

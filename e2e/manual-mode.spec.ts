@@ -77,6 +77,7 @@ test('the leader crashes, and the vote splits', async ({ page, browser }) => {
   await user.deliver(a, b);
   await user.deliver(d, c);
   await user.press('Deliver all');
+  await expect(narration(page)).toContainText('The vote is split: no candidate has won term 2.');
   await expect(user.cluster.button(/^Node \d, candidate, term 2/)).toHaveCount(2);
   await expect(user.cluster.button(/^Deliver all/)).toBeDisabled();
   expect(user.inputs).toBeLessThanOrEqual(10);

@@ -85,7 +85,7 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await expect(page.getByText('Draw a loop around nodes to isolate them, or a line across links to cut them.')).toBeVisible();
   await stroke(page, await lineDown(cluster));
   await cluster.settled();
-  await expect(told(page)).toContainText('Links are cut: 1 ⇄ 4, 1 ⇄ 5, 2 ⇄ 4, 2 ⇄ 5, 3 ⇄ 4, 3 ⇄ 5. All others are open.');
+  await expect(told(page)).toContainText('Network partition: {1, 2, 3} and {4, 5}.');
   await expect(told(page)).toContainText('Only nodes 1, 2 and 3 can reach a majority.');
   await expect(link(page, 1, 4)).toHaveAccessibleName('Link between nodes 1 and 4, cut');
   await expect(page.locator('[data-mark="wall"]')).toBeVisible();
@@ -284,7 +284,7 @@ test.describe('with a finger', () => {
     await send('touchStart', [first]);
     for (const spot of rest) await send('touchMove', [spot]);
     await send('touchEnd', []);
-    await expect(told(page)).toContainText('Links are cut: 1 ⇄ 4');
+    await expect(told(page)).toContainText('Network partition: {1, 2, 3} and {4, 5}.');
 
     const place = await middle(cluster, 2);
     await send('touchStart', [place]);

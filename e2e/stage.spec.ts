@@ -87,7 +87,7 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
   await cluster.open();
   await cluster.show('client');
   await cluster.button('Send').click();
-  await expect(page.getByText(/^rejected: dropped by the node/)).toBeVisible();
+  await expect(page.getByText(/^refused by the node/)).toBeVisible();
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('End');

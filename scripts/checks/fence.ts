@@ -138,6 +138,7 @@ const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
     'isFigure2Command',
     'hasManualMode',
     'hasScope',
+    'hasSteadyClient',
     'deliverableFlights',
     'leaderOf',
     'mixText',

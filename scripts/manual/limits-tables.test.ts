@@ -35,6 +35,7 @@ const RUN_LIMIT_LABELS: Record<keyof typeof LIMITS, string> = {
   keptBytes: 'Memory for those events, estimated',
   acts: 'Commands in a run',
   deliveries: 'Deliveries of one Deliver all',
+  writeInterval: 'Shortest interval of steady writes, in microseconds',
   timerEvents: 'Timer events of one Time out',
   flights: 'Messages in flight',
   micros: 'A duration in a command or option',

@@ -33,7 +33,7 @@ const SAMPLE_ARGUMENTS: Readonly<Record<string, string>> = {
   PROPERTY: 'log-matching',
   ROLE: 'learner',
   TEXT: 'text',
-  TIME: '5ms',
+  TIME: '50ms',
   VALUE: 'y',
   VIEW: 'logs',
 };

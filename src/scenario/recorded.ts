@@ -21,6 +21,6 @@ export function recordRun(
     }
   }
   const recording: Recording = { version: 1, frames: frames.length - 1, lines: [...positions.keys()], nodes };
-  const acts = scenario.acts.slice(0, frames.filter(({ event }) => event.type === 'command').length);
+  const acts = scenario.acts.slice(0, frames.filter(({ event }) => event.type === 'command' && event.by === undefined).length);
   return { ...scenario, cluster: { ...scenario.cluster, code: { recording, ...extras } }, acts };
 }

@@ -144,6 +144,7 @@ const COMMAND_FIELDS: { readonly [Type in CommandType]: FieldSchemas<CommandOf<T
   filter: { ...pair, ...filter },
   'filter-all': filter,
   'hold-all': { on: flag },
+  'write-every': { micros: v.union([v.literal(0), whole(LIMITS.writeInterval, LIMITS.micros)]) },
   manual: { on: flag },
   timeout: { node: id },
   'deliver-all': {},

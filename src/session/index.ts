@@ -59,6 +59,7 @@ export { confirmStart, lookForUpdate, startOfflineCopy, storeOfflineCopyNow } fr
 export { type OfflineStatus, offlineStore, type UpdateSearch } from './offline/state.ts';
 export { browserUpdates, type Updates } from './offline/updates.ts';
 export { Part, type PartState, stuckParts } from './part.ts';
+export { allowsRandomFaults, startRandomFaults } from './playback/random-faults.ts';
 export type { FrameTest, StopCondition, StopCondition as Errand } from './playback/stop-condition.ts';
 export { PrefetchQueue } from './prefetch.ts';
 export type { SpeakerAct, SpeakerLine, SpeakerNews } from './presenter-channel.ts';

@@ -33,6 +33,7 @@ interface CommandProperties<C> {
 
 export const COMMANDS = {
   request: { scope: 'region', needs: 'running', inFigure2: true, moment: null },
+  'write-every': { scope: 'cluster', needs: 'nothing', inFigure2: true, moment: 'network' },
   run: { scope: 'node', needs: 'terminal', inFigure2: false, moment: null },
   interrupt: { scope: 'node', needs: 'terminal', inFigure2: false, moment: null },
   crash: { scope: 'node', needs: 'up', inFigure2: true, moment: 'crash' },

@@ -23,6 +23,8 @@ type AnyCommand =
   // A client, at a node.
   /** `version`: of a region with epochs, as its client knows it; the run gives it. */
   | { readonly type: 'request'; readonly node: NodeId; readonly op: ClientOp; readonly version?: number }
+  /** The steady client writes at the leader, one write at a time and at most one in this interval. 0 switches it off. */
+  | { readonly type: 'write-every'; readonly micros: number }
   /** Somebody types a command line at an etcd member, or Ctrl-C for the job of that number there. */
   | { readonly type: 'run'; readonly node: NodeId; readonly line: string }
   | { readonly type: 'interrupt'; readonly node: NodeId; readonly job: number }

@@ -4,8 +4,8 @@ import type { StorageThread } from '#node';
 import type { NodeId } from '#raft';
 import type { FrameNumber, MessageId, VirtualTime } from './command.ts';
 
-/** At one instant: machines boot, then timers fire, disks answer, messages arrive, transports report, clients give up. */
-export const LANE = { boot: 0, timer: 1, stored: 2, deliver: 3, feedback: 4, callTimeout: 5 } as const;
+/** At one instant: machines boot, then timers fire, disks answer, messages arrive, transports report, clients give up, the steady client writes. */
+export const LANE = { boot: 0, timer: 1, stored: 2, deliver: 3, feedback: 4, callTimeout: 5, write: 6 } as const;
 
 export type Due =
   /** `isRequested`: the machine's own terminal has asked for it. */
@@ -15,6 +15,7 @@ export type Due =
   | { readonly type: 'stored'; readonly thread: StorageThread; readonly id: number; readonly incarnation: number }
   | { readonly type: 'deliver'; readonly message: MessageId }
   | { readonly type: 'feedback'; readonly peer: NodeId; readonly ok: boolean; readonly lost?: FrameNumber }
+  | { readonly type: 'write' }
   | { readonly type: 'callTimeout'; readonly call: number };
 
 export interface QueueItem {

@@ -197,7 +197,7 @@ export type FrameEvent =
       readonly command: Command;
       readonly note: CommandNote | undefined;
       /** It was not a person who gave it. */
-      readonly by?: 'placement';
+      readonly by?: 'placement' | 'client';
     };
 
 /** Where a client of regions was refused, and what it was told there. */
@@ -225,6 +225,8 @@ export type CommandNote =
   | 'not-manual'
   /** etcd servers and regions have no manual mode. */
   | 'no-manual-mode'
+  /** Nor do they have the steady client. */
+  | 'no-steady-client'
   | 'disk-is-lost';
 
 export type PropertyName =
@@ -311,6 +313,16 @@ export interface Violation {
   readonly expected: boolean;
 }
 
+export interface SteadyWrites {
+  /** The least time from one write to the next; 0 once the client is off. */
+  readonly every: VirtualTime;
+  readonly acknowledged: number;
+  /** The acknowledged writes that a leader of a later term lacked. */
+  readonly lost: number;
+  /** The frame of the last acknowledgement, if since then there was no leader or the next is an election timeout late. */
+  readonly stalledSince: FrameNumber | undefined;
+}
+
 export interface Frame {
   readonly number: FrameNumber;
   readonly time: VirtualTime;
@@ -333,6 +345,8 @@ export interface Frame {
    * same, because the last command has reached its bound.
    */
   readonly manual?: 'busy' | 'waits' | 'at-limit';
+  /** Present from the first `write-every` on. */
+  readonly steady?: SteadyWrites;
   /** All so far; the run stops at the first. */
   readonly violations: readonly Violation[];
   /** Of this frame and all before it; equal hashes = equal runs. */

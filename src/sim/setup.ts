@@ -208,6 +208,8 @@ export const LIMITS = {
   /** In manual mode: the deliveries of one `deliver-all`, and the timer events of one `timeout`. */
   deliveries: 2_000,
   timerEvents: 200,
+  /** The shortest interval of `write-every`, in microseconds. */
+  writeInterval: 10_000,
   /** What is typed into a terminal at once, in UTF-16 units. */
   line: 4_096,
   /** A disk of this size, in bytes, counts as endless: no run writes as much. */

@@ -2,6 +2,7 @@
  * The world as values: queue, network, disks' timing and the virtual clock. `next()` says what is due and what to ask which machine;
  * `settle()` folds in what came of it and gives the next frame. Nothing here waits, and nothing here knows where machines run.
  */
+
 import type { AnyFact, ClientOp, HostInput, NodeConfig, NodeInput, NodeOutput, PeerMessage, StorageThread } from '#node';
 import type { NodeId } from '#raft';
 import { assert, assertNever } from '#raft';
@@ -26,6 +27,7 @@ import { Network } from './network/network.ts';
 import { applyToNetwork, joinNetwork } from './network/network-commands.ts';
 import type { ClusterSetup } from './setup.ts';
 import { foundingIds, isMember, LIMITS, nodeConfig } from './setup.ts';
+import { hasSteadyClient, SteadyClient } from './steady-client.ts';
 import { STREAM, streamSeed } from './streams.ts';
 import type { Shared, SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';
 
@@ -52,6 +54,7 @@ export class Simulation implements World {
   private readonly machines: Machine[] = [];
   protected readonly agenda: Agenda;
   private readonly manual: ManualMode;
+  private steady: SteadyClient | undefined;
   private readonly acts: PlannedAct[] = [];
   private readonly etcd: { readonly hosts: EtcdHosts; readonly clusters: Clusters } | undefined;
   protected readonly shared: Shared | undefined;
@@ -121,6 +124,7 @@ export class Simulation implements World {
     const item = this.agenda.peek();
     if (item === undefined) return undefined;
     const { due } = item;
+    if (due.type === 'write') return { type: 'command', node: item.node, time: Math.max(item.time, this.frame.time) };
     const server = due.type === 'callTimeout' ? this.nextServer(due.call) : item.node;
     const type = due.type !== 'callTimeout' ? due.type : server === 0 ? 'call-timeout' : 'retry';
     return { type, node: server === 0 ? item.node : server, time: Math.max(item.time, this.frame.time) };
@@ -150,10 +154,12 @@ export class Simulation implements World {
     if (event.event.type === 'command') this.applyCommand(event.event, time, number);
     if (event.event.type === 'call-timeout') this.calls.giveUp(event.event.call, time);
     const broken = output === undefined ? NO_VIOLATIONS : this.settleNode(event, output, number);
+    if (event.event.type === 'command' && event.event.command.type === 'manual') this.steady?.withdrawWrite();
     this.manual.settle(event.event, output, time);
     const frame = this.makeFrame(event, output, number, broken);
     const manual = this.manual.state;
     this.frame = manual === undefined ? frame : { ...frame, manual };
+    if (this.steady !== undefined) this.frame = { ...this.frame, steady: this.steady.settle(this.frame, output) };
     return this.frame;
   }
 
@@ -219,7 +225,8 @@ export class Simulation implements World {
       isLost: (node) => this.machine(node).view.faults.lost,
       isPaused: (node) => this.machine(node).view.paused,
       isMember: (node) => this.isMember(node),
-      modeObstacle: (each) => this.manual.obstacleTo(each),
+      modeObstacle: (each) =>
+        each.type === 'write-every' && !hasSteadyClient(this.setup) ? 'no-steady-client' : this.manual.obstacleTo(each),
       hasFlight: (message) => isOnItsWay(this.network, message),
     });
     const node = what.type === 'nothing' ? 0 : what.node;
@@ -297,6 +304,12 @@ export class Simulation implements World {
         const op = lost === undefined ? ({ type: 'report-snapshot', peer, ok } as const) : ({ type: 'report-unreachable', peer } as const);
         const input: NodeInput = { type: 'admin', ticks: machine.takeTicks(time), op };
         return { time, node, input, event: { type: 'feedback', node, peer, ok, ...(lost !== undefined && { lost }) } };
+      }
+      case 'write': {
+        assert(this.steady !== undefined, 'only the steady client queues writes');
+        const command = { type: 'request', node, op: this.steady.takeWrite(time) } as const;
+        const input = this.requestInput(command, node, time);
+        return { time, node, input, event: { type: 'command', node, command, note: undefined, by: 'client' } };
       }
       case 'callTimeout':
         return this.callTimeoutEvent(due.call, node, time);
@@ -398,6 +411,9 @@ export class Simulation implements World {
     const { command, note } = event;
     if (note !== undefined || this.manual.apply(command, time)) return;
     switch (command.type) {
+      case 'write-every':
+        this.steady ??= new SteadyClient(this.setup, this.queue, this.calls);
+        return this.steady.setInterval(command.micros, time, number);
       case 'pause':
         return this.machine(command.node).pause(time);
       case 'resume':

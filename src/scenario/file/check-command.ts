@@ -11,5 +11,5 @@ export function checkCommand(command: Command, event: FrameEvent): RunWarning['r
   if (note === undefined) return exceedsLegacyChange(command) ? 'legacy-change' : undefined;
   const [verb = ''] = writeCommand(command).split(' ');
   if (note === 'not-in-figure-2') return giveUp('not-in-paper', verb);
-  return note === 'no-manual-mode' ? giveUp(note, verb) : note;
+  return note === 'no-manual-mode' || note === 'no-steady-client' ? giveUp(note, verb) : note;
 }

@@ -387,7 +387,11 @@ const MANUAL = {
   'drop-all': () => fixed({ type: 'drop-all' }),
 } satisfies Partial<Record<Verb, Reader>>;
 
-const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NETWORK, ...MANUAL };
+function writeEvery(line: LineReader): Making {
+  return fixed({ type: 'write-every', micros: line.has('off') ? 0 : line.time(LIMITS.micros, LIMITS.writeInterval) });
+}
+
+const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NETWORK, ...MANUAL, 'write-every': writeEvery };
 
 /** The words with which a command may begin, for the help. */
 export const FILE_VERBS: readonly string[] = Object.keys(VERBS);

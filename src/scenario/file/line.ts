@@ -101,10 +101,11 @@ export class LineReader {
     return this.word('on', 'off') === 'on';
   }
 
-  time(most: VirtualTime = LIMITS.micros): VirtualTime {
+  time(most: VirtualTime = LIMITS.micros, least: VirtualTime = 0): VirtualTime {
     const word = this.take('200ms');
     const micros = microsOf(word.text);
     if (micros === undefined || micros > most) throw new FileTrouble('bad-time', word.at, writeTime(most));
+    if (micros < least) throw new FileTrouble('short-interval', word.at, writeTime(least));
     return micros;
   }
 

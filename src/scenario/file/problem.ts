@@ -25,6 +25,7 @@ export type FileProblemCode =
   | 'unexpected'
   | 'bad-number'
   | 'bad-time'
+  | 'short-interval'
   | 'bad-node'
   | 'unknown-name'
   /** A word that resembles a keyword or a defined name, which is in `meant`. */

@@ -49,6 +49,7 @@ export type RunTroubleCode =
   /** `found` is a command that `algorithm: paper` lacks. */
   | 'not-in-paper'
   | 'no-manual-mode'
+  | 'no-steady-client'
   /** The file leaves the run of its `recording`, whose last frame is `found`. */
   | 'not-recorded'
   /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */

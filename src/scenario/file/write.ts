@@ -37,6 +37,8 @@ function writeOne(command: Command): string {
     case 'deliver-all':
     case 'drop-all':
       return type;
+    case 'write-every':
+      return `${type} ${command.micros === 0 ? 'off' : writeTime(command.micros)}`;
     case 'manual':
       return `${type} ${onOff(command.on)}`;
     case 'timeout':

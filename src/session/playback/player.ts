@@ -330,7 +330,8 @@ export class Player {
     update(this.#store, { lookingFor: null });
     if (!shouldContinue()) return;
     this.seek(this.#run.head());
-    if (!found && this.#store.getState().notice === null) notify(this.#store, 'not-within', condition.name);
+    const { code, detail } = condition.notice ?? { code: 'not-within', detail: condition.name };
+    if (!found && this.#store.getState().notice === null) notify(this.#store, code, detail);
   }
 
   /** Makes events until one is as wanted; false when none was up to `until`, or something else stopped the search. */

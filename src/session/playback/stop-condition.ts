@@ -1,5 +1,7 @@
 /** Conditions at which running forward or backward stops. */
+
 import type { Frame, VirtualTime } from '#sim';
+import type { Notice } from '../state/store.ts';
 
 /** Returns true if the condition is met at `frame`. `previous` is the frame before it. */
 export type FrameTest = (previous: Frame, frame: Frame) => boolean;
@@ -10,4 +12,6 @@ export interface StopCondition {
   readonly happens: FrameTest;
   /** The virtual time after which a forward search gives up. The default is one minute. */
   readonly within?: VirtualTime;
+  /** The notice if a forward search gives up. The default names the condition and one minute. */
+  readonly notice?: Notice;
 }

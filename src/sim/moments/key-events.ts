@@ -10,10 +10,12 @@ import { entryAt, lastIndexOf } from '../log-view.ts';
 import { lastAtMost } from '../ordered.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import type { ClusterSetup } from '../setup.ts';
+import { isSteadyWrite } from '../steady-client.ts';
 import { type EventKind, eventKind } from './event-kind.ts';
 import { happeningIn, happeningOf, nodeIn } from './happening.ts';
 import type { Happening } from './moment.ts';
 import { type Pace, paceOf } from './pace.ts';
+import { RoutineWrites } from './routine-writes.ts';
 
 /** A disk write counts as slow if it takes longer than this, and longer than half the flight of a message. */
 const SLOW_WRITE: VirtualTime = 5_000;
@@ -43,6 +45,7 @@ export class KeyEvents {
   /** For each node, the decision that it is writing to disk. */
   readonly #waiting = new Map<NodeId, FrameNumber>();
   readonly #touched = new Set<MessageId>();
+  readonly #writes = new RoutineWrites();
   #lastEventTime: VirtualTime = 0;
   #lastRoundTime: VirtualTime = Number.NEGATIVE_INFINITY;
 
@@ -55,7 +58,7 @@ export class KeyEvents {
     const { event } = frame;
     if (event.type === 'command' && 'message' in event.command) this.#touched.add(event.command.message);
     const isTouched = event.type === 'deliver' && (this.#touched.has(event.flight.id) || this.#touched.has(event.flight.copyOf));
-    const happening = happeningIn(previous, frame) ?? (isTouched ? happeningOf(frame, { type: 'minor' }) : undefined);
+    const happening = this.#happeningIn(previous, frame) ?? (isTouched ? happeningOf(frame, { type: 'minor' }) : undefined);
     if (frame.manual !== undefined) this.#recordManual(previous, frame, happening ?? happeningOf(frame, { type: 'minor' }));
     else if (happening !== undefined) this.#record(previous, frame, happening);
     else if (this.#startsIdleRound(frame)) {
@@ -93,6 +96,12 @@ export class KeyEvents {
 
   stopBefore(frame: FrameNumber): FrameNumber {
     return Math.max(...[this.#frames, this.#rounds].map((frames) => frames[positionOf(frames, frame - 1)] ?? 0));
+  }
+
+  #happeningIn(previous: Frame, frame: Frame): Happening | undefined {
+    const happening = happeningIn(previous, frame);
+    const isRoutine = happening !== undefined && this.#writes.isRoutine(previous, frame, happening);
+    return isRoutine && !this.#waiting.has(nodeIn(frame)) ? undefined : happening;
   }
 
   #record(previous: Frame, frame: Frame, happening: Happening): void {
@@ -140,9 +149,10 @@ export class KeyEvents {
   #startsIdleRound(frame: Frame): boolean {
     const { event, time } = frame;
     // Figure 2's leader has a timer for each follower, and those can fire at different times.
-    if (event.type !== 'timer' || this.#waiting.size > 0 || time - this.#lastRoundTime < this.#pace.heartbeat) return false;
+    const isWrite = isSteadyWrite(frame);
+    if ((event.type !== 'timer' && !isWrite) || this.#waiting.size > 0 || time - this.#lastRoundTime < this.#pace.heartbeat) return false;
     // After two election timeouts, every timer that was running out has fired.
-    return time - this.#lastEventTime > 2 * this.#pace.election || isIdleRound(frame);
+    return isWrite || time - this.#lastEventTime > 2 * this.#pace.election || isIdleRound(frame);
   }
 }
 
@@ -168,7 +178,9 @@ function isIdleRound(frame: Frame): boolean {
 }
 
 /** True if a leader sends entries again to a node that lacks them. Without a stop here, they would arrive without having been seen. */
-function resendsEntries({ event, flights, nodes, number }: Frame): boolean {
+function resendsEntries({ event, flights, nodes, number, steady }: Frame): boolean {
+  // Under steady writes, most rounds of heartbeats meet an entry in flight.
+  if (steady?.every) return false;
   if (event.type !== 'timer' && (event.type !== 'deliver' || event.flight.message.type !== 'MsgHeartbeatResp')) return false;
   return flights.some(({ sentIn, status, message }) => {
     const last = sentIn === number && status === 'flying' && message.type === 'MsgApp' ? message.entries.at(-1) : undefined;

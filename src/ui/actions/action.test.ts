@@ -9,7 +9,7 @@ import { ACTION_IDS, SHORTCUTS } from './shortcuts.ts';
 
 function contextOf(session, node, allows = () => true) {
   const state = session.store.getState();
-  return { session, state, frame: session.frame(state.cursor), node, allows };
+  return { session, state, frame: session.frame(state.cursor), node, allows, page: { canSkipToOutcome: () => true } };
 }
 
 async function electedCluster() {

@@ -10,6 +10,7 @@ export { toggleDiagramBelow, toggleMoreDetail } from '../state/layout.ts';
 export { openDialog } from '../state/page-dialogs.ts';
 export { present } from '../state/presenting.ts';
 export { openTab } from '../tabs.ts';
+export { canSkipToOutcome, skipToOutcome } from '../time/skip.ts';
 export { pauseAtHeadline, stepOnce } from '../time/step.ts';
 export { chosenKind, stepBy } from '../time/step-kind.ts';
 export { askWhy, askWhyNot } from '../why/asking.ts';

@@ -50,6 +50,12 @@ export const TIME_ACTIONS = {
   previousTerm: { inRecording: 'works', label: ({ actions }) => actions.previousTerm, key: '[', run: step('term', 'back') },
   nextCommit: { label: ({ actions }) => actions.nextCommit, key: '}', run: step('commit', 'forward') },
   previousCommit: { label: ({ actions }) => actions.previousCommit, key: '{', run: step('commit', 'back') },
+  outcome: {
+    label: ({ views }) => views.skipToOutcome,
+    key: 'u',
+    applies: ({ session, page }) => page.canSkipToOutcome(session),
+    run: ({ session, page }) => page.skipToOutcome(session),
+  },
   start: { inRecording: 'works', label: ({ actions }) => actions.start, key: 'Home', run: ({ session }) => session.seek(0) },
   end: { inRecording: 'works', label: ({ actions }) => actions.end, key: 'End', run: ({ session, state }) => session.seek(state.head) },
   goTo: { label: ({ actions }) => actions.goTo, key: 'g', run: ({ page }) => page.openDialog('goto') },

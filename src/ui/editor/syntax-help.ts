@@ -102,6 +102,7 @@ export const COMMAND_HELP: Readonly<Record<Verb, Help>> = helpTable(({ command }
   manual: 'manual on',
   timeout: 'timeout 1',
   'deliver-all': 'deliver-all',
+  'write-every': 'write-every 100ms',
   'drop-all': 'drop-all',
   'hold-all': 'hold-all on',
   drop: 'drop MsgApp 1 -> 2',

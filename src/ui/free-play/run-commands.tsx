@@ -1,4 +1,5 @@
 /** The commands in Present's row. None starts playback: the presenter continues with →. */
+
 import type { ReactNode } from 'react';
 import { ActionButton } from '../actions/buttons.tsx';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
@@ -7,6 +8,7 @@ import { useFrame, useSession, useSessionState, useText } from '../session-conte
 import { useIsFreePlay } from '../state/free-play.ts';
 import { PartitionMenu } from '../views/partition-menu.tsx';
 import { ModeSwitch, useIsManual, WaitingMessageButtons } from './manual-controls.tsx';
+import { SkipButton } from './skip-button.tsx';
 
 export function RunCommands(): ReactNode {
   const session = useSession();
@@ -18,7 +20,7 @@ export function RunCommands(): ReactNode {
   const canUndo = useSessionState((state) => state.canUndo) && isFreePlay;
   return (
     <>
-      {isManual && <WaitingMessageButtons />}
+      {isManual ? <WaitingMessageButtons /> : <SkipButton />}
       <ActionButton action={STAGE_ACTIONS.write}>{views.shortActs.write}</ActionButton>
       <ActionButton action={STAGE_ACTIONS.read}>{views.shortActs.read}</ActionButton>
       <div data-part="network">

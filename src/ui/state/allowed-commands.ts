@@ -1,6 +1,6 @@
 /** Decides which commands the user may give. Every control that gives a command asks here. */
 import type { Session } from '#session';
-import { type ClusterSetup, type Command, hasManualMode, hasScope, isFigure2Command } from '#sim';
+import { type ClusterSetup, type Command, hasManualMode, hasScope, hasSteadyClient, isFigure2Command } from '#sim';
 import { useSessionState, useSetup } from '../session-context.tsx';
 import { type ChallengeRule, challengeRule, useChallengeRule } from './open-lesson.ts';
 
@@ -8,6 +8,7 @@ import { type ChallengeRule, challengeRule, useChallengeRule } from './open-less
 export function isAllowed(command: Command, setup: ClusterSetup, rule: ChallengeRule | null): boolean {
   const { algorithm, snapshots } = setup;
   if (hasScope(command, 'manual') && !hasManualMode(setup)) return false;
+  if (command.type === 'write-every' && !hasSteadyClient(setup)) return false;
   return (algorithm === undefined || isFigure2Command(command.type, snapshots)) && (rule?.(command) ?? true);
 }
 

@@ -55,6 +55,12 @@ export function isLessonOpen(): boolean {
   return store.getState().open !== null;
 }
 
+/** An outcome could answer an open question, or use a concept that the lesson still hides. */
+export function lessonHidesOutcomes(): boolean {
+  const { isAsking, hidden } = store.getState();
+  return isAsking || hidden.length > 0;
+}
+
 export function useIsAsking(): boolean {
   return store().isAsking;
 }

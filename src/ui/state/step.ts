@@ -9,7 +9,7 @@ import { useSession } from '../context/use-session.ts';
 import { features } from '../installed-features.ts';
 import { useSessionState } from '../session-context.tsx';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
-import { useLesson } from './open-lesson.ts';
+import { lessonHidesOutcomes, useLesson } from './open-lesson.ts';
 import { scenesOf, useScenes } from './scene.ts';
 import { shownFrame } from './shown-frame.ts';
 
@@ -25,7 +25,8 @@ const caches = new WeakMap<Session, StepCache>();
 
 function cacheOf(session: Session): StepCache {
   const [scenes, cached] = [scenesOf(session), caches.get(session)];
-  if (cached?.scenes === scenes) return cached;
+  const hidesOutcomes = lessonHidesOutcomes();
+  if (cached?.scenes === scenes && cached.run.hidesOutcomes === hidesOutcomes) return cached;
   const run: NarratedRun = {
     frame: (number) => session.frame(number),
     keyEvents: () => session.keyEvents(),
@@ -33,6 +34,7 @@ function cacheOf(session: Session): StepCache {
     moments: () => session.moments(),
     setup: () => session.setup(),
     scenes: scenes.lessonScene === undefined ? scenes.scenes : [scenes.lessonScene],
+    hidesOutcomes,
     topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
   };
   const cache = { scenes, run, recent: [] };
@@ -70,6 +72,7 @@ function describedFrame(session: Session, number: FrameNumber): Frame {
 export function useStep(at?: FrameNumber): Step {
   const session = useSession();
   useScenes();
+  useLesson();
   const { number } = useSessionState(({ cursor, playing }) =>
     playing ? describedFrame(session, at ?? cursor) : session.frame(at ?? cursor),
   );

@@ -68,7 +68,7 @@ function Hatch() {
   );
 }
 
-function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: RunIndex }) {
+function Tape({ run: { tape, last, lanes }, end, width }: LanesProps & { readonly run: RunIndex }) {
   const { screen, timeline } = useFirstPageText();
   const scale = frameScale(end);
   return (
@@ -99,6 +99,14 @@ function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: 
             </span>
           );
         })}
+        {lanes.outages.map(({ from, to = last.number }) => (
+          <span
+            key={from}
+            className={styles.outage}
+            title={timeline.outage}
+            style={{ left: `${scale(from) * 100}%`, width: `${(scale(to) - scale(from)) * 100}%` }}
+          />
+        ))}
       </div>
     </div>
   );

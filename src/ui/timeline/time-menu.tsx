@@ -6,6 +6,7 @@ import { useActionContext } from '../actions/context.ts';
 import { TIME_ACTIONS } from '../actions/time-actions.ts';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import { ModeSwitch } from '../free-play/manual-controls.tsx';
+import { RunSwitches } from '../free-play/switches.tsx';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { useFirstPageText, useFrame, useSessionState, useShownTime, useText } from '../session-context.tsx';
@@ -14,7 +15,7 @@ import { Speed } from './speed.tsx';
 import { StepByKind } from './step-by-kind.tsx';
 import styles from './transport.module.css';
 
-const ITEMS = ['goTo', 'start', 'end', 'undo', 'redo', 'bookmark'] as const;
+const ITEMS = ['outcome', 'goTo', 'start', 'end', 'undo', 'redo', 'bookmark'] as const;
 
 export function TimeMenu({ withSpeed }: { readonly withSpeed: boolean }): ReactNode {
   const text = useFirstPageText();
@@ -22,6 +23,7 @@ export function TimeMenu({ withSpeed }: { readonly withSpeed: boolean }): ReactN
     <Menu title={text.layout.menus.time} name="time" align="end" tone="bare" opensUp hasArrow face={<Position />}>
       <MayWait>
         <Items />
+        <RunSwitches />
       </MayWait>
       <MenuItem title={tabTitle(text, 'time')} onClick={() => openTab('time')} />
       <hr />

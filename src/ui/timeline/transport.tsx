@@ -1,9 +1,11 @@
 /** The time row: back, play and forward, the timeline, and the menus for the step and the speed. */
+
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
 import { ModeSwitch, useIsManual, WaitingMessageButtons } from '../free-play/manual-controls.tsx';
+import { SkipButton } from '../free-play/skip-button.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { pauseAtHeadline, stepOnce } from '../time/step.ts';
@@ -16,10 +18,11 @@ export function Transport(): ReactNode {
   const { screen } = useFirstPageText();
   const isNarrow = useIsNarrow();
   const isManual = useIsManual();
+  const isChanged = useSessionState(({ canUndo }) => canUndo);
   return (
     <section className={styles.transport} aria-label={screen.transport.label} id="transport" data-paper="no" data-manual={isManual}>
       <Steps />
-      {isManual && <WaitingMessageButtons />}
+      {isManual ? <WaitingMessageButtons /> : !isNarrow && <SkipButton isHidden={!isChanged} />}
       <Scrubber />
       <TimeMenu withSpeed={isNarrow} />
       {!isNarrow && <SpeedMenu />}

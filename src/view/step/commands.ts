@@ -5,6 +5,7 @@ import { assertNever } from '#raft';
 import { type Command, type Frame, hasScope, type MessageId, type NetworkCommand } from '#sim';
 import { namedType } from '../frame/looks.ts';
 import { opText } from '../narrate/request.ts';
+import { groupsOf } from '../network/partition.ts';
 import { majorityText } from '../network/partition-text.ts';
 import type { MemberChange } from '../text/en/events.ts';
 import type { Clauses, Context } from './context.ts';
@@ -30,7 +31,7 @@ export function narrateCommand(context: Context, event: CommandEvent): Clauses {
   const isRefused = isFigure2(context) && factOf(context, 'RequestDropped') !== undefined;
   const because = isRefused
     ? context.text.reasons.onlyLeaderAccepts()
-    : (dropReason(context) ?? droppedReadReason(context, command) ?? (event.by && context.t.byPlacement()));
+    : (dropReason(context) ?? droppedReadReason(context, command) ?? (event.by === 'placement' ? context.t.byPlacement() : undefined));
   const clauses = say(what, because, SO[command.type]?.(context));
   const proposal = context.before?.state === 'StateLeader' ? proposalResult(context) : undefined;
   if (proposal === undefined) return clauses;
@@ -53,6 +54,7 @@ const SO: Partial<Record<Command['type'], (context: Context) => string | undefin
   partition: sidesSo,
   topology: sidesSo,
   'heal-all': ({ t, frame }) => t.healAllSo(frame.flights.some(({ status }) => status === 'lost')),
+  'write-every': ({ frame, text }) => (frame.steady?.every ? text.steady.switchedSo : undefined),
   drop: dropSo,
   request: requestSo,
 
@@ -100,6 +102,14 @@ function withTheRest({ frame }: Context, groups: readonly (readonly NodeId[])[])
   return [...groups, ...frame.nodes.filter(({ id }) => !named.has(id)).map(({ id }) => [id])];
 }
 
+/** Names the groups if the cut links are exactly those between them. */
+function topologyText({ frame: { nodes, links }, t }: Context, cut: readonly (readonly [NodeId, NodeId])[]): string {
+  const groups = groupsOf(nodes.length, links);
+  const between = groups.reduce((sum, { length }) => sum + length * (nodes.length - length), 0);
+  const separates = ([from, to]: readonly [NodeId, NodeId]): boolean => groups.some((group) => group.includes(from) && !group.includes(to));
+  return groups.length > 1 && cut.length === between && cut.every(separates) ? t.partition(groups) : t.topology(cut);
+}
+
 /** What the change means for each node, by what it was until now. */
 function changesOf({ before }: Context, changes: readonly ConfChangeSingle[]): readonly MemberChange[] {
   return changes.map(({ type, nodeId }) => {
@@ -123,6 +133,8 @@ export function commandText(context: Context, command: Command): string {
   switch (command.type) {
     case 'request':
       return t.request(opText(text, command.op), command.node);
+    case 'write-every':
+      return text.steady.switched(command.micros / 1_000);
     case 'crash':
       return crashText(context, command);
     case 'restart':
@@ -189,7 +201,7 @@ function networkText(context: Context, command: NetworkCommand): string {
     case 'partition':
       return t.partition(withTheRest(context, command.groups));
     case 'topology':
-      return t.topology(command.cut);
+      return topologyText(context, command.cut);
     case 'hold-all':
       return t.holdAll(command.on);
     case 'heartbeats':

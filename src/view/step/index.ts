@@ -3,6 +3,8 @@ export { requestMarks } from './clients/marks.ts';
 export { type Clauses, type Context, factOf, type RunEvent, say } from './context.ts';
 export type { RequestState, Tone } from './mark.ts';
 export { type Mark, type MarkOf, marksOf, markTexts, note } from './mark.ts';
+export { hasOutcomes } from './outcome/outcome.ts';
+export { outcomeSearch } from './outcome/search.ts';
 export { lostWriteSentences, momentHeadline, momentSentences } from './playback.ts';
 export type { AppendCheck } from './replication/append-check.ts';
 export { playbackTallies } from './replication/copies.ts';

@@ -8,7 +8,8 @@ import { lostWriteBefore } from './replication/lost-write.ts';
 import { Demonstration, narratedRun, referencedNodes } from './stories.testkit.ts';
 
 const PAPER = { algorithm: 'paper' };
-const textAt = (run, step) => linesOf({ ...stepAt(run, step).sentences(EN), skipped: undefined }).join(' ');
+const eventAt = (run, step) => stepAt({ ...run, hidesOutcomes: true }, step).sentences(EN);
+const textAt = (run, step) => linesOf({ ...eventAt(run, step), skipped: undefined }).join(' ');
 const textOf = (demo) => textAt(demo.run, demo.frame.number);
 const isApplied = (value) => (frame) => frame.nodes.every(({ pairs }) => pairs.get('x') === value);
 
@@ -125,6 +126,41 @@ describe.each([{}, PAPER])('%o', (options) => {
   });
 });
 
+test('a late, shorter request says why the later entry stays', () => {
+  const demo = settled(PAPER);
+  demo.write('7');
+  const { id } = demo.frame.flights.at(-1);
+  demo.act({ type: 'hold', message: id });
+  demo.write('8');
+  demo.pressUntil(isApplied('8'));
+  demo.act({ type: 'deliver', message: id });
+  demo.pressUntil(({ event }) => event.flight?.id === id);
+  expect(textOf(demo)).toContain('its log does not change. It keeps entry 2: only a conflicting entry');
+});
+
+test('a drawn partition names its groups', () => {
+  const demo = settled({ voters: 3 });
+  demo.act({
+    type: 'topology',
+    cut: [2, 3].flatMap((id) => [
+      [1, id],
+      [id, 1],
+    ]),
+  });
+  expect(textOf(demo)).toContain('Network partition: {1} and {2, 3}.');
+});
+
+test('a leader that ignores a candidate does not claim to have heard from a leader', () => {
+  const demo = settled({ checkQuorum: true });
+  const { leader } = demo;
+  demo.act({ type: 'manual', on: true });
+  demo.act({ type: 'campaign', node: (leader % 5) + 1 });
+  demo.world.runTo(Infinity);
+  demo.act({ type: 'deliver', message: demo.world.head.flights.findLast(({ message }) => message.to === leader).id });
+  demo.press();
+  expect(textOf(demo)).toContain('It is the leader, and with CheckQuorum');
+});
+
 test('a slow disk gives two stops', () => {
   const demo = settled({});
   const slow = (demo.leader % 5) + 1;
@@ -158,14 +194,24 @@ const STATE = {
   commit: [({ commit }) => commit, /commit/],
 };
 
+/** A node that waits for its disk counts as unchanged, so its own stop has to mention the change. */
+function describedNodes(run, step) {
+  const { waiting = [] } = run.keyEvents().at(step) ?? {};
+  const pending = waiting.filter((decision) => !run.keyEvents().frames().includes(decision));
+  return run.frame(step).nodes.map((node) => {
+    const decision = pending.find((each) => nodeIn(run.frame(each)) === node.id);
+    return decision === undefined ? node : run.frame(decision - 1).nodes[node.id - 1];
+  });
+}
+
 function unmentioned(run) {
   const found = [];
   for (let [from, to] = [0, run.keyEvents().stopAfter(0)]; to !== undefined; [from, to] = [to, run.keyEvents().stopAfter(to)]) {
     const text = textAt(run, to);
-    const { headline, reason } = stepAt(run, to).sentences(EN);
+    const { headline, reason } = eventAt(run, to);
     const named = referencedNodes(headline, reason);
-    for (const after of run.frame(to).nodes) {
-      const before = run.frame(from).nodes[after.id - 1];
+    for (const after of describedNodes(run, to)) {
+      const before = describedNodes(run, from)[after.id - 1];
       if (!before?.incarnation) continue;
       const isNamed = named.includes(after.id) || (after.id === nodeIn(run.frame(to)) && /leader/.test(text));
       // A crash, a restart or a change to the disk of a node that is down accounts for the node's whole state.
@@ -179,7 +225,7 @@ function unmentioned(run) {
   return found;
 }
 
-test('between two presses no role, term, vote, entry or commit index changes without being mentioned', () => {
+test('every change of a role, term, vote, entry or commit index is mentioned at its stop', () => {
   const found = [];
   for (let seed = 1; seed <= 60; seed++) {
     const scenario = randomScenario(seed);

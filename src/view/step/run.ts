@@ -13,6 +13,8 @@ export interface NarratedRun {
   setup(): ClusterSetup;
   /** Ascending by frame. */
   readonly scenes?: readonly Scene[];
+  /** Steps describe only their events, as a list of events or an open question requires. */
+  readonly hidesOutcomes?: boolean;
   /** The default is the built-in topics. */
   readonly topics?: readonly Topic[];
 }

@@ -190,7 +190,7 @@ function expectTrue(frame, previous, seen) {
       `a number without a check, ${label}`,
     ).not.toMatch(/\d/);
   }
-  const tally = /It has (\d+) votes?/.exec(reason);
+  const tally = /It has (\d+) (?:pre-)?votes?/.exec(reason);
   if (tally !== null)
     expect(
       context.node(id).votes.filter(({ granted }) => granted),

@@ -58,8 +58,9 @@ export function keyEventSentences(run: NarratedRun, step: FrameNumber, text: Cat
   const { headline, reason } = eventSentences(decided, decision === 0 ? undefined : run.frame(decision - 1), text, false, run.topics);
   const later = decision === step ? undefined : afterWriteText(clausesOf(frame, run.frame(step - 1), text, run.topics), text);
   const node = nodeOf(frame.nodes, nodeIn(frame));
-  const wait = node !== undefined && waitsForDisk(node) ? text.reasons.waitsForDisk(node.id) : undefined;
-  return { headline, reason: sentences({ text }, reason, later, wait, ...waitingTexts(run, waiting, text)) };
+  const writing = frame.event.type === 'stored' && frame.event.thread === 'append' ? text.reasons.writesMore : text.reasons.waitsForDisk;
+  const wait = node !== undefined && waitsForDisk(node) ? writing(node.id) : undefined;
+  return { headline, reason: sentences({ text }, reason, later, wait, waitingText(run, waiting, text)) };
 }
 
 function afterWriteText({ result, outcomes }: Clauses, text: Catalogue): string | undefined {
@@ -72,27 +73,15 @@ function withAppliedIndex(decision: Frame, later: Frame): Frame {
   return { ...decision, nodes: decision.nodes.map((each) => (each.id === node?.id ? { ...each, applied: node.applied } : each)) };
 }
 
-/** Names the decisions that the picture already shows, although their key events are yet to come. */
-function waitingTexts(run: NarratedRun, decisions: readonly FrameNumber[], text: Catalogue): readonly string[] {
-  const kinds = decisions.map((step) => routineWrite(run.frame(step - 1), run.frame(step)));
-  const routine = (['vote', 'entries'] as const).flatMap((kind) => {
-    const ids = decisions.filter((_, position) => kinds[position] === kind).map((step) => nodeIn(run.frame(step)));
-    return ids.length === 0 ? [] : text.reasons.stillWriting[kind](ids.sort((a, b) => a - b));
-  });
-  const others = decisions.filter((_, position) => kinds[position] === undefined);
-  return [...routine, ...others.map((step) => otherDecisionText(run, step, text))];
+/** Names the nodes whose decisions the picture already shows. Each decision is described at its own stop, when its write completes. */
+function waitingText(run: NarratedRun, decisions: readonly FrameNumber[], { reasons }: Catalogue): string | undefined {
+  const [kind, otherKind] = new Set(decisions.map((step) => writtenState(run.frame(step - 1), run.frame(step))));
+  const ids = decisions.map((step) => nodeIn(run.frame(step))).sort((a, b) => a - b);
+  return kind && reasons.stillWriting[otherKind === undefined ? kind : 'other'](ids);
 }
 
-function otherDecisionText(run: NarratedRun, step: FrameNumber, text: Catalogue): string {
-  const { what, result, effect } = clausesOf(run.frame(step), run.frame(step - 1), text, run.topics);
-  return text.reasons.meanwhile(sentences({ text }, what, result, effect) ?? what);
-}
-
-/** Returns what a follower is writing, if it has only voted or only appended. */
-function routineWrite(previous: Frame, frame: Frame): 'vote' | 'entries' | undefined {
+function writtenState(previous: Frame, frame: Frame): 'vote' | 'entries' | 'other' {
+  if (frame.facts.some(({ type }) => type === 'VoteCast' || type === 'BecameCandidate')) return 'vote';
   const [before, after] = [previous, frame].map(({ nodes }) => nodeOf(nodes, nodeIn(frame)));
-  if (before?.state !== 'StateFollower' || after?.state !== 'StateFollower' || before.commit !== after.commit) return undefined;
-  if (frame.facts.some(({ type }) => type === 'VoteCast')) return 'vote';
-  const overwrites = frame.facts.some((fact) => fact.type === 'ConflictFound' && fact.existingTerm > 0);
-  return before.term === after.term && before.log !== after.log && !overwrites ? 'entries' : undefined;
+  return before?.log === after?.log ? 'other' : 'entries';
 }

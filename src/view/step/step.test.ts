@@ -14,7 +14,7 @@ function stepsOf(steps, ...options) {
   const { file } = readScenarioFile(`scenario: test\nseed: 3\ncluster:\n${indent(['voters: 3', ...options])}steps:\n${indent(steps)}`);
   const { frames, beats, trouble } = runScenarioFile(file, WITH_PROGRAMS);
   expect(trouble).toBeUndefined();
-  const run = { ...narratedRun(file.cluster, frames), scenes: bookmarksOf(beats) };
+  const run = { ...narratedRun(file.cluster, frames), scenes: bookmarksOf(beats), hidesOutcomes: true };
   const stops = [];
   for (let stop = 0; stop !== undefined; stop = stopsOf(run).after(stop)) stops.push(stepAt(run, stop));
   return stops;

@@ -9,6 +9,9 @@ import { type Sentence, sentenceOf, withReferences } from '../text/references.ts
 import { type RunEvent, runEventOf, sentences } from './context.ts';
 import { manualHint } from './manual/topic.ts';
 import type { Mark } from './mark.ts';
+import type { Outcome } from './outcome/outcome.ts';
+import { outcomeSentences } from './outcome/sentences.ts';
+import { outcomeAt } from './outcome/settled.ts';
 import type { NarratedRun } from './run.ts';
 import { historyAt } from './run.ts';
 import { eventSentences, keyEventSentences } from './step-text.ts';
@@ -29,7 +32,7 @@ export interface StepSentences {
   readonly headline: Sentence;
   /** At a scene, its note. */
   readonly reason?: Sentence | undefined;
-  /** At a scene, the sentence of its event if that is a key event. */
+  /** At a scene, the sentence of its event if that is a key event. At an outcome, the sentence of the last event. */
   readonly event?: Sentence | undefined;
   /** The time and the events that the step buttons skip on their way here; in manual mode, what the user can do next. */
   readonly skipped?: string | undefined;
@@ -46,7 +49,9 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   // The start of the last node is a stop because runs open there, but it is not what a scene is about.
   const isKey = key !== undefined && !(own.frame.event.type === 'boot' && own.frame.time === 0);
   const event = scene === undefined || isKey || isDetailed ? decision : undefined;
-  const subject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
+  const outcome = outcomeAt(run, number);
+  const eventSubject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
+  const subject = outcome === undefined ? eventSubject : { ...eventSubject, nodes: outcome.nodes, entries: outcome.entries ?? [] };
   const previousScene = scene && (scene.since ?? scenes.findLast(({ frame }) => frame < number)?.frame);
   const history = historyAt(run, number);
   // The step buttons skip repeated repairs, whose losses the next stop shows. Few runs have any to look for.
@@ -72,7 +77,7 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
       marks ??= [...subjectMarks(subject, scene, own.frame), ...topics.flatMap((topic) => topic.marks?.(context) ?? [])];
       return marks;
     },
-    sentences: (text) => sentencesOf(run, context, text),
+    sentences: (text) => withOutcome(sentencesOf(run, context, text), outcome, context, isKey, text),
   };
 }
 
@@ -91,6 +96,25 @@ function sentencesOf(
   if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
   const eventText = isDetailed || !scene.note ? sentences({ text }, headline, own.reason) : headline;
   return { headline: sentenceOf(scene.name), reason: optional(scene.note), event: event && optional(eventText), skipped };
+}
+
+/** An outcome replaces the sentence of a routine event, and stands above that of a key event. */
+function withOutcome(
+  own: StepSentences,
+  outcome: Outcome | undefined,
+  context: MarkContext,
+  isKey: boolean,
+  text: Catalogue,
+): StepSentences {
+  if (outcome === undefined) return own;
+  const { headline, reason = '' } = outcomeSentences(outcome, context.frame, context.setup, withReferences(text));
+  const event = sentences({ text }, own.headline.text, context.isDetailed ? own.reason?.text : undefined) ?? '';
+  return {
+    ...own,
+    headline: sentenceOf(headline),
+    reason: sentenceOf(reason),
+    event: isKey || context.isDetailed ? sentenceOf(text.outcome.lastEvent(event)) : undefined,
+  };
 }
 
 function skippedText(run: NarratedRun, { number, time, regions }: Frame, { story, screen }: Catalogue): string | undefined {

@@ -13,8 +13,8 @@ const id = (index: number, term: number) => ({ index, term, toString: () => `${t
 const LAST = id(9, 4);
 const NONE = id(0, 0);
 const HALVES = [
-  { have: [1, 2], needed: 3 },
-  { have: [4], needed: 2 },
+  { have: [1, 2], needed: 3, voters: [1, 2, 3, 5] },
+  { have: [4], needed: 2, voters: [1, 4] },
 ];
 const CONF = { voters: [1, 2, 3], votersOutgoing: [1, 4], learners: [5] };
 const WAYS = [
@@ -119,6 +119,22 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
 
 /** What stands by name in a table of its own text. */
 const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown, unknown]>>>> = {
+  'outcome.votes': {
+    votes: [
+      [2, 2],
+      [2, 1],
+    ],
+  },
+  'outcome.logsAhead': { ahead: [[1, 2], [3]], last: [LAST, NONE] },
+  'outcome.lag': { cause: ['down', 'unsent'], lacksEntries: BOTH },
+  'outcome.latestWrite': { write: ['x=7', 'x=8'], fate: ['acknowledged', 'missing'] },
+  'outcome.repair': {
+    repair: [
+      { restart: [1], resume: [2], heals: true },
+      { restart: [], resume: [], heals: true },
+    ],
+    goal: ['commit', 'stepDown'],
+  },
   'why.not.voting.moved': { state: WORDS },
   'events.origin': { nodes: [5, 1] },
   'events.placement': { reach: ['off', 'on'], leaving: [[1, 2], []] },

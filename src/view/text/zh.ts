@@ -16,6 +16,8 @@ import { FACTS_ZH } from './zh/facts.ts';
 import { FAULTS_ZH } from './zh/faults.ts';
 import { FILTER_ZH } from './zh/filter.ts';
 import { MANUAL_ZH } from './zh/free-play/manual.ts';
+import { OUTCOME_ZH } from './zh/free-play/outcome.ts';
+import { STEADY_ZH } from './zh/free-play/steady.ts';
 import { GOTO_ZH } from './zh/goto.ts';
 import { HANDLERS_ZH } from './zh/handlers.ts';
 import { ACTIONS_ZH, KEYS_ZH } from './zh/keys.ts';
@@ -64,6 +66,8 @@ export const ZH: Catalogue = withoutReferences({
   network: NETWORK_ZH,
   signs: SIGNS_ZH,
   views: VIEWS_ZH,
+  outcome: OUTCOME_ZH,
+  steady: STEADY_ZH,
   manual: MANUAL_ZH,
   reasons: REASONS_ZH,
   breakpoints: BREAKPOINTS_ZH,

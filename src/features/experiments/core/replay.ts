@@ -18,6 +18,6 @@ export function excerptOf({ scenario, beats, frames, measures = [] }: FileRun, m
     .filter(({ isReached }) => isReached)
     .map(({ name, value, frame }) => ({ frame, name: `${name} = ${value}`, note: '' }));
   // A measurement of zero length is shown from the last command before it.
-  const lastCommand = frames.findLast(({ number, event }) => number < to && event.type === 'command')?.number ?? 0;
+  const lastCommand = frames.findLast(({ number, event }) => number < to && event.type === 'command' && event.by !== 'client')?.number ?? 0;
   return { scenario, beats: [...beats, ...measured], from: from < to ? from : lastCommand, to };
 }

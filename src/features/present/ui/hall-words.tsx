@@ -36,12 +36,12 @@ function keepEquations(text = ''): string {
 
 /** Between stops, the caption describes the step that is shown. */
 function Narration(): ReactNode {
-  const { headline, reason, skipped } = useNarration();
+  const { headline, reason, event, skipped } = useNarration();
   const isPlaying = useSessionState(({ playing }) => playing);
   return (
     <>
       <p className={styles.title}>{headline.text}</p>
-      {!isPlaying && <p className={styles.sentence}>{[reason?.text, skipped].filter(Boolean).join(' ')}</p>}
+      {!isPlaying && <p className={styles.sentence}>{[reason?.text, event?.text ?? skipped].filter(Boolean).join(' ')}</p>}
     </>
   );
 }

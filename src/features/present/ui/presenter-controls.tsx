@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon, type IconName } from '#ui/controls/icon.tsx';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
-import { BackToSlideButton, RunCommands, useIsFreePlay } from '#ui/kit/free-play.ts';
+import { BackToSlideButton, RunCommands, RunSwitches, useIsFreePlay } from '#ui/kit/free-play.ts';
 import { toggleFullScreen, useFullScreenRefused } from '#ui/kit/screens.ts';
 import type { DeckPlace } from '#ui/kit/slides.ts';
 import { ViewSwitch } from '#ui/kit/stage.tsx';
@@ -86,6 +86,7 @@ function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
           <Tool icon="next" label={present.event} onClick={show.event} />
           <Tool icon={playing ? 'pause' : 'play'} label={playing ? screen.transport.pause : screen.transport.play} onClick={show.play} />
           <Tool icon="undo" label={present.reset} onClick={show.reset} />
+          <RunSwitches />
           <ViewSwitch withInside={true} />
         </>
       )}

@@ -20,7 +20,7 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const { scene, place, of } = useScene(frame.number);
   const isAtScene = scene?.frame === frame.number;
   const line = isAtScene && isNotePrivate ? event : (reason ?? event);
-  const time = isAtScene ? undefined : skipped;
+  const time = isAtScene ? undefined : (event?.text ?? skipped);
   return (
     <section className={styles.words} aria-label={text.screen.narration.label} data-narrates={!isAtScene}>
       <p className={styles.title}>{headline.text}</p>

@@ -79,6 +79,7 @@ export const SYNTAX_EN = {
     manual: 'Switches manual mode, in which messages wait and no timer fires by itself.',
     timeout: 'In manual mode, makes a node start an election, or a leader send heartbeats.',
     'deliver-all': 'In manual mode, delivers messages until none is left.',
+    'write-every': 'Keeps writing at the leader, one write at a time; “off” stops.',
     'drop-all': 'In manual mode, loses all waiting messages.',
     'hold-all': 'Holds all later messages.',
     drop: 'Loses a message in flight.',

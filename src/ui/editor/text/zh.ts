@@ -81,6 +81,7 @@ export const SYNTAX_ZH: SyntaxWords = {
     manual: '切换手动模式：消息等待投递，计时器不会自行触发。',
     timeout: '在手动模式下，让节点发起选举，或让领导者发送心跳。',
     'deliver-all': '在手动模式下，持续投递，直到没有消息为止。',
+    'write-every': '持续向领导者写入，每次一个；“off”表示停止。',
     'drop-all': '在手动模式下，丢弃所有等待中的消息。',
     'hold-all': '扣留之后的所有消息。',
     drop: '丢弃一条传输中的消息。',

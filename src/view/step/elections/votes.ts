@@ -16,11 +16,16 @@ export function narrateVoteRequest(context: Context, message: Message): Clauses 
   if (cast !== undefined) return narrateCast(context, message, cast);
   const ignored = factOf(context, 'VoteIgnored');
   if (ignored !== undefined) {
-    return say(t.ignoresVote(id, message.from), text.reasons.inLease(ignored.remaining), text.reasons.inLeaseSo(ignored.term));
+    const because = context.before?.state === 'StateLeader' ? text.reasons.ownLease() : text.reasons.inLease(ignored.remaining);
+    return say(t.ignoresVote(id, message.from), because, text.reasons.inLeaseSo(ignored.term));
   }
   const rejected = factOf(context, 'VoteRejected');
   if (rejected === undefined) return say(t.receives(id, context.text.messageName(message.type), message.from));
-  return say(t.refuses(id, message.from), refusalReason(context, rejected, message), tally(context, message));
+  return say(
+    t.refuses(id, message.from, message.type === 'MsgPreVote'),
+    refusalReason(context, rejected, message),
+    tally(context, message),
+  );
 }
 
 function narrateCast({ t, id, text }: Context, message: Message, cast: FactOf<'VoteCast'>): Clauses {
@@ -95,5 +100,5 @@ export function narrateVoteAnswer(context: Context, message: Message): Clauses {
   }
   const what = (message.reject ? t.refusalCounted : t.voteCounted)(id, message.from, message.type === 'MsgPreVoteResp');
   const repeated = before.votes.some((vote) => vote.id === message.from) ? reasons.countedBefore(message.from) : undefined;
-  return say(what, sentences(context, repeated, reasons.waits(grantedVotes(after))));
+  return say(what, sentences(context, repeated, reasons.waits(grantedVotes(after), after.state === 'StatePreCandidate')));
 }

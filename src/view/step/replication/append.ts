@@ -3,7 +3,7 @@ import { lastIndexOf } from '#sim';
 import { namedType } from '../../frame/looks.ts';
 import type { FactOf } from '../../narrate/fact-types.ts';
 import type { Clauses, Context } from '../context.ts';
-import { appended, commitText, factOf, isFigure2, say, sentNow, writeName } from '../context.ts';
+import { appended, commitText, factOf, isFigure2, say, sentences, sentNow, writeName } from '../context.ts';
 import { narrateHigherTerm } from '../terms.ts';
 
 /** MsgApp. */
@@ -21,9 +21,20 @@ export function narrateAppend(context: Context, message: Message): Clauses {
   const last = message.index + message.entries.length;
   return (
     narrateNewEntries(context, message, fits) ??
-    narrateNews(context, message) ??
-    say(t.agrees(id, message.from, last), fits, reasons.knewSo())
+    narrateNews(context, message) ?? {
+      ...say(t.agrees(id, message.from, last), fits, reasons.heartbeatSo()),
+      effect: unchangedLogText(context, message),
+    }
   );
+}
+
+/** Says why a late or repeated request leaves the log as it is. */
+function unchangedLogText(context: Context, { index, entries }: Message): string | undefined {
+  const { reasons } = context.text;
+  const lastSent = index + entries.length;
+  const last = context.after === undefined ? 0 : lastIndexOf(context.after.log);
+  const kept = last > lastSent ? reasons.keepsLater(lastSent + 1, last) : undefined;
+  return sentences(context, entries.length > 0 ? reasons.nothingNew() : undefined, kept);
 }
 
 function narrateRejected(context: Context, { from, index, ownTerm, logTerm }: FactOf<'AppendRejected'>): Clauses {

@@ -1,7 +1,7 @@
 /** Narrates a timer that starts no election, usually the leader's heartbeat timer. */
 
 import type { Message } from '#raft';
-import { hasMajority } from '#sim';
+import { hasMajority, nodeOf } from '#sim';
 import { successorOf } from '../../frame/election.ts';
 import type { Clauses, Context } from '../context.ts';
 import { appended, isFigure2, leaderName, say, sentences, sentNow, sentRange } from '../context.ts';
@@ -17,7 +17,7 @@ export function narrateTimer(context: Context): Clauses {
   if (repeat !== undefined) return repeat;
   if (beats > 0)
     return {
-      ...say(sends, sentences(context, reasons.leaderTick(), check), t.heartbeatsSo()),
+      ...say(sends, sentences(context, heartbeatReason(context), check), t.heartbeatsSo()),
       effect: sentences(context, newCommitText(context), lostEntriesText(context)),
     };
   // An etcd server handles its clients' requests on its own timer.
@@ -27,6 +27,15 @@ export function narrateTimer(context: Context): Clauses {
   if (sent !== undefined) return say(t.sends(id, text.messageName(sent.message.type), sent.message.to), sentences(context, request, check));
   const waits = after?.state === 'StateLeader' && after.heartbeatElapsed === 0 && after.flushDue > 0 && after.progress.length > 1;
   return say(t.timer(id), sentences(context, waits ? reasons.heartbeatsWait() : reasons.timerOf(), check));
+}
+
+/** Heartbeats prevent elections only where they arrive and are accepted. */
+function heartbeatReason({ frame, id, text: { reasons } }: Context): string {
+  const sent = sentNow(frame, id).filter(({ copyOf, message }) => copyOf === 0 && message.type === 'MsgHeartbeat');
+  const outdated = sent.filter(({ status, message }) => status !== 'lost' && (nodeOf(frame.nodes, message.to)?.term ?? 0) > message.term);
+  if (outdated.length > 0) return reasons.unheededTick(outdated.map(({ message }) => message.to));
+  const lost = sent.filter(({ status }) => status === 'lost');
+  return lost.length > 0 ? reasons.lostTick(lost.map(({ message }) => message.to)) : reasons.leaderTick();
 }
 
 /** In Figure 2 the heartbeat timer sends all entries that a follower has not acknowledged. */

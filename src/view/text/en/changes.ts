@@ -56,6 +56,7 @@ export const CHANGES_EN = {
       : filtered(link, `Link ${link.from} ${link.both ? '⇄' : '→'} ${link.to}`, 's', nameOf),
   'filter-all': (filter: Of<'filter-all'>, _: Message | undefined, nameOf: MessageNamer) => filtered(filter, 'All links', '', nameOf),
   manual: ({ on }: Of<'manual'>) => (on ? 'Messages and timers now wait for you' : 'Messages and timers continue'),
+  'write-every': ({ micros }: Of<'write-every'>) => (micros > 0 ? 'A client starts to write steadily' : 'The steady client stops'),
   'drop-all': () => 'All waiting messages are dropped',
   'hold-all': ({ on }: Of<'hold-all'>) => (on ? 'From now on every message is held' : 'All held messages are released'),
   drop: (_: Of<'drop'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is dropped`,

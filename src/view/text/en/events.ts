@@ -71,7 +71,7 @@ export const EVENTS_EN = {
   /** `writing`: who has voted for it, and not on disk yet. */
   standsAgainBecause: (millis: number, writing: readonly NodeId[]) =>
     writing.length === 0
-      ? `No candidate won within ${millis} ms, so it starts a new election.`
+      ? `It learned of no winner within ${millis} ms, so it starts a new election.`
       : `It did not win within ${millis} ms: the ${writing.length === 1 ? 'vote' : 'votes'} of ${list(writing)} ${writing.length === 1 ? 'is' : 'are'} still being written to disk. So it starts a new election.`,
   standsSo: () => 'It requests votes from all other nodes. Its own vote counts once it is on disk.',
   standsWaits: () => 'It first writes the new term and its own vote to disk, and then requests votes.',
@@ -100,7 +100,8 @@ export const EVENTS_EN = {
   votes: (node: NodeId, candidate: NodeId, term: Term) => `${ref.Node(node)} votes for ${ref.node(candidate)} in term ${term}.`,
   votesPre: (node: NodeId, candidate: NodeId, term: Term) => `${ref.Node(node)} grants ${ref.node(candidate)} a pre-vote for term ${term}.`,
   votesSo: () => 'The vote is persisted before the reply is sent, so a restart cannot lead to a second vote.',
-  refuses: (node: NodeId, candidate: NodeId) => `${ref.Node(node)} rejects ${ref.node(candidate)}’s vote request.`,
+  refuses: (node: NodeId, candidate: NodeId, pre?: boolean) =>
+    `${ref.Node(node)} rejects ${ref.node(candidate)}’s ${pre ? 'pre-vote' : 'vote'} request.`,
   ignoresVote: (node: NodeId, candidate: NodeId) => `${ref.Node(node)} ignores ${ref.node(candidate)}’s vote request.`,
   voteCounted: (node: NodeId, from: NodeId, pre: boolean) => `${ref.Node(node)} receives ${ref.node(from)}’s ${pre ? 'pre-vote' : 'vote'}.`,
   refusalCounted: (node: NodeId, from: NodeId, pre: boolean) =>
@@ -171,7 +172,7 @@ export const EVENTS_EN = {
     const receivers = sent === 1 ? 'one follower' : `${sent === followers ? 'all' : sent} followers`;
     return `${subject} appends ${entries(from, to, write)}${sent === 0 ? '' : ` and sends ${from === to ? 'it' : 'them'} to ${receivers}`}.`;
   },
-  passesOn: (node: NodeId, leader: NodeId) => `${ref.Node(node)} forwards it to the leader, ${ref.node(leader)}.`,
+  passesOn: (node: NodeId, leader: NodeId) => `${ref.Node(node)} forwards it to ${ref.node(leader)}, the last leader that it knows.`,
   dropped: (node: NodeId) => `${ref.Node(node)} drops the request.`,
   droppedBecause: {
     ProposalDroppedNoLeader: 'The node does not know of a leader.',
@@ -359,6 +360,7 @@ export const EVENTS_EN = {
     'disk-is-lost': 'Nothing happens: its disk is lost, so it can rejoin only as a new member.',
     limit: 'Nothing happens: a limit is reached.',
     'not-manual': 'Nothing happens: this command needs manual mode.',
+    'no-steady-client': 'Nothing happens: etcd servers and regions have no steady client.',
     'no-manual-mode': 'Nothing happens: etcd servers and regions have no manual mode.',
     'not-in-figure-2': 'Nothing happens: this cluster’s program has no such operation.',
     'not-inside': 'Nothing happens: the key is not inside this region.',

@@ -18,6 +18,7 @@ const PROBLEMS = {
   expected: (wanted: string) => `“${wanted}” is expected here.`,
   unexpected: (found: string) => `“${found}” is not expected here.`,
   'bad-number': (range: string) => `A whole number is expected here: ${range}.`,
+  'short-interval': (least: string) => `This interval is too short; the minimum is ${least}.`,
   'bad-time': (most: string) => `A time with a unit is expected here, such as 200ms or 1.5s; the maximum is ${most}.`,
   'bad-node': (found: string) => `“${found}” is not a node. Write its number, leader, follower(2), next(1), or a name defined with “let”.`,
   'unknown-name': (name: string) => `“${name}” is not defined. Write “let ${name} = leader” before this line.`,
@@ -89,6 +90,7 @@ const TROUBLES = {
   answers: (count: string) =>
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
+  'no-steady-client': (command: string) => `“${command}” needs the steady client, which etcd servers and regions do not have.`,
   'no-manual-mode': (command: string) => `“${command}” belongs to manual mode, which etcd servers and regions do not have.`,
   'not-in-paper': (command: string) =>
     command === 'snapshot'

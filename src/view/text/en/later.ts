@@ -14,6 +14,8 @@ import { FACTS_EN } from './facts.ts';
 import { FAULTS_EN } from './faults.ts';
 import { FILTER_EN } from './filter.ts';
 import { MANUAL_EN } from './free-play/manual.ts';
+import { OUTCOME_EN } from './free-play/outcome.ts';
+import { STEADY_EN } from './free-play/steady.ts';
 import { GOTO_EN } from './goto.ts';
 import { HANDLERS_EN } from './handlers.ts';
 import { ACTIONS_EN, KEYS_EN } from './keys.ts';
@@ -44,6 +46,8 @@ export const EN_LATER = withoutReferences({
   diskFiles: DISK_FILES_EN,
   events: EVENTS_EN,
   exports: EXPORT_EN,
+  outcome: OUTCOME_EN,
+  steady: STEADY_EN,
   manual: MANUAL_EN,
   reasons: REASONS_EN,
   facts: FACTS_EN,

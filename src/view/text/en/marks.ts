@@ -8,7 +8,7 @@ export const MARKS_EN = {
   counted: {
     votes: (count: number) => `${count} ${count === 1 ? 'vote' : 'votes'}`,
     'pre-votes': (count: number) => `${count} ${count === 1 ? 'pre-vote' : 'pre-votes'}`,
-    copies: (count: number, index: Index) => `entry ${index}: ${count} ${count === 1 ? 'copy' : 'copies'}`,
+    copies: (count: number, index: Index) => `entry ${index}: ${count} known`,
     confirmations: (count: number) => `still leader? ${count} yes`,
     contacts: (count: number) => `${count} active`,
   },

@@ -31,7 +31,7 @@ export const counts = ([one, old]: readonly CountText[]): string => {
 
 /** The most nodes that a sentence lists; more are counted. */
 const MAX_NAMED = 7;
-const some = (ids: readonly NodeId[]): string => (ids.length > MAX_NAMED ? `${ids.length} nodes` : nodes(ids));
+export const some = (ids: readonly NodeId[]): string => (ids.length > MAX_NAMED ? `${ids.length} nodes` : nodes(ids));
 
 const sources = (ids: readonly NodeId[], preposition: string): string =>
   ids.length === 0 || ids.length > MAX_NAMED ? '' : `, ${preposition} ${nodes(ids)}`;
@@ -54,13 +54,14 @@ export const REASONS_EN = {
     `The term is higher than its own, and ${upToDate(candidate, theirs, own)}.`,
   grantsPreSo: () => 'A pre-vote is not binding: its term, vote and election timer do not change.',
   logBehind: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `${ref.Node(candidate)}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term ? 'it is longer' : 'its last term is higher'}.`,
+    `${ref.Node(candidate)}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term || theirs.index === 0 ? 'it is longer' : 'its last term is higher'}.`,
   alreadyVoted: (term: Term, other: NodeId, self: boolean) =>
     `In term ${term} it has already voted for ${self ? 'itself' : ref.node(other)}, and a node votes only once per term.`,
   leaderKnown: (term: Term) => `It already knows the leader of term ${term}.`,
   questionOld: (own: Term, theirs: Term) => `The request is from term ${theirs}, and it is already in term ${own}.`,
   inLease: (ticks: number) =>
     `It heard from the current leader within the minimum election timeout (${ticks} ${ticks === 1 ? 'tick' : 'ticks'} left), so it disregards vote requests.`,
+  ownLease: () => 'It is the leader, and with CheckQuorum it disregards vote requests until a quorum check fails.',
   inLeaseSo: (term: Term) => `It sends no reply and stays in term ${term}.`,
   tallyOf: (candidate: NodeId, granted: number, needed: number) =>
     `So ${ref.node(candidate)} still has ${granted} of the ${needed} votes it needs.`,
@@ -71,11 +72,12 @@ export const REASONS_EN = {
     const half = soleHalf(halves);
     return `It votes for itself, and needs a majority${half === undefined ? ' of both configurations' : `: ${half.needed} ${half.needed === 1 ? 'vote' : 'votes'}`}.`;
   },
-  waits: (halves: readonly CountText[]) => {
+  waits: (halves: readonly CountText[], pre: boolean) => {
+    const vote = pre ? 'pre-vote' : 'vote';
     const half = soleHalf(halves);
-    if (half === undefined) return `It has the votes of ${counts(halves)}.`;
+    if (half === undefined) return `It has the ${vote}s of ${counts(halves)}.`;
     const { have, needed } = half;
-    return `It has ${have.length} ${have.length === 1 ? 'vote' : 'votes'}${sources(have, 'from')}. A majority is ${needed}.`;
+    return `It has ${have.length} ${vote}${have.length === 1 ? '' : 's'}${sources(have, 'from')}. A majority is ${needed}.`;
   },
   wins: (halves: readonly CountText[]) => {
     const half = soleHalf(halves);
@@ -128,7 +130,8 @@ export const REASONS_EN = {
       ? 'Its reply tells the leader to start from the first entry.'
       : `Its reply has a hint: the logs may match at ${ref.entry(index)}${term > 0 ? ` of term ${term}` : ''}.`,
   acceptedSo: () => 'It acknowledges the entries once they are persisted.',
-  knewSo: () => 'It already has these entries and acknowledges them.',
+  nothingNew: () => 'It already has the entries in this message, so its log does not change.',
+  keepsLater: (from: Index, to: Index) => `It keeps ${entries(from, to)}: only a conflicting entry makes a follower delete any.`,
   refusedHint: (hint: EntryId) =>
     `The reply’s hint is ${hint.index === 0 ? 'the start of the log' : `${ref.entry(hint.index)}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
   refusedStale: (from: NodeId) => `The reply is outdated: the leader has since moved to another position in ${ref.node(from)}’s log.`,
@@ -297,6 +300,8 @@ export const REASONS_EN = {
   quorumLost: () => 'It has not heard from a majority for an election timeout (CheckQuorum).',
   quorumLostSo: (term: Term) => `It becomes a follower in term ${term}, without a known leader.`,
   leaderTick: () => 'Regular heartbeats keep the followers from starting an election.',
+  unheededTick: (ids: readonly NodeId[]) => `Heartbeats of this term no longer count for ${some(ids)}, whose term is higher.`,
+  lostTick: (ids: readonly NodeId[]) => `They do not reach ${some(ids)}.`,
   leaderCheck: () => 'It has heard from a majority within the last election timeout, so it remains leader (CheckQuorum).',
   transferOver: (to: NodeId) =>
     `The transfer to ${ref.node(to)} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
@@ -306,13 +311,14 @@ export const REASONS_EN = {
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
   readNeedsLeader: (node: NodeId) => `${ref.Node(node)} knows no leader that could confirm the read.`,
   waitsForDisk: (node: NodeId) => `${ref.Node(node)} is still writing to its disk.`,
+  writesMore: () => 'Its next disk write is under way.',
   stillWriting: {
     vote: (ids: readonly NodeId[]) =>
       `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its vote' : 'are writing their votes'} to disk.`,
     entries: (ids: readonly NodeId[]) =>
       `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its copy' : 'are writing their copies'} to disk.`,
+    other: (ids: readonly NodeId[]) => `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} writing to disk.`,
   },
-  meanwhile: (sentence: string) => `Meanwhile: ${sentence}`,
   onDisk: {
     reply: 'Only persisted state survives a crash, so its reply had to wait for the fsync.',
     ownVote: 'Only persisted state survives a crash, so its own vote counts only now.',

@@ -310,7 +310,7 @@ export const SCREEN_EN = {
     notFound: 'no such key',
     was: (value: string) => `old value ${value}`,
     failed: {
-      dropped: 'rejected: dropped by the node',
+      dropped: 'refused by the node',
       'cas-mismatch': 'not set: the comparison failed',
       'not-member': 'rejected: the node is not a member',
       'too-large': 'rejected: too large',

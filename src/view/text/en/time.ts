@@ -17,7 +17,8 @@ const KINDS: Record<StepKind, string> = {
 };
 
 /** What a search by name was for; a name that is no kind of step is a step's number. */
-export const looked = (name: string): string => (Object.hasOwn(KINDS, name) ? KINDS[name as StepKind] : 'such step');
+export const looked = (name: string): string =>
+  Object.hasOwn(KINDS, name) ? KINDS[name as StepKind] : name === 'outcome' ? name : 'such step';
 
 export const TIME_EN = {
   kind: KINDS,

@@ -2,6 +2,7 @@
 
 export const TIMELINE_EN = {
   lanes: { term: 'Term', roles: 'Roles', faults: 'Faults', clients: 'Clients' },
+  outage: 'No write was acknowledged',
   bookmark: (name: string) => `Bookmark: ${name}`,
   breakpoint: 'Stopped at a breakpoint',
 };

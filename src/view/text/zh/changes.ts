@@ -51,6 +51,7 @@ export const CHANGES_ZH: Words<typeof CHANGES_EN> = {
   filter: (link, _, nameOf) => filtered(link, way(link), nameOf),
   'filter-all': (filter, _, nameOf) => filtered(filter, '所有节点之间的', nameOf),
   manual: ({ on }) => (on ? '消息和计时器等待你的操作' : '消息和计时器继续运行'),
+  'write-every': ({ micros }) => (micros > 0 ? '客户端开始持续写入' : '客户端停止持续写入'),
   'drop-all': () => '丢弃所有等待中的消息',
   'hold-all': ({ on }) => (on ? '从现在起拦截所有消息' : '放行所有被拦截的消息'),
   drop: (_, message, nameOf) => one(message, nameOf, '被丢弃'),

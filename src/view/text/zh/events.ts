@@ -45,7 +45,7 @@ const ELECTIONS = {
   standsBecause: (millis) => `选举超时：已有 ${millis} ms 未收到领导者的消息。`,
   standsAgainBecause: (millis, writing) =>
     writing.length === 0
-      ? `${millis} ms 内没有候选人当选，因此它发起新一轮选举。`
+      ? `它在 ${millis} ms 内未得知有人当选，因此它发起新一轮选举。`
       : `它在 ${millis} ms 内未能当选：${refer('node', writing, `节点 ${list(writing)}`)} 的选票仍在写盘。因此它发起新一轮选举。`,
   standsSo: () => '它向其他所有节点请求投票。它自己的一票落盘后才计入。',
   standsWaits: () => '它先把新任期和自己的一票写入磁盘，然后再请求投票。',
@@ -73,7 +73,7 @@ const ELECTIONS = {
   votes: (node, candidate, term) => `${ref.node(node)} 在任期 ${term} 投票给${ref.node(candidate)}。`,
   votesPre: (node, candidate, term) => `${ref.node(node)} 同意${ref.node(candidate)} 在任期 ${term} 的预投票。`,
   votesSo: () => '投票先持久化再发送响应，因此重启不会导致重复投票。',
-  refuses: (node, candidate) => `${ref.node(node)} 拒绝投票给${ref.node(candidate)}。`,
+  refuses: (node, candidate, pre) => `${ref.node(node)} 拒绝${pre ? '预' : ''}投票给${ref.node(candidate)}。`,
   ignoresVote: (node, candidate) => `${ref.node(node)} 忽略${ref.node(candidate)} 的投票请求。`,
   voteCounted: (node, from, pre) => `${ref.node(node)} 收到${ref.node(from)} 的${pre ? '预投票' : '选票'}。`,
   refusalCounted: (node, from, pre) => `${ref.node(node)} 得知${ref.node(from)} 拒绝了它的${pre ? '预投票' : '投票'}请求。`,
@@ -132,7 +132,7 @@ const REQUESTS = {
   proposal: (node, from) => `${ref.node(node)} 收到${ref.node(from)} 转发的提案。`,
   proposes: (subject, from, to, sent, followers, write) =>
     `${subject}追加${named(from, to, write)}${sent === 0 ? '' : `，并发送给${sent === followers ? '所有' : ` ${sent} 个`}跟随者`}。`,
-  passesOn: (node, leader) => `${ref.node(node)} 把它转发给领导者${ref.node(leader)}。`,
+  passesOn: (node, leader) => `${ref.node(node)} 把它转发给自己所知的领导者${ref.node(leader)}。`,
   dropped: (node) => `${ref.node(node)} 丢弃该请求。`,
   droppedBecause: {
     ProposalDroppedNoLeader: '它不知道谁是领导者。',
@@ -294,6 +294,7 @@ const ACTS = {
     'disk-is-lost': '操作无效：它的磁盘已丢失，只能作为新成员重新加入。',
     limit: '操作无效：已达上限。',
     'not-manual': '没有任何效果：此命令需要手动模式。',
+    'no-steady-client': '没有任何效果：etcd 服务器和 Region 没有持续写入的客户端。',
     'no-manual-mode': '没有任何效果：etcd 服务器和 Region 没有手动模式。',
     'not-in-figure-2': '没有任何效果：此集群运行的程序没有这种操作。',
     'not-inside': '操作无效：该键不在此 Region 的范围内。',

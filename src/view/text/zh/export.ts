@@ -22,6 +22,7 @@ const PROBLEMS: Exports['problem'] = {
   expected: (wanted) => `这里应为“${wanted}”。`,
   unexpected: (found) => `这里不能出现“${found}”。`,
   'bad-number': (range) => `这里应为整数：${range}。`,
+  'short-interval': (least) => `间隔太短；最短为 ${least}。`,
   'bad-time': (most) => `这里应为带单位的时间，如 200ms 或 1.5s；最长为 ${most}。`,
   'bad-node': (found) => `“${found}”不是节点。请写编号、leader、follower(2)、next(1)，或用“let”定义的名称。`,
   'unknown-name': (name) => `“${name}”未定义。请在此行之前写“let ${name} = leader”。`,
@@ -90,6 +91,7 @@ const TROUBLES: Exports['trouble'] = {
   answers: (count) =>
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
+  'no-steady-client': (command) => `“${command}”需要持续写入的客户端，而 etcd 服务器和 Region 没有这种客户端。`,
   'no-manual-mode': (command) => `“${command}”属于手动模式，而 etcd 服务器和 Region 没有手动模式。`,
   'not-in-paper': (command) =>
     command === 'snapshot'

@@ -10,7 +10,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   counted: {
     votes: (count) => `已得 ${count} 票`,
     'pre-votes': (count) => `${count} 张预投票`,
-    copies: (count, index) => `条目 ${index}：${count} 个副本`,
+    copies: (count, index) => `条目 ${index}：已知 ${count} 份`,
     confirmations: (count) => `${count} 个确认`,
     contacts: (count) => `${count} 个活跃`,
   },

@@ -9,7 +9,7 @@ import { counts, entries, entry, list, logEnd, nodes, tight } from './words.ts';
 
 type Reasons = Words<typeof REASONS_EN>;
 
-const some = (ids: readonly NodeId[]): string => (ids.length > 7 ? `共 ${ids.length} 个节点` : nodes(ids));
+export const some = (ids: readonly NodeId[]): string => (ids.length > 7 ? `共 ${ids.length} 个节点` : nodes(ids));
 const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halves.length === 1 ? halves[0] : undefined);
 const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
   const isSame = theirs.index === own.index && theirs.term === own.term;
@@ -22,11 +22,12 @@ const VOTES = {
   grantsPre: (candidate, theirs, own) => `该任期高于它自己的任期，且${upToDate(candidate, theirs, own)}。`,
   grantsPreSo: () => '预投票没有约束力：它的任期、投票记录和选举计时器都不变。',
   logBehind: (candidate, theirs, own) =>
-    `${ref.node(candidate)} 的日志${logEnd(theirs)}；它自己的${logEnd(own)}，因${own.term === theirs.term ? '日志更长' : '最后的任期更高'}而更新。`,
+    `${ref.node(candidate)} 的日志${logEnd(theirs)}；它自己的${logEnd(own)}，因${own.term === theirs.term || theirs.index === 0 ? '日志更长' : '最后的任期更高'}而更新。`,
   alreadyVoted: (term, other, self) => `它在任期 ${term} 已投票给${self ? '自己' : ref.node(other)}，而每个任期只能投一票。`,
   leaderKnown: (term) => `它已知道任期 ${term} 的领导者。`,
   questionOld: (own, theirs) => `该请求来自任期 ${theirs}，而它已处于任期 ${own}。`,
   inLease: (ticks) => `它在最小选举超时内收到过当前领导者的消息（还剩 ${ticks} 个 tick），因此忽略投票请求。`,
+  ownLease: () => '它就是领导者；启用 CheckQuorum 时，只要多数派检查未失败，它就忽略投票请求。',
   inLeaseSo: (term) => `它不作响应，任期仍为 ${term}。`,
   tallyOf: (candidate, granted, needed) => `所以${ref.node(candidate)} 仍只有 ${granted} 票，需要 ${needed} 票。`,
   adopts: (term) => `它采用更高的任期 ${term}。`,
@@ -36,11 +37,11 @@ const VOTES = {
     const half = soleHalf(halves);
     return `它投票给自己，需要${half === undefined ? '新旧两个配置的多数派' : `多数派，即 ${half.needed} 票`}。`;
   },
-  waits: (halves) => {
+  waits: (halves, pre) => {
     const half = soleHalf(halves);
     return half === undefined
       ? `投票给它的有：${counts(halves)}。`
-      : `它已得 ${half.have.length} 票（${some(half.have)}），多数派需要 ${half.needed} 票。`;
+      : `它${pre ? '在预投票中' : ''}已得 ${half.have.length} 票（${some(half.have)}），多数派需要 ${half.needed} 票。`;
   },
   wins: (halves) => {
     const half = soleHalf(halves);
@@ -85,7 +86,8 @@ const APPENDS = {
       ? '响应提示领导者从第一个条目开始发送。'
       : `响应中带有提示：日志可能在${term > 0 ? `任期 ${term} 的` : ''}${ref.entry(index)} 处一致。`,
   acceptedSo: () => '条目持久化之后，它才发送确认。',
-  knewSo: () => '它已有这些条目，直接确认。',
+  nothingNew: () => '它已有这条消息中的条目，因此日志不变。',
+  keepsLater: (from, to) => `它保留${entries(from, to)}：只有遇到冲突的条目，跟随者才会删除日志。`,
   refusedHint: (hint) => `响应提示的位置是${hint.index === 0 ? '日志开头' : hint.term > 0 ? entry(hint) : ref.entry(hint.index)}。`,
   refusedStale: (from) => `该响应已过期：领导者此后已转到${ref.node(from)} 日志中的其他位置。`,
   probes: (next) => `它逐步回退，直到日志一致：将 nextIndex（下一个要发送的条目）降为 ${next} 并重试。`,
@@ -227,6 +229,8 @@ const REQUESTS = {
   quorumLost: () => '它在一个选举超时内未收到多数派的响应（CheckQuorum）。',
   quorumLostSo: (term) => `它成为任期 ${term} 的跟随者，暂不知道谁是领导者。`,
   leaderTick: () => '定期的心跳使跟随者不会发起选举。',
+  unheededTick: (ids) => tight(`${some(ids)} 的任期更高，不再接受这个任期的心跳。`),
+  lostTick: (ids) => `心跳无法到达${some(ids)}。`,
   leaderCheck: () => '它在上一个选举超时内收到了多数派的响应，因此继续担任领导者（CheckQuorum）。',
   transferOver: (to) => `向${ref.node(to)} 的转移超过一个选举超时，已中止：领导者重新接受提案。`,
   serverRequest: () => '该节点上的 etcd 服务器或客户端发起了一个请求。',
@@ -235,11 +239,12 @@ const REQUESTS = {
   heartbeatsWait: () => '已到发送心跳的时间，但要等磁盘写入完成。',
   readNeedsLeader: (node) => `${ref.node(node)} 不知道谁是领导者，无法确认这次读取。`,
   waitsForDisk: (node) => `${ref.node(node)} 仍在写盘。`,
+  writesMore: () => '它的下一次写盘正在进行。',
   stillWriting: {
     vote: (ids) => tight(`同时，${some(ids)} 正在把投票写入磁盘。`),
     entries: (ids) => tight(`同时，${some(ids)} 正在把副本写入磁盘。`),
+    other: (ids) => tight(`同时，${some(ids)} 正在写入磁盘。`),
   },
-  meanwhile: (sentence) => `同时：${sentence}`,
   onDisk: {
     reply: '只有已持久化的状态在宕机后不会丢失，因此它的响应要等到 fsync 完成。',
     ownVote: '只有已持久化的状态在宕机后不会丢失，因此它自己的一票现在才计入。',

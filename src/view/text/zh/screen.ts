@@ -318,7 +318,7 @@ export const SCREEN_ZH: Screen = {
     notFound: '键不存在',
     was: (value) => `原值为 ${value}`,
     failed: {
-      dropped: '被拒绝：请求被节点丢弃',
+      dropped: '被节点拒绝',
       'cas-mismatch': '未写入：比较失败',
       'not-member': '被拒绝：该节点不是成员',
       'too-large': '被拒绝：请求过大',

@@ -4,6 +4,7 @@ import type { TIMELINE_EN } from '../en/timeline.ts';
 
 export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
   lanes: { term: '任期', roles: '角色', faults: '故障', clients: '客户端' },
+  outage: '没有写入得到确认',
   bookmark: (name) => `书签：${name}`,
   breakpoint: '已在断点处暂停',
 };

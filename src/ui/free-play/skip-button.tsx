@@ -1,0 +1,26 @@
+import type { ReactNode } from 'react';
+import { Button } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useLesson } from '../state/open-lesson.ts';
+import { canSkipToOutcome, skipToOutcome } from '../time/skip.ts';
+
+/** A hidden button keeps its place. */
+export function SkipButton({ isHidden = false }: { readonly isHidden?: boolean }): ReactNode {
+  const session = useSession();
+  const { views } = useFirstPageText();
+  // An open question disables the button.
+  useLesson();
+  const canSkip = useSessionState(() => canSkipToOutcome(session));
+  return (
+    <Button
+      kind="icon"
+      style={isHidden ? { visibility: 'hidden' } : undefined}
+      label={views.skipToOutcome}
+      disabled={!canSkip}
+      onClick={() => void skipToOutcome(session)}
+    >
+      <Icon name="flag" size={20} />
+    </Button>
+  );
+}

@@ -1,0 +1,65 @@
+/** The outcomes in which no node has won the latest election. */
+import { type NodeId, RULES } from '#raft';
+import { type ClusterSetup, decides, type Frame, halvesOf, hasMajority, lastIdOf, lastIndexOf, type NodeView, nodeOf } from '#sim';
+import { Channels, isRunning } from '../../network/channels.ts';
+import { configurationOf, isVoter } from '../../network/reach.ts';
+import type { Outcome } from './outcome.ts';
+import { majorityRepair } from './repair.ts';
+
+export function leaderlessOutcome(frame: Frame, setup: ClusterSetup): Outcome {
+  const conf = configurationOf(frame);
+  const runs = (id: NodeId): boolean => isRunning(nodeOf(frame.nodes, id));
+  const mayWin = (node: NodeView): boolean => isVoter(node.conf, node.id) && isMajority(node, reachedVoters(frame, setup, node));
+  if (frame.nodes.some(mayWin)) return { type: 'no-leader', nodes: [] };
+  const running = halvesOf(conf, runs);
+  const nodes = frame.nodes.map(({ id }) => id).filter((id) => isVoter(conf, id) && !runs(id));
+  return { type: decides(running) ? 'majority-cut' : 'majority-down', running, nodes, remedy: majorityRepair(frame, setup, conf) };
+}
+
+/** Explains the election of the highest term, if it has failed although a candidate reaches a majority. */
+export function failedElection(frame: Frame, setup: ClusterSetup): Outcome | undefined {
+  const running = frame.nodes.filter(isRunning);
+  const term = Math.max(...running.map((node) => node.term));
+  const current = frame.nodes.filter((node) => node.term === term);
+  if (current.some(({ lead, state }) => lead !== 0 || state === 'StateLeader')) return undefined;
+  const candidates = current.filter(({ id, vote }) => vote === id);
+  const connected = candidates.filter((node) => isMajority(node, reachedVoters(frame, setup, node)));
+  const votersOf = ({ id }: NodeView): readonly NodeView[] => current.filter(({ vote }) => vote === id);
+  const [first] = connected;
+  if (first === undefined || candidates.some((node) => isMajority(node, votersOf(node)))) return undefined;
+  if (candidates.length === 1) return outdatedCandidate(frame, setup, first);
+  // A node in a later term no longer shows whom it voted for.
+  const undecided = frame.nodes.filter((node) => node.term > term || ((node.term < term || node.vote === 0) && isRunning(node)));
+  const mayStillWin = (node: NodeView): boolean =>
+    isMajority(node, [...votersOf(node), ...undecided.filter((voter) => voter.term > term || acceptsLog(voter, node))]);
+  const [half, outgoing] = halvesOf(first.conf, () => true);
+  if (candidates.some(mayStillWin) || half === undefined || outgoing !== undefined) return undefined;
+  const votes = candidates.map((node) => votersOf(node).length);
+  return { type: 'split-vote', term, votes, needed: half.needed, nodes: candidates.map(({ id }) => id) };
+}
+
+function outdatedCandidate(frame: Frame, setup: ClusterSetup, candidate: NodeView): Outcome | undefined {
+  const reached = reachedVoters(frame, setup, candidate);
+  const willing = frame.nodes.filter((voter) =>
+    reached.includes(voter) ? acceptsLog(voter, candidate) : voter.term >= candidate.term && voter.vote === candidate.id,
+  );
+  if (isMajority(candidate, willing)) return undefined;
+  const ahead = reached.filter((voter) => !willing.includes(voter));
+  const entries = [candidate, ...ahead].filter(({ log }) => log.length > 0).map(({ id, log }) => ({ node: id, index: lastIndexOf(log) }));
+  return { type: 'log-cannot-win', candidate, ahead: ahead.map(({ id }) => id), nodes: [candidate.id], entries };
+}
+
+function acceptsLog(voter: NodeView, candidate: NodeView): boolean {
+  const theirs = lastIdOf(candidate.log);
+  const own = lastIdOf(voter.log);
+  return RULES.isUpToDate(theirs.term, theirs.index, own.term, own.index);
+}
+
+function reachedVoters(frame: Frame, setup: ClusterSetup, node: NodeView): readonly NodeView[] {
+  const channels = new Channels(frame, setup);
+  return frame.nodes.filter((voter) => isVoter(node.conf, voter.id) && channels.mayExchange(node, voter, 'MsgVote', 'MsgVoteResp'));
+}
+
+export function isMajority({ conf }: NodeView, nodes: readonly NodeView[]): boolean {
+  return hasMajority(conf, (id) => nodes.some((node) => node.id === id));
+}

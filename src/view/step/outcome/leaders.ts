@@ -1,0 +1,142 @@
+/** The outcomes of a cluster that has a running leader, from the most serious to the healthy one. */
+import { type Index, type NodeId, RULES } from '#raft';
+import {
+  type ClusterSetup,
+  decides,
+  entryAt,
+  type Frame,
+  type Half,
+  halvesOf,
+  lastIdOf,
+  lastIndexOf,
+  type NodeView,
+  quorumIndex,
+} from '#sim';
+import { Channels, isRunning } from '../../network/channels.ts';
+import { leaderForecast } from '../../network/forecast.ts';
+import { isVoter } from '../../network/reach.ts';
+import { isMajority } from './elections.ts';
+import { followsRaft, hasFlowingWrites, type Outcome, type Remedy } from './outcome.ts';
+import { majorityRepair, repairOf } from './repair.ts';
+
+interface Cluster {
+  readonly frame: Frame;
+  readonly setup: ClusterSetup;
+  readonly leader: NodeView;
+  readonly members: readonly NodeView[];
+  /** The members that can exchange entries and acknowledgements with the leader, including itself. */
+  readonly connected: readonly NodeView[];
+  readonly reached: readonly Half[];
+  /** The steady client's writes are being committed, so its latest entries are always under way. */
+  readonly isFlowing: boolean;
+}
+
+const idsOf = (nodes: readonly NodeView[]): readonly NodeId[] => nodes.map(({ id }) => id);
+
+export function clusterOf(frame: Frame, setup: ClusterSetup, leader: NodeView): Cluster {
+  const channels = new Channels(frame, setup);
+  const members = frame.nodes.filter(({ id }) => isVoter(leader.conf, id) || leader.conf.learners.includes(id));
+  const connected = members.filter((node) => channels.mayExchange(leader, node, 'MsgApp', 'MsgAppResp'));
+  const reached = halvesOf(leader.conf, (id) => idsOf(connected).includes(id));
+  return { frame, setup, leader, members, connected, reached, isFlowing: hasFlowingWrites(frame) && decides(reached) };
+}
+
+/** `leaders`: those that run, by descending term. */
+export function leaderOutcome(frame: Frame, setup: ClusterSetup, leaders: readonly NodeView[]): Outcome {
+  const cluster = clusterOf(frame, setup, leaders[0] as NodeView);
+  const { leader, reached } = cluster;
+  const nodes = [leader.id];
+  const problem = staleLeader(clusterOf(frame, setup, leaders.at(-1) as NodeView)) ?? uncommittedEntry(cluster);
+  if (problem !== undefined) return problem;
+  if (!decides(reached)) return { type: 'leader-alone', leader, reached, nodes, remedy: majorityRepair(frame, setup, leader.conf) };
+  if (leader.conf.votersOutgoing.length > 0 && !leader.conf.autoLeave) return { type: 'joint', leader, nodes };
+  const stays = followsRaft(setup) && frame.manual === undefined && leaderForecast(frame, setup, leader) === 'can-commit';
+  return extraEntry(cluster) ?? laggingFollowers(cluster) ?? { type: 'healthy', leader, reached, stays, nodes };
+}
+
+function staleLeader({ frame, setup, leader, members, reached }: Cluster): Outcome | undefined {
+  const later = frame.nodes.filter(({ term }) => term > leader.term);
+  const successor = later.find((node) => isRunning(node) && node.state === 'StateLeader');
+  const loyal = members.filter((node) => !later.includes(node));
+  const wasReplaced = successor !== undefined || later.some(({ log }) => lastIdOf(log).term > leader.term);
+  if (!wasReplaced && (isMajority(leader, loyal) || !decides(reached))) return undefined;
+  const channels = new Channels(frame, setup);
+  const isHeard = later.some((node) => channels.carries(leader, node, 'MsgHeartbeat'));
+  const hears = later.some((node) => channels.carries(node, leader, 'MsgHeartbeat'));
+  const isIgnored = isHeard && followsRaft(setup) && setup.algorithm === undefined && !setup.checkQuorum && !setup.preVote;
+  const cause = !hears ? 'cut' : isIgnored ? 'ignored' : 'unheard';
+  const isKeptApart = successor !== undefined && isVoter(successor.conf, leader.id) && !channels.carries(successor, leader, 'MsgHeartbeat');
+  const remedy = isKeptApart ? repairOf(frame, setup, []) : undefined;
+  return { type: 'stale-leader', leader, later: idsOf(later), cause, nodes: [leader.id], remedy };
+}
+
+function uncommittedEntry(cluster: Cluster): Outcome | undefined {
+  const { frame, setup, leader, reached } = cluster;
+  const last = lastIndexOf(leader.log);
+  if (leader.commit >= last || cluster.isFlowing) return undefined;
+  const open = Array.from({ length: last - leader.commit }, (_, offset) => leader.commit + 1 + offset);
+  const copiesOf = (index: Index): readonly Half[] => halvesOf(leader.conf, (id) => idsOf(holdersOf(frame, leader, index)).includes(id));
+  const isOlder = (index: Index): boolean => !RULES.mayCommit(entryAt(leader.log, index)?.term ?? 0, leader.term);
+  const change = open.find((each) => entryAt(leader.log, each)?.type !== 'EntryNormal');
+  const older = open.findLast((each) => isOlder(each) && (each <= quorumIndex(leader) || decides(copiesOf(each))));
+  const index = change ?? older ?? last;
+  const type = change !== undefined ? 'change-stuck' : older !== undefined ? 'older-term' : 'uncommitted';
+  const remedy = decides(reached)
+    ? leaderAction(cluster, isOlder(last) ? 'write' : 'heartbeat')
+    : majorityRepair(frame, setup, leader.conf);
+  const entries = holdersOf(frame, leader, index).map(({ id }) => ({ node: id, index }));
+  const unreached = decides(reached) ? [] : idsOf(cluster.members.filter((node) => !cluster.connected.includes(node)));
+  return { type, leader, index, copies: copiesOf(index), nodes: [leader.id], entries, remedy, unreached };
+}
+
+function extraEntry(cluster: Cluster): Outcome | undefined {
+  const { frame, leader, members, connected } = cluster;
+  for (const holder of members.filter(({ term }) => term <= leader.term)) {
+    const isExtra = (index: Index): boolean =>
+      index > Math.max(leader.log.snapshot.index, holder.log.snapshot.index) &&
+      entryAt(holder.log, index)?.term !== entryAt(leader.log, index)?.term;
+    let index = lastIndexOf(holder.log);
+    if (!isExtra(index)) continue;
+    while (isExtra(index - 1)) index -= 1;
+    const holders = holdersOf(frame, holder, index);
+    const isNext = index > lastIndexOf(leader.log) && holders.every((node) => connected.includes(node));
+    const entries = holders.map(({ id }) => ({ node: id, index }));
+    const remedy = isNext ? leaderAction(cluster, 'write') : undefined;
+    const unreached = idsOf(holders.filter((node) => !connected.includes(node)));
+    return { type: 'extra-entry', leader, holder, index, nodes: idsOf(holders), entries, remedy, unreached };
+  }
+  return undefined;
+}
+
+/** Lists all followers that are behind, and explains those that are so in the same way as the first. */
+function laggingFollowers(cluster: Cluster): Outcome | undefined {
+  const { frame, setup, leader, members, connected } = cluster;
+  const lacks = ({ log }: NodeView): boolean =>
+    log.snapshot.index < leader.commit &&
+    entryAt(log, leader.commit)?.term !== (entryAt(leader.log, leader.commit) ?? leader.log.snapshot).term;
+  const causeOf = (node: NodeView): 'down' | 'paused' | 'cut' | 'unsent' =>
+    node.health !== 'up' ? 'down' : node.paused ? 'paused' : connected.includes(node) ? 'unsent' : 'cut';
+  const lagging = members
+    .filter((node) => !cluster.isFlowing || !connected.includes(node) || node.term !== leader.term)
+    .filter((node) => lacks(node) || (node.health === 'up' && node.commit < leader.commit));
+  const first = lagging.find(lacks) ?? lagging[0];
+  if (first === undefined) return undefined;
+  const cause = causeOf(first);
+  const nodes = lagging.filter((node) => causeOf(node) === cause && lacks(node) === lacks(first));
+  const repair = lacks(first) ? repairOf(frame, setup, nodes) : undefined;
+  const remedy = cause === 'unsent' ? leaderAction(cluster, 'heartbeat') : repair;
+  const entries = entryAt(leader.log, leader.commit) === undefined ? [] : [{ node: leader.id, index: leader.commit }];
+  return { type: 'behind', leader, all: idsOf(lagging), cause, lacksEntries: lacks(first), nodes: idsOf(nodes), entries, remedy };
+}
+
+/** A reply of a later term would depose the leader instead. In a timed run, heartbeats need no command. */
+function leaderAction({ frame, setup, leader }: Cluster, action: 'write' | 'heartbeat'): Remedy | undefined {
+  if (frame.manual === undefined) return action === 'write' && leaderForecast(frame, setup, leader) === 'can-commit' ? action : undefined;
+  const isReliable = setup.loss === 0 && frame.links.every(({ cut }) => cut);
+  const mayStepDown = setup.checkQuorum || leader.leadTransferee !== 0 || frame.nodes.some(({ term }) => term > leader.term);
+  return isReliable && !mayStepDown ? action : undefined;
+}
+
+function holdersOf({ nodes }: Frame, owner: NodeView, index: Index): readonly NodeView[] {
+  return nodes.filter(({ log }) => entryAt(log, index)?.term === entryAt(owner.log, index)?.term);
+}

@@ -1,0 +1,62 @@
+/** The outcome of a run that has settled: what holds, the evidence, and what would change it. */
+import type { Index, NodeId, Term } from '#raft';
+import type { ClusterSetup, Frame, Half, NodeView } from '#sim';
+
+/** The commands that let a majority, or a node that is behind, take part again. */
+export interface Repair {
+  readonly restart: readonly NodeId[];
+  readonly resume: readonly NodeId[];
+  readonly heals: boolean;
+}
+
+/** `heartbeat` and `write`: at the outcome's leader. */
+export type Remedy = Repair | 'heartbeat' | 'write';
+
+export type ElectionFinding =
+  | { readonly type: 'split-vote'; readonly term: Term; readonly votes: readonly number[]; readonly needed: number }
+  | { readonly type: 'log-cannot-win'; readonly candidate: NodeView; readonly ahead: readonly NodeId[] }
+  | { readonly type: 'majority-down' | 'majority-cut'; readonly running: readonly Half[] }
+  | { readonly type: 'no-leader' };
+
+export type LeaderFinding = { readonly leader: NodeView } & (
+  | { readonly type: 'stale-leader'; readonly later: readonly NodeId[]; readonly cause: 'cut' | 'ignored' | 'unheard' }
+  | { readonly type: 'uncommitted' | 'older-term' | 'change-stuck'; readonly index: Index; readonly copies: readonly Half[] }
+  | { readonly type: 'leader-alone'; readonly reached: readonly Half[] }
+  | { readonly type: 'extra-entry'; readonly index: Index; readonly holder: NodeView }
+  | {
+      readonly type: 'behind';
+      readonly all: readonly NodeId[];
+      readonly cause: 'down' | 'paused' | 'cut' | 'unsent';
+      readonly lacksEntries: boolean;
+    }
+  | { readonly type: 'joint' }
+  | { readonly type: 'healthy'; readonly reached: readonly Half[]; readonly stays: boolean }
+);
+
+export type Outcome = (ElectionFinding | LeaderFinding) & Evidence;
+
+export interface Evidence {
+  /** The nodes that the outcome is about, and the entries that show it. */
+  readonly nodes: readonly NodeId[];
+  readonly entries?: readonly { readonly node: NodeId; readonly index: Index }[];
+  /** The members that are down or cut off from the leader, if that is the cause. */
+  readonly unreached?: readonly NodeId[];
+  /** Present only if it is certain to help. */
+  readonly remedy?: Remedy | undefined;
+  /** An election has failed in a timed run, which goes on by itself. */
+  readonly isInterim?: true;
+}
+
+/** etcd servers and regions have timers and clients of their own, and real logs lack most of the state. */
+export function hasOutcomes({ etcd, regions, logs }: ClusterSetup): boolean {
+  return !etcd && regions.length === 0 && logs === undefined;
+}
+
+/** Under a changed rule or a user's program, an outcome states facts and no forecast. */
+export function followsRaft({ brokenRules, algorithm, code }: ClusterSetup): boolean {
+  return brokenRules.length === 0 && algorithm !== 'own' && code === undefined;
+}
+
+export function hasFlowingWrites({ steady, manual }: Frame): boolean {
+  return manual === undefined && steady !== undefined && steady.every > 0 && steady.acknowledged > 0 && steady.stalledSince === undefined;
+}

@@ -1,0 +1,35 @@
+/** Finds the faults whose repair changes an outcome. */
+import type { ConfState, NodeId } from '#raft';
+import { type ClusterSetup, type Frame, hasChangeAfter, hasMajority, type NodeView, nodeOf } from '#sim';
+import { Channels, isHealthy, isRunning } from '../../network/channels.ts';
+import { isVoter } from '../../network/reach.ts';
+import type { Repair } from './outcome.ts';
+
+/** Returns undefined if nothing needs repair, or if a disk or the cluster's timing could keep the repair from working. */
+export function repairOf(frame: Frame, setup: ClusterSetup, needed: readonly NodeView[]): Repair | undefined {
+  const healed = new Channels({ ...frame, links: [] }, setup);
+  const nodes = [...frame.nodes.filter(isRunning), ...needed];
+  const works = (node: NodeView): boolean =>
+    canRun(node) && nodes.every((other) => healed.isTimely(node, other) && healed.isDependable(node, other, []));
+  if (setup.electionSpread === 0 || !nodes.every(works)) return undefined;
+  const restart = needed.filter(({ health }) => health !== 'up').map(({ id }) => id);
+  const resume = needed.filter(({ paused }) => paused).map(({ id }) => id);
+  const heals = frame.links.length > 0;
+  return heals || restart.length + resume.length > 0 ? { restart, resume, heals } : undefined;
+}
+
+/** Brings back just enough voters for a majority; during a membership change, all nodes. */
+export function majorityRepair(frame: Frame, setup: ClusterSetup, conf: ConfState): Repair | undefined {
+  const { nodes } = frame;
+  const isChanging = nodes.some(({ log, commit }) => hasChangeAfter(log, commit));
+  const needed: NodeView[] = [];
+  const counts = (id: NodeId): boolean => isRunning(nodeOf(nodes, id)) || needed.some((node) => node.id === id);
+  for (const node of nodes.filter((each) => !counts(each.id) && canRun(each))) {
+    if (isChanging || (isVoter(conf, node.id) && !hasMajority(conf, counts))) needed.push(node);
+  }
+  return hasMajority(conf, counts) ? repairOf(frame, setup, needed) : undefined;
+}
+
+function canRun(node: NodeView): boolean {
+  return node.health !== 'stopped' && !node.faults.lost && !node.faults.damaged && isHealthy({ ...node, health: 'up', paused: false });
+}

@@ -1,0 +1,134 @@
+/** Decides at which steps a run has settled. It reads only the frames up to the step. */
+import {
+  type ClusterSetup,
+  decides,
+  deliverableFlights,
+  type Frame,
+  type FrameNumber,
+  hasUnsavedState,
+  lastIndexOf,
+  type NodeView,
+  nodeOf,
+  paceOf,
+  tickOf,
+} from '#sim';
+import { messageKind } from '../../frame/looks.ts';
+import { isRunning } from '../../network/channels.ts';
+import { componentsOf } from '../../network/components.ts';
+import { mayElect } from '../../network/forecast.ts';
+import { keepsLeadership } from '../../network/stable-leader.ts';
+import type { NarratedRun } from '../run.ts';
+import { failedElection, leaderlessOutcome } from './elections.ts';
+import { clusterOf, leaderOutcome } from './leaders.ts';
+import { followsRaft, hasOutcomes, type Outcome } from './outcome.ts';
+
+/** Where the state does not prove that a run has settled, it must have stood still for this many of its longest election timeouts. */
+const QUIET_TIMEOUTS = 3;
+/** Under steady writes, a follower's commit index trails the leader's log by up to this many entries. */
+const WRITES_UNDER_WAY = 2;
+
+/** Returns undefined unless the step states an outcome. None does up to an author's last scene, or after a violation. */
+export function outcomeAt(run: NarratedRun, number: FrameNumber): Outcome | undefined {
+  const setup = run.setup();
+  const frame = run.frame(number);
+  const isAuthored = run.hidesOutcomes === true || run.scenes?.some((scene) => scene.frame >= number) === true;
+  if (isAuthored || !hasOutcomes(setup) || frame.violations.length > 0) return undefined;
+  const outcome = frame.manual === undefined ? timedOutcome(run, frame) : manualOutcome(frame, setup);
+  return outcome && (followsRaft(setup) ? outcome : { ...outcome, remedy: undefined });
+}
+
+function manualOutcome(frame: Frame, setup: ClusterSetup): Outcome | undefined {
+  const { event, manual } = frame;
+  // The switch explains the mode, and a command without effect explains why it has none.
+  if (event.type === 'command' && (event.command.type === 'manual' || event.note !== undefined)) return undefined;
+  if (manual !== 'waits' || deliverableFlights(frame).length > 0) return undefined;
+  return (followsRaft(setup) ? failedElection(frame, setup) : undefined) ?? stateOutcome(frame, setup);
+}
+
+function timedOutcome(run: NarratedRun, frame: Frame): Outcome | undefined {
+  const setup = run.setup();
+  const { nodes, number, event } = frame;
+  const key = run.keyEvents().at(number);
+  if (key === undefined && !run.keyEvents().isIdleRound(number)) return undefined;
+  if (!nodes.some(isRunning)) return event.type === 'command' ? stateOutcome(frame, setup) : undefined;
+  if (followsRaft(setup) && endsVoting(frame)) {
+    const failed = failedElection(frame, setup);
+    return failed && { ...failed, isInterim: true };
+  }
+  if (hasSlowWork(frame, setup)) return undefined;
+  if (leadersOf(frame).length > 0) {
+    const isSettled = key === undefined && ((followsRaft(setup) && isStable(frame, setup)) || hasStoodStill(run, frame));
+    return isSettled ? stateOutcome(frame, setup) : undefined;
+  }
+  if (key !== undefined && (hasUnsavedState(nodeOf(nodes, key.node)) || !repeatsElection(run, key.decision))) return undefined;
+  if (!followsRaft(setup)) return hasStoodStill(run, frame) ? stateOutcome(frame, setup) : undefined;
+  const outcome = stateOutcome(frame, setup);
+  return outcome.type !== 'no-leader' && (!mayElect(frame, setup) || hasStoodStill(run, frame)) ? outcome : undefined;
+}
+
+function stateOutcome(frame: Frame, setup: ClusterSetup): Outcome {
+  const leaders = leadersOf(frame);
+  return leaders.length === 0 ? leaderlessOutcome(frame, setup) : leaderOutcome(frame, setup, leaders);
+}
+
+function leadersOf({ nodes }: Frame): readonly NodeView[] {
+  return nodes.filter((node) => isRunning(node) && node.state === 'StateLeader').sort((a, b) => b.term - a.term);
+}
+
+/** True when a vote is counted, and no request or granted vote is still on its way. */
+function endsVoting({ event, flights, nodes }: Frame): boolean {
+  if (event.type !== 'deliver' || event.flight.message.type !== 'MsgVoteResp' || nodes.some(hasUnsavedState)) return false;
+  return flights.every(({ status, message: { type, to, reject } }) => {
+    const receiver = nodeOf(nodes, to);
+    const isCounted = !reject || receiver?.state === 'StateCandidate';
+    return status !== 'flying' || messageKind(type) !== messageKind('MsgVote') || !isRunning(receiver) || !isCounted;
+  });
+}
+
+function repeatsElection(run: NarratedRun, decision: FrameNumber): boolean {
+  const { event } = run.frame(decision);
+  const before = event.type === 'timer' ? nodeOf(run.frame(decision - 1).nodes, event.node) : undefined;
+  return before !== undefined && (before.state === 'StateCandidate' || before.state === 'StatePreCandidate' || before.lead === 0);
+}
+
+/** True if a delayed message or a slow disk write is yet to have its effect. */
+function hasSlowWork({ flights, nodes, time }: Frame, setup: ClusterSetup): boolean {
+  const { election } = paceOf(setup);
+  return (
+    flights.some(({ status, due, sentAt }) => status === 'flying' && due - sentAt > election) ||
+    nodes.some((node) => isRunning(node) && node.flushDue > 0 && Math.max(node.flushDue - time, node.faults.flushLatency) > election)
+  );
+}
+
+/** True if each connected part of the cluster keeps its leader and has that leader's log, or cannot elect one. */
+function isStable(frame: Frame, setup: ClusterSetup): boolean {
+  return componentsOf(frame, setup).every(({ nodes, mayWin }) => {
+    const views = frame.nodes.filter(({ id }) => nodes.includes(id));
+    const [leader, rival] = views.filter(({ state }) => state === 'StateLeader');
+    if (leader === undefined) return mayWin.size === 0;
+    const isCurrent = ({ id, commit }: NodeView): boolean =>
+      commit === leader.commit && (leader.progress.find((peer) => peer.id === id)?.match ?? 0) === lastIndexOf(leader.log);
+    const { connected, isFlowing, reached } = clusterOf(frame, setup, leader);
+    // A steady client that waits for a response will go on to write at this leader.
+    if (frame.steady?.every && !isFlowing && decides(reached)) return false;
+    const keepsUp = ({ commit }: NodeView): boolean => commit >= lastIndexOf(leader.log) - WRITES_UNDER_WAY;
+    const hasConverged = connected.every(isFlowing ? keepsUp : isCurrent);
+    return rival === undefined && leader.reads === undefined && hasConverged && keepsLeadership(frame, setup, leader, views);
+  });
+}
+
+/** True if there has been no command for a while, and no change of a leader, a log or a commit index. */
+function hasStoodStill(run: NarratedRun, frame: Frame): boolean {
+  const setup = run.setup();
+  const tick = Math.max(...frame.nodes.map(({ faults }) => tickOf(setup, faults)));
+  const start = frame.time - QUIET_TIMEOUTS * tick * (setup.electionTick + (setup.electionSpread ?? setup.electionTick));
+  const summary = ({ nodes }: Frame): string =>
+    nodes.map(({ health, state, commit, log }) => [health, state === 'StateLeader', commit, lastIndexOf(log)]).join();
+  const events = run.keyEvents();
+  for (let stop = frame; stop.time >= start; stop = run.frame(events.stopBefore(stop.number))) {
+    if (stop.number === 0) return false;
+    const key = events.at(stop.number);
+    if (key !== undefined && (stop.event.type === 'command' || summary(run.frame(key.decision - 1)) !== summary(stop))) return false;
+  }
+  return true;
+}

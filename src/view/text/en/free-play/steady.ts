@@ -1,0 +1,16 @@
+/** English: the steady client and random faults. */
+import type { NodeId } from '#raft';
+import { ref } from '../names.ts';
+
+export const STEADY_EN = {
+  writes: 'Steady writes',
+  writesMean: 'A client keeps writing at the leader.',
+  faults: 'Random faults',
+  faultsMean: 'Crashes and partitions during playback.',
+  faultsOn: 'Random faults are on',
+  switched: (millis: number): string => (millis > 0 ? `A client starts to write every ${millis} ms.` : 'The steady client stops.'),
+  switchedSo: 'It sends one write at a time to the leader of the highest term, and waits while there is none.',
+  count: (acknowledged: number, lost: number): string => `Acknowledged writes: ${acknowledged}. Lost: ${lost}.`,
+  stalled: 'The client is waiting',
+  flowing: (leader: NodeId): string => `${ref.Node(leader)} leads, and commits the steady writes.`,
+};
