@@ -22,11 +22,11 @@ export interface InvalidExperiment {
   readonly problems: readonly FileProblem[];
 }
 
-/** Returns the steps of a text that Flotilla wrote, without their keys, quoted texts and times, except for a time over which it counts. */
+/** Returns the steps of a text that Flotilla wrote, without their steady client, keys, quoted texts and times, except for a time over which it counts. */
 function stepsIn(source: string): string | undefined {
   return /^steps:\n(.*?)(?:^zh:|(?!.))/ms
     .exec(source)?.[1]
-    ?.replace(/[\d.]+m?s\b(?!: measure elections)|(?<=put )\S+|"[^"]*"/g, '')
+    ?.replace(/ *write-every \S+\n|[\d.]+m?s\b(?!: measure elections|: fail .*\n *measure elections)|(?<=put )\S+|"[^"]*"/g, '')
     .trim();
 }
 
@@ -34,6 +34,8 @@ const KNOWN_STEPS = [
   ...BUILT_IN.map(({ source }) => source),
   ...QUESTIONS.map((each) => questionSource(each, NEW_CLUSTER, EXPERIMENTS_EN)),
   ...BUILT_IN.map(({ source }) => source.replace(/only [^:]*: (link)/, '$1')),
+  // Links of 1.1.0 and earlier count needless elections in this way.
+  'steps:\n  when established leader: let before = establishedTerm\n  after 10s: measure elections = term - before',
 ].map(stepsIn);
 
 /** `experiment` is the id of a built-in experiment, or a text. Throws a RangeError if `runs` is invalid. */

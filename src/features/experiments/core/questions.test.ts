@@ -56,14 +56,20 @@ describe.each([
   });
 
   test('needless elections are the later terms with a candidate, while all nodes run', () => {
-    for (const { frames, value, start } of replays('needless', 2)) {
-      const first = Math.max(...start.nodes.filter(leads).map(({ term }) => term));
+    for (const { frames, value } of replays('needless', 2)) {
       const terms = frames.flatMap(({ facts }) =>
-        facts.flatMap(({ type, term }) => (type === 'BecameCandidate' && term > first ? [term] : [])),
+        facts.flatMap(({ type, term }) => (type === 'BecameCandidate' && term > 1 ? [term] : [])),
       );
       expect([value, frames.at(-1).nodes.every(({ health }) => health === 'up')]).toEqual([new Set(terms).size, true]);
     }
   });
+});
+
+test.each([
+  ['latency', 120],
+  ['flushLatency', 200],
+])('a %s of %i ms causes needless elections', (option, value) => {
+  expect(ask('needless', option, [value], 2).result.measures[0].variants[0].median.value).toBeGreaterThan(5);
 });
 
 test('a lost write counts as failed, with its reason', () => {

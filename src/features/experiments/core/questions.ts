@@ -1,6 +1,6 @@
 /** Writes and edits the text of an experiment, for users who choose from menus. */
 import { readExperiment, tidyLine, writeOptions } from '#scenario';
-import type { ClusterSetup } from '#sim';
+import { type ClusterSetup, hasSteadyClient } from '#sim';
 import type { ExperimentWords } from '../text/en.ts';
 import { BUILT_IN } from './built-in.ts';
 import type { Unit } from './value-list.ts';
@@ -11,7 +11,7 @@ export type Question = (typeof QUESTIONS)[number];
 /** A run that counts needless elections is many times longer than the others. */
 const RUNS = { election: 400, crash: 400, write: 400, needless: 100 };
 
-function stepsOf(question: Question, { regions }: ClusterSetup, words: ExperimentWords): readonly string[] {
+function stepsOf(question: Question, cluster: ClusterSetup, words: ExperimentWords): readonly string[] {
   // The crash or the write comes at any time between two heartbeats.
   const wait = 'after 0ms to $heartbeat: wait';
   switch (question) {
@@ -34,13 +34,19 @@ function stepsOf(question: Question, { regions }: ClusterSetup, words: Experimen
         'when established leader: let index = nodes[leader].last + 1',
         'let written = establishedTerm',
         // Conditions refer to the first region, which has the lowest keys.
-        `put ${regions.length > 0 ? '0' : 'x'} = 1 at leader`,
+        `put ${cluster.regions.length > 0 ? '0' : 'x'} = 1 at leader`,
         'let start = time',
         `when commit >= index: fail "${words.lostWrite}" if committedTerm(index) > written`,
         'measure latency = time - start',
       ];
     case 'needless':
-      return ['when established leader: let before = establishedTerm', 'after 10s: measure elections = term - before'];
+      return [
+        // etcd servers and given logs start in a later term.
+        'after 0.001ms: let first = term + 1',
+        ...(hasSteadyClient(cluster) ? ['write-every 200ms'] : []),
+        `after 10s: fail "${words.noElection}" if term < first`,
+        'measure elections = term - first',
+      ];
   }
 }
 

@@ -21,8 +21,10 @@ export const EXPERIMENTS_EN = {
     election: 'The time from the start until a node wins an election.',
     crash: 'The time from the crash until a new leader has committed an entry or, with the paper’s algorithm, a majority follows it.',
     write: 'The time until the write’s own entry is committed. A write that is lost counts as failed.',
-    needless: 'The new terms in 10 s in which no node fails. They come when the timeout is too short for the network or the disks.',
+    needless:
+      'The terms beyond the first in 10 s without a failure, under steady writes (etcd servers and regions stay idle). They come when the timeout is too short for the network or the disks.',
   },
+  noElection: 'No node has started an election.',
   lostWrite: 'The write is lost: a later leader commits another entry in its place.',
   builtInTitle: 'Built-in experiments',
   failedNodes: (count: number) => `${count} failed ${count === 1 ? 'node' : 'nodes'}`,
