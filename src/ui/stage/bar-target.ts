@@ -3,7 +3,9 @@ import { isClusterView } from '#scenario';
 import type { Session } from '#session';
 import { currentView } from '../current-view.ts';
 import type { StageObject } from '../network/stage-menu.tsx';
+import { hasMoreDetail } from '../state/layout.ts';
 import { isPresenting } from '../state/presenting.ts';
+import { sidePanel } from '../tabs.ts';
 
 /** Returns the selection with its element on the ring, if it gets a bar of actions. Any other selection opens the inspector. */
 export function barTargetOf(session: Session): { readonly on: StageObject; readonly origin: SVGElement } | undefined {
@@ -11,7 +13,9 @@ export function barTargetOf(session: Session): { readonly on: StageObject; reado
   if (on?.type !== 'node' && on?.type !== 'message' && on?.type !== 'link') return undefined;
   if (access !== 'write' || !(isPresenting() || isClusterView(currentView(session).name))) return undefined;
   const origin = document.querySelector<SVGElement>(`[data-commands="true"] [data-part="ring"] ${selectorOf(on)}`);
-  return origin === null ? undefined : { on, origin };
+  // An open inspector has the same actions, so the bar then needs a click or Enter on the object itself.
+  const hasInspector = sidePanel().isOpened || (hasMoreDetail() && !isPresenting());
+  return origin === null || (hasInspector && origin !== document.activeElement) ? undefined : { on, origin };
 }
 
 function selectorOf(on: StageObject): string {
