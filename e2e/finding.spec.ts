@@ -46,12 +46,12 @@ test('arrow keys walk from scenario to scenario', async ({ page }) => {
   await page.keyboard.press('ArrowDown');
   await expect(card(/^Leader election/)).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(card(/^Split vote/)).toBeFocused();
+  await expect(card(/^You are the network/)).toBeFocused();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowUp');
-  await expect(card(/^Split vote/)).toBeFocused();
+  await expect(card(/^You are the network/)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Scenario: Split vote' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Scenario: You are the network' })).toBeVisible();
 });
 
 /** Words that people type into the palette, and a command that must be among the first five then. */

@@ -62,7 +62,7 @@ test('a message has one label in the ring and in the diagram, and the legend fol
   const legend = page.getByRole('region', { name: 'Legend' });
   await expect(page.locator('[data-message] text').getByText('AppendEntries').first()).toBeVisible();
   await expect(legend).toContainText(/AppendEntries carries these entries.*tally one dot for each voter/);
-  await expect(legend).not.toContainText(/RequestVote|requests votes/);
+  await expect(legend).not.toContainText(/RequestVote|learner/);
   await expect(legend).toContainText(/in memory.*matchIndex/);
   await expect(legend).not.toContainText('completes a disk write');
   await cluster.button('Space-time view').click();

@@ -290,7 +290,7 @@ test('a slide shows what its scene is about, and the ring keeps its place', asyn
   await page.keyboard.press('p');
   await scene(page, 'Scene 1/5', 'Normal replication');
   const ring = () => page.locator('[data-part="ring"]').boundingBox();
-  await expect.poll(async () => (await ring()).width).toBeCloseTo(page.viewportSize().width / 2, -1);
+  await expect.poll(async () => (await ring()).width).toBeCloseTo(page.viewportSize().width * 0.46, -1);
   const first = await ring();
   const progress = page.getByRole('gridcell', { name: /nextIndex/ });
   await expect(progress).toHaveCount(0);

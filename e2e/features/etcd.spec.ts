@@ -106,7 +106,7 @@ test('a watch at a member that is cut off ends, and a new one hears of what was 
   await terminals.at(watcher);
   await expect(terminals.log).not.toContainText('Paris');
   const before = await cluster.frame();
-  await page.locator('[data-part="stage"]').getByRole('button', { name: /^Heal/ }).click();
+  await page.locator('[data-part="stage"]').getByRole('button', { name: 'Heal', exact: true }).click();
   // A read is answered as soon as the member has a leader again.
   await terminals.type('etcdctl get city', 'Paris');
   await terminals.type('etcdctl watch city --rev=3', 'PUT\ncity\nParis');

@@ -13,11 +13,14 @@ const opened = PRESETS.map((preset) => ({ id: preset.id, scenario: presetScenari
 /** In these a rule is broken on purpose. */
 const BROKEN = opened.filter(({ scenario }) => scenario?.cluster.brokenRules.length !== 0).map(({ id }) => id);
 
-/** The preset's run, and a while longer. */
+/** The preset's run, and a while longer in timed mode. */
 function playOn(id: string, frames: number) {
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
   if (scenario === undefined) throw new Error(`no preset ${id}`);
-  return { acts: scenario.acts, run: playedOnce(scenario, (scenario.acts.at(-1)?.after ?? 0) + frames) };
+  const end = scenario.acts.at(-1)?.after ?? 0;
+  const isManual = scenario.acts.some(({ command }) => command.type === 'manual');
+  const acts = isManual ? [...scenario.acts, { after: end + 1, command: { type: 'manual', on: false } }] : scenario.acts;
+  return { acts, run: playedOnce(isManual ? { ...scenario, acts } : scenario, end + frames) };
 }
 
 const types = (frames: ReturnType<typeof playOn>['run']['frames']) => frames.flatMap((frame) => frame.facts.map((fact) => fact.type));

@@ -8,11 +8,12 @@ export function useScrollOnRequest<Section extends HTMLElement>(tab: TabName): R
   useEffect(() => {
     // Not scrollIntoView, which would also scroll the page around an embed.
     const box = section.current?.offsetParent;
-    if (request?.tab !== tab || !box || shown.has(request)) return;
-    shown.add(request);
+    if (request?.tab !== tab || !box || shown.get(request) === box) return;
+    shown.set(request, box);
     box.scrollTop = section.current?.offsetTop ?? 0;
   }, [request, tab]);
   return section;
 }
 
-const shown = new WeakSet<object>();
+/** The box that each request has scrolled. The panel gets a new box when the window becomes narrow or wide. */
+const shown = new WeakMap<object, Element>();

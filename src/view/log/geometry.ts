@@ -212,7 +212,10 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
   const termColumn = Math.max(13, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // A snapshot's block needs room for its text, also where its columns are folded.
   const blockColumn = snapshotColumns ? Math.min(40, Math.ceil(SNAPSHOT / snapshotColumns)) : 0;
-  const foldedColumn = Math.max(termColumn + (free < 240 ? 3 : 5), blockColumn);
+  // Folded columns give up their padding if that keeps the whole log in sight beside two commands.
+  const paddings = free < 240 ? [3] : [5, 2];
+  const padding = paddings.find((each) => (columns - 2) * (termColumn + each) + 2 * commandColumn <= free) ?? paddings[0] ?? 0;
+  const foldedColumn = Math.max(termColumn + padding, blockColumn);
   const uniform = (slots: number): EntryColumns => ({
     column: clamp(free / slots, termColumn, WIDEST_COLUMN),
     foldedColumns: 0,

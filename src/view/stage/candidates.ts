@@ -11,6 +11,8 @@ const DIRECTIONS: readonly Point[] = Array.from({ length: 12 }, (_, i) => {
 
 /** Pixels that a label keeps from the edge of the picture. */
 const EDGE = 2;
+/** A font's ascent and outline reach above its line. */
+const ASCENT = 2;
 
 /** Unit vectors all around, those closest to `preferred` first. `outwardOnly` omits those that point away from it. */
 export function directions(preferred: Point, outwardOnly: boolean): readonly Point[] {
@@ -22,7 +24,7 @@ export function directions(preferred: Point, outwardOnly: boolean): readonly Poi
 function inside({ left, right, top, bottom }: Box, { x, y }: Point, { width, height }: Size): Area {
   const clamp = (value: number, low: number, high: number, size: number) =>
     Math.max(low + size / 2 + EDGE, Math.min(high - size / 2 - EDGE, value));
-  return { x: clamp(x, left, right, width), y: clamp(y, top, bottom, height), width, height };
+  return { x: clamp(x, left, right, width), y: clamp(y, top + ASCENT, bottom, height), width, height };
 }
 
 /** The area that touches a circle from outside in the given direction, moved into the bounds if necessary. */

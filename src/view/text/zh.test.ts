@@ -168,6 +168,11 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
     reason: ['ack', 'snapshot-failed'],
   },
   'time.bookmarks.removeOf': { step: WORDS },
+  // These arguments are phrases of the same language.
+  'marks.copies.knows': { leader: ['…', '…'] },
+  'marks.copies.knownTo': { leader: ['…', '…'] },
+  'marks.copies.writing': { leader: ['…', '…'] },
+  'marks.lost': { entries: ['…', '…'] },
   'breakpoints.problem': { code: ['unknown-sign', 'not-number'] },
   'time.nextOf': { kind: ['commit', 'event'] },
   'time.previousOf': { kind: ['commit', 'event'] },

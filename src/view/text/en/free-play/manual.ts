@@ -18,8 +18,8 @@ export const MANUAL_EN = {
   nothingWaits: 'No message can be chosen.',
   atLimit: (deliveries: number, timers: number): string =>
     `The command has stopped at its limit of ${deliveries} deliveries or ${timers} timer events. Give it again to continue.`,
-  stoppedClock: 'In manual mode its clock stands still until you choose Time out.',
-  stoppedLease: 'Its clock stands still in manual mode, so with CheckQuorum it ignores candidates until you time it out too.',
+  stoppedClock: 'In manual mode its clock is stopped until you choose Time out.',
+  stoppedLease: 'Its clock is stopped in manual mode, so with CheckQuorum it ignores candidates until you time it out too.',
   next: {
     elect: 'Nothing waits. Choose a node, then Time out.',
     lead: 'Nothing waits. Write a value, or choose a node for Heartbeat or Time out.',
