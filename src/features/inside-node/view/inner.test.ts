@@ -4,7 +4,7 @@ import { type Frame, lastIndexOf, regionFrame, sentBy } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { extendInsides, machineOf, type SmallStep, smallSteps, writtenBy } from '../core/index.ts';
-import { innerAfter } from './inner.ts';
+import { durableEnd, innerAfter } from './inner.ts';
 import { insideScene } from './scene.ts';
 
 /** Of clusters with many groups those in which regions begin, grow and move. */
@@ -30,8 +30,8 @@ function wrongIn(id: string, frames: readonly Frame[], { cluster }: Scenario): r
     if (was === undefined || now === undefined || now.health !== 'up' || steps.length === 0) continue;
     const inner = innerAfter({ was, now, steps, written: writtenBy(insides, machine, before.number) }, steps.length);
     const told = [inner.state, inner.term, inner.last, inner.commit, inner.applied, inner.durable, [...inner.pairs].sort().join()];
-    const { state, term, log, commit, applied, durable, pairs } = now;
-    const real = [state, term, lastIndexOf(log), commit, applied, durable.last.index, [...pairs].sort().join()];
+    const { state, term, log, commit, applied, pairs } = now;
+    const real = [state, term, lastIndexOf(log), commit, applied, durableEnd(now), [...pairs].sort().join()];
     const isSame = told.every((each, i) => each === real[i]) && inner.stable === now.stable;
     if (!isSame)
       wrong.push(`${id} #${frame.number} ${steps.map(({ kind }) => kind).join(' ')}: ${told} (${inner.stable}) is ${real} (${now.stable})`);

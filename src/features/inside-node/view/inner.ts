@@ -58,7 +58,7 @@ export function innerOf(node: NodeView, written: Index): Inner {
     last: isUp ? lastIndexOf(log) : log.snapshot.index,
     stable: isUp ? stable : durable.last.index,
     written: isUp ? Math.max(written, log.snapshot.index) : log.snapshot.index,
-    durable: durable.last.index,
+    durable: durableEnd(node),
     held: log.snapshot.index,
     snapshot: durable.snapshot.index,
     commit,
@@ -67,6 +67,12 @@ export function innerOf(node: NodeView, written: Index): Inner {
     pairs,
     server,
   };
+}
+
+/** Returns how far the node's log is on disk. The disk may still end in entries that the log has overwritten. */
+export function durableEnd({ health, durable: { last }, log, stable }: NodeView): Index {
+  const isOverwritten = health === 'up' && last.index > log.snapshot.index && entryAt(log, last.index)?.term !== last.term;
+  return isOverwritten ? Math.min(last.index, stable) : last.index;
 }
 
 function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly SmallStep[]): Inner {
@@ -83,7 +89,7 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
     case 'write':
       return { ...written(inner, step), held: inner.compacted };
     case 'flushed':
-      return { ...inner, durable: now.durable.last.index, snapshot: now.durable.snapshot.index };
+      return { ...inner, durable: durableEnd(now), snapshot: now.durable.snapshot.index };
     case 'advance':
       return { ...decided(inner, step, now), stable: Math.max(inner.stable, now.stable) };
     case 'install':
@@ -137,7 +143,8 @@ function decided(inner: Inner, { facts }: SmallStep, { state, term, vote, log }:
   let next = inner;
   for (const fact of facts) {
     if (fact.type.startsWith('Became') || fact.type === 'VoteCast') next = { ...next, state, term, vote };
-    else if (fact.type === 'ConflictFound') next = { ...next, last: Math.min(next.last, fact.index - 1) };
+    else if (fact.type === 'ConflictFound')
+      next = { ...next, last: Math.min(next.last, fact.index - 1), stable: Math.min(next.stable, fact.index - 1) };
     else if (fact.type === 'LogRestored') {
       const { index } = log.snapshot;
       next = { ...next, compacted: index, last: index, stable: index };
