@@ -139,6 +139,7 @@ const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
     'hasManualMode',
     'hasScope',
     'hasSteadyClient',
+    'isRaftexampleCommand',
     'deliverableFlights',
     'leaderOf',
     'mixText',

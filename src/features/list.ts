@@ -11,5 +11,6 @@ export { HOMEWORK } from './homework/about.ts';
 export { INSIDE_NODE } from './inside-node/about.ts';
 export { OWN_RAFT } from './own-raft/about.ts';
 export { PRESENT } from './present/about.ts';
+export { RAFTEXAMPLE } from './raftexample/about.ts';
 export { REGIONS } from './regions/about.ts';
 export { SERVER_LOGS } from './server-logs/about.ts';

@@ -18,14 +18,17 @@ type WrittenOptions = {
     | (Name extends 'seed' | 'algorithm' | 'membership' | 'heartbeats' ? never : string);
 };
 
+/** A setup has these only when they are on. */
+const OPTIONAL_SWITCHES: readonly string[] = ['snapshots', 'raftexample'];
+
 /** Converts written values. A malformed one is left as it is, for validation to reject. */
 function parseOptions({ algorithm = 'etcd', membership = 'etcd', ...options }: WrittenOptions): Partial<ClusterSetup> {
   const entries = Object.entries(options).map(([name, value]) => {
-    if (!Object.hasOwn(NEW_CLUSTER, name) && name !== 'electionSpread' && name !== 'snapshots')
+    if (!Object.hasOwn(NEW_CLUSTER, name) && name !== 'electionSpread' && !OPTIONAL_SWITCHES.includes(name))
       throw new RangeError(`Unknown cluster option "${name}".`);
     return [name, typeof value === 'string' ? (optionOf(name as keyof ClusterSetup, value) ?? value) : value];
   });
-  const stated = entries.filter(([name, value]) => name !== 'snapshots' || (value ?? false) !== false);
+  const stated = entries.filter(([name, value]) => !OPTIONAL_SWITCHES.includes(`${name}`) || (value ?? false) !== false);
   // A setup stands for etcd's algorithm by having none.
   return { ...Object.fromEntries(stated), ...(algorithm !== 'etcd' && { algorithm }), ...(membership !== 'etcd' && { membership }) };
 }

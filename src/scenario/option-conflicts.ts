@@ -10,7 +10,7 @@ export interface OptionRefusal {
 
 /** Returns the first option that does not fit the others. */
 export function optionConflict(setup: ClusterSetup): OptionRefusal | undefined {
-  const { algorithm, etcd, given, regions, voters, learners } = setup;
+  const { algorithm, etcd, given, regions, voters, learners, leaseReads, clientRetries } = setup;
   const hasRegions = regions.length > 0;
   const lastReplica = Math.max(0, ...regions.flatMap(({ on }) => on));
   const needs = (option: string, met: Readonly<Record<string, boolean>>): OptionRefusal | undefined => {
@@ -37,6 +37,7 @@ export function optionConflict(setup: ClusterSetup): OptionRefusal | undefined {
     algorithm && excludes('algorithm', firstSet({ etcd, regions: hasRegions, learners })),
     algorithm === 'paper' && excludes('algorithm', optionAgainstPaper(setup)),
     setup.membership && excludes('membership', firstSet({ algorithm, etcd, regions: hasRegions })),
+    setup.raftexample && excludes('raftexample', firstSet({ algorithm, etcd, regions: hasRegions, leaseReads, clientRetries })),
     setup.snapshots && needs('snapshots', { 'algorithm: paper': algorithm !== undefined }),
     needs('electionTick', { [`heartbeatTick < ${setup.electionTick}`]: setup.heartbeatTick < setup.electionTick }),
     // Breaking rule M23 shows what a lease does without the quorum check.

@@ -304,14 +304,28 @@ const cluster = v.object({
   algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
   membership: v.exactOptional(v.literal('paper')),
   snapshots: v.exactOptional(v.literal(true)),
+  raftexample: v.exactOptional(v.literal(true)),
   code: v.exactOptional(code),
   electionTimer: v.exactOptional(quoted),
   given: v.exactOptional(given),
 });
 
 /** Checks each option by itself. Those that are left out have their default. */
-export function parseCluster(options: object): v.SafeParseResult<v.GenericSchema<unknown, ClusterSetup>> {
+function parseCluster(options: object): v.SafeParseResult<v.GenericSchema<unknown, ClusterSetup>> {
   return v.safeParse<v.GenericSchema<unknown, ClusterSetup>>(cluster, { ...DEFAULT_SETUP, ...options });
+}
+
+/** What the schema found. This type is published, so it must not name the schema library. */
+interface OptionIssue {
+  readonly type: string;
+  readonly path?: readonly { readonly key: unknown }[] | undefined;
+  readonly requirement?: unknown;
+}
+
+/** Returns the cluster, or the first option that is invalid by itself. */
+export function checkOptions(options: object): { readonly setup: ClusterSetup } | { readonly issue: OptionIssue } {
+  const parsed = parseCluster(options);
+  return parsed.success ? { setup: parsed.output } : { issue: parsed.issues[0] };
 }
 
 const head = v.object({ n: text(80), s: whole(0, 0xffff_ffff), c: v.record(v.string(), v.unknown()), a: v.unknown() });
@@ -348,7 +362,17 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'snapshots', 'code', 'electionTimer', 'electionSpread', 'given'];
+  const known = [
+    ...Object.keys(DEFAULT_SETUP),
+    'algorithm',
+    'membership',
+    'snapshots',
+    'code',
+    'electionTimer',
+    'electionSpread',
+    'given',
+    'raftexample',
+  ];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = parseCluster(top.output.c);

@@ -28,12 +28,17 @@ export class Calls {
     this.retries = retries;
   }
 
-  /** `version`: what the client knows of the borders of a region with epochs. */
-  ask(node: NodeId, op: ClientOp, now: VirtualTime, frame: FrameNumber, version?: number): ClientRequest {
-    const call = ++this.lastCall;
+  /** Numbers a request. Unless it comes from `ask`, no client waits for its response. */
+  newRequest(node: NodeId, op: ClientOp): ClientRequest {
     const seq = (this.sequence.get(node) ?? 0) + 1;
     this.sequence.set(node, seq);
-    const request = { call, client: node, seq, op, ...(version === undefined ? {} : { version }) };
+    return { call: ++this.lastCall, client: node, seq, op };
+  }
+
+  /** `version`: what the client knows of the borders of a region with epochs. */
+  ask(node: NodeId, op: ClientOp, now: VirtualTime, frame: FrameNumber, version?: number): ClientRequest {
+    const request = { ...this.newRequest(node, op), ...(version === undefined ? {} : { version }) };
+    const { call } = request;
     const shown: ClientCall = {
       call,
       node,

@@ -24,6 +24,7 @@ import type {
 } from '#node';
 import type { ConfState, Entry, EntryId, Index, Message, MessageType, NodeId, RaftState, Term } from '#raft';
 import type { Command, FrameNumber, MessageId, VirtualTime } from './command.ts';
+import type { HttpExchange } from './raftexample.ts';
 import type { SupportView } from './regions/liveness.ts';
 import type { PlacementView } from './regions/placement/view.ts';
 import type { Keys } from './setup.ts';
@@ -227,6 +228,8 @@ export type CommandNote =
   | 'no-manual-mode'
   /** Nor do they have the steady client. */
   | 'no-steady-client'
+  /** raftexample's API has no such request. */
+  | 'not-in-raftexample'
   | 'disk-is-lost';
 
 export type PropertyName =
@@ -347,6 +350,8 @@ export interface Frame {
   readonly manual?: 'busy' | 'waits' | 'at-limit';
   /** Present from the first `write-every` on. */
   readonly steady?: SteadyWrites;
+  /** With the option `raftexample`: the latest request, once there has been one. */
+  readonly http?: HttpExchange | undefined;
   /** All so far; the run stops at the first. */
   readonly violations: readonly Violation[];
   /** Of this frame and all before it; equal hashes = equal runs. */

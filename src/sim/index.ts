@@ -68,6 +68,7 @@ export { optionAgainstPaper } from './paper-options.ts';
 export { POINTED_PANELS, POINTED_PARTS, type Point, type PointedPanel, type PointedPart } from './point.ts';
 export type { Half } from './quorum.ts';
 export { decides, halvesOf, hasMajority, quorumIndex, quorumSizeWith, storedOn } from './quorum.ts';
+export { type HttpExchange, isRaftexampleCommand } from './raftexample.ts';
 export type { Ended, Operator, Reason, Refusal } from './regions/placement/operator.ts';
 export type { PlacementRules, Scheduler } from './regions/placement/rules.ts';
 export type { StepName } from './regions/placement/steps.ts';

@@ -111,6 +111,8 @@ export interface ClusterSetup {
   readonly algorithm?: Algorithm;
   /** That program also has snapshots (section 7). The built-in one then follows Figure 13 too. */
   readonly snapshots?: true;
+  /** Clients use the API of etcd's sample application: a get reads the node's own store, and a put awaits no response. */
+  readonly raftexample?: true;
   /** Present if that program is a user's, and not the built-in one. */
   readonly code?: ProgramCode;
   /** The program's timer that starts elections, if it is not named `election`. The stage draws it, and `campaign` fires it. */

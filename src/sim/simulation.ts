@@ -25,6 +25,7 @@ import type { Finding } from './monitors/monitor.ts';
 import { Monitors } from './monitors/monitors.ts';
 import { Network } from './network/network.ts';
 import { applyToNetwork, joinNetwork } from './network/network-commands.ts';
+import { httpExchangeOf } from './raftexample.ts';
 import type { ClusterSetup } from './setup.ts';
 import { foundingIds, isMember, LIMITS, nodeConfig } from './setup.ts';
 import { hasSteadyClient, SteadyClient } from './steady-client.ts';
@@ -156,7 +157,8 @@ export class Simulation implements World {
     const broken = output === undefined ? NO_VIOLATIONS : this.settleNode(event, output, number);
     if (event.event.type === 'command' && event.event.command.type === 'manual') this.steady?.withdrawWrite();
     this.manual.settle(event.event, output, time);
-    const frame = this.makeFrame(event, output, number, broken);
+    let frame = this.makeFrame(event, output, number, broken);
+    if (this.setup.raftexample) frame = { ...frame, http: httpExchangeOf(frame) ?? this.frame.http };
     const manual = this.manual.state;
     this.frame = manual === undefined ? frame : { ...frame, manual };
     if (this.steady !== undefined) this.frame = { ...this.frame, steady: this.steady.settle(this.frame, output) };
@@ -219,6 +221,7 @@ export class Simulation implements World {
       machines: this.machines.length,
       runsProgram: this.setup.algorithm !== undefined,
       hasSnapshots: this.setup.snapshots === true,
+      isRaftexample: this.setup.raftexample === true,
       mayGrow: this.machines.length < LIMITS.machines,
       hasTerminals: this.setup.etcd,
       isUp: (node) => this.machine(node).view.health === 'up',
@@ -258,9 +261,11 @@ export class Simulation implements World {
     }
   }
 
-  private requestInput(command: Command, node: NodeId, time: VirtualTime): NodeInput {
+  private requestInput(command: Command, node: NodeId, time: VirtualTime): NodeInput | undefined {
     assert(command.type === 'request', 'a request comes from a request');
-    return this.ask(node, command.op, time, command.version);
+    if (!this.setup.raftexample) return this.ask(node, command.op, time, command.version);
+    if (command.op.type === 'get') return undefined;
+    return { type: 'request', ticks: this.machine(node).takeTicks(time), request: this.calls.newRequest(node, command.op) };
   }
 
   protected ask(node: NodeId, op: ClientOp, time: VirtualTime, version: number | undefined): NodeInput & { type: 'request' } {

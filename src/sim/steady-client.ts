@@ -9,8 +9,8 @@ import { entryAt } from './log-view.ts';
 import { leaderOf } from './role.ts';
 import type { ClusterSetup } from './setup.ts';
 
-export function hasSteadyClient({ etcd, regions }: ClusterSetup): boolean {
-  return !etcd && regions.length === 0;
+export function hasSteadyClient({ etcd, regions, raftexample }: ClusterSetup): boolean {
+  return !etcd && !raftexample && regions.length === 0;
 }
 
 export function isSteadyWrite({ event }: Frame): boolean {

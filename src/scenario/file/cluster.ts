@@ -14,7 +14,7 @@ import {
 import { NOTE_LENGTH } from '../bookmark.ts';
 import { type OptionRefusal, optionConflict } from '../option-conflicts.ts';
 import { isPlain } from '../plain-text.ts';
-import { fromCompact, parseCluster } from '../schema.ts';
+import { checkOptions, fromCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
 import { FILE_VERBS } from './command.ts';
 import { type CourseHead, HIDDEN, readGoal } from './lesson.ts';
@@ -142,7 +142,7 @@ export function isBareTime(key: string, value: string): boolean {
 }
 
 /** A value of each option, which tells its type. */
-const SAMPLE_SETUP: ClusterSetup = { ...DEFAULT_SETUP, electionSpread: DEFAULT_SETUP.electionTick, snapshots: true };
+const SAMPLE_SETUP: ClusterSetup = { ...DEFAULT_SETUP, electionSpread: DEFAULT_SETUP.electionTick, snapshots: true, raftexample: true };
 
 export interface Written {
   readonly number: number;
@@ -181,7 +181,7 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
       });
     const read = optionOf(key as keyof ClusterSetup, value);
     if (read === undefined) throw notOfItsKind(key as keyof ClusterSetup, at, number);
-    given[key] = read;
+    if (key !== 'raftexample' || read) given[key] = read;
   }
   const rival = given.membership && ['algorithm', 'etcd', 'regions'].find((option) => given[option]);
   if (rival) throw new FileTrouble('membership-conflict', 1, `${rival}`, { onLine: written.get('membership')?.number });
@@ -203,10 +203,10 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
 
 /** Returns the limit or the conflict for which these options are refused, if they are. */
 export function optionRefusal(options: object): OptionRefusal | undefined {
-  const parsed = parseCluster(options);
-  if (parsed.success) return optionConflict(parsed.output);
-  const [{ type, path, requirement }] = parsed.issues;
-  const option = `${path?.[0].key}`;
+  const parsed = checkOptions(options);
+  if ('setup' in parsed) return optionConflict(parsed.setup);
+  const { type, path, requirement } = parsed.issue;
+  const option = `${path?.[0]?.key}`;
   const detail = TIMES.has(option) ? writeTime(Number(requirement)) : `${requirement}`;
   if (type === 'min_value') return { option, kind: 'least', detail };
   if (type === 'max_value') return { option, kind: 'most', detail };

@@ -74,6 +74,7 @@ function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean
   if (isVain) return;
   if (command.type === 'request') {
     if (command.op.type !== 'get') yield { type: 'write', op: command.op, command };
+    else if (frame.http !== undefined) yield { type: 'read' };
     return;
   }
   if (command.type === 'run') yield { type: 'typed', command };

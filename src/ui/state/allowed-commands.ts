@@ -1,6 +1,6 @@
 /** Decides which commands the user may give. Every control that gives a command asks here. */
 import type { Session } from '#session';
-import { type ClusterSetup, type Command, hasManualMode, hasScope, hasSteadyClient, isFigure2Command } from '#sim';
+import { type ClusterSetup, type Command, hasManualMode, hasScope, hasSteadyClient, isFigure2Command, isRaftexampleCommand } from '#sim';
 import { useSessionState, useSetup } from '../session-context.tsx';
 import { type ChallengeRule, challengeRule, useChallengeRule } from './open-lesson.ts';
 
@@ -9,6 +9,7 @@ export function isAllowed(command: Command, setup: ClusterSetup, rule: Challenge
   const { algorithm, snapshots } = setup;
   if (hasScope(command, 'manual') && !hasManualMode(setup)) return false;
   if (command.type === 'write-every' && !hasSteadyClient(setup)) return false;
+  if (setup.raftexample && !isRaftexampleCommand(command)) return false;
   return (algorithm === undefined || isFigure2Command(command.type, snapshots)) && (rule?.(command) ?? true);
 }
 

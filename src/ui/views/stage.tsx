@@ -16,10 +16,10 @@ import { InsideGestures } from '../stage/zoom/ways-in.ts';
 import { useHidesLogs } from '../state/open-lesson.ts';
 import { SlideContext } from '../state/slide.ts';
 import { Divider } from './divider.tsx';
+import { FeatureBar } from './feature-bar.tsx';
 import { useFollowScenes } from './follow-scenes.ts';
 import { usePaper } from './print.ts';
 import { useRingShare } from './proportion.ts';
-import { RegionBar } from './region-bar.tsx';
 import styles from './stage.module.css';
 // A style sheet of its own would cost every link another round trip.
 import '../stage/pointing.css';
@@ -64,7 +64,7 @@ export function Stage({ bar, ...parts }: StageProps): ReactNode {
       {hasPaperBanner && <PaperBanner />}
       <StageNotices isPresented={slide !== undefined} />
       <div className={styles.picture} data-part="picture">
-        {name !== 'regions' && <RegionBar />}
+        <FeatureBar />
         <div className={styles.body}>
           <Views {...parts} isEditingLogs={isEditingLogs} />
         </div>

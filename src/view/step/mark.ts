@@ -21,7 +21,8 @@ export type Shape =
   | {
       readonly shape: 'request';
       readonly node: NodeId;
-      readonly call: RegionCall;
+      /** Absent for a request to raftexample. */
+      readonly call?: RegionCall;
       readonly state: RequestState;
       readonly wordings: (text: FirstPageCatalogue) => readonly RequestLines[];
       readonly arrow: 'request' | 'response' | undefined;

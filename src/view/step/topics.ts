@@ -1,5 +1,6 @@
 /** The built-in topics, from the most specific to the most general. */
 
+import { HTTP_API } from './clients/http.ts';
 import { CLIENTS } from './clients/topic.ts';
 import { CONFIGURATIONS } from './configurations/topic.ts';
 import { ELECTIONS } from './elections/topic.ts';
@@ -21,6 +22,7 @@ export const TOPICS: readonly Topic[] = [
   REGIONS,
   FAULTS,
   ELECTIONS,
+  HTTP_API,
   READS,
   SNAPSHOTS,
   CONFIGURATIONS,

@@ -7,7 +7,7 @@ import { REGIONS_WORDS } from '../text/index.ts';
 import { type GridLayout, refusalsBefore } from '../view/index.ts';
 import styles from './regions-view.module.css';
 
-type Request = MarkOf<'request'>;
+export type Request = MarkOf<'request'> & { readonly call: object };
 
 /** Pixels from the outer edge of the figure to the arrow. */
 const ARROW_OFFSET = 70;

@@ -5,11 +5,11 @@ import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { describeStep, useScenes } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { type MarkOf, marksOf, pointsAt, type Step } from '#view/step';
+import { marksOf, pointsAt, type Step } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { type GridLayout, gridLayout, newRegions, overviewOf, stepDetail } from '../view/index.ts';
 import { Activity } from './activity.tsx';
-import { Client, ClientArrow } from './client.tsx';
+import { Client, ClientArrow, type Request } from './client.tsx';
 import { FollowButton } from './follow-button.tsx';
 import { HeatGrid, useHeat } from './heat-map.tsx';
 import { NodeBoxes, NodeHeaders, Syncs } from './node-columns.tsx';
@@ -91,8 +91,9 @@ export function RegionsView() {
 }
 
 /** Returns the latest request. Its outcome stays for one heartbeat interval, or while a scene points at the client. */
-function currentRequest({ marks, scene, setup }: Step, { time }: Frame): MarkOf<'request'> | undefined {
-  return marksOf(marks, 'request').findLast(
+function currentRequest({ marks, scene, setup }: Step, { time }: Frame): Request | undefined {
+  const requests = marksOf(marks, 'request').filter((mark): mark is Request => mark.call !== undefined);
+  return requests.findLast(
     ({ state, call }) => state === 'waiting' || time - call.endedAt < setup.tick * setup.heartbeatTick || pointsAt(scene, 'client'),
   );
 }

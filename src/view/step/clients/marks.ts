@@ -12,6 +12,7 @@ import { type Mark, type RequestLines, type RequestState, tag } from '../mark.ts
 import { callsOfAllRegions, type RegionCall } from '../regions/calls.ts';
 import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
+import { httpMark } from './http.ts';
 
 /** `unknown`: the client got no response, so the request may or may not take effect. */
 export function requestState({ status, result }: ClientCall): RequestState {
@@ -33,7 +34,9 @@ export function shownRequests(calls: readonly RegionCall[]): readonly RegionCall
   return calls.filter((call) => kept.includes(call) || (isCurrent && call === latest));
 }
 
-export function requestMarks({ frame, scene, subject, history, setup }: MarkContext): readonly Mark[] {
+export function requestMarks(context: MarkContext): readonly Mark[] {
+  const { frame, scene, subject, history, setup } = context;
+  if (frame.http !== undefined) return [httpMark(frame.http, context)];
   return shownRequests(callsOfAllRegions(frame, setup.callTimeout)).map((call) => {
     const own = frame.regions?.[(call.region ?? 1) - 1] ?? frame;
     const isShown = own.calls === frame.calls;
@@ -104,13 +107,16 @@ export function valueMarks({ frame, event, scene, subject, history }: MarkContex
   const changed = event && changedKey(event.before, nodeOf(frame.nodes, event.id));
   const isSubject = ({ call }: ClientCall): boolean => subject.requests.includes(call) || pointsAt(scene, 'client');
   const read = shownRequests(frame.calls).find((call) => call.op.type === 'get' && call.result?.ok && isSubject(call));
-  const key = read?.op.key ?? changed ?? frame.calls.at(-1)?.op.key;
+  const local = frame.http?.method === 'GET' && frame.http.frame === frame.number ? frame.http : undefined;
+  const key = local?.path ?? read?.op.key ?? changed ?? frame.calls.at(-1)?.op.key;
   const legend: Mark['legend'] = ({ marks }) => [marks.columns.values, marks.legend.valuesMean];
   return frame.nodes.flatMap(({ id, health, pairs }) => {
     if (health !== 'up') return [];
-    const isMarked = (changed !== undefined && id === event?.id) || id === read?.node || pointsAt(scene, 'values');
+    const isMarked = (changed !== undefined && id === event?.id) || id === (local ?? read)?.node || pointsAt(scene, 'values');
     const isStale =
-      id === read?.node && history.isStale(read.call) && read.result?.ok && read.result.value === (pairs.get(read.op.key) ?? null);
+      id === local?.node
+        ? local.newerAt !== undefined
+        : id === read?.node && history.isStale(read.call) && read.result?.ok && read.result.value === (pairs.get(read.op.key) ?? null);
     const lines = (text: FirstPageCatalogue): readonly string[] =>
       pairs.size === 0 ? [text.marks.noValues] : valueLines(text, pairs, 2, key);
     const describe: Mark['describe'] = (text) => text.marks.values(id, (isMarked ? text.marks.changed : String)(lines(text).join(' ')));

@@ -79,5 +79,6 @@ export function discardedFate({ reasons, screen }: Catalogue, frame: Frame, writ
   if (calls.some(({ result }) => result?.ok === true)) return words.acknowledged(writes.length);
   const client = calls.some(({ status }) => status === 'pending') ? words.waiting : words.unacknowledged;
   const sentences = [...(isSafe ? [words.uncommitted(writes.length)] : []), ...(calls.length > 0 ? [client(writes.length)] : [])];
+  if (frame.http !== undefined) sentences.push(reasons.http.lost);
   return sentences.length === 0 ? undefined : screen.sentences(sentences);
 }

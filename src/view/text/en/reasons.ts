@@ -326,6 +326,13 @@ export const REASONS_EN = {
     other: 'Only persisted state survives a crash.',
   },
   /** `writes`: how many are discarded. */
+  http: {
+    answers: (node: NodeId, request: string, response: string) => `${ref.Node(node)} answers ${request} with ${response}.`,
+    local: 'It reads its own store, without asking the leader or a majority.',
+    stale: (node: NodeId) => `The result is stale: ${ref.node(node)} has applied a later write.`,
+    accepted: 'The client gets 204 at once, which does not mean committed.',
+    lost: 'The client got 204, and is not told of the loss.',
+  },
   discarded: {
     uncommitted: (writes: number) => (writes === 1 ? 'It was never committed.' : 'They were never committed.'),
     waiting: (writes: number) => (writes === 1 ? 'Its client is still waiting.' : 'No client has an acknowledgement.'),

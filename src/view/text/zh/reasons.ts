@@ -251,6 +251,13 @@ const REQUESTS = {
     ownCopy: '只有已持久化的状态在宕机后不会丢失，因此领导者现在才计入自己的副本。',
     other: '只有已持久化的状态在宕机后不会丢失。',
   },
+  http: {
+    answers: (node, request, response) => `${ref.node(node)} 对 ${request} 返回 ${response}。`,
+    local: '它读取自己的存储，不询问领导者或多数派。',
+    stale: (node) => `这是旧值：${ref.node(node)} 已应用了更晚的写入。`,
+    accepted: '客户端立即收到 204，但这不代表已提交。',
+    lost: '客户端收到过 204，不会得知写入已丢失。',
+  },
   discarded: {
     uncommitted: (writes) => (writes === 1 ? '它从未提交。' : '它们从未提交。'),
     waiting: (writes) => (writes === 1 ? '它的客户端没有收到确认，仍在等待。' : '没有客户端收到确认。'),

@@ -1,0 +1,62 @@
+/** One curl line with its response. It shows the run's latest request, unless the user is writing another. */
+import { type ReactNode, type SyntheticEvent, useState } from 'react';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { giveCommand } from '#ui/kit/run.ts';
+import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
+import { handleLine, responseLine } from '../core/api.ts';
+import { curlLine } from '../core/curl.ts';
+import { RAFTEXAMPLE_WORDS } from '../text/index.ts';
+import styles from './curl.module.css';
+
+const EXAMPLE = { node: 1, method: 'PUT', path: 'my-key', value: 'hello' } as const;
+
+/** A line that has not changed the run. */
+interface Draft {
+  readonly line: string;
+  readonly error?: string;
+}
+
+export function Bar(): ReactNode {
+  const session = useSession();
+  const frame = useFrame();
+  const { curl: words } = useWords(RAFTEXAMPLE_WORDS);
+  const isWritable = useSessionState(({ access }) => access === 'write');
+  const [draft, setDraft] = useState<Draft>();
+  const { http } = frame;
+  const line = draft?.line ?? curlLine(http ?? EXAMPLE);
+  const response = draft === undefined ? http && responseLine(http) : draft.error;
+
+  const send = async (event: SyntheticEvent): Promise<void> => {
+    event.preventDefault();
+    const handling = handleLine(line, frame);
+    if ('problem' in handling) return setDraft({ line, error: words.problems[handling.problem](handling.detail) });
+    if ('response' in handling) return setDraft({ line, error: handling.response });
+    if (!(await giveCommand(session, ...handling.commands))) return;
+    setDraft((current) => (current?.line === line ? undefined : current));
+    const isRead = handling.commands.some((command) => command.type === 'request' && command.op.type === 'get');
+    if (!isRead && !session.store.getState().isStepping) session.play();
+  };
+
+  return (
+    <form className={styles.bar} onSubmit={send}>
+      <textarea
+        rows={1}
+        enterKeyHint="send"
+        aria-label={words.label}
+        value={line}
+        readOnly={!isWritable}
+        spellCheck={false}
+        autoCapitalize="off"
+        autoCorrect="off"
+        onChange={({ target }) => setDraft({ line: target.value.replaceAll('\n', ' ') })}
+        onKeyDown={(event) => isWritable && event.key === 'Enter' && !event.nativeEvent.isComposing && send(event)}
+        onBlur={() => line.trim() === '' && setDraft(undefined)}
+      />
+      <Button type="submit" disabled={!isWritable}>
+        {words.send}
+      </Button>
+      <output data-tone={draft?.error ? 'error' : response ? 'response' : 'hint'}>{response ?? words.hint}</output>
+    </form>
+  );
+}
