@@ -1,4 +1,4 @@
-/** The Logs view while given logs are edited: the rows as a grid or as text, and the answers about them. */
+/** The editor of given logs: the rows as a grid or as text, and the answers about them. */
 
 import { useEffect, useRef, useState } from 'react';
 import { printLogs } from '#scenario';

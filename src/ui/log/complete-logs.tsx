@@ -1,4 +1,4 @@
-/** The Logs view at a size at which no row or column is folded or scrolls. It stands outside the screen, to be exported. */
+/** The log grid at a size at which no row or column is folded or scrolls. It stands outside the screen, to be exported. */
 
 import type { ReactNode, Ref } from 'react';
 import { logAxis, recentCommandLetters } from '#view/log';

@@ -1,4 +1,4 @@
-/** When the Logs view is the editor of given logs. */
+/** When the stage shows the editor of given logs. */
 
 import { useContext } from 'react';
 import { isEmbedded } from '#page/address.ts';

@@ -209,7 +209,7 @@ function numbersWithin(room: number): FixedColumns['numbers'] {
 /** Divides the free width among the entries, folding as few columns as possible. */
 function entryColumns(free: number, commandColumn: number, content: LogContent): EntryColumns {
   const { columns, snapshotColumns, prefersWhole, isGiven } = content;
-  const termColumn = Math.max(13, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
+  const termColumn = Math.max(prefersWhole ? 12 : 13, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // A snapshot's block needs room for its text, also where its columns are folded.
   const blockColumn = snapshotColumns ? Math.min(40, Math.ceil(SNAPSHOT / snapshotColumns)) : 0;
   // Folded columns give up their padding if that keeps the whole log in sight beside two commands.

@@ -12,7 +12,7 @@ const DIRECTIONS: readonly Point[] = Array.from({ length: 12 }, (_, i) => {
 /** Pixels that a label keeps from the edge of the picture. */
 const EDGE = 2;
 /** A font's ascent and outline reach above its line. */
-const ASCENT = 2;
+const ASCENT = 3;
 
 /** Unit vectors all around, those closest to `preferred` first. `outwardOnly` omits those that point away from it. */
 export function directions(preferred: Point, outwardOnly: boolean): readonly Point[] {

@@ -1,4 +1,4 @@
-/** English: the view switch, the start button, the Logs view and the entry points. */
+/** English: the view switch, the start button, the logs and the entry points. */
 import type { Index, NodeId, Term } from '#raft';
 
 export const VIEWS_EN = {

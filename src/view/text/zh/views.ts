@@ -1,4 +1,4 @@
-/** Chinese: the view switch, the start button, the Logs view and the entry points. */
+/** Chinese: the view switch, the start button, the logs and the entry points. */
 import type { Catalogue } from '../catalogue.ts';
 
 export const VIEWS_ZH: Catalogue['views'] = {
