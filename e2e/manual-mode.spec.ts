@@ -193,3 +193,21 @@ test.describe('a changed slide', () => {
     await expect(cluster.root).toHaveAttribute('data-hash', slide);
   });
 });
+
+test('the tour’s “what if” keeps or loses the write, depending on who times out', async ({ page }) => {
+  const user = userOf(page);
+  await user.cluster.open('#calm-election?step=58', 'learn');
+  for (const name of ['Manual', 'Write a value']) await user.press(name);
+  await user.deliver(3, 1);
+  for (const name of ['Drop all', 'Crash the leader']) await user.press(name);
+  const crashed = await user.cluster.hash();
+  const copies = cellsAt(page, 2).filter({ hasText: 'x=' });
+  await user.node(1, 'Time out');
+  await user.press('Deliver all');
+  await expect(copies).toHaveCount(5);
+  for (const key of ['Control+z', 'Control+z']) await page.keyboard.press(key);
+  await expect(user.cluster.root).toHaveAttribute('data-hash', crashed);
+  await user.node(2, 'Time out');
+  await user.press('Deliver all');
+  await expect(copies).toHaveCount(1);
+});

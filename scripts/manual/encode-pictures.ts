@@ -25,7 +25,7 @@ export function palettePng(png: Uint8Array): Uint8Array {
 export function animatedGif(frames: readonly AnimationFrame[]): Uint8Array {
   const pictures = frames.map(({ png, millis }) => ({ ...pixelsOf(png), millis }));
   const samples = pictures.filter((_, i) => i % 8 === 0).map(({ rgba }) => rgba);
-  const colours = quantize(new Uint8Array(Buffer.concat(samples)), 31);
+  const colours = quantize(new Uint8Array(Buffer.concat(samples)), 63);
   const [palette, transparentIndex] = [[...colours, [0, 0, 0]], colours.length];
   const gif = GIFEncoder();
   let previous: Uint8Array | undefined;

@@ -4,6 +4,8 @@ import type { Page } from 'playwright';
 
 interface Picture {
   readonly address: string;
+  /** The `data-part` that the picture is cropped to. */
+  readonly part?: 'ring' | 'logs';
   readonly prepare?: (page: Page) => Promise<void>;
 }
 
@@ -78,7 +80,26 @@ async function gradeResults(page: Page): Promise<void> {
   await page.getByRole('region', { name: 'Results', exact: true }).getByText('Chen').waitFor();
 }
 
+/** One example for each group of marks in docs/screen.md. */
+const MARKS = {
+  nodes: ['#calm-election?step=16', 'ring'],
+  partition: ['#minority-partition?step=103', 'ring'],
+  messages: ['#minority-partition?step=88', 'ring'],
+  entries: ['#paper-figure-8?step=37', 'logs'],
+  checks: ['#paper-figure-8?step=64', 'logs'],
+  progress: ['#flow-control?step=65', 'logs'],
+  members: ['#joint-consensus?step=84', 'logs'],
+} as const;
+
+const MARK_PICTURES = Object.entries(MARKS).flatMap(([name, [link, part]]): [string, Picture][] => [
+  [`marks-${name}`, { address: link, part }],
+  [`marks-${name}-zh`, { address: `?lang=zh${link}`, part }],
+]);
+
 export const PICTURES: Readonly<Record<string, Picture>> = {
+  ...Object.fromEntries(MARK_PICTURES),
+  course: { address: '#learn' },
+  inside: { address: '#inside-write?step=21' },
   'be-the-node': { address: '#?lesson=decide/2', prepare: (page) => click(page, 'Step 9 of 10') },
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
@@ -140,19 +161,3 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     },
   },
 };
-
-export const ANIMATION = {
-  name: 'election-and-partition',
-  address: '?embed=1&controls=none#minority-partition?step=5',
-  width: 760,
-  height: 460,
-  /** Steps through the run. `take` records a frame that is shown for that many milliseconds. */
-  async play(page: Page, take: (millis: number) => Promise<void>): Promise<void> {
-    for (let step = 5; step <= 140; step += step < 20 ? 3 : 8) {
-      await page.evaluate((number) => location.replace(`#minority-partition?step=${number}`), step);
-      await page.locator(`[data-settled="true"][data-frame="${step}"]`).waitFor();
-      await page.waitForTimeout(150);
-      await take(step > 136 ? 2_500 : 600);
-    }
-  },
-} as const;

@@ -6,8 +6,9 @@ import { resolve } from 'node:path';
 import { chromium, type Page } from 'playwright';
 import sirv from 'sirv';
 import { windowlessOptions } from '../testing/find-browser.mjs';
+import { ANIMATION } from './animation.ts';
 import { type AnimationFrame, animatedGif, palettePng } from './encode-pictures.ts';
-import { ANIMATION, PICTURES, settled } from './picture-list.ts';
+import { PICTURES, settled } from './picture-list.ts';
 
 const FOLDER = resolve('docs/pictures');
 const names = process.argv.slice(2);
@@ -35,14 +36,15 @@ function save(file: string, bytes: Uint8Array): void {
 
 try {
   mkdirSync(FOLDER, { recursive: true });
-  for (const [name, { address, prepare }] of Object.entries(PICTURES).filter(([name]) => isWanted(name))) {
-    const page = await (address.startsWith('?embed') ? open(address, 760, 520) : open(address, 1366, 768));
+  for (const [name, { address, part, prepare }] of Object.entries(PICTURES).filter(([name]) => isWanted(name))) {
+    const page = await (address.startsWith('?embed') ? open(address, 760, 520) : open(address, 1366, part ? 680 : 768));
     await prepare?.(page);
     await page.mouse.move(0, 0);
     await settled(page);
     // Panels load after the click that opens them.
     await page.waitForTimeout(2_000);
-    save(`${name}.png`, palettePng(await page.screenshot()));
+    const subject = part === undefined ? page : page.locator(`[data-part="${part}"]`);
+    save(`${name}.png`, palettePng(await subject.screenshot()));
     await page.close();
   }
   if (isWanted(ANIMATION.name)) {
