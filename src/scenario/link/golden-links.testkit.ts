@@ -75,4 +75,16 @@ export const GOLDEN_LINKS: readonly GoldenLink[] = [
     frame: 37,
     hash: 'dd2cfe45',
   },
+  // The commands of manual mode, and the steady client.
+  {
+    link: '#v1/hZDLasMwEEV_Jdz1BOSmgTDrkl3XXRgvhD0BYVly9HBrjP89yAQcCqXbOWfuHWaBA-NTu6ztQbvuEJPobgYhgitCC14w-SQhgk-EZNo-fmmTrj58mNiDU8iyEjS4rhUtSPMoYAxbJAjePZ2G6vedJzOIzwkE5zsBV4Wfdt6JNZOEo7YWBVWXnQW5Z4kvuwQ_lkOffNxye5nB-AFh0jaXeYW1RL29tAQ_7hV_XH_TNsov4TuYJEeZJJRfDaYNPoLPSim1mUr956q1adYH?step=130',
+    frame: 130,
+    hash: 'd9557e5e',
+  },
+  // raftexample's API.
+  {
+    link: '#v1/hY6xCsJAEET_ZeptkmCztYilRcAipDjiKiExd97thYRw_y5RCxHUdob3ZhYMYOzL8gBCAGeEBrxgtCo-gAuCtk0XjqbVnfXbNnRg9VEI3pxVJnN1vTyjRDDgqso3tEBnJ2B4uUUJCsJgTwLOCdatA6_exbXrZAZjAmE0fVzzDCnVVGXfTcWH6SLvpgf968hfvE53?step=52',
+    frame: 52,
+    hash: '5b344d2',
+  },
 ];

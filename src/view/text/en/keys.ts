@@ -79,7 +79,7 @@ export const ACTIONS_EN = {
   hold: 'Hold or release the selected message',
   why: 'Why did this happen?',
   whyNot: 'Why not?',
-  views: 'Next main view: cluster, logs, space-time…',
+  views: 'Next main view: cluster, space-time…',
   heartbeats: 'Heartbeats in the event list',
   fit: 'Fit the cluster',
   inside: 'Look inside the selected node',

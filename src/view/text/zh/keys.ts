@@ -79,7 +79,7 @@ export const ACTIONS_ZH: Words<typeof ACTIONS_EN> = {
   hold: '拦截或放行所选消息',
   why: '为什么会这样？',
   whyNot: '为什么没有？',
-  views: '下一个主视图：集群、日志、时空图……',
+  views: '下一个主视图：集群、时空图……',
   heartbeats: '事件列表中的心跳',
   fit: '显示整个集群',
   inside: '查看所选节点的内部',
