@@ -1,0 +1,2 @@
+/** The explanations and runs of the built-in course, for lectures and homework. */
+export { type UnitSection, unitRunSource, unitSections } from '../lesson/unit/files.ts';
