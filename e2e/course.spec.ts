@@ -13,14 +13,9 @@ const courseButton = (page: Page) => page.getByRole('button', { name: 'Learn', e
 /** Answers are then shown at once, so a journey takes as long as its clicks. */
 const calm = (page: Page) => page.emulateMedia({ reducedMotion: 'reduce' });
 
-test('lesson 2 is taken by keyboard alone, from the first page to the next lesson', { tag: '@default' }, async ({ page }) => {
+test('an unlisted lesson is taken by keyboard alone, from its link to the next lesson', { tag: '@default' }, async ({ page }) => {
   await calm(page);
-  const cluster = new ClusterPage(page);
-  await cluster.open('', 'remembered');
-  await courseButton(page).focus();
-  await page.keyboard.press('Enter');
-  await page.getByRole('link', { name: /Leader election/ }).focus();
-  await page.keyboard.press('Enter');
+  await page.goto('./?lesson=lessons/02-election');
   const lesson = lessonOf(page);
   await expect(lesson).toContainText('Which node will time out first?');
   await page.keyboard.press('3');
@@ -43,6 +38,32 @@ test('lesson 2 is taken by keyboard alone, from the first page to the next lesso
   await expect(lesson).toContainText('Lesson complete. Correct answers: 3 of 4.');
   await page.keyboard.press('Enter');
   await expect(lesson).toContainText('Which node wins term 1?');
+});
+
+test('Continue leads by keyboard through a chapter’s text, a run and a challenge', async ({ page }) => {
+  await calm(page);
+  await page.goto('./#learn');
+  await page.getByRole('main').getByRole('button').first().press('Enter');
+  await expect(page.getByRole('article')).toContainText('Any two majorities share a node.');
+  await page.getByRole('link', { name: /Figure 1/ }).press('Enter');
+  const lesson = lessonOf(page);
+  await lesson.getByRole('button', { name: 'Step 4 of 4' }).press('Enter');
+  await expect(lesson).toContainText('Node 1 has crashed');
+  await lesson.getByRole('button', { name: 'Continue' }).press('Enter');
+  await lesson.getByRole('button', { name: 'Continue: Why replicate?' }).press('Enter');
+  await expect(page.getByRole('link', { name: /Figure 1.*done/ })).toBeFocused();
+  await expectNoViolation(page, ['light', 'dark'], 'a chapter');
+
+  await page.goto('./#learn?chapter=restriction');
+  await page.getByRole('link', { name: /Elect a short log/ }).press('Enter');
+  await expect(lesson).toContainText('Commands: 0');
+  for (const key of ['4', 't', 'Shift+E']) {
+    await new ClusterPage(page).settled();
+    await page.keyboard.press(key);
+  }
+  await lesson.getByRole('button', { name: 'Continue: Who may lead' }).press('Enter');
+  await page.getByRole('link', { name: 'All chapters' }).press('Enter');
+  await expect(page.getByRole('link', { name: /Who may lead.*1 of/ })).toBeVisible();
 });
 
 test.describe('on a phone', () => {
@@ -255,7 +276,7 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   await next();
   await expect(wall).toContainText(/A split vote\s*Scene 2\/4\s*Answer:\s*C\s*Neither/);
   for (let i = 0; i < 4; i += 1) await next();
-  await expect(wall).toContainText('Next: 4. Log replication');
+  await expect(wall).toContainText('Next: Log replication');
   await next();
   await expect(wall).toContainText('The log');
 
@@ -335,7 +356,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await expect(parts.last()).toHaveText('Met: Held for 2.0 of 2 s (simulated)');
 });
 
-test('a misconception has a short link, and leads to the lesson that explains it; Chinese speaks Chinese', async ({ browser }) => {
+test('a misconception has a short link, and leads to the chapter that explains it; Chinese speaks Chinese', async ({ browser }) => {
   const permissions = ['clipboard-read', 'clipboard-write'];
   const context = await browser.newContext({ locale: 'zh-CN', reducedMotion: 'reduce', permissions });
   const page = await context.newPage();
@@ -344,8 +365,8 @@ test('a misconception has a short link, and leads to the lesson that explains it
   await lesson.getByRole('button', { name: '开始' }).click();
   await expect(lesson).toContainText('任期 2');
   await lesson.getByRole('button', { name: '继续' }).click();
-  await expect(lesson.getByRole('button', { name: /^6\. / })).toBeVisible();
-  expect(await lesson.innerText()).not.toMatch(/[a-z]{4,}/);
+  await expect(lesson.getByRole('button', { name: '继续：领导者选举' })).toBeVisible();
+  expect(await lesson.innerText()).not.toMatch(/\b(?!etcd)[a-z]{4,}/);
   await expectNoViolation(page, ['light', 'dark'], 'the end of a misconception in Chinese');
   await lesson.getByRole('button', { name: '复制链接' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/\?lesson=misconceptions\/03-only-one-leader$/);

@@ -21,9 +21,7 @@ test('a menu stays open when the screen behind it finishes loading', async ({ pa
 
 test('a menu stays open when a lesson finishes playing an answer', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await cluster.open('', 'remembered');
-  await cluster.button('Learn').click();
-  await page.getByRole('link', { name: /Leader election/ }).click();
+  await page.goto('./?lesson=lessons/02-election');
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await expect(lesson).toContainText('Which node will time out first?');
   await page.keyboard.press('3');

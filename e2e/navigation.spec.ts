@@ -133,7 +133,7 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await page.goto(`./${LINKS.preset}`);
   await click(page, 'Learn');
   await expect(page).toHaveTitle('Learn · Flotilla');
-  await page.getByRole('link', { name: /Leader election/ }).click();
+  await page.getByRole('link', { name: /Rejoining with PreVote/ }).click();
   await expectOnly(page, 'lesson', 'the lesson');
   await page.goBack();
   await expectOnly(page, 'learn', 'Back');

@@ -105,8 +105,9 @@ test('a sheet does not outlast its subject', async ({ page }) => {
   await caption.getByText('Why?').tap();
   await expect(sheet).toBeVisible();
   await cluster.button('Learn').tap();
-  await page.locator('a[href*="04-log"]').tap();
-  await expect(page.getByText(/^The leader records every write/)).toBeVisible();
+  await page.getByRole('link', { name: /Log replication/ }).tap();
+  await page.getByRole('link', { name: /One write/ }).tap();
+  await expect(page.getByText(/^Each row is a log/).first()).toBeVisible();
   await expect(sheet).toHaveCount(0);
 });
 

@@ -40,6 +40,7 @@ const PROMISES = {
       .first(),
   '#practice?question=repair&number=7': (page: Page) => page.getByRole('heading', { name: /^Trace the repair/ }),
   '#learn': heading('Learn'),
+  '#learn?chapter=elections': (page: Page) => page.getByRole('heading', { name: '2. Leader election' }),
   '#teach': heading('Teach'),
   '#lecture?unit=elections': (page: Page) => page.getByRole('heading', { name: 'Raft 1: Elections and replication' }),
   '#assignment': heading('Assignment'),

@@ -49,6 +49,7 @@ const INTERFACES = [
   'kit/slides.ts',
   'kit/stage.tsx',
   'kit/stored-work.ts',
+  'kit/unit.ts',
 ];
 
 export const KIT_IMPORTS: readonly string[] = [...SUPPORTED, ...SHARED, ...INTERFACES].map((path) => `#ui/${path}`);

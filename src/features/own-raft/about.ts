@@ -6,7 +6,7 @@ export const OWN_RAFT = {
   opensFor: 'code',
   inCourse: true,
   work: async () => [(await import('./ui/stored-programs.ts')).PROGRAMS],
-  figures: [{ number: 2, load: async () => (await import('./ui/rules-figure.tsx')).RulesFigure }],
+  figures: [{ number: 2, withLogs: true, load: async () => (await import('./ui/rules-figure.tsx')).RulesFigure }],
   screens: [
     {
       // The parameter `exercise` names the selected program.

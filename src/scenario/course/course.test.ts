@@ -27,11 +27,10 @@ describe('the course', () => {
     if (also !== undefined) expect(PRESETS.map((each) => each.id)).toContain(also);
   });
 
-  test('lessons are numbered from 1 in the order of the list, and each leads to the following one', () => {
+  test('lessons are numbered from 1 in the order of their files, and each has a goal', () => {
     const lessons = COURSE.filter(({ kind }) => kind === 'lessons');
     const heads = lessons.map(({ text }) => read(text).course);
     expect(heads.map(({ lesson }) => lesson)).toEqual(lessons.map((_, i) => `${i + 1}`));
-    expect(heads.map(({ next }) => next)).toEqual([...lessons.slice(1).map(({ id }) => id), undefined]);
     expect(heads.filter(({ goal }) => !goal?.startsWith('Learn '))).toEqual([]);
   });
 

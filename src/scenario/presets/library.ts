@@ -46,8 +46,8 @@ export const PRESETS: readonly Preset[] = Object.entries(TEXTS)
   .sort((a, b) => CHAPTERS.indexOf(a.chapter) - CHAPTERS.indexOf(b.chapter) || a.place - b.place)
   .map(({ id, text, chapter }) => ({ id, text, chapter }));
 
-/** Presets that a corrected run has replaced. Their links still open. */
-const UNLISTED: readonly string[] = ['torn-record'];
+/** Presets that a corrected run, or the same figure on the paper's algorithm, has replaced. Their links still open. */
+const UNLISTED: readonly string[] = ['torn-record', 'figure-7'];
 
 /** The presets that users can choose from. */
 export const LISTED_PRESETS: readonly Preset[] = PRESETS.filter(({ id }) => !UNLISTED.includes(id));

@@ -2,6 +2,6 @@
 
 export { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture, viewTitle } from '../export/view-picture.tsx';
 export { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
-export { draw, fitsPng, type Picture, pngOf } from '../picture/picture.ts';
+export { draw, fitsPng, type Picture, pngOf, withFonts } from '../picture/picture.ts';
 export { stagePicture } from '../picture/stage-picture.ts';
 export { Shapes } from '../space-time/shapes.tsx';

@@ -11,12 +11,15 @@ import { useText } from '../session-context.tsx';
 import { leaveLesson, setChallengeRule } from '../state/open-lesson.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { Announcer } from '../text/announcer.tsx';
+import { AlgorithmName } from './algorithm-name.tsx';
+import { ContinueChapter, openChapter, placeInChapter } from './continue-chapter.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import { GoalChecklist } from './goal-checklist.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
-import { useStepView } from './mark.ts';
+import { useHidden, useStepView } from './mark.ts';
+import { Next } from './next.tsx';
 import { useAttempt } from './use-attempt.ts';
 
 export function Challenge({ run }: { readonly run: OpenRun }) {
@@ -26,6 +29,8 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
   const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
   const title = saidIn(file.title, file, language);
   const closing = of.host?.closing;
+  const place = placeInChapter(of);
+  useHidden(file.course.hide ?? []);
   useStepView(file.view ? { view: file.view } : {}, true);
   const [isHinted, setHinted] = useState(false);
   useEffect(() => {
@@ -43,11 +48,16 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
     <section className={styles.lesson} aria-label={words.label}>
       <HostBar of={of} />
       <header className={styles.head}>
-        <h2>{challenge === undefined ? title : words.challenge(challenge, title)}</h2>
+        <h2>{challenge === undefined || of.source === undefined ? title : words.challenge(challenge, title)}</h2>
+        <AlgorithmName run={run} />
         <span className={styles.space}>{words.used(used, best)}</span>
         {(of.source === undefined || isSolved) && <EditCopy of={of} inHead />}
         {of.source === undefined && (
-          <Button kind="icon" label={words.challenges} onClick={() => navigate({ screen: 'learn', parameters: { part: 'challenges' } })}>
+          <Button
+            kind="icon"
+            label={place ? words.backToChapter : words.challenges}
+            onClick={() => (place ? openChapter(place) : navigate({ screen: 'learn', parameters: { part: 'challenges' } }))}
+          >
             <Icon name="course" />
           </Button>
         )}
@@ -77,6 +87,11 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
           </Button>
         </span>
       </p>
+      {isSolved && place !== undefined && (
+        <Next>
+          <ContinueChapter place={place} />
+        </Next>
+      )}
       <Announcer text={verdict || advice || saidIn(goal, file, language)} step={0} />
     </section>
   );

@@ -16,13 +16,15 @@ interface CourseCardProps {
   /** Replaces following the link, except when it opens in a new tab or window. */
   readonly onOpen?: () => void;
   readonly number?: string | number | undefined;
+  /** Stands above the title, and says what the learner will do. */
+  readonly label?: string | undefined;
   readonly title: string;
   readonly about: ReactNode;
   /** The learner's progress. */
   readonly children: ReactNode;
 }
 
-export function CourseCard({ href, onOpen, number, title, about, children }: CourseCardProps): ReactNode {
+export function CourseCard({ href, onOpen, number, label, title, about, children }: CourseCardProps): ReactNode {
   const open = (event: MouseEvent): void => {
     if (onOpen === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
@@ -33,6 +35,7 @@ export function CourseCard({ href, onOpen, number, title, about, children }: Cou
       <a className={styles.line} href={href} onClick={open}>
         <span className={styles.number}>{number}</span>
         <span>
+          {label !== undefined && <small className={styles.label}>{label}</small>}
           <strong>{title}</strong>
           <small>{about}</small>
         </span>

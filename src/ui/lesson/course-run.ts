@@ -24,6 +24,7 @@ import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
 import { useSession, useText } from '../session-context.tsx';
 import type { OpenLesson } from '../state/open-lesson.ts';
+import { chapterRunSource } from './course-content.ts';
 
 /** The run of the open lesson. Its `of` is the object that was opened. */
 export interface OpenRun extends CourseRun {
@@ -74,7 +75,7 @@ async function play(open: OpenLesson, language: string, stop: AbortSignal): Prom
 async function sourceOf({ id, kind, source }: OpenLesson, language: string): Promise<string | undefined> {
   const seed = kind === 'decide' ? readRoundSeed(id) : undefined;
   if (seed !== undefined) return roundSource(seed, language, await loadRunOptions({ cluster: ROUND_CLUSTER }, features().loadProgram));
-  return kind === 'harm' ? harmSource(id) : source;
+  return kind === 'harm' ? harmSource(id) : (source ?? chapterRunSource(id));
 }
 
 function failureText(text: Catalogue, { problems: [problem], trouble }: PlayedLesson & { readonly ok: false }): string {

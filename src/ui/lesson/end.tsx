@@ -14,6 +14,7 @@ import { LocalAddress } from '../share/local-address.tsx';
 import { scenarioWords } from '../state/library.ts';
 import { leaveLesson, openLesson } from '../state/open-lesson.ts';
 import { Announcer } from '../text/announcer.tsx';
+import { ContinueChapter, placeInChapter } from './continue-chapter.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import styles from './lesson.module.css';
@@ -23,12 +24,12 @@ import { lessonLink, nextTitleOf } from './titles.ts';
 
 export function End({ run }: { readonly run: OpenRun }) {
   const { course, language } = useText();
-  const { file, of, steps } = run;
+  const { of, steps } = run;
   const round = decisionWords(language);
   const words = of.kind === 'decide' ? { ...course, done: round.roundDone, score: round.score } : course;
   const { closing, next } = of.host ?? {};
-  // A built-in file without a goal is a misconception, which leads on to a lesson.
-  const isComplete = file.course.goal !== undefined || of.source !== undefined || of.kind === 'decide' || of.kind === 'harm';
+  const place = placeInChapter(of);
+  const isComplete = of.kind !== 'misconceptions';
   const answers = steps.flatMap(({ question }, i) => (question === undefined ? [] : [answerKept(of, i)]));
   const score = answers.length === 0 ? '' : words.score(answers.filter((answer) => answer === 'right').length, answers.length);
   const missed = steps.flatMap(({ question }, i) =>
@@ -52,7 +53,12 @@ export function End({ run }: { readonly run: OpenRun }) {
             {next.title}
           </Button>
         )}
-        {of.kind === 'decide' ? (
+        {place !== undefined ? (
+          <>
+            <ContinueChapter place={place} />
+            {of.kind === 'lessons' ? <Button onClick={leaveLesson}>{words.try}</Button> : <CopyLink of={of} />}
+          </>
+        ) : of.kind === 'decide' ? (
           <AfterRound of={of} />
         ) : closing === undefined ? (
           <WaysOn run={run} />

@@ -4,6 +4,7 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useText } from '../session-context.tsx';
 import { leaveLesson } from '../state/open-lesson.ts';
+import { AlgorithmName } from './algorithm-name.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import styles from './lesson.module.css';
@@ -29,6 +30,7 @@ export function Head({ run, shown, onGo }: HeadProps) {
   return (
     <header className={styles.head}>
       <h2>{titleOf(text, run)}</h2>
+      <AlgorithmName run={run} />
       <ol className={styles.dots}>
         {scenes.map((i, place) => {
           const end = scenes[place + 1] ?? steps.length;

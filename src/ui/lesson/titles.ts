@@ -4,7 +4,9 @@ import type { Catalogue } from '#view/text';
 import type { OpenLesson } from '../state/open-lesson.ts';
 
 export function titleOf({ course, language }: Catalogue, { of, file }: Pick<CourseRun, 'of' | 'file'>): string {
-  return of.kind === 'practice' ? course.kinds.practice : course.title(file.course.lesson, saidIn(file.title, file, language));
+  // Learn numbers its chapters, so a built-in lesson shows no number of its own.
+  const number = of.source === undefined ? undefined : file.course.lesson;
+  return of.kind === 'practice' ? course.kinds.practice : course.title(number, saidIn(file.title, file, language));
 }
 
 /** Undefined: nothing follows. */

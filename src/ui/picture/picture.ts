@@ -50,10 +50,7 @@ export async function pngOf(picture: Picture): Promise<Blob | undefined> {
 /** Draws the picture as large as fits the canvas, without distortion. Returns false when the browser cannot. */
 export async function draw({ svg, width, height, background }: Picture, canvas: HTMLCanvasElement): Promise<boolean> {
   const context = canvas.getContext('2d');
-  // Without a connection, the picture uses the system's fonts.
-  const { FONT_STYLE } = await import('./embedded-fonts.ts').catch(() => ({ FONT_STYLE: '' }));
-  const withFonts = svg.replace(/<\/svg>$/, `${FONT_STYLE}</svg>`);
-  const address = URL.createObjectURL(new Blob([withFonts], { type: 'image/svg+xml' }));
+  const address = URL.createObjectURL(new Blob([await withFonts(svg)], { type: 'image/svg+xml' }));
   const image = new Image();
   try {
     image.src = address;
@@ -69,4 +66,10 @@ export async function draw({ svg, width, height, background }: Picture, canvas: 
   } finally {
     URL.revokeObjectURL(address);
   }
+}
+
+/** Embeds the page's fonts, for an SVG that is drawn as an image. Without a connection, the picture uses the system's fonts. */
+export async function withFonts(svg: string): Promise<string> {
+  const { FONT_STYLE } = await import('./embedded-fonts.ts').catch(() => ({ FONT_STYLE: '' }));
+  return svg.replace(/<\/svg>$/, `${FONT_STYLE}</svg>`);
 }

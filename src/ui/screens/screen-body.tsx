@@ -7,7 +7,7 @@ import { LEARN_SCREEN, SCREENS, UNKNOWN_SCREEN } from './screen-list.ts';
 import { UnknownScreen } from './unknown-screen.tsx';
 
 const BODIES = new Map<FeatureScreen, ComponentType>([
-  [LEARN_SCREEN, lazy(async () => (await import('../lesson/learn-screen.tsx')).LearnScreen, 'page')],
+  [LEARN_SCREEN, lazy(async () => (await import('../learn/learn-screen.tsx')).LearnScreen, 'page')],
   [UNKNOWN_SCREEN, UnknownScreen],
   ...SCREENS.flatMap((screen) => (screen.load === undefined ? [] : [[screen, lazy(screen.load, 'page')] as const])),
 ]);

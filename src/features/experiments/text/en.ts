@@ -112,6 +112,8 @@ export const EXPERIMENTS_EN = {
   optionValue: (option: string, value: string): string => `${lowered(option)} ${value}`,
   lossIsFinal: 'A lost message is dropped, whereas TCP would resend a lost packet.',
   firstVariantSteps: 'A new comparison takes the steps of the first variant.',
+  shareOfRuns: 'Share of runs',
+  paperValue: (value: string): string => `paper: ${value} ms`,
   paperMarks: 'Paper: median and 90% (Ongaro and Ousterhout)',
   dissertation: 'Dissertation',
   kept: 'Saved in Teach.',

@@ -88,6 +88,8 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   optionValue: (option, value) => `${option} ${value}`,
   lossIsFinal: '丢失的消息被直接丢弃，而 TCP 会重传丢失的数据包。',
   firstVariantSteps: '新的比较使用第一个变体的步骤。',
+  shareOfRuns: '运行占比',
+  paperValue: (value) => `论文：${value} ms`,
   paperMarks: '论文：中位数和 90%（Ongaro 与 Ousterhout）',
   dissertation: '博士论文',
   kept: '已保存到“教学”。',

@@ -30,7 +30,7 @@ export function SlideBody({ state, children }: { readonly state: PlotState; read
       <Chart {...state} />
       <Progress job={job} />
       <Completion job={job} report={report} />
-      <p className={styles.headline}>{report.headline(selected?.variant)}</p>
+      <p className={styles.headline}>{selected === undefined ? report.summary : report.headline(selected.variant)}</p>
       <p className={styles.assumptions}>{report.assumptions}</p>
     </div>
   );
@@ -68,7 +68,7 @@ async function svgOf(experiment: string, language: Language): ReturnType<Experim
   const report = new Report(open, result, language);
   return {
     ...plotPicture(report),
-    figures: { title: report.axisTitle, summary: `${report.headline()} ${report.assumptions}`, rows: report.table },
+    figures: { title: report.axisTitle, summary: `${report.summary} ${report.assumptions}`, rows: report.table },
   };
 }
 

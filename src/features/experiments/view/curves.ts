@@ -73,6 +73,9 @@ function paperMarks(
   style: PlotStyle,
 ): readonly Mark[] {
   const { font, palette } = style;
+  // A narrow plot has no space for the vertical axis's title beside the key.
+  const keyLeft = style.width - textWidth(words.paperMarks, font) - font;
+  const isWide = keyLeft > textWidth(words.shareOfRuns, font) + 2 * font;
   const marks = (reference?.paperPercentiles ?? []).flatMap((values, variant) =>
     values.flatMap((value, index) => {
       const [level, colour] = [y(PAPER_SHARES[index] ?? 0), colourOf(palette, variant)];
@@ -81,13 +84,21 @@ function paperMarks(
       const at = value > LONGEST_RUN ? areaOf(style).right - 1.5 * font : x(value);
       const note =
         value > LONGEST_RUN
-          ? textMark(figureText(value), [at - 0.7 * font, level + 0.35 * font], colour, { textAnchor: 'end' })
+          ? textMark(
+              isWide ? words.paperValue(figureText(value)) : figureText(value),
+              [at - 0.7 * font, level + (isWide && index > 0 ? 1.3 : 0.35) * font],
+              colour,
+              {
+                textAnchor: 'end',
+              },
+            )
           : lineMark(`M${own} ${level}H${at}`, colour, font / 14);
       return [note, diamond([at, level], colour, style)];
     }),
   );
-  const left = Math.max(font / 2, Math.min(areaOf(style).left, style.width - textWidth(words.paperMarks, font)));
+  const left = Math.max(font / 2, keyLeft);
   const key = [
+    ...(isWide ? [textMark(words.shareOfRuns, [font / 2, 0.85 * font], palette.ink, { textAnchor: 'start' })] : []),
     diamond([left, 0.6 * font], palette.ink, style),
     textMark(words.paperMarks, [left + 0.8 * font, 0.95 * font], palette.ink, { textAnchor: 'start' }),
   ];

@@ -164,6 +164,12 @@ export class Report {
     return label ? this.words.withVariant(label, sentence) : sentence;
   }
 
+  /** The last variant's headline, after that of the first if most of the first's runs do not finish. */
+  get summary(): string {
+    const contrasts = this.labels.length > 1 && this.measure.variants[0]?.median?.value === null;
+    return contrasts ? `${this.headline(0)} ${this.headline()}` : this.headline();
+  }
+
   #medianText({ value, outcome }: Sample): string {
     if (value === null) return outcome === 'neverBegun' ? this.words.noneBegun : this.words.mostlyUnfinished;
     const shown = this.#withUnit(figureText(value));

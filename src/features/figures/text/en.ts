@@ -39,7 +39,7 @@ export const FIGURES_EN = {
   terms: {
     term: (term: number): string => `term ${term}`,
     leader: (node: number): string => `node ${node} leads`,
-    phases: { election: 'election', leader: 'with a leader', none: 'no leader' },
+    phases: { election: 'election', leader: 'with a leader', none: 'waiting' },
     describe: (term: number, phase: string): string => `Term ${term}: ${phase}.`,
     time: (milliseconds: number): string => `${milliseconds} ms`,
   },

@@ -40,7 +40,7 @@ export const FIGURES_ZH: typeof FIGURES_EN = {
   terms: {
     term: (term) => `任期 ${term}`,
     leader: (node) => `节点 ${node} 领导`,
-    phases: { election: '选举', leader: '有领导者', none: '没有领导者' },
+    phases: { election: '选举', leader: '有领导者', none: '等待超时' },
     describe: (term, phase) => `任期 ${term}：${phase}。`,
     time: (milliseconds) => `${milliseconds} ms`,
   },

@@ -1,6 +1,7 @@
 /** Figure 2 as a view: all rules in brief. Those that ran in the current step are marked, with their values. */
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useContext, useEffect, useRef } from 'react';
 import { useWords } from '#ui/feature-text.ts';
+import { SlideContext } from '#ui/kit/slides.ts';
 import { useFrame } from '#ui/session-context.tsx';
 import { OWN_WORDS } from '../text/index.ts';
 import { RULE_GROUPS } from '../view/figure-2.ts';
@@ -13,6 +14,9 @@ export function RulesFigure(): ReactNode {
   const { paper: words } = useWords(OWN_WORDS).own;
   const { number } = useFrame();
   const { node, ran } = useRulesRun();
+  const active = COLUMNS.flat().filter((group) => RULE_GROUPS[group].some((rule) => ran.has(rule)));
+  // Beside the logs, a slide's large type leaves space only for the groups in which a rule ran.
+  const columns = useContext(SlideContext) !== undefined && active.length > 0 ? [active] : COLUMNS;
   const list = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: on a small stage, each step brings its own rules into view.
   useEffect(() => {
@@ -24,7 +28,7 @@ export function RulesFigure(): ReactNode {
       <p data-figure-node={node}>{ran.size === 0 ? words.none(number) : words.ran(node, number)}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it. */}
       <section ref={list} tabIndex={0} aria-label={words.title}>
-        {COLUMNS.map((groups) => (
+        {columns.map((groups) => (
           <div key={groups[0]} className={styles.column}>
             {groups.map((group) => (
               <div key={group}>

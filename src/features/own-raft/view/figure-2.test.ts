@@ -49,7 +49,7 @@ test('Figure 8 shows the votes, and why an entry on a majority is not committed'
       '2 newer-term: term 3 > currentTerm 2',
       '3 vote-grant: votedFor 5, lastLogTerm 2 > own 1 ⇒ false',
       '5 win-election: votes 3 > 5/2',
-      '1 commit: N 2: 3/5, log[2].term 2 < currentTerm 4 ⇒ commitIndex 0',
+      '1 commit: matchIndex ≥ 2: 3/5, log[2].term 2 < currentTerm 4 ⇒ commitIndex 0',
     ]),
   );
 });

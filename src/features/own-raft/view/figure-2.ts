@@ -147,7 +147,7 @@ function* replyRules({ from, args, reply }: Input<'appendEntriesReply'>, { befor
   if (index <= before.commitIndex) return;
   const copies = matches.filter((match) => match >= index).length;
   const terms = compare(`log[${index}].term`, after.entries[index - 1]?.term ?? 0, 'currentTerm', after.currentTerm);
-  yield ['commit', `N ${index}: ${copies}/${nodes}, ${terms} ⇒ commitIndex ${after.commitIndex}`];
+  yield ['commit', `matchIndex ≥ ${index}: ${copies}/${nodes}, ${terms} ⇒ commitIndex ${after.commitIndex}`];
 }
 
 export interface RuleLines {

@@ -57,10 +57,14 @@ function Asked({ question, answers }: HallScene) {
   );
 }
 
+/** Four choices with more characters than this stand in two columns. */
+const ONE_ROW = 64;
+
 function Answers({ of }: { readonly of: readonly HallAnswer[] }) {
   const { present } = useText();
+  const isPaired = of.length === 4 && of.map(({ text }) => text).join('').length > ONE_ROW;
   return (
-    <ol className={styles.choices}>
+    <ol className={styles.choices} data-paired={isPaired}>
       {of.map(({ name, text }) => (
         <li key={name}>
           {text !== '' && (

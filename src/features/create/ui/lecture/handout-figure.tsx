@@ -1,15 +1,20 @@
 /** The pictures of a handout, and the links beside them. */
 
-import { type ReactNode, Suspense, useMemo } from 'react';
+import { type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { addressOf, QrCode } from '#ui/kit/links.ts';
-import type { Picture } from '#ui/kit/pictures.ts';
+import { type Picture, withFonts } from '#ui/kit/pictures.ts';
 import { useText } from '#ui/session-context.tsx';
 import paper from './handout.module.css';
 
+/** Without this, the browser rounds each letter's width at the printed size, and words overflow their cells. */
+const EXACT_TEXT = '<style>text{text-rendering:geometricPrecision}</style>';
+
 export function PrintedPicture({ picture, label }: { readonly picture: Picture; readonly label: string }): ReactNode {
-  const address = useMemo(() => `data:image/svg+xml,${encodeURIComponent(picture.svg)}`, [picture]);
+  const [svg, setSvg] = useState(picture.svg);
+  useEffect(() => void withFonts(picture.svg.replace(/<\/svg>$/, `${EXACT_TEXT}</svg>`)).then(setSvg), [picture]);
+  const address = useMemo(() => `data:image/svg+xml,${encodeURIComponent(svg)}`, [svg]);
   return <img src={address} alt={label} />;
 }
 

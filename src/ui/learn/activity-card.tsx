@@ -1,0 +1,43 @@
+/** The card of a run, round, challenge or misconception, with the learner's progress. */
+import type { ReactNode } from 'react';
+import { saidIn } from '#scenario';
+import type { Catalogue } from '#view/text';
+import { Icon } from '../controls/icon.tsx';
+import { type ActivityStatus, statusOf } from '../lesson/chapter-progress.ts';
+import type { Activity } from '../lesson/chapters.ts';
+import { builtInFile } from '../lesson/course-content.ts';
+import { CourseCard } from '../lesson/course-list.tsx';
+import { useProgress } from '../lesson/progress.ts';
+import { lessonLink } from '../lesson/titles.ts';
+import { useText } from '../session-context.tsx';
+import { openLesson } from '../state/open-lesson.ts';
+
+export function ActivityCard({ of, label }: { readonly of: Activity; readonly label?: string }): ReactNode {
+  const { title, about } = describe(useText(), of);
+  const status = statusOf(useProgress(), of);
+  return (
+    <CourseCard href={lessonLink(of)} onOpen={() => openLesson({ kind: of.kind, id: of.id })} label={label} title={title} about={about}>
+      <StatusMark status={status} />
+    </CourseCard>
+  );
+}
+
+export function StatusMark({ status }: { readonly status: ActivityStatus }): ReactNode {
+  const { course: words } = useText();
+  if (status !== 'done') return status === 'begun' && <small>{words.begun}</small>;
+  return (
+    <span role="img" aria-label={words.finished}>
+      <Icon name="check" />
+    </span>
+  );
+}
+
+function describe({ course: words, language }: Catalogue, { id, kind }: Activity): { readonly title: string; readonly about: string } {
+  const file = builtInFile(id);
+  if (file === undefined) return words.round;
+  const title = saidIn(file.title, file, language);
+  const summary = (language === 'zh' && file.zh.get(file.title)?.[1]) || file.summary;
+  if (kind === 'misconceptions') return { title, about: words.peopleSay(summary) };
+  if (file.course.goal !== undefined) return { title, about: saidIn(file.course.goal, file, language) };
+  return { title, about: summary || words.questions(file.steps.filter(({ action }) => action.type === 'ask').length) };
+}

@@ -1,0 +1,130 @@
+/** Learn: the chapters, practice and "Raft in etcd", with the progress stored on this device. */
+
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { navigate, useRoute } from '#page/route.ts';
+import { Button } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
+import { features } from '../installed-features.ts';
+import { placeToContinue, statusOf } from '../lesson/chapter-progress.ts';
+import { activitiesOf, type Chapter, COURSE_CHAPTERS } from '../lesson/chapters.ts';
+import { ContinueChapter, openChapter } from '../lesson/continue-chapter.tsx';
+import { etcdLessons, furtherChallenges } from '../lesson/course-content.ts';
+import { CourseCard } from '../lesson/course-list.tsx';
+import styles from '../lesson/learn-screen.module.css';
+import { PracticeCards } from '../lesson/practice-cards.tsx';
+import { forgetProgress, useProgress } from '../lesson/progress.ts';
+import { lazy } from '../loading/lazy.ts';
+import { ScreenPage } from '../screens/screen-page.tsx';
+import { useText } from '../session-context.tsx';
+import { SlideText } from '../slides/slide-text.tsx';
+import { ActivityCard, StatusMark } from './activity-card.tsx';
+import { ChapterPage, ContinueWithEtcd } from './chapter-page.tsx';
+
+const FEATURE_SECTIONS = features()
+  .all.filter(({ inCourse }) => inCourse)
+  .map(({ id, inCourse }) => ({
+    id,
+    isFirst: inCourse === 'first',
+    Section: lazy(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)),
+  }));
+
+export function LearnScreen(): ReactNode {
+  const { chapter: id, after } = useRoute().parameters;
+  const chapter = COURSE_CHAPTERS.find((each) => each.id === id);
+  return chapter === undefined ? <Contents unknownChapter={id} /> : <ChapterPage key={id} chapter={chapter} after={after} />;
+}
+
+function Contents({ unknownChapter }: { readonly unknownChapter: string | undefined }): ReactNode {
+  const { course: words } = useText();
+  const progress = useProgress();
+  const place = placeToContinue(progress);
+  return (
+    <ScreenPage label={words.course} className={styles.course}>
+      {unknownChapter !== undefined && <p role="alert">{words.unknownChapter(unknownChapter.slice(0, 60))}</p>}
+      <div className={styles.intro}>
+        {place === undefined ? <ContinueWithEtcd /> : <ContinueChapter place={place} />}
+        <p>{words.about}</p>
+      </div>
+      <FeatureSections first />
+      <Part name="lessons">
+        {COURSE_CHAPTERS.map((chapter, index) => (
+          <ChapterCard key={chapter.id} chapter={chapter} number={index + 1} />
+        ))}
+      </Part>
+      <Part name="practice">
+        <PracticeCards />
+      </Part>
+      <Part name="etcd" introduction={words.differences.join('\n')}>
+        {etcdLessons().map((of) => (
+          <ActivityCard key={of.id} of={of} />
+        ))}
+      </Part>
+      <Part name="challenges">
+        {furtherChallenges().map((of) => (
+          <ActivityCard key={of.id} of={of} />
+        ))}
+      </Part>
+      <FeatureSections first={false} />
+      <div className={styles.more}>
+        <Button onClick={() => navigate({ screen: 'teach' })}>
+          <Icon name="pencil" size={16} />
+          {words.create}
+        </Button>
+        {Object.keys(progress).length > 0 && <Button onClick={forgetProgress}>{words.forget}</Button>}
+      </div>
+    </ScreenPage>
+  );
+}
+
+function FeatureSections({ first }: { readonly first: boolean }): ReactNode {
+  return FEATURE_SECTIONS.filter(({ isFirst }) => isFirst === first).map(({ id, Section }) => (
+    <Suspense key={id}>
+      <Section />
+    </Suspense>
+  ));
+}
+
+interface PartProps {
+  /** The value of the parameter `part` that scrolls here. */
+  readonly name: 'lessons' | 'practice' | 'etcd' | 'challenges';
+  readonly introduction?: string;
+  readonly children: ReactNode;
+}
+
+function Part({ name, introduction, children }: PartProps): ReactNode {
+  const title = useText().course.sections[name];
+  const route = useRoute();
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (route.parameters.part === name) section.current?.scrollIntoView();
+  }, [route, name]);
+  return (
+    <section ref={section} aria-label={title}>
+      <h2>{title}</h2>
+      {introduction !== undefined && (
+        <div className={styles.differences}>
+          <SlideText text={introduction} />
+        </div>
+      )}
+      <ol className={styles.list}>{children}</ol>
+    </section>
+  );
+}
+
+function ChapterCard({ chapter, number }: { readonly chapter: Chapter; readonly number: number }): ReactNode {
+  const { course: words } = useText();
+  const progress = useProgress();
+  const statuses = activitiesOf(chapter).map((each) => statusOf(progress, each));
+  const done = statuses.filter((status) => status === 'done').length;
+  const status = done === statuses.length ? 'done' : statuses.includes('begun') ? 'begun' : 'new';
+  return (
+    <CourseCard
+      href={`#learn?chapter=${chapter.id}`}
+      onOpen={() => openChapter({ chapter })}
+      number={number}
+      {...words.chapters[chapter.id]}
+    >
+      {done > 0 && status !== 'done' ? <small>{words.partlyDone(done, statuses.length)}</small> : <StatusMark status={status} />}
+    </CourseCard>
+  );
+}

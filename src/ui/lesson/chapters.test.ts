@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest';
+import { COURSE, questionsOf, runLesson } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { placeToContinue, statusOf } from './chapter-progress.ts';
+import { activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced } from './chapters.ts';
+import { builtInFile, builtInSource, etcdLessons, explanationIn, furtherChallenges } from './course-content.ts';
+import type { Progress } from './progress.ts';
+
+const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
+
+test('every built-in file is in one list, or is replaced by an activity', () => {
+  const others = [...etcdLessons(), ...furtherChallenges()].map(({ id }) => id);
+  const places = (id: string): number => [chapterOf({ id }), others.includes(id), isReplaced(id)].filter(Boolean).length;
+  expect(COURSE.map(({ id }) => id).filter((id) => places(id) !== 1)).toEqual([]);
+});
+
+test('every file that a chapter names or replaces exists', () => {
+  const files = ACTIVITIES.filter(({ kind }) => kind !== 'decide').flatMap(({ id, replaces = id }) => [id, replaces]);
+  const ids = [...files, ...COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions)];
+  expect(ids.filter((id) => builtInFile(id) === undefined)).toEqual([]);
+});
+
+test.each(COURSE_CHAPTERS)('$id has explanations and runs in Chinese, a question and a challenge', (chapter) => {
+  const explanations = chapter.parts.filter((part) => part.kind === 'explanation').map((part) => explanationIn(part, 'zh').text);
+  const runs = activitiesOf(chapter)
+    .filter(({ kind }) => kind === 'lessons')
+    .map(({ id }) => runLesson(builtInSource(id) ?? '', 'zh', WITH_PROGRAMS))
+    .map((played) => (played.ok ? played.run : expect.unreachable(JSON.stringify(played.trouble))));
+  const questions = runs.flatMap(questionsOf).map(({ text }) => text);
+  const notes = runs.flatMap(({ steps }) => steps.flatMap(({ note }) => note || []));
+  expect([explanations.length, questions.length]).not.toContain(0);
+  for (const text of [...explanations, ...questions, ...notes]) expect(text).toMatch(/\p{Script=Han}/u);
+  expect(chapter.parts.at(-1)?.kind).toBe('challenges');
+});
+
+test('the first six chapters run only the paper’s algorithm', () => {
+  const files = COURSE_CHAPTERS.slice(0, 6)
+    .flatMap(activitiesOf)
+    .flatMap(({ id }) => builtInFile(id) ?? []);
+  expect(new Set(files.map(({ cluster }) => cluster.algorithm))).toEqual(new Set(['paper']));
+});
+
+const TERMS = [
+  ...['cluster', 'log', 'entry', 'committed', 'majority', 'follower', 'candidate', 'term', 'heartbeats', 'election timeout'],
+  ...['RequestVote', 'AppendEntries', 'nextIndex', 'matchIndex', 'leaderCommit', 'fsync', 'no-op', 'snapshot', 'configuration'],
+];
+
+test.each(TERMS)('the first part that uses “%s” defines it', (term) => {
+  const texts = COURSE_CHAPTERS.flatMap(({ parts }) => parts).map((part) =>
+    part.kind === 'explanation'
+      ? explanationIn(part, 'en').text
+      : (builtInSource(part.id)
+          ?.match(/(?:scene|beat) ".*|^ {2}".*?"/gm)
+          ?.join(' ') ?? ''),
+  );
+  expect(texts.find((text) => new RegExp(`\\b${term}\\b`, 'i').test(text))).toMatch(new RegExp(`[*\`]${term}[*\`]`));
+});
+
+describe('Continue', () => {
+  const done = (ids: readonly string[]): Progress => Object.fromEntries(ids.map((id) => [id, -1]));
+  const all = ACTIVITIES.map(({ id }) => id);
+
+  test.each([
+    ['begins at the top', [], 'consensus', undefined],
+    ['goes on below the last finished run', ['paper-figure-1'], 'consensus', 'paper-figure-1'],
+    ['opens the chapter after a finished one', all.slice(0, 3), 'elections', undefined],
+    ['follows the lessons finished in 1.1.0', ['01-why-replicate', '02-election'], 'elections', 'unit-election'],
+    ['returns to a skipped activity at the end', all.slice(1), 'consensus', undefined],
+    ['has no chapter left once all are done', all, undefined, undefined],
+  ])('%s', (_name, ids, chapter, after) => {
+    const place = placeToContinue(done(ids));
+    expect([place?.chapter.id, place?.after]).toEqual([chapter, after]);
+  });
+});
+
+test('a lesson begun in 1.1.0 shows as begun on the run that replaces it', () => {
+  expect(ACTIVITIES.filter((each) => statusOf({ '04-log': 2 }, each) === 'begun').map(({ id }) => id)).toEqual(['unit-write']);
+});

@@ -1,0 +1,28 @@
+/** The way from an activity back into its chapter. */
+import type { ReactNode } from 'react';
+import { isEmbedded } from '#page/address.ts';
+import { navigate } from '#page/route.ts';
+import { Button } from '../controls/button.tsx';
+import { useText } from '../session-context.tsx';
+import type { OpenLesson } from '../state/open-lesson.ts';
+import type { ChapterPlace } from './chapter-progress.ts';
+import { chapterOf } from './chapters.ts';
+
+export function openChapter({ chapter, after }: ChapterPlace): void {
+  navigate({ screen: 'learn', parameters: { chapter: chapter.id, ...(after !== undefined && { after }) } });
+}
+
+/** Undefined in an embed, in a lecture or an assignment, and for a lesson of no chapter. */
+export function placeInChapter(of: OpenLesson): ChapterPlace | undefined {
+  const chapter = of.host === undefined && !isEmbedded() ? chapterOf(of) : undefined;
+  return chapter && { chapter, after: of.id };
+}
+
+export function ContinueChapter({ place }: { readonly place: ChapterPlace }): ReactNode {
+  const { course: words } = useText();
+  return (
+    <Button kind="strong" onClick={() => openChapter(place)}>
+      {words.continueWith(words.chapters[place.chapter.id].title)}
+    </Button>
+  );
+}
