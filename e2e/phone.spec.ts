@@ -107,7 +107,7 @@ test('a sheet does not outlast its subject', async ({ page }) => {
   await cluster.button('Learn').tap();
   await page.getByRole('link', { name: /Log replication/ }).tap();
   await page.getByRole('link', { name: /One write/ }).tap();
-  await expect(page.getByText(/^Each row is a log/).first()).toBeVisible();
+  await expect(page.getByText(/Each row is a log/).first()).toBeVisible();
   await expect(sheet).toHaveCount(0);
 });
 

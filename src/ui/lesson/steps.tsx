@@ -12,6 +12,7 @@ import { openLesson } from '../state/open-lesson.ts';
 import { openTab } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { Choices } from './choices.tsx';
+import { chapterRunSource } from './course-content.ts';
 import type { OpenRun } from './course-run.ts';
 import { BackToQuestion, DecisionStep } from './decision-step.tsx';
 import { End } from './end.tsx';
@@ -78,6 +79,7 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
           <Said
             asked={asked}
             step={step}
+            isSlide={chapterRunSource(of.id) !== undefined}
             prompt={wanted ? step.you?.text : question && promptOf(text, question, isGraded)}
             place={place}
             isHere={isHere}
@@ -134,6 +136,8 @@ interface SaidProps {
   /** The question that this step answers, while its verdict is shown. */
   readonly asked: Question | undefined;
   readonly step: LessonStep;
+  /** The scene is also a slide of a lecture, so its note relies on its title. */
+  readonly isSlide: boolean;
   /** The learner's task, or the question with its choices. */
   readonly prompt: string | undefined;
   readonly place: Place;
@@ -143,11 +147,11 @@ interface SaidProps {
 }
 
 /** The verdict on the previous question, and the text of the step. */
-function Said({ asked, step, prompt, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
+function Said({ asked, step, isSlide, prompt, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
   const text = useText();
   const { course: words } = text;
   // In the picture of a node many things could be meant.
-  const named = step.inside === undefined ? '' : words.named(step.name);
+  const named = step.inside !== undefined || (isSlide && step.note !== '') ? words.named(step.name) : '';
   const verdict = asked === undefined ? '' : verdictOf(text, asked, guess);
   const reply = asked === undefined || guess === undefined || guess.isRight ? '' : guess.reply;
   return (

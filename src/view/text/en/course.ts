@@ -1,7 +1,8 @@
 /** English: the course. What lessons say stands in their own files (scenario/course). */
 export const COURSE_EN = {
   course: 'Learn Raft',
-  about: 'In each chapter you read, watch, decide, and then try it yourself. The figures are those of the Raft paper.',
+  about:
+    'In each chapter you read, watch, decide, and then try it yourself. The figures are those of the Raft paper, whose Figure 2 lists the rules.',
   sections: { lessons: 'Raft, chapter by chapter', practice: 'Practice', etcd: 'Raft in etcd', challenges: 'Challenges on etcd’s Raft' },
   chapters: {
     consensus: {

@@ -3,7 +3,7 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const COURSE_ZH: Catalogue['course'] = {
   course: '学习 Raft',
-  about: '每一章都是先阅读、观察、做决定，再自己动手。图的编号与 Raft 论文一致。',
+  about: '每一章都是先阅读、观察、做决定，再自己动手。图的编号与 Raft 论文一致，其中图 2 列出了规则。',
   sections: { lessons: '逐章学习 Raft', practice: '练习', etcd: 'etcd 中的 Raft', challenges: '基于 etcd Raft 的挑战' },
   chapters: {
     consensus: { title: '为什么要复制？', about: 'Raft 是一种算法：只要大多数服务器在运行，它们就能像一台服务器那样工作。' },
