@@ -19,7 +19,10 @@ const lesson = (page: Page) => page.getByRole('region', { name: 'Lesson', exact:
 const MARKERS = {
   preset: (page: Page) => page.locator('[data-frame="30"][data-mode="panels"]').getByRole('button', { name: 'Scenario: Leader crash' }),
   run: (page: Page) => page.getByRole('button', { name: 'Scenario: My run' }),
-  lesson: (page: Page) => lesson(page).getByText('Which node will time out first?').first(),
+  lesson: (page: Page) =>
+    lesson(page)
+      .getByText(/Which node will time out first|How long is its log/)
+      .first(),
   ownLesson: (page: Page) => lesson(page).getByText('Who wins?').first(),
   item: (page: Page) => page.locator('[data-lesson="challenges"]'),
   learn: (page: Page) => page.getByRole('link', { name: /Log replication/ }),
@@ -133,7 +136,7 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await page.goto(`./${LINKS.preset}`);
   await click(page, 'Learn');
   await expect(page).toHaveTitle('Learn · Flotilla');
-  await page.getByRole('link', { name: /Rejoining with PreVote/ }).click();
+  await page.getByRole('link', { name: /The paper and etcd/ }).click();
   await expectOnly(page, 'lesson', 'the lesson');
   await page.goBack();
   await expectOnly(page, 'learn', 'Back');
