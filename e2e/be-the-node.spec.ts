@@ -10,15 +10,21 @@ const button = (within: Page | Locator, name: string | RegExp) => within.getByRo
 test('a correct first try sends the reply, and Learn ticks its kind', { tag: '@default' }, async ({ page }) => {
   await page.goto('./#learn');
   await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
-  await expect(lessonArea(page)).toContainText('You are node 2.');
+  await expect(lessonArea(page)).toContainText('The run stops 3 times');
   await button(lessonArea(page), 'Start').click();
   await button(page, 'Raise term').click();
   await expect(page.locator('[data-mark="node"]')).toHaveCount(0);
+  await page.getByText('The rules of Figure 2', { exact: true }).click();
+  await expect(lessonArea(page).getByRole('heading', { name: 'Leaders' })).toBeVisible();
   await button(page, 'Grant').click();
-  await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for no other node in term 3');
+  await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for no other node in term');
   await expect(page.locator('[data-message][data-status="flying"][data-arrived="false"]')).toHaveCount(1);
   await page.goBack();
   await expect(page.locator('[data-mastered="true"]')).toHaveText(['Grant a vote']);
+  await page.reload();
+  await page.getByRole('link', { name: /Continue the round that you began/ }).click();
+  await button(lessonArea(page), 'Continue').click();
+  await expect(page.getByRole('region', { name: 'Decision 2 of 3' })).toBeVisible();
 });
 
 test('a mistake gets its rule and its harm, and Back returns to the question', async ({ page }) => {

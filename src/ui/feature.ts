@@ -170,6 +170,8 @@ export interface Screen {
   readonly PracticeCards?: ComponentType;
   /** The rules of the paper's algorithm, shown in place of the rulebook. */
   readonly Rules?: ComponentType;
+  /** The same rules without the values of the run, for a student who decides for a node. */
+  readonly RuleList?: ComponentType;
   /** The feature's main view. It fills the stage. */
   readonly View?: ComponentType;
   /** The inside of a node in words, for the text view. */

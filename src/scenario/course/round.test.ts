@@ -6,7 +6,7 @@ import { harmSource } from '../decision/harm.ts';
 import { harmOf, logAfter, wrongParts } from '../decision/judge.ts';
 import { decisionWords, situationText } from '../decision/sentences.ts';
 import { questionsOf, runLesson } from './own-lesson.ts';
-import { generateDecision, nextRoundSeed, roleOfRound, roundSource } from './round.ts';
+import { generateDecision, roleOfRound, roundSource } from './round.ts';
 
 function play(seed, language = 'en') {
   const { ok, run, trouble, problems } = runLesson(roundSource(seed, language, WITH_PROGRAMS), language, WITH_PROGRAMS);
@@ -46,17 +46,6 @@ test('no log has more than seven entries', () => {
 
 test.each(DECISION_ROLES)('three successive rounds as a %s have all of its kinds', (role) => {
   for (const decisions of threeInARow(role)) expect(new Set(decisions.map(({ kind }) => kind))).toEqual(new Set(DECISION_KINDS[role]));
-});
-
-test.each(DECISION_ROLES)('the next round as a %s has the kind that the student still lacks', (role) => {
-  for (const [at, missing] of DECISION_KINDS[role].entries()) {
-    const seed = nextRoundSeed(
-      role,
-      10 * at,
-      DECISION_KINDS[role].filter((kind) => kind !== missing),
-    );
-    expect(ROUNDS[seed - 1].decisions.map(({ kind }) => kind)).toContain(missing);
-  }
 });
 
 /** Adopts a request's newer term, and stores whatever it accepts. */

@@ -9,9 +9,11 @@ import {
   type DecisionKind,
   type DecisionRole,
   decisionAt,
+  isMinor,
   outcomeFrame,
 } from '../decision/decision.ts';
 import { Director } from '../decision/director.ts';
+import { DRILLS, type Drill, type RoundTopic } from '../decision/drills.ts';
 import { ENTRIES_PER_EPISODE, EPISODES, type Episode } from '../decision/episodes.ts';
 import { decisionWords } from '../decision/sentences.ts';
 import { printScenarioFile } from '../file/print.ts';
@@ -23,12 +25,27 @@ const DECISIONS_PER_ROUND = 10;
 const MOST_ENTRIES = 7;
 /** A kind is routine once a round has asked it this often. */
 const MOST_OF_A_KIND = 3;
-/** The number of seeds among which the next round is chosen. */
-const CANDIDATE_ROUNDS = 12;
+const DRILL_NODES = 5;
 
-/** Returns the seed in the address of a round, or undefined if it has none. */
-export function readRoundSeed(text: string): number | undefined {
-  return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
+export interface RoundId {
+  readonly topic: RoundTopic;
+  readonly seed: number;
+  /** True for `voter-1`, a drill of five nodes. False for `1`, a long round of three. */
+  readonly isDrill: boolean;
+}
+
+/** Returns undefined if no round has this id. */
+export function readRoundId(id: string): RoundId | undefined {
+  const [, topic, digits] = /^(?:([a-z-]+)-)?(\d{1,9})$/.exec(id) ?? [];
+  if (digits === undefined) return undefined;
+  const seed = Number(digits);
+  if (topic === undefined) return { topic: roleOfRound(seed), seed, isDrill: false };
+  return Object.hasOwn(DRILLS, topic) ? { topic: topic as RoundTopic, seed, isDrill: true } : undefined;
+}
+
+/** The kinds of decision that the drills of a topic ask. */
+export function kindsOfTopic(topic: RoundTopic): readonly DecisionKind[] {
+  return [...new Set(DRILLS[topic].flatMap(({ kinds }) => kinds))];
 }
 
 /** Round 1 is a voter's, 2 a follower's, 3 a leader's, and so on in turn. */
@@ -42,14 +59,6 @@ function planOf(seed: number): readonly Episode[] {
   const turn = 2 * Math.floor(Math.max(0, seed - 1) / DECISION_ROLES.length);
   const rotated = all.map((_, at) => all[(turn + at) % all.length] as Episode);
   return [...rotated.slice(0, 2), ...shuffled(rotated.slice(2), new Random(seed, 1))];
-}
-
-/** Returns a seed above `last` whose round begins with the kinds that the student has not mastered. */
-export function nextRoundSeed(role: DecisionRole, last: number, mastered: readonly DecisionKind[]): number {
-  const seeds = Array.from({ length: CANDIDATE_ROUNDS * DECISION_ROLES.length }, (_, at) => (last % 999_999_000) + at + 1);
-  const gain = (seed: number): number =>
-    planOf(seed).reduce((sum, { kinds }, at) => sum + (kinds.every((kind) => mastered.includes(kind)) ? 0 : 1 / (at + 1)), 0);
-  return seeds.filter((seed) => roleOfRound(seed) === role).reduce((best, seed) => (gain(seed) > gain(best) ? seed : best));
 }
 
 function decisionsOf(run: Director, kinds: readonly DecisionKind[]): readonly Decision[] {
@@ -77,19 +86,45 @@ export function roundSource(seed: number, language: string, options: RunOptions)
     play(run, run.you, ...run.others());
     decisions = withoutRepeats(decisionsOf(run, DECISION_KINDS[role]));
   }
+  return lessonSource(run, decisions, role, language);
+}
+
+/** Returns a drill as the text of a lesson. The seed chooses the script, the nodes and the first entries. */
+export function drillSource({ topic, seed }: RoundId, language: string, options: RunOptions): string {
+  const { kinds, play } = DRILLS[topic].at((seed - 1) % DRILLS[topic].length) as Drill;
+  const random = new Random(seed);
+  const length = topic === 'elections' ? 0 : 1 + random.below(3);
+  const run = new Director(random, length, options, DRILL_NODES);
+  const others = run.nodes.filter((id) => id !== run.you);
+  play(run, run.you, ...shuffled(others, random));
+  const all = decisionsOf(run, kinds);
+  const asked: Decision[] = [];
+  for (const kind of kinds.toReversed()) {
+    const before = asked[0]?.frame ?? run.frames.length;
+    const decision = all.findLast((each) => each.kind === kind && each.frame < before);
+    if (decision === undefined) throw new Error(`Round ${topic}-${seed} has no decision of the kind "${kind}".`);
+    asked.unshift(decision);
+  }
+  return lessonSource(run, asked, topic, language);
+}
+
+function lessonSource(run: Director, decisions: readonly Decision[], topic: RoundTopic, language: string): string {
   const words = decisionWords(language);
+  // An outcome must not reveal the next decision, which can come before the disk write ends.
+  const shownAt = (decision: Decision, next: Decision | undefined): number =>
+    isMinor(decision) ? decision.frame : Math.min(outcomeFrame(run.frames, decision), (next?.frame ?? run.frames.length) - 1);
   const scenes = [
     `step ${run.frames[0]?.nodes.length}: scene "${words.opening(run.you)}": ${words.intro(run.you, decisions.length)}`,
     `point node ${run.you}`,
-    ...decisions.flatMap((decision) => [
+    ...decisions.flatMap((decision, at) => [
       `step ${decision.frame - 1}: scene ""`,
       `ask "${words.question}": decision of ${run.you}`,
-      `step ${outcomeFrame(run.frames, decision)}: scene ""`,
+      `step ${shownAt(decision, decisions[at + 1])}: scene ""`,
       `point node ${run.you}`,
     ]),
   ];
   return (
-    printScenarioFile({ scenario: run.scenario(words.titles[role]), view: { name: 'cluster' } }) +
+    printScenarioFile({ scenario: run.scenario(words.titles[topic]), view: { name: 'cluster' } }) +
     scenes.map((line) => `  ${line}\n`).join('')
   );
 }

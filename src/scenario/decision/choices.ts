@@ -36,6 +36,13 @@ function usualMistakes(decision: Decision): readonly [Mistake, Mistake] {
       return [{ commit: majorityIndex(decision, key.match) }, { next: key.match }];
     case 'lower-next':
       return [{ next: before.next }, { role: 'follower' }];
+    case 'wait-for-majority':
+      return [{ commit: key.match }, { next: key.match }];
+    case 'wait-for-votes':
+    case 'vote-denied':
+    case 'ignore-old-reply':
+      return [{ role: key.role === 'leader' ? 'follower' : 'leader' }, term];
+    case 'follow-leader':
     case 'step-down':
     case 'win':
       return [{ role: before.role }, term];

@@ -21,7 +21,14 @@ export const DECISION_KINDS = {
   ],
   leader: ['timeout', 'win', 'commit', 'wait-for-own-term', 'lower-next', 'step-down'],
 } as const;
-export type DecisionKind = (typeof DECISION_KINDS)[DecisionRole][number];
+
+/** Decisions in which little changes. A lesson asks one only if its scene has no other. */
+const MINOR_KINDS = ['wait-for-votes', 'vote-denied', 'wait-for-majority', 'ignore-old-reply', 'follow-leader'] as const;
+export type DecisionKind = (typeof DECISION_KINDS)[DecisionRole][number] | (typeof MINOR_KINDS)[number];
+
+export function isMinor({ kind }: Decision): boolean {
+  return MINOR_KINDS.some((minor) => minor === kind);
+}
 
 export type DecisionInput =
   | Exclude<Rpc, { readonly type: 'installSnapshot' | 'installSnapshotReply' }>
@@ -174,7 +181,11 @@ function kindOf(situation: Situation, key: NodeAction): DecisionKind | undefined
     default:
       if (state.role === 'follower') return undefined;
       if (key.term > state.currentTerm) return 'step-down';
-      if (state.role === 'candidate') return key.role === 'leader' ? 'win' : undefined;
+      if (input.args.term < state.currentTerm) return 'ignore-old-reply';
+      if (state.role === 'candidate' && input.type === 'requestVoteReply') {
+        if (!input.reply.voteGranted) return 'vote-denied';
+        return key.role === 'leader' ? 'win' : 'wait-for-votes';
+      }
       return input.type === 'appendEntriesReply' ? progressKind(situation, key) : undefined;
   }
 }
@@ -187,14 +198,15 @@ function appendKind(state: ProgramState, { args }: Rpc & { type: 'appendEntries'
   if (key.kept < length) return 'conflict';
   if (key.stored > 0) return 'append';
   if (args.prevLogIndex + args.entries.length < length) return args.entries.length === 0 ? 'keep-heartbeat' : 'keep-late';
-  return key.commit > state.commitIndex ? 'follow-commit' : undefined;
+  if (key.commit > state.commitIndex) return 'follow-commit';
+  return state.role === 'follower' ? undefined : 'follow-leader';
 }
 
 function progressKind(situation: Situation, key: NodeAction): DecisionKind | undefined {
   const before = actionOf(situation);
   if (key.commit > before.commit) return 'commit';
   if (key.match === before.match) return key.next < before.next ? 'lower-next' : undefined;
-  return majorityIndex(situation, key.match) > Math.max(before.commit, majorityIndex(situation, before.match))
-    ? 'wait-for-own-term'
-    : undefined;
+  const onMajority = majorityIndex(situation, key.match);
+  if (onMajority > Math.max(before.commit, majorityIndex(situation, before.match))) return 'wait-for-own-term';
+  return key.match > Math.max(before.commit, onMajority) ? 'wait-for-majority' : undefined;
 }

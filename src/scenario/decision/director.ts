@@ -1,4 +1,4 @@
-/** Steers a run of three nodes on the paper's algorithm with ordinary commands: elections, writes, restarts, and lost or held messages. */
+/** Steers a run on the paper's algorithm with ordinary commands: elections, writes, restarts, and lost or held messages. */
 import type { NodeId, Random } from '#raft';
 import {
   type ClusterSetup,
@@ -15,12 +15,10 @@ import {
 import type { Act, Scenario } from '../scenario.ts';
 import { shuffled } from '../shuffled.ts';
 
-const NODES: readonly NodeId[] = [1, 2, 3];
-
 /** No election timer expires by itself, and a held message can be overtaken. */
 export const ROUND_CLUSTER: ClusterSetup = {
   ...DEFAULT_SETUP,
-  voters: NODES.length,
+  voters: 3,
   algorithm: 'paper',
   electionTick: 2_000,
   heartbeatTick: 120,
@@ -35,29 +33,33 @@ interface Reach {
   readonly entries?: readonly NodeId[];
   /** The request to this node is held until `release`. */
   readonly late?: NodeId;
+  /** The first request to this node arrives twice. */
+  readonly repeats?: NodeId;
   readonly losesReplies?: true;
 }
 
 export class Director {
   /** The student's node. */
   readonly you: NodeId;
+  readonly nodes: readonly NodeId[];
   readonly random: Random;
   readonly #run: LocalRun;
   readonly #acts: Act[] = [];
   #lastValue: number;
 
   /** All nodes begin with the same `length` committed entries. */
-  constructor(random: Random, length: number, options: RunOptions) {
+  constructor(random: Random, length: number, options: RunOptions, voters = ROUND_CLUSTER.voters) {
+    this.nodes = Array.from({ length: voters }, (_, at) => at + 1);
     this.random = random;
-    this.you = 1 + random.below(NODES.length);
+    this.you = 1 + random.below(this.nodes.length);
     this.#lastValue = length;
     let term = 1;
     const entries = Array.from({ length }, (_, at) => {
       term += random.below(2);
       return { term, command: `x=${at + 1}` };
     });
-    const given: GivenLogs = NODES.map(() => ({ entries, term, vote: 0, commit: length, down: false }));
-    this.#run = new LocalRun({ ...ROUND_CLUSTER, given }, 1, { program: options.program?.unrecorded ?? options.program });
+    const given: GivenLogs = this.nodes.map(() => ({ entries, term, vote: 0, commit: length, down: false }));
+    this.#run = new LocalRun({ ...ROUND_CLUSTER, voters, given }, 1, { program: options.program?.unrecorded ?? options.program });
     while (this.#run.isStarting()) this.#run.step();
   }
 
@@ -66,7 +68,7 @@ export class Director {
   }
 
   get logLength(): number {
-    return Math.max(...NODES.map((id) => this.#node(id).log.length));
+    return Math.max(...this.nodes.map((id) => this.#node(id).log.length));
   }
 
   scenario(name: string): Scenario {
@@ -76,7 +78,7 @@ export class Director {
   /** The two other nodes. A leader comes first, which saves an election. */
   others(): readonly [NodeId, NodeId] {
     const [a = 0, b = 0] = shuffled(
-      NODES.filter((id) => id !== this.you),
+      this.nodes.filter((id) => id !== this.you),
       this.random,
     );
     return this.#leads(b) ? [b, a] : [a, b];
@@ -102,7 +104,7 @@ export class Director {
 
   /** Makes a node the leader that all follow, unless it already leads the newest term. */
   lead(node: NodeId): void {
-    if (!this.#leads(node)) this.campaign(node, { votes: NODES, entries: NODES });
+    if (!this.#leads(node)) this.campaign(node, { votes: this.nodes, entries: this.nodes });
   }
 
   write(leader: NodeId, reach: Reach, count = 1): void {
@@ -140,13 +142,18 @@ export class Director {
     const byLog = (a: NodeId, b: NodeId): number => last(b).term - last(a).term || last(b).index - last(a).index;
     const [best = 0] = [...this.others(), this.you].sort((a, b) => byLog(a, b) || Number(this.#leads(b)) - Number(this.#leads(a)));
     const lags = (id: NodeId): boolean => byLog(id, best) !== 0 || this.#node(id).term !== this.#node(best).term;
-    if (NODES.some(lags)) this.lead(best);
-    for (const id of NODES) if (lags(id)) this.heartbeat(best, id);
+    if (this.nodes.some(lags)) this.lead(best);
+    for (const id of this.nodes) if (lags(id)) this.heartbeat(best, id);
   }
 
   /** Runs until no message or disk write is pending. Requests that were sent up to the frame `admitted` arrive, and later heartbeats are lost. */
-  #settle(sender: NodeId, { votes = [], entries = [], late, losesReplies }: Reach, admitted = 0): void {
+  #settle(sender: NodeId, { votes = [], entries = [], late, repeats, losesReplies }: Reach, admitted = 0): void {
+    let repeated: Flight | undefined;
     for (;;) {
+      if (repeated === undefined) {
+        repeated = this.#flying().find(({ message }) => message.from === sender && message.to === repeats);
+        if (repeated !== undefined) this.#act({ type: 'duplicate', message: repeated.id });
+      }
       for (const { id, message, sentIn } of this.#flying()) {
         if ((message.type.endsWith('Resp') && !losesReplies) || sentIn <= admitted) continue;
         const isWanted = message.from === sender && this.frames[sentIn]?.event.type !== 'timer';
@@ -173,7 +180,7 @@ export class Director {
   }
 
   #highestTerm(): number {
-    return Math.max(...NODES.map((id) => this.#node(id).term));
+    return Math.max(...this.nodes.map((id) => this.#node(id).term));
   }
 
   #leads(id: NodeId): boolean {

@@ -29,7 +29,9 @@ function valuesOf(decision: Decision): RuleValues {
     ownTermAt: (at) => state.entries[at - 1]?.term ?? 0,
     sentTermAt: (at) => append?.entries[at - index - 1]?.term ?? 0,
     onMajority: majorityIndex(decision, key.match),
-    votes: votes.length + 1,
+    votes: new Set(input.type === 'requestVoteReply' && input.reply.voteGranted ? [...votes, input.from] : votes).size,
+    requestTerm: args?.term ?? 0,
+    copies: 2 + Object.values(state.matchIndex ?? {}).filter((match) => match >= key.match).length,
     clusterSize,
   };
 }
@@ -55,14 +57,14 @@ function sideRuleOf(
   part: ActionPart,
   action: NodeAction,
 ): keyof DecisionWords['sideRules'] | undefined {
-  if (kind === 'timeout' || kind === 'restart') return undefined;
+  if (kind === 'timeout' || kind === 'restart' || kind === 'ignore-old-reply') return undefined;
   const isNewer = key.term > state.currentTerm;
   switch (part) {
     case 'term':
     case 'role':
       if (isNewer) return kind === 'step-down' ? undefined : 'newerTerm';
       if (part === 'term') return 'sameTerm';
-      return kind === 'win' ? undefined : key.role === state.role ? 'sameRole' : 'followLeader';
+      return input.type === 'requestVoteReply' ? undefined : key.role === state.role ? 'sameRole' : 'followLeader';
     case 'accepts':
       return input.type === 'appendEntries' && key.accepts ? 'matches' : undefined;
     case 'log':

@@ -1,7 +1,7 @@
 /** Lets the run answer a lesson's question. */
 import { NONE } from '#raft';
 import type { ClusterSetup, Frame } from '#sim';
-import { decisionsIn } from '../decision/decision.ts';
+import { decisionsIn, isMinor } from '../decision/decision.ts';
 import type { WhoIs } from './expect.ts';
 import { answered, type Question } from './lesson.ts';
 import { type OpenQuestion, Trouble } from './run-state.ts';
@@ -10,7 +10,8 @@ import { type OpenQuestion, Trouble } from './run-state.ts';
 export function answerQuestion(open: OpenQuestion, frames: readonly Frame[], head: Frame, find: WhoIs, cluster: ClusterSetup): Question {
   const { ask, line, frame, decider } = open;
   if (decider !== undefined) {
-    const decision = decisionsIn(frames, frame, head.number).find(({ node }) => node === decider);
+    const own = decisionsIn(frames, frame, head.number).filter(({ node }) => node === decider);
+    const decision = own.find((each) => !isMinor(each)) ?? own[0];
     if (decision === undefined) throw new Trouble('no-decision', `${decider}`, line);
     return { text: ask.question, frame, choices: [], decision };
   }

@@ -139,18 +139,35 @@ export function LogRow({ situation, action, correct, onChange }: RowProps): Reac
   );
 }
 
-/** A leader's knowledge of each follower. The bar ends at matchIndex. */
-export function ProgressRows({ situation: { state } }: Pick<RowProps, 'situation'>): ReactNode {
+/** A leader's knowledge of each follower: its entries up to matchIndex, and a mark at nextIndex. The sender's row follows the answer. */
+export function ProgressRows({ situation: { state, input }, action }: RowProps): ReactNode {
   const words = decisionWords(useText().language);
-  return Object.entries((state.role === 'leader' && state.matchIndex) || {}).map(([peer, match]) => (
-    <div key={peer} className={styles.progress}>
-      <small>{words.node(Number(peer))}</small>
-      <span>
-        {words.parts.match} {match}, {words.parts.next} {state.nextIndex?.[Number(peer)]}
-        <i style={{ width: `calc(${match} * var(--column))` }} />
-      </span>
-    </div>
-  ));
+  const indexes = Array.from({ length: state.entries.length + 1 }, (_, at) => at + 1);
+  return Object.entries((state.role === 'leader' && state.matchIndex) || {}).map(([id, known]) => {
+    const peer = Number(id);
+    const isSender = 'from' in input && input.from === peer;
+    const match = isSender ? action.match : known;
+    const next = isSender ? action.next : (state.nextIndex?.[peer] ?? 0);
+    return (
+      <div key={peer} className={styles.progress} role="img" aria-label={words.progress(peer, match, next)} data-sender={isSender}>
+        <small>{words.node(peer)}</small>
+        {indexes.map((index) => {
+          const entry = state.entries[index - 1];
+          return (
+            <span key={index} className={styles.slot} data-next={index === next}>
+              {entry !== undefined && index <= match ? (
+                <Cell column={1} term={entry.term} text="" name={words.entry(index, entry.term)} />
+              ) : index === next ? (
+                words.nextCell
+              ) : (
+                entry && '?'
+              )}
+            </span>
+          );
+        })}
+      </div>
+    );
+  });
 }
 
 function commandText(text: Catalogue, { term, command }: Situation['state']['entries'][number]): string {

@@ -9,7 +9,9 @@ import { LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.ts
 function lastIndexOf({ state, input }: Situation): number {
   const args = 'args' in input ? input.args : undefined;
   const named = args === undefined ? 0 : 'entries' in args ? args.prevLogIndex + args.entries.length : args.lastLogIndex;
-  return Math.max(named, state.entries.length);
+  // nextIndex can point past the leader's log.
+  const hasNext = input.type === 'appendEntriesReply' && state.role === 'leader';
+  return Math.max(named, state.entries.length + (hasNext ? 1 : 0));
 }
 
 export function DecisionBoard({
@@ -49,7 +51,7 @@ export function DecisionBoard({
         )}
         <RequestRow situation={situation} action={action} {...rest} />
         <LogRow situation={situation} action={action} {...rest} />
-        {situation.input.type === 'appendEntriesReply' && <ProgressRows situation={situation} />}
+        {situation.input.type === 'appendEntriesReply' && <ProgressRows situation={situation} action={action} />}
       </div>
     </div>
   );
@@ -60,7 +62,7 @@ export function DecisionPicture({ situation }: { readonly situation: Situation }
   const words = decisionWords(useText().language);
   const { input, clusterSize } = situation;
   // The board's height in lines of text.
-  const lines = input.type === 'appendEntriesReply' ? 14 + 1.7 * clusterSize : 15;
+  const lines = input.type === 'appendEntriesReply' ? 14 + 1.9 * clusterSize : 15;
   return (
     <div
       className={styles.picture}

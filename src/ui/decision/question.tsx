@@ -1,13 +1,17 @@
 /** A decision in the lesson player. A mistake gets its rule, and the student can try again. */
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { offerFocus, reveal } from '../controls/offer-focus.ts';
+import { features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useText } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
 import { Announcer } from '../text/announcer.tsx';
 import styles from './form.module.css';
 import { DecisionForm } from './form.tsx';
+
+const RuleList = lazy(async () => (await features().fetchScreen('own-raft')).RuleList ?? (() => null));
 
 interface DecisionQuestionProps {
   readonly decision: Decision;
@@ -25,6 +29,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   const words = decisionWords(language);
   const [action, setAction] = useState(() => actionOf(decision));
   const [isWrong, setWrong] = useState(false);
+  const [showsRules, setShowsRules] = useState(false);
   const root = useRef<HTMLElement>(null);
   const feedback = useRef<HTMLDivElement>(null);
   const { isDeciding } = useLesson();
@@ -65,6 +70,10 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
           </div>
         </div>
       )}
+      <details className={styles.rules} onToggle={({ currentTarget }) => setShowsRules(currentTarget.open)}>
+        <summary>{words.showRules}</summary>
+        <Suspense>{showsRules && <RuleList />}</Suspense>
+      </details>
       <Announcer text={isWrong ? words.sentences([words.wrong, ...corrections]) : ''} step={0} />
     </section>
   );

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import {
   type CourseRun,
   courseFile,
+  drillSource,
   harmSource,
   loadLessonOptions,
   loadRunOptions,
@@ -12,7 +13,7 @@ import {
   playLesson,
   playPractice,
   ROUND_CLUSTER,
-  readRoundSeed,
+  readRoundId,
   roundSource,
   type Scenario,
 } from '#scenario';
@@ -73,8 +74,11 @@ async function play(open: OpenLesson, language: string, stop: AbortSignal): Prom
 
 /** Undefined for the files of the course, and for an unknown address. */
 async function sourceOf({ id, kind, source }: OpenLesson, language: string): Promise<string | undefined> {
-  const seed = kind === 'decide' ? readRoundSeed(id) : undefined;
-  if (seed !== undefined) return roundSource(seed, language, await loadRunOptions({ cluster: ROUND_CLUSTER }, features().loadProgram));
+  const round = kind === 'decide' ? readRoundId(id) : undefined;
+  if (round !== undefined) {
+    const options = await loadRunOptions({ cluster: ROUND_CLUSTER }, features().loadProgram);
+    return round.isDrill ? drillSource(round, language, options) : roundSource(round.seed, language, options);
+  }
   return kind === 'harm' ? harmSource(id) : (source ?? chapterRunSource(id));
 }
 

@@ -5,7 +5,7 @@ import { currentUrl } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
 import { linkForStudents } from '#page/student-address.ts';
 import type { CourseId } from '#scenario';
-import { decisionWords, roleOfRound } from '#scenario';
+import { decisionWords, readRoundId } from '#scenario';
 import { reportRefusal } from '#session';
 import { Button } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
@@ -79,7 +79,7 @@ function AfterRound({ of }: { readonly of: CourseId }): ReactNode {
   const progress = useProgress();
   return (
     <>
-      <Button kind="strong" onClick={() => openLesson(nextRound(progress, roleOfRound(Number(of.id))))}>
+      <Button kind="strong" onClick={() => openLesson(nextRound(progress, readRoundId(of.id)?.topic ?? 'voter'))}>
         {decisionWords(language).nextRound}
       </Button>
       <Button onClick={openPractice}>{words.kinds.practice}</Button>

@@ -1,6 +1,6 @@
 /** The cards of Practice in Learn: a round for each role, and the generated questions of features. */
 import { type ReactNode, Suspense } from 'react';
-import { DECISION_KINDS, DECISION_ROLES, type DecisionRole, decisionWords } from '#scenario';
+import { DECISION_ROLES, type DecisionRole, decisionWords, kindsOfTopic } from '#scenario';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -8,7 +8,7 @@ import { useText } from '../session-context.tsx';
 import { openLesson } from '../state/open-lesson.ts';
 import { CourseCard } from './course-list.tsx';
 import styles from './learn-screen.module.css';
-import { masteredKinds, nextRound, useProgress } from './progress.ts';
+import { masteredKinds, nextRound, stepReached, useProgress } from './progress.ts';
 import { lessonLink } from './titles.ts';
 
 const FEATURE_CARDS = features()
@@ -33,10 +33,12 @@ export function PracticeCards(): ReactNode {
 function RoundCard({ of: role }: { readonly of: DecisionRole }): ReactNode {
   const words = decisionWords(useText().language);
   const progress = useProgress();
-  const [round, mastered, kinds] = [nextRound(progress, role), masteredKinds(progress, role), DECISION_KINDS[role]];
+  const round = nextRound(progress, role);
+  const mastered = masteredKinds(progress, role);
+  const kinds = kindsOfTopic(role);
   const about = (
     <>
-      {words.sentences([words.about[role], words.mastered(mastered.length, kinds.length)])}
+      {words.sentences([stepReached(round) > 0 ? words.halfDone : words.about[role], words.mastered(mastered.length, kinds.length)])}
       <span className={styles.kinds}>
         {kinds.map((kind) => (
           <span key={kind} data-mastered={mastered.includes(kind)}>

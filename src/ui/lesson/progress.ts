@@ -1,12 +1,12 @@
 /**
  * What has been done of the course, on this device only. By the name of each lesson the step reached; once it has been taken to the end, or solved,
- * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `decide` the last round,
+ * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `round/TOPIC` the number of the last round begun,
  * and by `decision/KIND` that this kind was right at the first try.
  */
 
 import { json, preference } from '#page/storage.ts';
 import type { Choice, CourseId } from '#scenario';
-import { DECISION_KINDS, type DecisionKind, type DecisionRole, nextRoundSeed } from '#scenario';
+import { type DecisionKind, type DecisionRole, kindsOfTopic, type RoundTopic, readRoundId } from '#scenario';
 import { ownProgress, validProgress, writeOwnProgress } from './own-progress.ts';
 
 const KEY = 'flotilla/course';
@@ -21,9 +21,9 @@ const course = preference(KEY, json(validProgress), {});
 
 export const useProgress: () => Progress = course.use;
 
-/** The steps of a user's own lesson, and of a round, are not part of the course's progress. */
-function isInCourse({ source, kind }: CourseId): boolean {
-  return source === undefined && kind !== 'decide' && kind !== 'harm';
+/** The steps of a user's own lesson, and of a round without a topic, are not part of the course's progress. */
+function isInCourse({ source, kind, id }: CourseId): boolean {
+  return source === undefined && kind !== 'harm' && (kind !== 'decide' || readRoundId(id)?.isDrill === true);
 }
 
 function progressIn(of: CourseId): Progress {
@@ -49,7 +49,19 @@ export function stepReached(of: CourseId): number {
 
 export function reach(of: CourseId, step: number, isEnd: boolean): void {
   const { id, kind } = of;
+  if (kind === 'decide') enterRound(id, step);
   if (kind !== PRACTICE) record(of, id, isEnd ? DONE : isDone(progressIn(of), id) ? DONE - step : step);
+}
+
+/** Makes a round the current one of its topic. A finished round that is begun again gets new first tries. */
+function enterRound(id: string, step: number): void {
+  const round = readRoundId(id);
+  if (!round?.isDrill) return;
+  course.update((progress) => {
+    const isRepeated = step === 1 && progress[id] === DONE;
+    const kept = Object.entries(progress).filter(([key]) => !isRepeated || !key.startsWith(`${id}/`));
+    return { ...Object.fromEntries(kept), [`round/${round.topic}`]: round.seed };
+  });
 }
 
 /** `guess`: undefined where the answer was only looked at. */
@@ -67,20 +79,19 @@ export function answerKept(of: CourseId, step: number): Answer | undefined {
 export function keepFirstTry(of: CourseId, step: number, isRight: boolean, mastered: DecisionKind | undefined): void {
   if (answerKept(of, step) !== undefined) return;
   record(of, `${of.id}/${step}`, ANSWERS.indexOf(isRight ? 'right' : 'guessed'));
-  if (of.kind === 'decide')
-    course.update((progress) => ({
-      ...progress,
-      decide: Math.max(progress.decide ?? 0, Number(of.id)),
-      ...(mastered && { [`decision/${mastered}`]: 1 }),
-    }));
+  if (of.kind === 'decide' && mastered) course.update((progress) => ({ ...progress, [`decision/${mastered}`]: 1 }));
 }
 
 export function masteredKinds(progress: Progress, role: DecisionRole): readonly DecisionKind[] {
-  return DECISION_KINDS[role].filter((kind) => progress[`decision/${kind}`] === 1);
+  return kindsOfTopic(role).filter((kind) => progress[`decision/${kind}`] === 1);
 }
 
-export function nextRound(progress: Progress, role: DecisionRole): CourseId {
-  return { kind: 'decide', id: `${nextRoundSeed(role, Math.max(0, progress.decide ?? 0), masteredKinds(progress, role))}` };
+/** Returns the half-done round of a topic, or else the next one that is not finished. */
+export function nextRound(progress: Progress, topic: RoundTopic): CourseId {
+  let seed = progress[`round/${topic}`] ?? 1;
+  while (progress[`${topic}-${seed}`] === DONE) seed += 1;
+  const id = `${topic}-${seed}`;
+  return { kind: 'decide', id: readRoundId(id) === undefined ? `${topic}-1` : id };
 }
 
 export function forgetProgress(): void {

@@ -1,6 +1,16 @@
 /** Words the questions that a run can answer, in the author's language. */
 
-import { conditionsOf, decisionsIn, decisionWords, outcomeFrame, QUESTION_WORDS, ruleOf, type Suggestion, wordingOf } from '#scenario';
+import {
+  conditionsOf,
+  decisionsIn,
+  decisionWords,
+  isMinor,
+  outcomeFrame,
+  QUESTION_WORDS,
+  ruleOf,
+  type Suggestion,
+  wordingOf,
+} from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
 import type { CreateText } from '../text/index.ts';
 import type { Offer } from './offer.ts';
@@ -35,6 +45,7 @@ export function decisionOffersOf(
 ): readonly Offer[] {
   const words = decisionWords(language);
   return decisionsIn(frames, now)
+    .filter((decision) => !isMinor(decision))
     .filter(({ node }, at, all) => all.findIndex((other) => other.node === node) === at)
     .map((decision) => ({
       kind: 'decision',

@@ -1,2 +1,3 @@
 export { CourseSection } from './course-section.tsx';
+export { RuleList } from './rule-list.tsx';
 export { Rules } from './rules.tsx';

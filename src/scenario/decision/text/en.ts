@@ -23,6 +23,9 @@ export interface RuleValues {
   /** The highest index that is on a majority. */
   readonly onMajority: number;
   readonly votes: number;
+  readonly requestTerm: number;
+  /** After a reply that raises matchIndex: the nodes known to have that entry, with the leader and the sender. */
+  readonly copies: number;
   readonly clusterSize: number;
 }
 
@@ -74,6 +77,15 @@ const RULES: Readonly<Record<DecisionKind, Rule>> = {
   'wait-for-own-term': (v) =>
     `Keep commit index ${v.after.commit}: entry ${v.onMajority} is on a majority, but it is from term ${v.ownTermAt(v.onMajority)}. Counting replicas commits only entries of your current term, ${v.after.term}.`,
   'lower-next': (v) => `Lower nextIndex to ${v.after.next} and retry: node ${v.from} has no entry ${v.index} of term ${v.indexTerm}.`,
+  'wait-for-votes': (v) =>
+    `Stay a candidate: ${v.votes} of ${v.clusterSize} votes are not a majority yet. Node ${v.from} counts once, however often it replies.`,
+  'vote-denied': (v) =>
+    `Stay a candidate: node ${v.from} denied its vote, so you still have ${v.votes} of ${v.clusterSize}. A denial does not end the election.`,
+  'wait-for-majority': (v) =>
+    `Keep commit index ${v.after.commit}: counting your own log, you know of entry ${v.after.match} on ${v.copies} of ${v.clusterSize} nodes, which is not a majority yet.`,
+  'ignore-old-reply': (v) =>
+    `Change nothing: this answers your request of term ${v.requestTerm}, and you are now in term ${v.before.term}.`,
+  'follow-leader': (v) => `Become a follower and reply success: node ${v.from} has won term ${v.sentTerm}, which is not older than yours.`,
   'step-down': (v) => `Become a follower in term ${v.sentTerm}: the reply’s term is newer than your term ${v.before.term}.`,
 };
 
@@ -115,6 +127,11 @@ const KINDS: Readonly<Record<DecisionKind, string>> = {
   commit: 'Commit an entry',
   'wait-for-own-term': 'Do not commit an earlier term',
   'lower-next': 'Lower nextIndex',
+  'wait-for-votes': 'Wait for more votes',
+  'vote-denied': 'Do not count a denial',
+  'wait-for-majority': 'Wait for more copies',
+  'ignore-old-reply': 'Ignore an old reply',
+  'follow-leader': 'Follow the winner',
   'step-down': 'Step down',
 };
 
@@ -125,7 +142,17 @@ export const DECISION_EN = {
   comma: ', ',
   sentence: (text: string): string => `${text}.`,
   sentences: (all: readonly string[]): string => all.join(' '),
-  titles: { voter: 'Be the node: a voter', follower: 'Be the node: a follower', leader: 'Be the node: a leader' },
+  titles: {
+    elections: 'Be the node: elections',
+    replication: 'Be the node: replication',
+    repair: 'Be the node: log repair',
+    restriction: 'Be the node: the election restriction',
+    'commit-rule': 'Be the node: the commit rule',
+    persistence: 'Be the node: restarts',
+    voter: 'Be the node: a voter',
+    follower: 'Be the node: a follower',
+    leader: 'Be the node: a leader',
+  },
   about: {
     voter: 'Grant or deny votes, and restart after a crash.',
     follower: 'Accept or reject entries, and repair your log.',
@@ -204,6 +231,9 @@ export const DECISION_EN = {
   roundDone: 'Round complete.',
   score: (right: number, of: number): string => `Right at the first try: ${right} of ${of}.`,
   missed: (kinds: readonly string[]): string => `To practise: ${kinds.join('; ')}.`,
+  showRules: 'The rules of Figure 2',
+  halfDone: 'Continue the round that you began.',
+  nextCell: 'next',
   nextRound: 'Next round',
 };
 

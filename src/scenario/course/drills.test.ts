@@ -1,0 +1,120 @@
+import { parseAst } from 'vite';
+import { expect, test } from 'vitest';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { DECISION_KINDS, DECISION_ROLES } from '../decision/decision.ts';
+import { DRILLS } from '../decision/drills.ts';
+import { followFigure2 } from '../decision/figure-2.testkit.ts';
+import { wrongParts } from '../decision/judge.ts';
+import { decisionWords, situationText } from '../decision/sentences.ts';
+import { questionsOf, runLesson } from './own-lesson.ts';
+import { drillSource, kindsOfTopic, readRoundId } from './round.ts';
+
+function play(id) {
+  const { ok, run, trouble, problems } = runLesson(drillSource(readRoundId(id), 'en', WITH_PROGRAMS), 'en', WITH_PROGRAMS);
+  if (!ok) throw new Error(JSON.stringify({ id, trouble, problems }));
+  return run;
+}
+
+const decisionsOf = (run) => questionsOf(run).map(({ decision }) => decision);
+const fiveRounds = (first) => DECISION_ROLES.flatMap((role) => [0, 1, 2, 3, 4].flatMap((at) => decisionsOf(play(`${role}-${first + at}`))));
+const isCaught = (decisions, student) => decisions.some((each) => wrongParts(each, student(each)).length > 0);
+
+test.each(Object.keys(DRILLS))('the rounds of %s ask their kinds, with the keys of Figure 2', (topic) => {
+  for (let seed = 0; seed < 12; seed++) {
+    const run = play(`${topic}-${seed}`);
+    const decisions = decisionsOf(run);
+    expect(decisions.map(({ kind }) => kind)).toEqual(DRILLS[topic].at((seed - 1) % DRILLS[topic].length).kinds);
+    expect(isCaught(decisions, followFigure2)).toBe(false);
+    expect([...run.warnings, ...run.frames.at(-1).violations]).toEqual([]);
+    for (const { choices } of questionsOf(run)) expect(choices.filter(({ isRight }) => isRight)).toHaveLength(1);
+  }
+});
+
+test.each(DECISION_ROLES)('the rounds as a %s have all kinds of its homework', (role) => {
+  expect(kindsOfTopic(role)).toEqual(expect.arrayContaining(DECISION_KINDS[role]));
+});
+
+test.each(['voter', 'voter-', 'constructor-1', 'voter-1234567890'])('%s is no round', (id) => {
+  expect(readRoundId(id)).toBeUndefined();
+});
+
+test('the links of drills keep their questions', async () => {
+  const ids = Object.entries(DRILLS).flatMap(([topic, all]) => all.map((_, at) => `${topic}-${at + 1}`));
+  const textOf = ({ note, question }) => (question ? situationText(decisionWords('en'), question.decision) : `  ${note}`);
+  const lines = ids.flatMap((id) => [`# decide/${id}`, ...play(id).steps.slice(1).map(textOf)]);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/drills.txt');
+});
+
+/** Each belief returns the parts of the correct action that it changes. */
+const BELIEFS = {
+  'any reply elects me': ({ input, key }) => input.type === 'requestVoteReply' && key.role === 'candidate' && { role: 'leader' },
+  'one acknowledgement commits': ({ input, state, key }) =>
+    input.reply?.success && state.entries[key.match - 1]?.term === key.term && { commit: key.match },
+  'matchIndex becomes my last index': ({ input, state, key }) =>
+    input.reply?.success && input.args.term === key.term && { match: state.entries.length },
+  'an old term is no reason to deny': (each) =>
+    each.kind === 'deny-old-term' && {
+      accepts: followFigure2({ ...each, state: { ...each.state, currentTerm: each.input.args.term } }).accepts,
+    },
+  'a repeated request is denied': ({ input, state }) =>
+    input.type === 'requestVote' && input.args.term === state.currentTerm && state.votedFor !== null && { accepts: false },
+  'a candidate outlasts the leader of its term': ({ input, state }) =>
+    input.type === 'appendEntries' && input.args.term === state.currentTerm && { role: state.role },
+};
+
+test('five rounds of each role catch the usual wrong beliefs', () => {
+  const decisions = fiveRounds(1);
+  const passes = (name) => !isCaught(decisions, (each) => ({ ...each.key, ...BELIEFS[name](each) }));
+  expect(Object.keys(BELIEFS).filter(passes)).toEqual([]);
+});
+
+const SOURCE = followFigure2.toString();
+const codeOf = ({ start, end }) => SOURCE.slice(start, end);
+const NEIGHBOURS = { '<': '<=', '>': '>=', '>=': '>', '===': '!==', '!==': '===' };
+
+/** Returns the wrong versions of one expression or assignment. */
+function mutationsOf(node) {
+  const { type, operator, left, right } = node;
+  const code = codeOf(node);
+  if (type === 'ExpressionStatement') return [';'];
+  if (type === 'Property' && !node.shorthand) return ['...{}'];
+  if (type === 'BinaryExpression' && operator in NEIGHBOURS)
+    return ['true', 'false', `(${codeOf(left)}) ${NEIGHBOURS[operator]} (${codeOf(right)})`];
+  if (type === 'BinaryExpression' || operator === '||') return [codeOf(left), codeOf(right)];
+  if (type === 'CallExpression' && code.startsWith('Math.')) return node.arguments.map(codeOf);
+  return /^input\.reply\.\w+$|^\[.*\.includes\([\w.]+\)$/.test(code) ? ['true', 'false'] : [];
+}
+
+/** Skips the code of the misconceptions, and the choice between types of input. */
+function mutantsIn(node) {
+  if (node === null || typeof node !== 'object') return [];
+  if (node.type === 'ConditionalExpression' && codeOf(node.test).startsWith('belief')) return mutantsIn(node.alternate);
+  const isRule = node.type !== undefined && !/^input\.type|belief === \S+$| in input$/.test(codeOf(node));
+  return [...(isRule ? mutationsOf(node) : []).map((code) => ({ node, code })), ...Object.values(node).flatMap(mutantsIn)];
+}
+
+test('five successive rounds of each role catch the mutants of Figure 2', () => {
+  const samples = [1, 2_028].map(fiveRounds);
+  const mutants = mutantsIn(parseAst(SOURCE));
+  const survivors = mutants.filter(({ node, code }) => {
+    const student = new Function(`return ${SOURCE.slice(0, node.start)}${code}${SOURCE.slice(node.end)}`)();
+    return samples.some((decisions) => !isCaught(decisions, student));
+  });
+  expect([mutants.length, ...survivors.map(({ node, code }) => `${codeOf(node)} -> ${code}`)]).toMatchInlineSnapshot(`
+    [
+      98,
+      "kept: last -> ...{}",
+      "vote: belief === "vote-in-memory" ? 0 : me.vote -> ...{}",
+      "new Set([...votes, from]).size > clusterSize / 2 -> (new Set([...votes, from]).size) >= (clusterSize / 2)",
+      "clusterSize / 2 -> 2",
+      "prevLogIndex + at -> prevLogIndex",
+      "prevLogIndex + conflict -> prevLogIndex",
+      "leaderCommit > me.commit -> (leaderCommit) >= (me.commit)",
+      "Math.min(leaderCommit, end) -> leaderCommit",
+      "Math.min(leaderCommit, end) -> end",
+      "next - 1 -> 1",
+      "copies(index) > clusterSize / 2 -> (copies(index)) >= (clusterSize / 2)",
+      "clusterSize / 2 -> 2",
+    ]
+  `);
+});

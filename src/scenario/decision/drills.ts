@@ -1,0 +1,165 @@
+/** Scripts for five nodes that begin as followers with equal logs. Links depend on them, so a released one never changes. */
+import type { NodeId } from '#raft';
+import type { DecisionKind } from './decision.ts';
+import type { Director } from './director.ts';
+
+export interface Drill {
+  /** The decisions to ask, in order. Where a kind occurs more often, the latest are asked. */
+  readonly kinds: readonly DecisionKind[];
+  readonly play: (run: Director, you: NodeId, ...others: NodeId[]) => void;
+}
+
+const drill = (kinds: Drill['kinds'], play: Drill['play']): Drill => ({ kinds, play });
+
+const ELECTION = drill(['grant', 'deny-voted', 'timeout', 'wait-for-votes', 'win'], (run, you, a, b, c, d) => {
+  run.timeOut(a, { votes: [you] });
+  run.timeOut(b, { votes: [you] });
+  run.timeOut(you, { votes: [c, d] });
+});
+
+const REPEATED_REQUESTS = drill(['grant', 'grant', 'deny-old-term'], (run, you, a, b, c, d) => {
+  run.timeOut(a, { votes: [you], repeats: you });
+  run.campaign(b, { late: you });
+  run.campaign(c, { votes: [a, d], entries: [you] });
+  run.release();
+});
+
+const RIVALS = drill(['deny-voted', 'grant', 'deny-voted', 'deny-old-term', 'grant'], (run, you, a, b, c, d) => {
+  run.timeOut(you, {});
+  run.timeOut(a, { votes: [you] });
+  run.timeOut(a, { votes: [you] });
+  run.timeOut(you, { votes: [a, b] });
+  run.timeOut(c, {});
+  run.timeOut(c, {});
+  run.timeOut(c, { votes: [you] });
+  run.timeOut(d, { votes: [you] });
+  run.timeOut(c, { votes: [you] });
+});
+
+const SPLIT_VOTE = drill(['wait-for-votes', 'wait-for-votes', 'vote-denied', 'timeout', 'ignore-old-reply'], (run, you, a, b, c, d) => {
+  run.timeOut(a, {});
+  run.timeOut(you, { votes: [b], repeats: b, late: a });
+  run.release();
+  run.timeOut(you, { late: c });
+  run.timeOut(you, { votes: [d] });
+  run.release();
+});
+
+const LOST_ELECTION = drill(['follow-leader', 'reject-old-term', 'follow-leader'], (run, you, a, b, c, d) => {
+  run.timeOut(you, {});
+  run.timeOut(a, { votes: [b, c], entries: [you] });
+  run.timeOut(you, {});
+  run.heartbeat(a, you);
+  run.lead(you);
+  run.campaign(b, { votes: [c, d], entries: [you] });
+});
+
+const REPLICATION = drill(['append', 'follow-commit', 'wait-for-majority', 'commit'], (run, you, a, b, c, d) => {
+  run.lead(a);
+  run.write(a, { entries: [you, b, c, d] });
+  run.heartbeat(a, you);
+  run.lead(you);
+  run.write(you, { entries: [b, c] });
+});
+
+const GROWING_LOG = drill(['win', 'wait-for-majority', 'commit', 'commit'], (run, you, a, b) => {
+  run.lead(you);
+  run.write(you, { late: a });
+  run.write(you, { entries: [b] });
+  run.release();
+  run.heartbeat(you, a);
+});
+
+const REPAIR = drill(['reject-missing', 'reject-other-term', 'conflict', 'lower-next'], (run, you, a, b, c, d) => {
+  run.lead(a);
+  run.write(a, { entries: [you] });
+  run.campaign(b, { votes: [c, d] });
+  run.write(b, { entries: [c] }, 2);
+  run.campaign(c, { votes: [b, d], entries: [you] });
+  run.campaign(you, { votes: [b, c], entries: [d] });
+});
+
+const EXTRA_ENTRIES = drill(['keep-late', 'keep-heartbeat', 'conflict'], (run, you, a, b, c, d) => {
+  run.lead(a);
+  run.write(a, { late: you });
+  run.write(a, { entries: [you] });
+  run.release();
+  run.campaign(b, { votes: [c, d], entries: [you] });
+  run.write(b, { entries: [you] });
+});
+
+const LATE_REQUEST = drill(['append', 'follow-commit', 'keep-late', 'reject-old-term'], (run, you, a, b, c) => {
+  run.lead(a);
+  run.write(a, { late: you });
+  run.write(a, { entries: [you, b] });
+  run.heartbeat(a, you);
+  run.release();
+  run.campaign(b, { votes: [you, c] });
+  run.write(a, { entries: [you] });
+});
+
+const RESTRICTION = drill(['deny-behind', 'grant', 'grant-shorter', 'deny-longer'], (run, you, a, b, c, d) => {
+  run.lead(a);
+  run.write(a, { entries: [you] }, 2);
+  run.write(a, {});
+  run.campaign(b, { votes: [you, c, d] });
+  run.write(b, { entries: [c] });
+  run.campaign(a, { votes: [you] });
+  run.campaign(c, { votes: [you, d], entries: [you] });
+  run.campaign(a, { votes: [you] });
+});
+
+const SHORTER_LOG = drill(['deny-behind', 'deny-behind', 'grant'], (run, you, a, b, c) => {
+  run.lead(you);
+  run.write(you, { entries: [a] });
+  run.write(you, { entries: [b] });
+  run.campaign(a, { votes: [you] });
+  run.timeOut(you, {});
+  run.campaign(c, { votes: [you] });
+  run.campaign(b, { votes: [you] });
+});
+
+const OLDER_TERM = drill(['wait-for-own-term', 'wait-for-majority', 'commit'], (run, you, a, b, c) => {
+  run.lead(a);
+  run.write(a, { entries: [you] });
+  run.campaign(you, { votes: [b, c], entries: [b, c] });
+  run.write(you, { entries: [b, c] });
+});
+
+const DEPOSED = drill(['lower-next', 'ignore-old-reply', 'step-down', 'timeout', 'step-down'], (run, you, a, b, c, d) => {
+  run.lead(you);
+  run.write(you, { late: a });
+  run.campaign(you, { votes: [b, c], entries: [b] });
+  run.release();
+  run.campaign(d, {});
+  run.timeOut(d, {});
+  run.heartbeat(you, d);
+  run.timeOut(d, {});
+  run.timeOut(d, {});
+  run.timeOut(you, { votes: [d] });
+});
+
+const RESTARTS = drill(['grant', 'restart', 'deny-voted', 'restart'], (run, you, a, b, c) => {
+  run.timeOut(a, { votes: [you] });
+  run.restart(you);
+  run.timeOut(b, { votes: [you] });
+  run.lead(you);
+  run.write(you, { entries: [b, c] });
+  run.write(you, {});
+  run.restart(you);
+});
+
+/** The rounds of a topic take its drills in turn. The topic of a chapter asks nothing of a later one. */
+export const DRILLS = {
+  elections: [ELECTION, REPEATED_REQUESTS, SPLIT_VOTE, RIVALS],
+  replication: [REPLICATION, GROWING_LOG],
+  repair: [REPAIR, EXTRA_ENTRIES],
+  restriction: [RESTRICTION, SHORTER_LOG],
+  'commit-rule': [OLDER_TERM],
+  persistence: [RESTARTS],
+  voter: [REPEATED_REQUESTS, RESTRICTION, RESTARTS, RIVALS, SHORTER_LOG],
+  follower: [LATE_REQUEST, { ...REPAIR, kinds: REPAIR.kinds.slice(0, -1) }, LOST_ELECTION, EXTRA_ENTRIES],
+  leader: [GROWING_LOG, SPLIT_VOTE, OLDER_TERM, DEPOSED],
+} satisfies Record<string, readonly Drill[]>;
+
+export type RoundTopic = keyof typeof DRILLS;
