@@ -29,6 +29,8 @@ export function optionAgainstPaper(setup: ClusterSetup): string | undefined {
     return 'tick';
   return Object.entries(setup).find(([key, value]: [string, unknown]) => {
     if (key === 'snapshotEvery' && setup.snapshots) return false;
+    // Only the built-in program can be limited to one entry per request.
+    if (key === 'maxSizePerMsg' && value === 0 && setup.code === undefined) return false;
     if (SUPPORTED.has(key) || (DISK_TIMES.has(key) && value === 0)) return false;
     return JSON.stringify(value) !== JSON.stringify(DEFAULT_SETUP[key as keyof ClusterSetup]);
   })?.[0];

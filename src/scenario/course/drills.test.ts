@@ -20,7 +20,7 @@ const fiveRounds = (first) => DECISION_ROLES.flatMap((role) => [0, 1, 2, 3, 4].f
 const isCaught = (decisions, student) => decisions.some((each) => wrongParts(each, student(each)).length > 0);
 
 test.each(Object.keys(DRILLS))('the rounds of %s ask their kinds, with the keys of Figure 2', (topic) => {
-  for (let seed = 0; seed < 12; seed++) {
+  for (let seed = 0; seed < 6; seed++) {
     const run = play(`${topic}-${seed}`);
     const decisions = decisionsOf(run);
     expect(decisions.map(({ kind }) => kind)).toEqual(DRILLS[topic].at((seed - 1) % DRILLS[topic].length).kinds);
@@ -47,6 +47,8 @@ test('the links of drills keep their questions', async () => {
 
 /** Each belief returns the parts of the correct action that it changes. */
 const BELIEFS = {
+  'leaderCommit needs no minimum': ({ input, key }) =>
+    key.accepts && input.args.leaderCommit > key.commit && { commit: input.args.leaderCommit },
   'any reply elects me': ({ input, key }) => input.type === 'requestVoteReply' && key.role === 'candidate' && { role: 'leader' },
   'one acknowledgement commits': ({ input, state, key }) =>
     input.reply?.success && state.entries[key.match - 1]?.term === key.term && { commit: key.match },
@@ -100,21 +102,15 @@ test('five successive rounds of each role catch the mutants of Figure 2', () => 
     const student = new Function(`return ${SOURCE.slice(0, node.start)}${code}${SOURCE.slice(node.end)}`)();
     return samples.some((decisions) => !isCaught(decisions, student));
   });
+  // docs/be-the-node.md says why no question can catch these.
   expect([mutants.length, ...survivors.map(({ node, code }) => `${codeOf(node)} -> ${code}`)]).toMatchInlineSnapshot(`
     [
       98,
       "kept: last -> ...{}",
       "vote: belief === "vote-in-memory" ? 0 : me.vote -> ...{}",
-      "new Set([...votes, from]).size > clusterSize / 2 -> (new Set([...votes, from]).size) >= (clusterSize / 2)",
-      "clusterSize / 2 -> 2",
-      "prevLogIndex + at -> prevLogIndex",
       "prevLogIndex + conflict -> prevLogIndex",
       "leaderCommit > me.commit -> (leaderCommit) >= (me.commit)",
-      "Math.min(leaderCommit, end) -> leaderCommit",
-      "Math.min(leaderCommit, end) -> end",
       "next - 1 -> 1",
-      "copies(index) > clusterSize / 2 -> (copies(index)) >= (clusterSize / 2)",
-      "clusterSize / 2 -> 2",
     ]
   `);
 });

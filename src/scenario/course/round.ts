@@ -12,7 +12,7 @@ import {
   isMinor,
   outcomeFrame,
 } from '../decision/decision.ts';
-import { Director } from '../decision/director.ts';
+import { Director, ROUND_CLUSTER } from '../decision/director.ts';
 import { DRILLS, type Drill, type RoundTopic } from '../decision/drills.ts';
 import { ENTRIES_PER_EPISODE, EPISODES, type Episode } from '../decision/episodes.ts';
 import { decisionWords } from '../decision/sentences.ts';
@@ -91,10 +91,10 @@ export function roundSource(seed: number, language: string, options: RunOptions)
 
 /** Returns a drill as the text of a lesson. The seed chooses the script, the nodes and the first entries. */
 export function drillSource({ topic, seed }: RoundId, language: string, options: RunOptions): string {
-  const { kinds, play } = DRILLS[topic].at((seed - 1) % DRILLS[topic].length) as Drill;
+  const { kinds, play, cluster } = DRILLS[topic].at((seed - 1) % DRILLS[topic].length) as Drill;
   const random = new Random(seed);
   const length = topic === 'elections' ? 0 : 1 + random.below(3);
-  const run = new Director(random, length, options, DRILL_NODES);
+  const run = new Director(random, length, options, { ...ROUND_CLUSTER, voters: DRILL_NODES, ...cluster });
   const others = run.nodes.filter((id) => id !== run.you);
   play(run, run.you, ...shuffled(others, random));
   const all = decisionsOf(run, kinds);

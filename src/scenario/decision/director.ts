@@ -48,8 +48,8 @@ export class Director {
   #lastValue: number;
 
   /** All nodes begin with the same `length` committed entries. */
-  constructor(random: Random, length: number, options: RunOptions, voters = ROUND_CLUSTER.voters) {
-    this.nodes = Array.from({ length: voters }, (_, at) => at + 1);
+  constructor(random: Random, length: number, options: RunOptions, cluster = ROUND_CLUSTER) {
+    this.nodes = Array.from({ length: cluster.voters }, (_, at) => at + 1);
     this.random = random;
     this.you = 1 + random.below(this.nodes.length);
     this.#lastValue = length;
@@ -59,7 +59,7 @@ export class Director {
       return { term, command: `x=${at + 1}` };
     });
     const given: GivenLogs = this.nodes.map(() => ({ entries, term, vote: 0, commit: length, down: false }));
-    this.#run = new LocalRun({ ...ROUND_CLUSTER, voters, given }, 1, { program: options.program?.unrecorded ?? options.program });
+    this.#run = new LocalRun({ ...cluster, given }, 1, { program: options.program?.unrecorded ?? options.program });
     while (this.#run.isStarting()) this.#run.step();
   }
 

@@ -1,11 +1,13 @@
 /** Scripts for five nodes that begin as followers with equal logs. Links depend on them, so a released one never changes. */
 import type { NodeId } from '#raft';
+import type { ClusterSetup } from '#sim';
 import type { DecisionKind } from './decision.ts';
 import type { Director } from './director.ts';
 
 export interface Drill {
   /** The decisions to ask, in order. Where a kind occurs more often, the latest are asked. */
   readonly kinds: readonly DecisionKind[];
+  readonly cluster?: Partial<ClusterSetup>;
   readonly play: (run: Director, you: NodeId, ...others: NodeId[]) => void;
 }
 
@@ -90,13 +92,42 @@ const EXTRA_ENTRIES = drill(['keep-late', 'keep-heartbeat', 'conflict'], (run, y
 
 const LATE_REQUEST = drill(['append', 'follow-commit', 'keep-late', 'reject-old-term'], (run, you, a, b, c) => {
   run.lead(a);
-  run.write(a, { late: you });
-  run.write(a, { entries: [you, b] });
-  run.heartbeat(a, you);
+  run.write(a, { entries: [b, c] });
+  run.campaign(b, { votes: [a, c] });
+  run.write(b, { late: you });
+  // The retry after this rejection is lost, so the next requests have entries of two terms.
   run.release();
-  run.campaign(b, { votes: [you, c] });
-  run.write(a, { entries: [you] });
+  run.write(b, { late: you });
+  run.write(b, { entries: [you, c] });
+  run.heartbeat(b, you);
+  run.release();
+  run.campaign(c, { votes: [you, a] });
+  run.heartbeat(b, you);
 });
+
+/** The first request ends before leaderCommit, and the last one after it. */
+const CATCHING_UP: Drill = {
+  kinds: ['append', 'append', 'append', 'append'],
+  cluster: { maxSizePerMsg: 0 },
+  play(run, you, a, b, c) {
+    run.lead(a);
+    run.write(a, { entries: [b, c] });
+    run.write(a, { entries: [b, c] });
+    run.heartbeat(a, you);
+    run.heartbeat(a, you);
+    run.write(a, { entries: [you, b] });
+    run.write(a, { entries: [you] });
+  },
+};
+
+const EXACTLY_HALF: Drill = {
+  kinds: ['wait-for-votes', 'win', 'wait-for-majority', 'commit'],
+  cluster: { voters: 6 },
+  play(run, you, a, b, c) {
+    run.lead(you);
+    run.write(you, { entries: [a, b, c] });
+  },
+};
 
 const RESTRICTION = drill(['deny-behind', 'grant', 'grant-shorter', 'deny-longer'], (run, you, a, b, c, d) => {
   run.lead(a);
@@ -152,14 +183,14 @@ const RESTARTS = drill(['grant', 'restart', 'deny-voted', 'restart'], (run, you,
 /** The rounds of a topic take its drills in turn. The topic of a chapter asks nothing of a later one. */
 export const DRILLS = {
   elections: [ELECTION, REPEATED_REQUESTS, SPLIT_VOTE, RIVALS],
-  replication: [REPLICATION, GROWING_LOG],
+  replication: [REPLICATION, GROWING_LOG, CATCHING_UP],
   repair: [REPAIR, EXTRA_ENTRIES],
   restriction: [RESTRICTION, SHORTER_LOG],
   'commit-rule': [OLDER_TERM],
   persistence: [RESTARTS],
   voter: [REPEATED_REQUESTS, RESTRICTION, RESTARTS, RIVALS, SHORTER_LOG],
-  follower: [LATE_REQUEST, { ...REPAIR, kinds: REPAIR.kinds.slice(0, -1) }, LOST_ELECTION, EXTRA_ENTRIES],
-  leader: [GROWING_LOG, SPLIT_VOTE, OLDER_TERM, DEPOSED],
+  follower: [LATE_REQUEST, { ...REPAIR, kinds: REPAIR.kinds.slice(0, -1) }, LOST_ELECTION, EXTRA_ENTRIES, CATCHING_UP],
+  leader: [GROWING_LOG, SPLIT_VOTE, OLDER_TERM, DEPOSED, EXACTLY_HALF],
 } satisfies Record<string, readonly Drill[]>;
 
 export type RoundTopic = keyof typeof DRILLS;

@@ -1,7 +1,7 @@
 /** Two nodes that are leader at the same time, as after a partition: which one is stale, and which one can commit. */
 import type { NodeId } from '#raft';
 import type { ClusterSetup, Frame } from '#sim';
-import { DEFAULT_SETUP } from '#sim';
+import { DEFAULT_SETUP, lastIdOf } from '#sim';
 import { leaderForecast } from './forecast.ts';
 
 /** `stale`: a newer term has a leader. Whether its side can commit is for the side's badge to say. */
@@ -17,6 +17,9 @@ export function rivalLeaders(frame: Frame, setup: ClusterSetup = DEFAULT_SETUP):
   const standings = new Map<NodeId, Standing>();
   for (const leader of leaders) {
     const standing = leader.term < newest ? 'stale' : leaderForecast(frame, setup, leader);
+    const last = lastIdOf(leader.log);
+    // The forecast is about new entries. Beside an older entry that must wait, it would be misread.
+    if (standing === 'can-commit' && last.index > leader.commit && last.term < leader.term) continue;
     if (standing !== 'uncertain') standings.set(leader.id, standing);
   }
   return standings;

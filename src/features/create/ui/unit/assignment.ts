@@ -1,6 +1,6 @@
 /**
  * The unit's homework. Most points are for questions that differ between students. It keeps every question of the first edition, so that
- * answers to those still count.
+ * answers to those still count. The items are in the order of the chapters that they need, and those on etcd's core come last.
  */
 import { COURSE, RULE_CHANGES } from '#scenario';
 import type { Language } from '#view/text';
@@ -12,15 +12,13 @@ export function unitAssignment(language: Language, seed: number): string {
   const builtIn = (id: string, points: number): object => ({ type: 'lesson', source: COURSE.find((item) => item.id === id)?.text, points });
   const changes = RULE_CHANGES.filter(({ id }) => ['retry-from-start', 'longer-log-wins', 'unanimous-election'].includes(id));
   const items = [
-    builtIn('05-crash', 3),
-    builtIn('01-two-leaders', 1),
     { type: 'decisions', role: 'follower' },
-    { type: 'decisions', role: 'leader' },
     { ...generated('repair', 1), points: 3 },
     generated('possible', 2),
+    { type: 'decisions', role: 'voter' },
     generated('electable', 3),
+    { type: 'decisions', role: 'leader' },
     { ...generated('entry', 2), generator: 2 },
-    builtIn('05-lost-request', 1),
     ...changes.map(({ id, en, zh, outcome }) => ({
       type: 'change',
       text: en[1],
@@ -28,6 +26,9 @@ export function unitAssignment(language: Language, seed: number): string {
       outcome,
       link: `?layout=lab&tab=own-raft&exercise=${id}`,
     })),
+    builtIn('05-crash', 3),
+    builtIn('01-two-leaders', 1),
+    builtIn('05-lost-request', 1),
   ];
   return JSON.stringify({ format: 'flotilla-assignment', version: 4, ...CREATE_WORDS[language].create.unit.assignment, seed, items });
 }
