@@ -24,6 +24,7 @@ export interface Chapter {
 
 const slide = (lecture: string, title: string): Explanation => ({ kind: 'explanation', lecture, title });
 const run = (id: string, replaces?: string): Activity => ({ kind: 'lessons', id, replaces });
+const round = (id: string): Activity => ({ kind: 'decide', id });
 const challenge = (id: string, replaces?: string): Activity => ({ kind: 'challenges', id, replaces });
 
 export const COURSE_CHAPTERS: readonly Chapter[] = [
@@ -47,6 +48,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('unit-election', '02-election'),
       run('unit-split-vote', '03-split-vote'),
       slide('elections', 'Choosing the timeout'),
+      round('elections-1'),
       challenge('21-split-vote-by-hand', '04-split-vote'),
     ],
     misconceptions: ['08-majority-of-the-living', '04-silence', '03-only-one-leader'],
@@ -57,6 +59,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       slide('elections', 'Replicating a command'),
       slide('elections', 'The consistency check'),
       run('unit-write', '04-log'),
+      round('replication-1'),
       challenge('22-commit-by-hand'),
     ],
     misconceptions: ['05-committed-everywhere'],
@@ -67,6 +70,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       slide('safety', 'Repairing logs'),
       run('unit-partition', '06-partition'),
       run('unit-repair'),
+      round('repair-1'),
       challenge('23-overwrite-by-hand', '05-lost-request'),
     ],
     misconceptions: ['06-no-answer'],
@@ -77,6 +81,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       slide('safety', 'The election restriction'),
       run('unit-restriction', '05-crash'),
       run('unit-overlap'),
+      round('restriction-1'),
       challenge('24-elect-a-short-log'),
     ],
     misconceptions: ['01-longest-log', '09-highest-term'],
@@ -88,6 +93,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       slide('safety', 'The commit rule'),
       run('unit-figure-8e'),
       slide('safety', 'Why a committed entry survives'),
+      round('commit-rule-1'),
       challenge('25-figure-8-by-hand'),
     ],
     misconceptions: ['02-stored-on-a-majority'],
@@ -97,6 +103,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     parts: [
       slide('safety', 'What must survive a crash'),
       run('unit-restart'),
+      round('persistence-1'),
       slide('practice', 'Snapshots'),
       run('unit-snapshot', '09-snapshot'),
       slide('safety', 'Saving takes time'),
