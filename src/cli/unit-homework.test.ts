@@ -9,7 +9,7 @@ const first = await sheetOf(readJson(readFileSync('src/features/homework/core/go
 const current = await sheetOf(readJson(unitAssignment('en', first.assignment.seed)).document);
 
 test('most points are for questions that differ between students', () => {
-  expect([pointsOf(current.tasks.filter(({ identity }) => identity.variant)), pointsOf(current.tasks)]).toEqual([31, 39]);
+  expect([pointsOf(current.tasks.filter(({ identity }) => identity.variant)), pointsOf(current.tasks)]).toEqual([38, 46]);
 });
 
 test('every answer to the first edition counts there, and in the current one', async () => {

@@ -39,7 +39,7 @@ export type { PlayedLesson } from './course/own-lesson.ts';
 export { loadLessonOptions, ownLessonId, playLesson, questionsOf, runLesson } from './course/own-lesson.ts';
 export { playPractice } from './course/practice.ts';
 export type { GeneratedDecision } from './course/round.ts';
-export { drillSource, generateDecision, kindsOfTopic, readRoundId, roundSource } from './course/round.ts';
+export { drillSource, generateDecision, generatePitfall, kindsOfTopic, readRoundId, roundSource } from './course/round.ts';
 export type { RuleChange, RuleChangeOutcome } from './course/rule-changes.ts';
 export { RULE_CHANGE_OUTCOMES, RULE_CHANGES } from './course/rule-changes.ts';
 export type { SolutionVerdict } from './course/solution.ts';
@@ -50,6 +50,7 @@ export type { Decision, DecisionKind, DecisionRole, NodeAction, Situation } from
 export { actionOf, DECISION_KINDS, DECISION_ROLES, decisionsIn, isMinor, outcomeFrame } from './decision/decision.ts';
 export { ROUND_CLUSTER } from './decision/director.ts';
 export type { RoundTopic } from './decision/drills.ts';
+export { PITFALL_KINDS } from './decision/drills.ts';
 export { harmSource } from './decision/harm.ts';
 export type { ActionPart } from './decision/judge.ts';
 export { ACTION_PARTS, harmOf, logAfter, readAction, writeAction, wrongParts } from './decision/judge.ts';

@@ -2,12 +2,12 @@ import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { DECISION_KINDS, DECISION_ROLES } from '../decision/decision.ts';
-import { DRILLS } from '../decision/drills.ts';
+import { DRILLS, PITFALL_KINDS } from '../decision/drills.ts';
 import { followFigure2 } from '../decision/figure-2.testkit.ts';
 import { wrongParts } from '../decision/judge.ts';
 import { decisionWords, situationText } from '../decision/sentences.ts';
 import { questionsOf, runLesson } from './own-lesson.ts';
-import { drillSource, kindsOfTopic, readRoundId } from './round.ts';
+import { drillSource, generatePitfall, kindsOfTopic, readRoundId } from './round.ts';
 
 function play(id) {
   const { ok, run, trouble, problems } = runLesson(drillSource(readRoundId(id), 'en', WITH_PROGRAMS), 'en', WITH_PROGRAMS);
@@ -64,8 +64,11 @@ const BELIEFS = {
     input.type === 'appendEntries' && input.args.term === state.currentTerm && { role: state.role },
 };
 
-test('five rounds of each role catch the usual wrong beliefs', () => {
-  const decisions = fiveRounds(1);
+test.each([
+  ['five rounds of each role', () => fiveRounds(1)],
+  ['the pitfalls of homework', () => PITFALL_KINDS.map((kind, seed) => generatePitfall(kind, seed, WITH_PROGRAMS).decision)],
+])('%s catch the usual wrong beliefs', (_name, generate) => {
+  const decisions = generate();
   const passes = (name) => !isCaught(decisions, (each) => ({ ...each.key, ...BELIEFS[name](each) }));
   expect(Object.keys(BELIEFS).filter(passes)).toEqual([]);
 });

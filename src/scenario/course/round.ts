@@ -13,7 +13,7 @@ import {
   outcomeFrame,
 } from '../decision/decision.ts';
 import { Director, ROUND_CLUSTER } from '../decision/director.ts';
-import { DRILLS, type Drill, type RoundTopic } from '../decision/drills.ts';
+import { DRILLS, type Drill, PITFALL_KINDS, PITFALLS, type RoundTopic } from '../decision/drills.ts';
 import { ENTRIES_PER_EPISODE, EPISODES, type Episode } from '../decision/episodes.ts';
 import { decisionWords } from '../decision/sentences.ts';
 import { printScenarioFile } from '../file/print.ts';
@@ -91,9 +91,28 @@ export function roundSource(seed: number, language: string, options: RunOptions)
 
 /** Returns a drill as the text of a lesson. The seed chooses the script, the nodes and the first entries. */
 export function drillSource({ topic, seed }: RoundId, language: string, options: RunOptions): string {
-  const { kinds, play, cluster } = DRILLS[topic].at((seed - 1) % DRILLS[topic].length) as Drill;
+  const drill = DRILLS[topic].at((seed - 1) % DRILLS[topic].length) as Drill;
   const random = new Random(seed);
   const length = topic === 'elections' ? 0 : 1 + random.below(3);
+  const { run, asked } = playDrill(drill, random, length, options);
+  return lessonSource(run, asked, topic, language);
+}
+
+/** Returns the decision among five nodes that tests a common mistake. `kind` is one of `PITFALL_KINDS`. */
+export function generatePitfall(kind: DecisionKind, seed: number, options: RunOptions): GeneratedDecision {
+  const pitfall = PITFALLS[PITFALL_KINDS.indexOf(kind)];
+  if (pitfall === undefined) throw new Error(`No pitfall has the kind "${kind}".`);
+  const random = new Random(seed);
+  const { run, asked } = playDrill(pitfall.drill, random, 1 + random.below(4), options);
+  return { decision: asked[pitfall.at] as Decision, scenario: run.scenario(kind) };
+}
+
+function playDrill(
+  { kinds, play, cluster }: Drill,
+  random: Random,
+  length: number,
+  options: RunOptions,
+): { run: Director; asked: readonly Decision[] } {
   const run = new Director(random, length, options, { ...ROUND_CLUSTER, voters: DRILL_NODES, ...cluster });
   const others = run.nodes.filter((id) => id !== run.you);
   play(run, run.you, ...shuffled(others, random));
@@ -102,10 +121,10 @@ export function drillSource({ topic, seed }: RoundId, language: string, options:
   for (const kind of kinds.toReversed()) {
     const before = asked[0]?.frame ?? run.frames.length;
     const decision = all.findLast((each) => each.kind === kind && each.frame < before);
-    if (decision === undefined) throw new Error(`Round ${topic}-${seed} has no decision of the kind "${kind}".`);
+    if (decision === undefined) throw new Error(`The drill has no decision of the kind "${kind}".`);
     asked.unshift(decision);
   }
-  return lessonSource(run, asked, topic, language);
+  return { run, asked };
 }
 
 function lessonSource(run: Director, decisions: readonly Decision[], topic: RoundTopic, language: string): string {

@@ -194,3 +194,17 @@ export const DRILLS = {
 } satisfies Record<string, readonly Drill[]>;
 
 export type RoundTopic = keyof typeof DRILLS;
+
+/** One decision for each of seven common mistakes: its drill, and its position there. Assignments have this order. */
+export const PITFALLS: readonly { readonly drill: Drill; readonly at: number }[] = [
+  { drill: ELECTION, at: 3 },
+  { drill: GROWING_LOG, at: 1 },
+  { drill: GROWING_LOG, at: 2 },
+  { drill: REPEATED_REQUESTS, at: 2 },
+  { drill: REPEATED_REQUESTS, at: 1 },
+  { drill: LOST_ELECTION, at: 0 },
+  { drill: CATCHING_UP, at: 0 },
+];
+
+/** No kind occurs twice, so a kind identifies its pitfall. */
+export const PITFALL_KINDS: readonly DecisionKind[] = PITFALLS.flatMap(({ drill, at }) => drill.kinds[at] ?? []);

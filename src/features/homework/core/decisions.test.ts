@@ -54,3 +54,22 @@ test('the chart of a rule counts the students by their wrong parts', async () =>
     '1 wrong accepts',
   ]);
 });
+
+test('common mistakes need version 5, and keep their keys', async () => {
+  const assignment = golden('assignment-v5.json');
+  const pitfalls = await sheetOf(assignment);
+  const result = perfectResult(pitfalls, '1001');
+  expect(withVersion({ ...assignment, version: 1 }).version).toBe(5);
+  expect(scoreOf((await entry(result, pitfalls)).marks, pitfalls.tasks)).toBe(7);
+  expect(result.answers).toMatchInlineSnapshot(`
+    {
+      "1.1": "no candidate 4 2 4 4 0 0 0",
+      "1.2": "no leader 2 1 2 4 0 4 5",
+      "1.3": "no leader 3 3 4 5 0 4 5",
+      "1.4": "no follower 5 0 2 2 0 0 0",
+      "1.5": "yes follower 3 1 2 2 0 0 0",
+      "1.6": "yes follower 3 2 2 2 0 0 0",
+      "1.7": "yes follower 2 5 3 2 1 0 0",
+    }
+  `);
+});

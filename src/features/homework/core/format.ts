@@ -45,6 +45,8 @@ export const HOMEWORK_LIMITS = {
 export const QUESTION_KINDS = ['electable', 'entry', 'possible', 'repair'] as const;
 export type QuestionKind = (typeof QUESTION_KINDS)[number];
 
+export const DECISION_SETS = [...DECISION_ROLES, 'pitfalls'] as const;
+
 export const QUESTION_SIZES = [3, 5] as const;
 
 const wholeNumber = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
@@ -92,8 +94,8 @@ const ITEM = v.variant('type', [
     variants: VARIANTS,
     points: POINTS,
   }),
-  // One decision of each kind that the role has.
-  v.strictObject({ type: v.literal('decisions'), role: v.picklist(DECISION_ROLES), variants: VARIANTS, points: POINTS }),
+  // One decision of each kind that the role has, or one for each common mistake.
+  v.strictObject({ type: v.literal('decisions'), role: v.picklist(DECISION_SETS), variants: VARIANTS, points: POINTS }),
   // "Is Raft still correct with this change?" `link` opens the changed program, relative to the page.
   v.strictObject({
     type: v.literal('change'),
@@ -105,12 +107,12 @@ const ITEM = v.variant('type', [
   }),
 ]);
 
-export const ASSIGNMENT_VERSION = 4;
+export const ASSIGNMENT_VERSION = 5;
 export const RESULT_VERSION = 2;
 
 export const ASSIGNMENT = v.strictObject({
   format: v.literal('flotilla-assignment'),
-  version: v.picklist([1, 2, 3, ASSIGNMENT_VERSION]),
+  version: v.picklist([1, 2, 3, 4, ASSIGNMENT_VERSION]),
   title: SHORT_TEXT,
   instructions: v.optional(v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions))),
   /** Only shown; a late result is graded like any other. */
@@ -159,6 +161,7 @@ export function withVersion(assignment: Assignment): Assignment {
   ]);
   const isCorrected = earlier !== undefined || items.some((item) => item.type === 'logs' && item.variants !== undefined);
   const lowest = isCorrected ? 3 : [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : 2;
-  const version = items.some(({ type }) => type === 'decisions') ? ASSIGNMENT_VERSION : lowest;
+  const sets = items.flatMap((item) => (item.type === 'decisions' ? item.role : []));
+  const version = sets.includes('pitfalls') ? ASSIGNMENT_VERSION : sets.length > 0 ? 4 : lowest;
   return version === assignment.version ? assignment : { ...assignment, version };
 }

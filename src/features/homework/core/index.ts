@@ -11,7 +11,15 @@ export { fileName, resultFileName } from './file-name.ts';
 export type { FilledList, GradeDifference } from './fill-list.ts';
 export { fillList, hasAssignments, scoreColumns, titledColumn } from './fill-list.ts';
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
-export { ASSIGNMENT_VERSION, HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES, RESULT_VERSION, withVersion } from './format.ts';
+export {
+  ASSIGNMENT_VERSION,
+  DECISION_SETS,
+  HOMEWORK_LIMITS,
+  QUESTION_KINDS,
+  QUESTION_SIZES,
+  RESULT_VERSION,
+  withVersion,
+} from './format.ts';
 export type { AnswerCount, Decisions, GradedResult, MissingStudent, Note } from './gradebook.ts';
 export { Gradebook } from './gradebook.ts';
 export { earlierVersion } from './lesson-versions.ts';

@@ -14,7 +14,7 @@ export function logsIdentity({ question, nodes, generator }: LogsItem, variant: 
   return { about: digestOf('logs', question, nodes, generator), variant };
 }
 
-export function decisionIdentity(kind: DecisionKind, variant: string): QuestionIdentity {
+export function decisionIdentity(kind: DecisionKind | `pitfall ${DecisionKind}`, variant: string): QuestionIdentity {
   return { about: digestOf('decision', kind), variant };
 }
 

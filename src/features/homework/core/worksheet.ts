@@ -7,9 +7,11 @@ import {
   type FileProblem,
   type GeneratedDecision,
   generateDecision,
+  generatePitfall,
   loadLessonOptions,
   loadRunOptions,
   logsOfFrame,
+  PITFALL_KINDS,
   type ProgramLoader,
   type Question,
   ROUND_CLUSTER,
@@ -40,7 +42,7 @@ type Content =
   | ({ readonly type: 'choice' } & LessonQuestion)
   | { readonly type: 'challenge'; readonly source: string; readonly run: CourseRun; readonly options: RunOptions }
   | { readonly type: 'logs'; readonly item: LogsItem }
-  | { readonly type: 'decision'; readonly kind: DecisionKind; readonly options: RunOptions }
+  | { readonly type: 'decision'; readonly kind: DecisionKind; readonly isPitfall: boolean; readonly options: RunOptions }
   | { readonly type: 'change'; readonly item: ChangeItem; readonly text: string };
 
 /** One question or challenge. `key` is `ITEM.QUESTION`, both counted from 1. */
@@ -113,11 +115,11 @@ export async function sectionOf(
   if (item.type === 'decisions') {
     const origin = item.variants ?? `${fingerprint} ${number}`;
     const options = await loadRunOptions({ cluster: ROUND_CLUSTER }, loadProgram);
-    const kinds = DECISION_KINDS[item.role];
+    const kinds = item.role === 'pitfalls' ? PITFALL_KINDS : DECISION_KINDS[item.role];
     return section(
       '',
-      kinds.map((kind) => ({ type: 'decision', kind, options })),
-      kinds.map((kind, at) => decisionIdentity(kind, `${origin}.${at + 1}`)),
+      kinds.map((kind) => ({ type: 'decision', kind, isPitfall: item.role === 'pitfalls', options })),
+      kinds.map((kind, at) => decisionIdentity(item.role === 'pitfalls' ? `pitfall ${kind}` : kind, `${origin}.${at + 1}`)),
     );
   }
   if (item.type === 'change')
@@ -163,7 +165,8 @@ export function variantOf(variants: Variants, task: Task & { type: 'logs' }, stu
 
 /** The student's own decision, from a run that is played for it. */
 export function decisionOf(variants: Variants, task: Task & { type: 'decision' }, student: string): GeneratedDecision {
-  return generateDecision(task.kind, seedOf(variants, task, student), task.options);
+  const generate = task.isPitfall ? generatePitfall : generateDecision;
+  return generate(task.kind, seedOf(variants, task, student), task.options);
 }
 
 /** A section's tasks as the student gets them. Decisions are shuffled, because their position would tell their kind. */

@@ -1,20 +1,12 @@
 /** The picker that adds an item to the assignment, with its forms for a pasted lesson and for the lecturer's own changed rule. */
 
 import { type ReactNode, useState } from 'react';
-import {
-  DECISION_ROLES,
-  decisionWords,
-  decodeLink,
-  RULE_CHANGE_OUTCOMES,
-  RULE_CHANGES,
-  type RuleChangeOutcome,
-  repairFragment,
-} from '#scenario';
+import { decisionWords, decodeLink, RULE_CHANGE_OUTCOMES, RULE_CHANGES, type RuleChangeOutcome, repairFragment } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry, useUnsavedInput } from '#ui/kit/editing.ts';
 import { useAuthoredWork } from '#ui/kit/stored-work.ts';
-import { HOMEWORK_LIMITS, QUESTION_KINDS } from '../core/index.ts';
+import { DECISION_SETS, HOMEWORK_LIMITS, QUESTION_KINDS } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
@@ -39,7 +31,7 @@ export function AddItem({ onClose }: AddItemProps): ReactNode {
       about: compose.generated[question],
       add: () => addItem({ type: 'logs', question, nodes: 5, count: 2, ...(question === 'entry' && { generator: 2 }) }),
     })),
-    ...DECISION_ROLES.map((role) => ({
+    ...DECISION_SETS.map((role) => ({
       id: role,
       group: itemTypes.decisions,
       title: decisionWords(text.language).titles[role],

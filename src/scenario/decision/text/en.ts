@@ -143,6 +143,7 @@ export const DECISION_EN = {
   sentence: (text: string): string => `${text}.`,
   sentences: (all: readonly string[]): string => all.join(' '),
   titles: {
+    pitfalls: 'Be the node: common mistakes',
     elections: 'Be the node: elections',
     replication: 'Be the node: replication',
     repair: 'Be the node: log repair',
@@ -154,6 +155,7 @@ export const DECISION_EN = {
     leader: 'Be the node: a leader',
   },
   about: {
+    pitfalls: 'Count majorities among five nodes, and handle late and repeated messages.',
     voter: 'Grant or deny votes, and restart after a crash.',
     follower: 'Accept or reject entries, and repair your log.',
     leader: 'Win elections, track followers, and commit.',

@@ -96,6 +96,7 @@ export const DECISION_ZH: DecisionWords = {
   sentence: (text) => `${text}。`,
   sentences: (all) => all.join(''),
   titles: {
+    pitfalls: '扮演节点：常见错误',
     elections: '扮演节点：选举',
     replication: '扮演节点：日志复制',
     repair: '扮演节点：日志修复',
@@ -107,6 +108,7 @@ export const DECISION_ZH: DecisionWords = {
     leader: '扮演节点：领导者',
   },
   about: {
+    pitfalls: '在五个节点中计算多数，并处理迟到和重复的消息。',
     voter: '同意或拒绝投票，并在宕机后重启。',
     follower: '接受或拒绝条目，并修复自己的日志。',
     leader: '赢得选举，跟踪跟随者的进度，并提交条目。',

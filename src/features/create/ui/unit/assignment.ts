@@ -19,6 +19,7 @@ export function unitAssignment(language: Language, seed: number): string {
     generated('electable', 3),
     { type: 'decisions', role: 'leader' },
     { ...generated('entry', 2), generator: 2 },
+    { type: 'decisions', role: 'pitfalls' },
     ...changes.map(({ id, en, zh, outcome }) => ({
       type: 'change',
       text: en[1],
@@ -30,5 +31,5 @@ export function unitAssignment(language: Language, seed: number): string {
     builtIn('01-two-leaders', 1),
     builtIn('05-lost-request', 1),
   ];
-  return JSON.stringify({ format: 'flotilla-assignment', version: 4, ...CREATE_WORDS[language].create.unit.assignment, seed, items });
+  return JSON.stringify({ format: 'flotilla-assignment', version: 5, ...CREATE_WORDS[language].create.unit.assignment, seed, items });
 }
