@@ -18,7 +18,8 @@ test('a correct first try sends the reply, and Learn ticks its kind', { tag: '@d
   await expect(lessonArea(page).getByRole('heading', { name: 'Leaders' })).toBeVisible();
   await button(page, 'Grant').click();
   await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for no other node in term');
-  await expect(page.locator('[data-message][data-status="flying"][data-arrived="false"]')).toHaveCount(1);
+  // The reply, and the copy of the request that the next decision is about.
+  await expect(page.locator('[data-message][data-status="flying"][data-arrived="false"]')).toHaveCount(2);
   await page.goBack();
   await expect(page.locator('[data-mastered="true"]')).toHaveText(['Grant a vote']);
   await page.reload();
