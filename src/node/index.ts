@@ -92,4 +92,5 @@ export type {
 } from './raft-program.ts';
 export type { Epoch, GroupConfig, Letter, MemberView, Refusal, RegionInfo } from './region-protocol.ts';
 export type { Applied, StateMachine } from './state-machine.ts';
+export type { CoreInput, Trace, TracedReady } from './trace.ts';
 export { lifeless } from './view.ts';

@@ -16,6 +16,7 @@ import { KeyValue } from './key-value.ts';
 import { Outbox } from './outbox.ts';
 import { Process } from './process.ts';
 import type { DiskOp, DurableView, LogDelta, MachineFact, NodeConfig, NodeDelta, NodeFailure, NodeInput, NodeOutput } from './protocol.ts';
+import { emptyTrace } from './trace.ts';
 import { lifeless, Viewer } from './view.ts';
 
 /** Wraps the rules that a machine consults, to observe their calls. The result has the same rules and must give the same answers. */
@@ -45,6 +46,7 @@ export class Node {
     this.program = config.etcd && requireProgram(program);
     this.config = config;
     this.disk = disk;
+    if (config.traces) this.out.trace = emptyTrace();
     this.rules = watch(brokenRules(config.brokenRules));
     this.store = store ?? new OwnStore(disk, config, this.rules);
     // A disk that comes back from a page store has its log already.
@@ -136,6 +138,8 @@ export class Node {
     const isNew = snapshot === undefined && raw.lastIndex === 0;
     const founders = isNew ? (application?.founders() ?? []) : [];
     if (founders.length > 0) raw.bootstrap(founders);
+    const isFounding = founders.length > 0 || (isNew && recovery.records === 0 && raw.promotable);
+    this.out.traceInput({ name: isFounding ? 'StartNode' : 'RestartNode', source: 'start' });
     if (electionTimeout > 0) raw.setRandomizedElectionTimeout(electionTimeout);
     this.viewer = new Viewer();
     this.process = new Process({

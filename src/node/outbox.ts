@@ -1,6 +1,8 @@
 /** Where one event's output is collected. */
+
 import type { Message } from '#raft';
 import type { AnyFact, ClientAnswer, NodeDelta, NodeOutput, StorageWork } from './protocol.ts';
+import { type CoreInput, emptyTrace, type Trace } from './trace.ts';
 
 const NOTHING: readonly never[] = [];
 
@@ -9,6 +11,11 @@ export class Outbox {
   work: StorageWork[] = [];
   answers: ClientAnswer[] = [];
   facts: AnyFact[] = [];
+  trace: Trace | undefined;
+
+  traceInput(input: Omit<CoreInput, 'after'>): void {
+    this.trace?.inputs.push({ ...input, after: this.trace.readys.length });
+  }
 
   /** What a process was about to say when it died. */
   discard(): void {
@@ -19,12 +26,15 @@ export class Outbox {
 
   /** The output so far; the outbox is empty again. Most events fill one list or none, so an empty one is not made anew. */
   take(wakeIn: number, node: NodeDelta): NodeOutput {
-    const { messages, work, answers, facts } = this;
+    const { messages, work, answers, facts, trace } = this;
     if (messages.length > 0) this.messages = [];
     if (work.length > 0) this.work = [];
     if (answers.length > 0) this.answers = [];
     if (facts.length > 0) this.facts = [];
-    return { messages: given(messages), work: given(work), wakeIn, answers: given(answers), facts: given(facts), node };
+    const output = { messages: given(messages), work: given(work), wakeIn, answers: given(answers), facts: given(facts), node };
+    if (trace === undefined) return output;
+    this.trace = emptyTrace();
+    return { ...output, trace };
   }
 }
 

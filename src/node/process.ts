@@ -5,7 +5,8 @@
  * The order of a Ready is etcd's. A leader's messages leave before its own save; everybody else's, and applying, wait for the
  * disk. While a flush is under way messages and ticks go on into the core, but no new Ready is taken.
  */
-import type { ConfState, Entry, Index, Message, NodeId, ReadState, Ready, Rules, Snapshot } from '#raft';
+
+import type { ConfState, Entry, Index, Message, NodeId, RaftState, ReadState, Ready, Rules, Snapshot } from '#raft';
 import { APPEND_THREAD, APPLY_THREAD, assertNever, changeConfig, decodeConfChange, type MemoryStorage, type RawNode, RULES } from '#raft';
 import type { Disk } from '#wal';
 import type { Application } from './application.ts';
@@ -14,6 +15,7 @@ import type { Outbox } from './outbox.ts';
 import type { AdminOp, ClientRequest, NodeConfig, NodeInput } from './protocol.ts';
 import { Reads } from './reads.ts';
 import type { StateMachine } from './state-machine.ts';
+import type { TracedReady } from './trace.ts';
 
 /** Longest key or value, in UTF-16 units. */
 const TEXT_LIMIT = 64;
@@ -79,6 +81,7 @@ export class Process {
     this.applied = parts.snapshotIndex;
     this.lastSnapshot = parts.snapshotIndex;
     this.conf = parts.conf;
+    if (this.out.trace !== undefined) this.raw.observeSteps((message, role) => this.traceStep(message, role));
   }
 
   get id(): NodeId {
@@ -88,6 +91,7 @@ export class Process {
   handle(input: Exclude<NodeInput, { type: 'start' | 'crash' | 'disk' }>): void {
     this.raw.pass(this.mustNotCampaign ? Math.min(input.ticks, this.raw.ticksUntilTimeout() - 1) : input.ticks);
     this.ticks += input.ticks;
+    if (this.out.trace !== undefined) this.out.trace.ticks = input.ticks;
     switch (input.type) {
       case 'tick':
         break;
@@ -141,8 +145,29 @@ export class Process {
   /** Takes and handles Readys until there is none, or one waits for the disk. */
   drain(): void {
     while (!this.blocked && this.raw.hasReady()) {
-      if (this.config.asyncStorageWrites) this.handleAsync(this.raw.ready());
-      else this.handleSync(this.raw.ready());
+      const ready = this.raw.ready();
+      this.out.trace?.readys.push(this.traced(ready));
+      if (this.config.asyncStorageWrites) this.handleAsync(ready);
+      else this.handleSync(ready);
+    }
+  }
+
+  private traced(ready: Ready): TracedReady {
+    const isAsync = this.config.asyncStorageWrites;
+    const messages = ready.messages.filter(({ to }) => to !== APPEND_THREAD && to !== APPLY_THREAD);
+    const isEarly = ({ type }: Message) => (isAsync ? type !== 'MsgVote' : this.mayLeave(type));
+    const late = messages.filter((message) => !isEarly(message));
+    return { ready, early: messages.filter(isEarly), late, sendsFirst: isAsync || this.raw.state === 'StateLeader', flush: 0 };
+  }
+
+  private traceStep({ type, from, term }: Message, role?: RaftState): void {
+    const last = this.out.trace?.inputs.at(-1);
+    const isFromThread = from === APPEND_THREAD || from === APPLY_THREAD;
+    if (role !== undefined && last !== undefined) last.role = role;
+    // With synchronous storage, the threads' responses are a detail of Advance.
+    else if (!isFromThread || this.config.asyncStorageWrites) {
+      const source = isFromThread || (from === this.id && type.endsWith('Resp')) ? 'storage' : 'outside';
+      this.out.traceInput({ name: type, source, terms: { message: term, own: this.raw.term } });
     }
   }
 
@@ -282,6 +307,8 @@ export class Process {
     const { id: flush, bytes } = this.disk.beginFlush();
     const id = this.nextFlush++;
     this.flushes.set(id, { flush, waiting });
+    const traced = this.out.trace?.readys.at(-1);
+    if (traced !== undefined && waiting.type !== 'snapshot') traced.flush = id;
     this.out.work.push({ thread: 'append', id, bytes, ...(waiting.type === 'ready' ? { ready: true } : {}) });
     this.out.facts.push({ type: 'FlushStarted', id, bytes });
   }
@@ -354,6 +381,7 @@ export class Process {
     }
     // A snapshot that the core has taken in meanwhile holds this change and later ones: the core stays with the members of that.
     const before = this.conf;
+    if (this.raw.restoredTo <= index) this.out.traceInput({ name: 'ApplyConfChange', source: 'apply' });
     this.conf = this.raw.restoredTo > index ? changed.config : this.raw.applyConfChange(change);
     this.machine.changeMembers?.(change.changes.length, before, this.conf);
     this.out.facts.push({ type: 'ConfApplied', index, conf: this.conf });

@@ -6,6 +6,7 @@
  * over memory or over IndexedDB). It has no clock: every input says how many ticks have passed since the last one, and
  * every output says after how many more ticks the node would act by itself.
  */
+
 import type {
   BreakId,
   ConfChangeSingle,
@@ -26,6 +27,7 @@ import type { PortableFile, WalFailureKind } from '#wal';
 import type { EtcdOptions, HostInput, HostOutput, ServerView, TerminalFact, TerminalOp } from './etcd-protocol.ts';
 import type { Algorithm, GivenVolatileState, HandlerCall, ProgramProblem } from './raft-program.ts';
 import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from './region-protocol.ts';
+import type { Trace } from './trace.ts';
 
 /** Everything that is constant in the life of a machine. Sizes in bytes, times in ticks. */
 export interface GivenDisk {
@@ -62,6 +64,8 @@ export interface NodeConfig extends MultiRaftConfig {
   /** Ticks after a snapshot was sent in which nothing is compacted; absent: none. */
   readonly compactionPause?: number;
   readonly segmentBytes: number;
+  /** Adds `trace` to each output, and changes nothing else. */
+  readonly traces?: true;
   /** Rules replaced by their broken form, on purpose and labelled; empty in a sound cluster. */
   readonly brokenRules: readonly BreakId[];
   /** Runs an etcd server on the core, in place of the key-value table. */
@@ -404,4 +408,5 @@ export interface NodeOutput {
   readonly groups?: readonly GroupOutput[];
   /** The calls of the node's Raft program, if it runs one. */
   readonly handled?: readonly HandlerCall[];
+  readonly trace?: Trace;
 }

@@ -59,6 +59,8 @@ export class Raft {
   readOnly: ReadOnly;
   /** Reads asked before this leader has committed in its term. They outlive a change of role. */
   parkedReads: Message[] = [];
+  /** See `RawNode.observeSteps`. */
+  onStep: ((m: Message, role?: RaftState) => void) | undefined;
 
   constructor(config: ResolvedConfig) {
     this.id = config.id;

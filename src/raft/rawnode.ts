@@ -74,6 +74,11 @@ export class RawNode {
     this.toldCommit = raft.log.committed;
   }
 
+  /** Calls `observer` before each message is stepped, and again with the role if it reaches that role's step function. */
+  observeSteps(observer: (m: Message, role?: RaftState) => void): void {
+    this.raft.onStep = observer;
+  }
+
   /** One tick of time has passed. */
   tick(): void {
     tick(this.raft);

@@ -17,6 +17,7 @@ import { releaseUncommitted } from './replicate.ts';
 
 /** Feeds a message. Term 0 means that the message is of no term: local, a proposal or a read. */
 export function step(r: Raft, m: Message): StepResult {
+  r.onStep?.(m);
   if (m.term > r.term) {
     if (!meetHigherTerm(r, m)) return OK;
   } else if (m.term !== 0 && r.rules.isStale(m.type, m.term, r.term)) {
@@ -45,6 +46,7 @@ export function step(r: Raft, m: Message): StepResult {
 }
 
 function stepRole(r: Raft, m: Message): StepResult {
+  r.onStep?.(m, r.state);
   switch (r.state) {
     case 'StateFollower':
       return stepFollower(r, m);

@@ -1,8 +1,10 @@
-/** A copy of the run whose nodes stay in the page, so that their disks can be read. It continues from the frame that it last reached. */
+/** A copy of the run whose nodes stay in the page, so that their disks and traces can be read. It continues from the frame that it last reached. */
+
 import type { DiskPicture } from '#node';
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
+import type { Engine } from './engine.ts';
 import { SimulatedRun } from './simulated-run.ts';
 
 /** A slice has at least this many events, so that a short jump never leaves a view waiting on a slow computer. */
@@ -27,7 +29,8 @@ export class Replay {
     const last = Math.min(target, source.frames.head());
     const shared = Math.min(last, this.#copy?.frames.head() ?? 0);
     if (this.#copy === undefined || this.#copy.frames.unprojected(shared) !== source.frames.unprojected(shared)) {
-      this.#copy = SimulatedRun.origin(source.scenario(), source.frames.unprojected(0), source.engine);
+      const engine: Engine = { ...source.engine, createHost: (config) => source.engine.createHost({ ...config, traces: true }) };
+      this.#copy = SimulatedRun.origin(source.scenario(), source.frames.unprojected(0), engine);
       onFrame?.(this.#copy);
     }
     const sliceEnd = this.#scheduler.millis() + SLICE;

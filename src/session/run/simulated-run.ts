@@ -16,6 +16,8 @@ export class SimulatedRun {
   readonly frames: Frames;
   readonly engine: Engine;
   readonly hosts: NodeHosts;
+  /** The output of the latest event that ran in the page; undefined if it asked no node. */
+  lastOutput: NodeOutput | undefined;
   #scenario: Scenario;
   readonly #simulation: World;
   /** The event whose machine is being asked now. */
@@ -169,6 +171,7 @@ export class SimulatedRun {
     const frame = this.#simulation.settle(event, output);
     assert(known === undefined || known.hash === frame.hash, 'the same scenario gives the same frames');
     this.frames.push(known ?? frame);
+    this.lastOutput = output;
     return true;
   }
 }

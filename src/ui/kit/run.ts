@@ -6,5 +6,6 @@ export { onScenesChange, useScene, useScenes } from '../state/scene.ts';
 export { describeStep } from '../state/step.ts';
 export { useNarrateSubstep } from '../state/substep.ts';
 export { useScenario } from '../state/use-scenario.ts';
+export { useDescribeView } from '../state/view-description.ts';
 export { beatsKnown, onPresetBeats, roadNow } from '../story/preset-beats.ts';
 export { pauseAtHeadline, stepOnce } from '../time/step.ts';

@@ -299,7 +299,8 @@ class Reader {
     this.reads(({ index, call }) => held === undefined || nextWaits || (index <= commit && held.reads.has(call)));
     const before = this.steps.length;
     this.core('advance');
-    if (held !== undefined && this.steps.length === before && this.now.stable > this.was.stable) this.add('advance');
+    const advances = this.isAsync ? this.now.stable > this.was.stable : this.now.health === 'up';
+    if (advances && this.steps.length === before) this.add('advance');
     this.snapshot();
   }
 

@@ -1,5 +1,5 @@
 /** English: the inside of a node, step by step. */
-import type { Index, NodeId, Term } from '#raft';
+import type { HardState, Index, NodeId, Term } from '#raft';
 import type { Station } from '../view/places.ts';
 
 const entries = (from: Index, to: Index) => (from >= to ? `entry ${to}` : `entries ${from} to ${to}`);
@@ -10,9 +10,7 @@ const nodes = (ids: readonly NodeId[]) =>
 
 export const INSIDE_EN = {
   label: (id: NodeId, role: string, term: Term) => `Inside node ${id}, ${role}, term ${term}`,
-  tab: (id: NodeId, role: string, term: Term) => `${id} · ${role} · t${term}`,
-  waitingRead: (readIndex: string) => `a read waits: ${readIndex}`,
-  votedFor: (vote: NodeId) => `vote ${vote}`,
+  tab: (id: NodeId, role: string, term: Term) => `${id} · ${role} · term ${term}`,
   out: 'All nodes',
   outHint: 'Back to all nodes (Esc)',
   enter: (id: NodeId, role: string) => `Look inside node ${id}, ${role}`,
@@ -27,10 +25,38 @@ export const INSIDE_EN = {
   followHint: 'Next step follows the write from node to node',
   elsewhere: 'Elsewhere',
   goThere: (id: NodeId) => `Look inside node ${id}`,
-  client: 'client',
-  write: 'Write a value',
-  writeHint: 'Send a client write to this node',
-  waits: 'waiting',
+  ready: {
+    current: 'Node loop: this Ready',
+    last: 'Node loop: last Ready',
+    hardState: ({ term, vote, commit }: HardState) => `term ${term}, vote ${vote || '–'}, commit ${commit}`,
+    upTo: (index: Index) => `up to ${index}`,
+    readIndex: (index: Index) => `read index ${index}`,
+    appendThread: 'Append thread',
+    applyThread: 'Apply thread',
+    status: {
+      none: 'none',
+      idle: 'idle',
+      waits: 'waits',
+      written: 'written',
+      syncing: 'syncing…',
+      applying: 'applying…',
+      sent: 'sent',
+      synced: 'synced',
+      needsNoSync: 'written',
+      applied: 'applied',
+      passed: 'passed on',
+      called: 'called',
+      notSynced: 'not synced',
+      notDone: 'not done',
+    },
+  },
+  core: {
+    input: 'Last input',
+    noTerm: 'no term to check',
+    termCheck: (comparison: string) => `term check: ${comparison}`,
+    endsInStep: 'handled in Step',
+    count: (ticks: number, limit: number) => `${ticks} of ${limit}`,
+  },
   stations: {
     api: 'Client API',
     store: 'Key-value store',
@@ -41,14 +67,17 @@ export const INSIDE_EN = {
     memory: 'In memory',
     disk: 'On disk',
   } satisfies Record<Station, string>,
-  second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'write-ahead log' },
+  second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL' },
   vote: (term: Term, vote: NodeId) => (vote === 0 ? `term ${term}` : `term ${term}, vote ${vote}`),
   flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
-  compacted: (to: Index) => `snapshot …${to}`,
+  compacted: (to: Index) => `snapshot up to ${to}`,
   /** Two lines. */
   lost: ['lost in a', 'power failure'],
   bars: ['committed', 'applied'],
   holds: {
+    line: (name: string, parts: readonly string[]) => `${name}: ${parts.join('; ')}.`,
+    row: (name: string, items: readonly string[], status: string) => `${[name, items.join(', ')].join(' ').trim()} (${status})`,
+    channels: 'Channels in use',
     entries: (from: Index, to: Index) => (to < from ? 'no entries' : entries(from, to)),
     notOnDisk: (from: Index, to: Index) => `${entries(from, to)} not yet on disk`,
     pairs: (pairs: readonly string[]) => (pairs.length === 0 ? 'empty' : pairs.join(', ')),
@@ -111,7 +140,7 @@ export const INSIDE_EN = {
     },
     sendFirst: (to: readonly NodeId[]) => [
       'The messages are sent first.',
-      `They go to ${nodes(to)}, so leader and followers write in parallel.`,
+      `They go to ${nodes(to)}, so all write in parallel. This is the etcd server’s order; raftexample saves first.`,
     ],
     sendAfter: (to: readonly NodeId[]) => [
       'Only now is the reply sent.',
@@ -149,7 +178,11 @@ export const INSIDE_EN = {
     answer: (result: string) => (result === '' ? 'The client receives the response.' : `The client receives the response: ${result}.`),
     answeredRead: 'The value reflects all writes completed before the read began.',
     answeredWrite: 'Its entry is committed and applied.',
-    advance: ['The core is told that the Ready has been processed.', 'Persisted entries leave the unstable log.'],
+    advance: [
+      'Advance: the Ready has been processed.',
+      'The core can now give the next one. Any persisted entries leave the unstable log.',
+    ],
+    threadDone: ['A storage thread responds to the core.', 'With asynchronous writes, these responses replace Advance.'],
     snapshot: (index: Index) => [`A snapshot up to entry ${index} is written.`, 'It contains the entire state machine.'],
     compact: (index: Index) => [`The log is compacted up to entry ${index}.`, 'The snapshot replaces these entries.'],
     start: 'The node starts from its disk.',
@@ -210,6 +243,9 @@ export const INSIDE_EN = {
       commitC: 'raftexample: committed entries to the store (applyc in the etcd server)',
       propc: 'Raft library: proposals to the core',
       recvc: 'Raft library: other messages to the core',
+      confc: 'Raft library: committed membership changes to the core (ApplyConfChange)',
+      tickc: 'Raft library: clock ticks to the core',
+      advancec: 'Raft library: tells the core that a Ready has been processed',
       readyc: 'Raft library: each Ready to the node loop',
       stream: 'rafthttp: long-lived connections to each peer, for small and frequent messages',
       pipeline: 'rafthttp: one HTTP request per message, for snapshots and while no stream is open',

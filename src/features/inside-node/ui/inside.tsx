@@ -1,21 +1,20 @@
 /** One node as large as the stage: its parts, its three logs, and what moves between them in the small step shown. */
 
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { isEmbedded } from '#page/address.ts';
-import { leaderOf, nodeOf } from '#sim';
+import { nodeOf } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { leaveInside, useInside, useLed } from '#ui/kit/ring.ts';
-import { giveCommand } from '#ui/kit/run.ts';
-import { useSession, useSessionState } from '#ui/session-context.tsx';
+import { useDescribeView } from '#ui/kit/run.ts';
+import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
 import { roleOf } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type InsideScene, insideScene, MIN_HEIGHT } from '../view/index.ts';
-import { Holds } from './holds.tsx';
+import { type Contents, contentsOf, describeInside, type InsideScene, insideScene, minHeight } from '../view/index.ts';
 import styles from './inside.module.css';
 import { Logs } from './logs.tsx';
 import { Peers } from './peers.tsx';
@@ -27,24 +26,37 @@ import { Ways } from './ways.tsx';
 /** Pixels of the wheel that lead out. */
 const OUT = 100;
 
+/** The width from which the buttons have words. */
+const WITH_WORDS = 720;
+
+const ARROWHEADS = { quiet: 'var(--line-strong)', lit: 'var(--accent)', fsync: 'var(--role-candidate)' };
+
 export function Inside() {
   const session = useSession();
   const node = useInside();
-  const { inside: words, screen } = useWords(INSIDE_WORDS);
+  const setup = useSetup();
+  const text = useWords(INSIDE_WORDS);
+  const { inside: words, screen } = text;
   const root = useRef<HTMLElement>(null);
   const [box, { width, height }] = useBox();
-  const size = useMemo(() => ({ width, height: Math.max(MIN_HEIGHT, height) }), [width, height]);
+  const size = { width, height: Math.max(minHeight(width), height) };
   const shown = useShown(node);
   const way = useWay(shown);
   const walk = useWalk(shown, way);
   const isShort = usePlay(shown);
-  const { frame, previous, steps, written } = shown;
+  const { frame, steps } = shown;
   const at = isShort ? Math.max(0, steps.length - 1) : shown.at;
-  const scene = useMemo(
-    () => (size.width === 0 ? undefined : insideScene({ frame, previous, node, steps, at, written, size })),
-    [frame, previous, node, steps, at, written, size],
-  );
   const now = nodeOf(frame.nodes, node);
+  const typed = useTypedAt(node) ?? '';
+  const held = now && contentsOf({ ...shown, at }, setup, text);
+  const contents = held && { ...held, request: held.request || typed };
+  const scene =
+    contents && width > 0
+      ? insideScene({ ...shown, at, size, snapshot: contents.snapshot, oneConnection: setup.oneConnection })
+      : undefined;
+  const description = scene && contents && describeInside(scene, contents, text);
+  useDescribeView(description);
+  useReveal(box, scene);
   useEffect(() => {
     if (now === undefined) leaveInside(session);
   }, [session, now]);
@@ -58,20 +70,40 @@ export function Inside() {
   useWheelOut(box);
   const role = screen.role[now === undefined ? 'off' : roleOf(now)];
   return (
-    <section ref={root} className={styles.inside} aria-label={words.label(node, role, now?.term ?? 0)} tabIndex={-1} data-roomy={roomy}>
+    <section
+      ref={root}
+      className={styles.inside}
+      aria-label={words.label(node, role, now?.term ?? 0)}
+      tabIndex={-1}
+      data-roomy={roomy}
+      aria-busy={shown.reading === undefined}
+    >
       <div ref={box} className={styles.scroller}>
-        {scene !== undefined && (
+        {scene !== undefined && contents !== undefined && (
           <div className={styles.canvas} style={{ height: size.height }}>
-            <Picture scene={scene} turn={`${frame.number} ${at}`} node={node} />
-            {roomy && <Client scene={scene} node={node} />}
-            <Buttons hasWords={roomy} />
-            <Holds scene={scene} />
+            <Picture scene={scene} contents={contents} turn={`${frame.number} ${at}`} node={node} />
+            <Buttons hasWords={width >= WITH_WORDS} />
+            <ul className="hidden-text">
+              {description?.lines.map((line) => (
+                <li key={line}>{line}</li>
+              ))}
+            </ul>
           </div>
         )}
       </div>
       {!isLed && <Substeps shown={{ ...shown, at }} way={way} walk={walk} />}
     </section>
   );
+}
+
+/** On a stage that is too low for the picture, scrolls to the part at which the substep ends. */
+function useReveal(box: React.RefObject<HTMLElement | null>, scene: InsideScene | undefined): void {
+  const station = scene?.lit.at(-1);
+  const part = station && scene?.places.stations[station];
+  const bottom = part && part.y + part.height;
+  useEffect(() => {
+    if (bottom !== undefined) box.current?.scrollTo({ top: bottom + 6 - box.current.clientHeight });
+  }, [box, bottom]);
 }
 
 /** Opens the Source panel, and leaves the node. */
@@ -104,7 +136,7 @@ function useWheelOut(box: React.RefObject<HTMLElement | null>): void {
     if (element === null || isEmbedded()) return;
     let turned = 0;
     const wheel = (event: WheelEvent) => {
-      if (session.store.getState().view === null || element.clientHeight < MIN_HEIGHT) return;
+      if (session.store.getState().view === null || element.clientHeight < minHeight(element.clientWidth)) return;
       event.preventDefault();
       event.stopPropagation();
       turned = event.deltaY > 0 ? turned + event.deltaY : 0;
@@ -117,12 +149,13 @@ function useWheelOut(box: React.RefObject<HTMLElement | null>): void {
 
 interface PictureProps {
   readonly scene: InsideScene;
+  readonly contents: Contents;
   /** Changes with every step. */
   readonly turn: string;
   readonly node: number;
 }
 
-function Picture({ scene, turn, node }: PictureProps) {
+function Picture({ scene, contents, turn, node }: PictureProps) {
   const session = useSession();
   const { places, inner, isUp } = scene;
   const { x, y, width, height } = places.frame;
@@ -131,9 +164,7 @@ function Picture({ scene, turn, node }: PictureProps) {
     return view === undefined ? 'off' : roleOf(isUp ? { ...view, health: 'up', state: inner.state } : view);
   });
   const { inside: words, screen } = useWords(INSIDE_WORDS);
-  // On a small stage the core's box has no room for the vote.
-  const vote = places.roomy || inner.vote === 0 ? [] : [words.votedFor(inner.vote)];
-  const title = [words.tab(node, screen.role[role], inner.term), ...vote].join(' · ');
+  const title = words.tab(node, screen.role[role], inner.term);
   const wide = 22 + [...title].reduce((sum, character) => sum + (character > '\u2e7f' ? 13 : 7.4), 0);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.
@@ -142,79 +173,33 @@ function Picture({ scene, turn, node }: PictureProps) {
         <pattern id="inside-lost" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
           <path className={styles.hatch} d="M0 0v6" />
         </pattern>
-        <marker
-          id="inside-end"
-          viewBox="0 0 10 10"
-          refX="8.500"
-          refY="5"
-          markerUnits="userSpaceOnUse"
-          markerWidth={places.roomy ? 16 : 9}
-          markerHeight={places.roomy ? 16 : 11}
-          orient="auto-start-reverse"
-        >
-          <path className={styles.head} d="M0 0 10 5 0 10Z" />
-        </marker>
+        {Object.entries(ARROWHEADS).map(([name, fill]) => (
+          <marker
+            key={name}
+            id={`inside-${name}`}
+            viewBox="0 0 10 10"
+            refX="8.500"
+            refY="5"
+            markerUnits="userSpaceOnUse"
+            markerWidth={places.roomy ? 12 : 9}
+            markerHeight={places.roomy ? 12 : 9}
+            orient="auto"
+          >
+            <path style={{ fill }} d="M0 0 10 5 0 10Z" />
+          </marker>
+        ))}
       </defs>
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx="16" />
-      {role === 'leader' && <rect className={styles.innerFrame} x={x + 5} y={y + 5} width={width - 10} height={height - 10} rx="12" />}
       <g transform={`translate(${x + 16} ${y - 12})`}>
-        <rect className={styles.tab} data-inside-node={node} width={wide} height="25" rx="6" />
+        <rect className={styles.tab} data-inside-node={node} width={wide} height="24" rx="12" />
         <text className={styles.tabText} x={wide / 2} y="17">
           {title}
         </text>
       </g>
-      <Ways scene={scene} turn={turn} />
-      <Stations scene={scene} />
+      <Stations scene={scene} contents={contents} />
       <Logs scene={scene} />
+      <Ways scene={scene} contents={contents} />
       <Peers scene={scene} turn={turn} />
     </svg>
-  );
-}
-
-/** At the left edge: who asks this node, and waits. */
-function Client({ scene, node }: { readonly scene: InsideScene; readonly node: number }) {
-  const session = useSession();
-  const { inside: words } = useWords(INSIDE_WORDS);
-  const { client } = scene.places;
-  const waiting = useSessionState((state) => {
-    const frame = session.frame(state.cursor);
-    const call = frame.calls.findLast((each) => each.node === node && (each.status === 'pending' || each.call === scene.step?.call));
-    return (
-      call &&
-      (call.op.type === 'get'
-        ? `get ${call.op.key}`
-        : call.op.type === 'delete'
-          ? `del ${call.op.key}`
-          : `${call.op.key} = ${call.op.value}`)
-    );
-  });
-  const mayWrite = useSessionState(({ status, access }) => status !== 'opening' && access === 'write');
-  const typed = useTypedAt(node);
-  const waits = waiting ?? typed;
-  const write = () => {
-    const frame = session.frame(session.store.getState().cursor);
-    const count = session.scenario().acts.filter(({ command }) => command.type === 'request').length;
-    void giveCommand(session, {
-      type: 'request',
-      node: node || (leaderOf(frame)?.id ?? 1),
-      op: { type: 'put', key: 'x', value: `${count + 1}` },
-    });
-  };
-  return (
-    <div className={styles.client} style={{ left: client.x, top: client.y - 20, width: client.width }}>
-      <span>{words.client}</span>
-      {waits === undefined ? (
-        <button type="button" data-moves-run="" title={words.writeHint} disabled={!mayWrite} onClick={write}>
-          {words.write}
-        </button>
-      ) : (
-        <>
-          <b style={{ height: client.height }} title={waits}>
-            {waits}
-          </b>
-          <span>{words.waits}</span>
-        </>
-      )}
-    </div>
   );
 }

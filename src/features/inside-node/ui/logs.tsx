@@ -20,7 +20,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
   const bottom = disk.y + disk.height;
   const unsynced = cells.filter(({ row, onDisk }) => row === 'disk' && !onDisk);
   const free = top.x + top.width - Math.max(lostFrom, filledTo);
-  const hasSecondLine = roomy && disk.height >= 32;
+  const hasSecondName = columns.x - top.x >= 190;
   return (
     <g className={styles.logs} data-up={isUp}>
       <rect className={styles.table} x={top.x} y={top.y} width={top.width} height={bottom - top.y} rx="8" />
@@ -33,11 +33,11 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
         return (
           <g key={row} className={styles.row} data-lit={lit.includes(row)}>
             <rect x={x} y={y} width={width} height={height} />
-            <text x={x + 12} y={y + height / 2} dy={hasSecondLine ? '-0.15em' : '0.35em'}>
+            <text x={x + 12} y={y + height / 2} dy="0.35em">
               {words.stations[row]}
             </text>
-            {hasSecondLine && (
-              <text className={styles.second} x={x + 12} y={y + height / 2} dy="1.15em">
+            {hasSecondName && (
+              <text className={styles.second} x={x + (roomy ? 108 : 86)} y={y + height / 2} dy="0.35em">
                 {words.second[row]}
               </text>
             )}
@@ -45,11 +45,11 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
         );
       })}
       {indexes.length === 0 && (
-        <text className={styles.lostText} x={columns.x} y={disk.y + disk.height / 2} dy="0.35em">
+        <text className={styles.lostText} textAnchor="end" x={disk.x + disk.width - 6} y={disk.y + disk.height / 2} dy="0.35em">
           {words.vote(scene.synced.term, scene.synced.vote)}
         </text>
       )}
-      {free > LOST_WIDTH && (
+      {free > LOST_WIDTH + (places.isStacked ? 0 : 30) && (
         <text className={styles.lostText} textAnchor="end">
           {words.lost.map((line, i) => (
             <tspan key={line} x={top.x + top.width - 6} y={stations.memory.y + (i === 0 ? -4 : 12)}>
@@ -107,7 +107,7 @@ function FlippedBit({ scene: { flipped, places } }: { readonly scene: InsideScen
       {[7, 6, 5, 4, 3, 2, 1, 0].map((bit, place) => (
         <rect key={bit} x={place * size} y={-7} width={size} height={14} data-flipped={bit === flipped.bit} />
       ))}
-      {places.roomy && (
+      {width >= 600 && (
         <text x={-6} dy="0.36em">
           {name}
         </text>
@@ -122,18 +122,18 @@ interface SnapshotProps {
 }
 
 /** In the place of the entries that only it has. */
-function Snapshot({ snapshot: { row, to, onDisk }, scene: { places, inner } }: SnapshotProps) {
+function Snapshot({ snapshot: { row, to, index, onDisk }, scene: { places } }: SnapshotProps) {
   const { inside: words } = useWords(INSIDE_WORDS);
   const { stations, columns } = places;
   const { y, height } = stations[row];
   const high = Math.min(Math.max(30, columns.width * 0.6), Math.max(16, height - 8));
   const width = to - columns.x - 4;
-  const long = words.compacted(inner.compacted);
+  const long = words.compacted(index);
   return (
     <g className={styles.snapshot} data-kept={onDisk}>
       <rect x={columns.x + 2} y={y + (height - high) / 2} width={width} height={high} rx="5" />
       <text x={columns.x + 2 + width / 2} y={y + height / 2} dy="0.36em">
-        {long.length * 7.4 < width ? long : `…${inner.compacted}`}
+        {long.length * 7.4 < width ? long : `…${index}`}
       </text>
     </g>
   );

@@ -2,9 +2,9 @@
 import { useWords } from '#ui/feature-text.ts';
 import { lookInside, NodeShape, pill } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
-import { messageKind, messageLabel, messageShape, roleOf } from '#view/frame';
+import { messageKind, messageShape, roleOf } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
-import type { InsideScene, Travelling } from '../view/index.ts';
+import { type InsideScene, labelWidth, type Travelling } from '../view/index.ts';
 import styles from './inside.module.css';
 import { Loads } from './ways.tsx';
 
@@ -53,28 +53,32 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
         </text>
       )}
       {travelling.map((each) => (
-        <Message key={each.flight.id} travelling={each} room={room} />
+        <Message key={each.flight.id} travelling={each} room={room} height={Math.max(14, Math.min(22, places.connectionGap))} />
       ))}
       <Loads scene={scene} turn={turn} />
     </>
   );
 }
 
-/** Pixels by which a message may reach into the margins of its neighbors. */
-const OVERHANG = 8;
+interface MessageProps {
+  readonly travelling: Travelling;
+  /** Pixels between the transport and the peers. A label that would cover them is left out. */
+  readonly room: number;
+  readonly height: number;
+}
 
-/** Returns the width of a message's pill in pixels. Chinese characters are wider than Latin ones. */
-const widthOf = (label: string): number => [...label].reduce((sum, character) => sum + (character > '\u2e7f' ? 12 : 7), 18);
-
-/** `room`: pixels between the transport and the peers. A label that would cover them is left out. */
-function Message({ travelling: { flight, at }, room }: { readonly travelling: Travelling; readonly room: number }) {
-  const text = useWords(INSIDE_WORDS);
-  const label = messageLabel(flight.message, text);
-  const said = widthOf(label) <= room + OVERHANG ? label : '';
-  const width = widthOf(said);
+function Message({ travelling: { flight, at }, room, height }: MessageProps) {
+  const { type } = flight.message;
+  const said = [type, type.replace('Msg', '')].find((label) => labelWidth(label) + 22 <= room) ?? '';
+  const width = labelWidth(said) + 14;
   return (
-    <g className={styles.message} data-kind={messageKind(flight.message.type)} style={{ transform: `translate(${at.x}px, ${at.y}px)` }}>
-      <path d={pill(width, 22, messageShape(flight.message.type))} />
+    <g
+      className={`${styles.message} ${styles.messageColor}`}
+      data-kind={messageKind(flight.message.type)}
+      style={{ transform: `translate(${at.x}px, ${at.y}px)` }}
+    >
+      <title>{type}</title>
+      <path d={pill(width, said === '' ? 14 : height, messageShape(flight.message.type))} />
       <text dy="0.35em">{said}</text>
     </g>
   );

@@ -1,6 +1,6 @@
 /** Where somebody is among the small steps of the event shown: all steps, the one shown, and how to go on. */
 
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useReducer, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
@@ -19,8 +19,11 @@ import {
   typedAt,
   type WriteWay,
   wayOfWrite,
+  withSilentReadys,
   writtenBy,
 } from '../core/index.ts';
+import type { LoopReading, Substep } from '../view/index.ts';
+import { type LoopHistory, loopHistory } from './loop-history.ts';
 
 interface Place {
   readonly frame: FrameNumber;
@@ -50,11 +53,25 @@ export function stepsIn(
   return { node: machineOf(frame), steps };
 }
 
-export interface Shown {
-  readonly frame: Frame;
-  readonly previous: Frame;
-  readonly steps: readonly SmallStep[];
-  readonly at: number;
+const histories = new WeakMap<Session, LoopHistory>();
+
+/** Renders again until the copy of the run has reached the frame. */
+function useLoopReading(frame: FrameNumber, node: NodeId): LoopReading | undefined {
+  const session = useSession();
+  const region = useSessionState((state) => state.region);
+  const [, retry] = useReducer((count: number) => count + 1, 0);
+  const history = histories.get(session) ?? loopHistory(session.replay());
+  histories.set(session, history);
+  const reading = history(frame, node, region);
+  useEffect(() => {
+    if (reading !== undefined) return;
+    const timer = setTimeout(retry);
+    return () => clearTimeout(timer);
+  });
+  return reading;
+}
+
+export interface Shown extends Substep {
   readonly written: number;
   /** A scene opens at this small step. */
   readonly isScene: boolean;
@@ -71,7 +88,9 @@ export function useShown(node: NodeId): Shown {
   const previous = session.frame(frame.number - 1);
   const place = store.useValue();
   const insides = insidesOf(session, setup);
-  const steps = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
+  const reading = useLoopReading(frame.number, node);
+  const derived = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
+  const steps = reading?.trace === undefined ? derived : withSilentReadys(derived, reading.trace, setup.asyncStorageWrites);
   const led = useLed();
   // A scene's note describes the outcome of its event. Only the opening scene starts at the first step, to be walked through.
   const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
@@ -79,25 +98,21 @@ export function useShown(node: NodeId): Shown {
     scene > 0
       ? Math.max(
           0,
-          steps.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
+          derived.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
         )
       : 0;
   const wanted = led === undefined ? (place.frame === frame.number ? place.at : initial) : stepOf(steps, led);
   const at = Math.min(wanted, Math.max(0, steps.length - 1));
   const written = writtenBy(insides, node, steps.length > 0 ? previous.number : frame.number);
-  return { frame, previous, steps, at, written, isScene: scene >= 0 && at === initial };
+  return { frame, previous, node, reading, steps, at, written, isScene: scene >= 0 && at === initial };
 }
-
-/** Characters of a command that the place of the client has room for. */
-const MOST_TYPED = 22;
 
 /** What somebody typed last at this node and has no whole answer yet; undefined: nothing. */
 export function useTypedAt(node: NodeId): string | undefined {
   const session = useSession();
   const setup = useSetup();
   const line = typedAt(insidesOf(session, setup), node, useFrame().number).at(-1);
-  const short = line?.replace(/^etcdctl /, '');
-  return short !== undefined && short.length > MOST_TYPED ? `${short.slice(0, MOST_TYPED - 1)}…` : short;
+  return line?.replace(/^etcdctl /, '');
 }
 
 export function goToStep(session: Session, frame: FrameNumber, at: number): void {

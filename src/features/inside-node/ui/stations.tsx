@@ -1,84 +1,91 @@
-/** The parts of a node: quiet boxes, and those of the step shown in the accent colour. */
+/** The parts of a node, with their names in raftexample. Those that the substep uses have the accent colour. */
+import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type Box, type InsideScene, pairsLabel, type Station } from '../view/index.ts';
+import { type Contents, clipped, type InsideScene, labelWidth, PART_NAMES, pairsLabel } from '../view/index.ts';
+import { CoreBox } from './core-box.tsx';
 import styles from './inside.module.css';
+import { ReadyList } from './ready-list.tsx';
 
-const BOXES = ['api', 'store', 'loop', 'core', 'transport'] as const satisfies readonly Station[];
+/** The average width of a letter, as a part of the font size. */
+const LETTER = 0.6;
 
-/** The width of a monospace letter, in pixels. */
-const LETTER = 7.3;
-
-export function Stations({ scene }: { readonly scene: InsideScene }) {
+export function Stations({ scene, contents }: { readonly scene: InsideScene; readonly contents: Contents }): ReactNode {
   const { inside: words, marks } = useWords(INSIDE_WORDS);
-  const { places, lit, inner, isUp } = scene;
-  const { roomy } = places;
+  const { places, inner, isUp } = scene;
   const { server } = inner;
-  const hasLongName = roomy && places.stations.store.width >= 200;
-  const storeName = hasLongName ? words.stations.store : words.etcd.store;
-  const pairs = pairsLabel(inner.pairs, Math.floor((places.stations.store.width - (hasLongName ? 150 : 64)) / LETTER));
-  const second: Partial<Record<Station, string>> = {
-    store: pairs,
-    ...(roomy && inner.readIndex > 0 && { loop: words.waitingRead(marks.readIndex(inner.readIndex)) }),
-    ...(roomy && { core: words.vote(inner.term, inner.vote) }),
+  const { etcd, stations } = words;
+  const stored = (room: number) => {
+    if (server === undefined)
+      return inner.pairs.size === 0 ? words.holds.pairs([]) : pairsLabel(inner.pairs, Math.floor(room / LETTER / places.fontSize));
+    const all = [etcd.revision(server.revision), etcd.watches(server.watches.length), etcd.leases(server.leases.length)].join(', ');
+    return labelWidth(all, places.fontSize) <= room ? all : etcd.revision(server.revision);
+  };
+  const request = (room: number) => {
+    const waiting = `${contents.request}, ${marks.readIndex(inner.readIndex)}`;
+    return inner.readIndex > 0 && contents.request !== '' && labelWidth(waiting, places.fontSize) <= room ? waiting : contents.request;
   };
   return (
-    <g data-up={isUp} className={styles.stations}>
-      {server !== undefined && <ServerParts scene={scene} server={server} />}
-      {BOXES.filter((station) => station !== 'store' || server === undefined).map((station) => (
-        <Labelled
-          key={station}
-          box={places.stations[station]}
-          lit={lit.includes(station)}
-          name={station === 'store' ? storeName : words.stations[station]}
-          second={second[station]}
-          middle={station === 'transport' || (!roomy && station !== 'store')}
-        />
-      ))}
-    </g>
-  );
-}
-
-/** An etcd server's store, watches and leases stand where the key-value store would; a small stage has room for the store. */
-function ServerParts({ scene, server }: { readonly scene: InsideScene; readonly server: NonNullable<InsideScene['inner']['server']> }) {
-  const text = useWords(INSIDE_WORDS);
-  const words = text.inside.etcd;
-  const { places, lit, step } = scene;
-  const tells = step?.kind === 'watch';
-  const [store, isLit] = [places.stations.store, lit.includes('store') && !tells];
-  const revision = words.revision(server.revision);
-  if (places.server === undefined) return <Labelled box={store} lit={isLit || tells} name={revision} second={undefined} middle />;
-  const [watches, leases] = places.server;
-  return (
     <>
-      <Labelled box={store} lit={isLit} name={words.store} second={revision} middle={false} />
-      <Labelled box={watches} lit={tells} name={words.watches(server.watches.length)} second={undefined} middle />
-      <Labelled box={leases} lit={false} name={words.leases(server.leases.length)} second={undefined} middle />
+      <g data-up={isUp} className={styles.stations}>
+        <Part scene={scene} station="api" title={stations.api} content={request} />
+        <Part
+          scene={scene}
+          station="store"
+          title={places.stations.store.width > 300 && !server ? stations.store : etcd.store}
+          content={stored}
+        />
+        <Part scene={scene} station="core" title={stations.core} />
+        <Part scene={scene} station="transport" title={stations.transport} />
+      </g>
+      {isUp && <CoreBox scene={scene} contents={contents} />}
+      <Part scene={scene} station="loop" title={contents.loopTitle} />
+      <ReadyList contents={contents} places={places} />
     </>
   );
 }
 
-interface LabelledProps {
-  readonly box: Box;
-  readonly lit: boolean;
-  readonly name: string;
-  readonly second: string | undefined;
-  readonly middle: boolean;
+interface PartProps {
+  readonly scene: InsideScene;
+  readonly station: keyof typeof PART_NAMES;
+  readonly title: string;
+  /** Returns what the part holds, for a width in pixels. */
+  readonly content?: (room: number) => string;
 }
 
-function Labelled({ box, lit, name, second, middle }: LabelledProps) {
-  const { x, y, width, height } = box;
+/** The least height of a box whose content has a line of its own. */
+const TWO_LINES = 36;
+
+function Part({ scene: { places, lit, inner }, station, title, content }: PartProps): ReactNode {
+  const { x, y, width, height } = places.stations[station];
+  const { fontSize, roomy } = places;
+  const margin = roomy ? 12 : 4;
+  const isOneLine = height < TWO_LINES;
+  const beside = width - 2 * margin - labelWidth(title, fontSize) - 8;
+  const room = isOneLine ? beside : width - 2 * margin;
+  const held = clipped(content?.(room) ?? '', room, fontSize);
+  const name = PART_NAMES[station][inner.server === undefined ? 'raftexample' : 'etcd'];
+  const top = y + (isOneLine ? height : places.heading) / 2;
   return (
-    <g className={styles.station} data-lit={lit}>
+    <g className={styles.station} data-lit={lit.includes(station)} fontSize={fontSize}>
       <rect x={x} y={y} width={width} height={height} rx="7" />
-      <text x={middle ? x + width / 2 : x + (width < 150 ? 6 : 12)} y={y + height / 2} dy="0.35em" textAnchor={middle ? 'middle' : 'start'}>
-        {name}
+      <text className={styles.title} x={x + margin} y={top} dy="0.35em">
+        {title}
       </text>
-      {second !== undefined && (
-        <text className={styles.second} x={x + width - (width < 150 ? 6 : 11)} y={y + height / 2} dy="0.35em" textAnchor="end">
-          {second}
+      {!(isOneLine && held !== '') && name.length * LETTER * 12 <= beside && (
+        <text className={styles.second} x={x + width - margin} y={top} dy="0.35em" textAnchor="end">
+          {name}
         </text>
       )}
+      <text
+        x={isOneLine ? x + width - margin : x + margin}
+        y={isOneLine ? top : y + height * 0.74}
+        dy="0.35em"
+        fontWeight="500"
+        textAnchor={isOneLine ? 'end' : 'start'}
+      >
+        {held}
+      </text>
     </g>
   );
 }

@@ -6,7 +6,7 @@ import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { lookInside } from '#ui/kit/ring.ts';
 import { useNarrateSubstep } from '#ui/kit/run.ts';
-import { useSession, useSessionState } from '#ui/session-context.tsx';
+import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
@@ -24,12 +24,13 @@ export function Substeps({ shown: { frame, steps, at, isScene }, way, walk }: Su
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const session = useSession();
+  const isAsync = useSetup().asyncStorageWrites;
   const follows = useFollows();
   const isHere = steps.length > 0;
   const playing = useSessionState((state) => state.playing);
   // For a crash or a disk fault, the step's own sentences are more exact.
   const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
-  const sentence = isNarrated ? stepSentence(steps, at, frame, text) : undefined;
+  const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync) : undefined;
   useNarrateSubstep(sentence && { headline: sentence.what, reason: sentence.why, isScene });
   const stop = follows ? way?.way.stops[way.at] : undefined;
   const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
@@ -44,7 +45,7 @@ export function Substeps({ shown: { frame, steps, at, isScene }, way, walk }: Su
         </Button>
         {way === undefined || stop === undefined ? (
           <Dots
-            names={steps.map((_step, i) => words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text).what))}
+            names={steps.map((_step, i) => words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync).what))}
             at={at}
             onGo={(i) => goToStep(session, frame.number, i)}
           />

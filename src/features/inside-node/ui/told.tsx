@@ -19,7 +19,7 @@ export function Told({ number }: { readonly number: FrameNumber }) {
       <h3>{title}</h3>
       <ul>
         {steps.map((_step, i) => {
-          const { what, why } = stepSentence(steps, i, frame, text);
+          const { what, why } = stepSentence(steps, i, frame, text, setup.asyncStorageWrites);
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: steps have no name but their place.
             <li key={i}>{text.screen.sentences([what, why])}</li>

@@ -1,38 +1,82 @@
 /** All lines between the parts, and the way of the step shown, with what goes along it. */
+
 import { useEffect, useRef } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { channelLabels, channelsOf, curve, type InsideScene, middleOf } from '../view/index.ts';
+import { type Contents, channelArrows, connectionLine, fixedArrows, type InsideScene, rounded, rowWay } from '../view/index.ts';
 import { loadOf } from '../view/load.ts';
 import styles from './inside.module.css';
+import parts from './parts.module.css';
 
-export function Ways({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
+interface WaysProps {
+  readonly scene: InsideScene;
+  readonly contents: Contents;
+}
+
+export function Ways({ scene, contents }: WaysProps) {
   const { channels: meanings } = useWords(INSIDE_WORDS).inside.source;
-  const { places, ways, peers } = scene;
-  const { transport, loop } = places.stations;
-  const out = `M${transport.x + transport.width} ${middleOf(loop).y}`;
+  const { places, ways } = scene;
+  const toDisk = rowWay(places, 'disk', scene.filledTo);
+  const { disk } = places.stations;
+  const labelX = Math.max(scene.filledTo, toDisk.at(-2)?.x ?? 0) + 6;
   return (
     <>
-      <g className={styles.channels}>
-        {channelsOf(places).map((path) => (
-          <path key={path} d={path} />
-        ))}
-        {peers.map(({ node, at }) => (
-          <path key={node.id} d={out + curve(at, places, false)} />
+      <g className={parts.channel}>
+        {Object.entries(fixedArrows(places)).map(([name, points]) => (
+          <path
+            key={name}
+            d={rounded(points)}
+            markerEnd={scene.ways.some(({ path }) => path === rounded(points.toReversed())) ? undefined : 'url(#inside-quiet)'}
+          />
         ))}
       </g>
-      {channelLabels(places).map(({ channels, text, x, y }) => (
-        <g key={text}>
-          <title>{channels.map((name) => `${name}: ${meanings[name]}`).join('\n')}</title>
-          <text className={styles.second} x={x} y={y} dy="0.32em">
-            {text}
+      {channelArrows(places).map(({ name, from, to, label, anchor }) => (
+        <g key={name} className={parts.channel} data-channel={name} data-lit={contents.channels.includes(name)}>
+          <title>{meanings[name]}</title>
+          <path d={rounded([from, to])} markerEnd={contents.channels.includes(name) ? 'url(#inside-lit)' : 'url(#inside-quiet)'} />
+          <text x={label.x} y={label.y} dy="0.32em" textAnchor={anchor}>
+            {name}
           </text>
         </g>
       ))}
+      <Connections scene={scene} />
+      {scene.step?.kind !== 'write' && contents.rows.some(({ status }) => status === 'syncing') && (
+        <g className={parts.fsync}>
+          <path d={rounded(toDisk)} markerEnd="url(#inside-fsync)" />
+          <text className={styles.second} x={Math.min(labelX, disk.x + disk.width - 38)} y={disk.y + disk.height / 2} dy="0.32em">
+            fsync
+          </text>
+        </g>
+      )}
       {ways.map(({ path }) => (
-        <path key={`${turn} ${path}`} className={styles.way} d={path} markerEnd="url(#inside-end)" />
+        <path key={path} className={styles.way} d={path} markerEnd="url(#inside-lit)" />
       ))}
     </>
+  );
+}
+
+/** The least distance between two connections at which each has its name. Otherwise only the outermost two do. */
+const NAMED_GAP = 14;
+
+function Connections({ scene: { places, peers, connections, travelling } }: { readonly scene: InsideScene }) {
+  const { channels: meanings } = useWords(INSIDE_WORDS).inside.source;
+  return peers.flatMap(({ node, at }, i) =>
+    connections.map((name) => {
+      const line = connectionLine(places, at, name);
+      const message = travelling.find(({ peer, connection }) => peer === node.id && connection === name)?.flight.message;
+      const isNamed = places.connectionGap >= NAMED_GAP || i === (name === 'stream' ? 0 : peers.length - 1);
+      return (
+        <g key={`${node.id} ${name}`} className={parts.channel} data-channel={name} data-lit={message !== undefined}>
+          <title>{meanings[name]}</title>
+          <path d={rounded(message?.from === node.id ? line.toReversed() : line)} markerEnd={message && 'url(#inside-lit)'} />
+          {isNamed && (
+            <text x={line[0].x - 5} y={line[0].y} dy="0.32em" textAnchor="end">
+              {name}
+            </text>
+          )}
+        </g>
+      );
+    }),
   );
 }
 
@@ -47,9 +91,7 @@ export function Loads({ scene, turn }: { readonly scene: InsideScene; readonly t
   const { step, ways } = scene;
   const load = step === undefined ? '' : loadOf(step, text);
   if (load === '' || matchMedia('(prefers-reduced-motion: reduce)').matches) return null;
-  return ways
-    .filter(({ peer }) => peer === 0 || step?.kind === 'arrive')
-    .map(({ path }) => <Load key={`${turn} ${path}`} path={path} text={load} />);
+  return ways.filter(({ peer }) => peer === 0).map(({ path }) => <Load key={`${turn} ${path}`} path={path} text={load} />);
 }
 
 function Load({ path, text }: { readonly path: string; readonly text: string }) {

@@ -1,9 +1,13 @@
 /** The inside of a node: where everything stands, what moves, what there is to say, and where it is in the source. */
-export { CHANNELS, channelLabels } from './channel-labels.ts';
+export { CHANNELS, channelArrows } from './channels.ts';
+export { clipped, labelWidth, type PlacedChip, placeChips } from './chips.ts';
+export { type Contents, contentsOf, type LoopReading, type Substep } from './contents.ts';
+export { describeInside } from './description.ts';
 export type { Inner } from './inner.ts';
 export { pairsLabel } from './pairs-label.ts';
-export { type Box, MIN_HEIGHT, middleOf, STATIONS, type Station } from './places.ts';
+export { connectionLine, minHeight, type Places } from './places.ts';
+export { STATUS_TONES } from './ready-rows.ts';
 export { type Cell, type InsideScene, insideScene, type Travelling } from './scene.ts';
 export { type Said, stepSentence } from './sentence.ts';
-export { LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS } from './source.ts';
-export { channelsOf, curve, stationsOf } from './ways.ts';
+export { LIBRARY, PART_NAMES, PROJECTS, type Project, SOURCE, SOURCE_ROWS } from './source.ts';
+export { fixedArrows, rounded, rowWay, stationsOf } from './ways.ts';

@@ -12,19 +12,20 @@ export interface Point {
   readonly y: number;
 }
 
-/** From the client down to the disk. */
-export const STATIONS = ['api', 'store', 'loop', 'core', 'transport', 'unstable', 'memory', 'disk'] as const;
-export type Station = (typeof STATIONS)[number];
+export type Station = 'api' | 'store' | 'loop' | 'core' | 'transport' | LogStation;
 export type LogStation = 'unstable' | 'memory' | 'disk';
 
 export interface Places {
   readonly roomy: boolean;
+  /** The core stands below the node loop instead of beside it. */
+  readonly isStacked: boolean;
+  readonly fontSize: number;
+  /** The height of a box's title. */
+  readonly heading: number;
   readonly frame: Box;
   readonly stations: Readonly<Record<Station, Box>>;
-  /** Of an etcd server, right of its store: watches and leases. A small stage has no room for them. */
-  readonly server: readonly [Box, Box] | undefined;
-  /** Where the client stands; on a phone only its way can be seen. */
-  readonly client: Box;
+  /** The distance between the two connections to a peer. */
+  readonly connectionGap: number;
   /** The other nodes, from top to bottom. */
   readonly peers: readonly Point[];
   readonly radius: number;
@@ -34,116 +35,105 @@ export interface Places {
   readonly columns: { readonly x: number; readonly width: number; readonly count: number };
   /** Two thin bars below the logs: committed, applied. None where it is low. */
   readonly bars: readonly Box[];
-  /** The vertical line from the node loop to memory and disk. */
-  readonly bus: number;
 }
 
-/** Pixels that things take, by the width of the stage: a phone, the middle of three columns, a slide, a screen of its own. */
+/** Widths in pixels, by the width of the stage: a phone, a narrow slide, a wide slide, beside a panel, a whole screen. */
 const SIZES = [
-  { from: 0, left: 8, right: 84, top: 17, pad: 12, high: 25, api: 78, core: 84, transport: 74, between: 14, names: 92, column: 30 },
-  { from: 500, left: 12, right: 124, top: 22, pad: 18, high: 31, api: 96, core: 112, transport: 84, between: 34, names: 104, column: 46 },
-  { from: 720, left: 108, right: 166, top: 26, pad: 24, high: 36, api: 96, core: 216, transport: 90, between: 40, names: 140, column: 50 },
-  {
-    from: 980,
-    left: 118,
-    right: 230,
-    top: 34,
-    pad: 24,
-    high: 38,
-    api: 150,
-    core: 216,
-    transport: 100,
-    between: 56,
-    names: 158,
-    column: 72,
-  },
+  { from: 0, left: 3, right: 50, pad: 9, core: 0, channels: 0, between: 9, transport: 64, names: 92, column: 30 },
+  { from: 590, left: 3, right: 50, pad: 7, core: 164, channels: 64, between: 10, transport: 64, names: 92, column: 46 },
+  { from: 720, left: 8, right: 104, pad: 9, core: 168, channels: 66, between: 14, transport: 66, names: 190, column: 50 },
+  { from: 880, left: 14, right: 150, pad: 12, core: 184, channels: 72, between: 20, transport: 70, names: 190, column: 56 },
+  { from: 1_240, left: 30, right: 210, pad: 18, core: 270, channels: 100, between: 36, transport: 170, names: 220, column: 72 },
 ] as const;
 
-/** The least height of the picture. A lower stage scrolls. */
-export const MIN_HEIGHT = 192;
+/** Returns the least height of the picture. A lower stage scrolls. */
+export function minHeight(width: number): number {
+  return width < SIZES[1].from ? 350 : 256;
+}
 
-/** Heights: from the first there is room for the two bars, below the second margins shrink, and above the third boxes grow. */
-const WITH_BARS = 280;
-const LOW = 370;
-const TALL = 480;
+/** The height above the minimum from which the bars are drawn, and at which the parts stop growing. */
+const WITH_BARS = 80;
+const FULL = 300;
 
-/** From this height on, the three gaps and the indexes get enough pixels for the names of the channels. */
-const WITH_NAMES = 230;
-const NAMED_GAPS = 61;
-
-/** Pixels between the parts of an etcd server. */
-const BETWEEN = 7;
-
-/** The least width for the store, the watches and the leases side by side. */
-const SERVER_WIDTH = 330;
-
-/** Pixels of height: the row of buttons, the role under a peer, and the distance between peers from which roles are written. */
-const BUTTONS = 44;
+/** The height of the role under a peer, and the distance between peers from which it is written. */
 const ROLE = 18;
-const ROLE_FROM = 52;
+const ROLE_FROM = 60;
 
-export function placesIn(
-  { width, height }: { readonly width: number; readonly height: number },
-  peers: number,
-  hasServer: boolean,
-): Places {
-  const size = SIZES.findLast(({ from }) => width >= from) ?? SIZES[0];
-  const roomy = size.from >= 720;
-  const isLow = height < LOW;
-  const above = isLow ? 14 : size.top;
-  const frame = { x: size.left, y: above, width: width - size.left - size.right, height: height - above - (isLow ? 4 : 14) };
-  const [left, right] = [frame.x + size.pad, frame.x + frame.width - (isLow ? 10 : 20)];
-  const inner = right - left;
-  const barHigh = height < WITH_BARS ? 0 : isLow ? 15 : 17;
-  const top = frame.y + (isLow ? 17 : 27);
-  const free = frame.y + frame.height - (barHigh === 0 ? 8 : 2 * barHigh + 12) - top;
-  // Three boxes and three rows share the height with the indexes and the gaps.
-  const high = Math.min(
-    size.high + Math.max(0, Math.min(14, (height - TALL) / 10)),
-    isLow && height >= WITH_NAMES ? (free - NAMED_GAPS) / 6 : (free - 34) / (isLow ? 6.3 : 7),
-  );
-  // What is left of the height goes to the rows of the logs first, then between the boxes.
-  const room = free - 3 * high;
-  const row = Math.max(high, Math.min(66, (room - (height < WITH_NAMES ? 38 : isLow ? NAMED_GAPS : 78)) / 3));
-  const gap = (room - 3 * row - 16) / 3;
-  const loopEnd = right - size.transport - size.between;
-  const y = (line: number) => top + line * (high + gap);
-  const logs = y(3) + 16;
-  const log = (line: number): Box => ({ x: left, y: logs + line * row, width: inner, height: row });
-  const bar = (line: number): Box => ({ x: left, y: logs + 3 * row + 5 + line * barHigh, width: inner, height: barHigh });
-  const storeLeft = left + size.api + (roomy ? 36 : 12);
-  const part = hasServer && loopEnd - storeLeft >= SERVER_WIDTH && roomy ? Math.min(104, (loopEnd - storeLeft) * 0.26) : 0;
-  const besideStore = (count: number): Box => ({ x: loopEnd - count * part - (count - 1) * BETWEEN, y: y(0), width: part, height: high });
-  const storeEnd = part === 0 ? loopEnd : besideStore(2).x - BETWEEN;
-  // The buttons are in the corner above the peers or, on a small stage, below them.
-  const column = roomy ? { y: BUTTONS, height: height - BUTTONS - ROLE } : { y: 0, height: height - BUTTONS };
-  const step = column.height / Math.max(2.6, peers);
+export function placesIn({ width, height }: { readonly width: number; readonly height: number }, peers: number): Places {
+  const spare = height - minHeight(width);
+  const size = SIZES.findLast(({ from }, i) => width >= from && (i < 4 || spare >= 130)) ?? SIZES[0];
+  const roomy = size === SIZES[4];
+  const isStacked = size === SIZES[0];
+  const barHeight = spare < WITH_BARS ? 0 : 15;
+  /** Each height has a minimum and a share of the spare pixels. The shares add up to at most 1. */
+  const grown = (least: number, share: number) => least + share * Math.min(FULL, spare - 2 * barHeight);
+  const left = size.left + size.pad;
+  const right = width - size.right - (isStacked ? 5 : size.pad);
+  const top = grown(29, 0.03);
+  const transportX = right - size.transport;
+  const loopX = left + size.core + size.channels;
+  const api = { x: left, y: top, width: size.core || 100, height: grown(20, isStacked ? 0.2 : 0.15) };
+  const loop = {
+    x: loopX,
+    y: bottomOf(api) + grown(16, 0.07),
+    width: transportX - size.between - loopX,
+    height: grown(111, isStacked ? 0.35 : 0.46),
+  };
+  const core = isStacked
+    ? { x: left, y: bottomOf(loop) + 22, width: right - left, height: grown(72, 0.06) }
+    : { ...loop, x: left, width: size.core };
+  const storeX = isStacked ? rightOf(api) + 14 : loopX;
+  const transportY = roomy && peers <= 2 ? loop.y : top;
+  const transport = { x: transportX, y: transportY, width: size.transport, height: bottomOf(loop) - transportY };
+  const logs = bottomOf(core) + grown(19, 0.04);
+  const row = grown(18, 0.07);
+  const log = (line: number): Box => ({ x: left, y: logs + line * row, width: right - left, height: row });
+  const bar = (line: number): Box => ({ ...log(0), y: logs + 3 * row + 2 + line * barHeight, height: barHeight });
+  const heading = roomy ? 28 : grown(18, 0.03);
+  const pitch = (transport.height - heading) / Math.max(1, peers);
+  const hasRoles = size.right >= 150 && pitch >= ROLE_FROM;
+  const radius = Math.min(size.right < 100 ? 13 : size.right / 7, (pitch - (hasRoles ? ROLE + 6 : 3)) / 2);
   return {
     roomy,
-    frame,
-    server: part === 0 ? undefined : [besideStore(2), besideStore(1)],
+    isStacked,
+    fontSize: roomy ? 14 : 12,
+    heading,
+    frame: { x: size.left, y: 14, width: width - size.left - size.right, height: logs + 3 * row + 2 * barHeight + grown(5, 0.03) - 14 },
     stations: {
-      api: { x: left, y: y(0), width: size.api, height: high },
-      store: { x: storeLeft, y: y(0), width: storeEnd - storeLeft, height: high },
-      loop: { x: left, y: y(1), width: loopEnd - left, height: high },
-      core: { x: left, y: y(2), width: size.core, height: high },
-      transport: { x: right - size.transport, y: y(1) - 8, width: size.transport, height: high + 16 },
+      api,
+      store: { ...api, x: storeX, width: rightOf(loop) - storeX },
+      loop,
+      core,
+      transport,
       unstable: log(0),
       memory: log(1),
       disk: log(2),
     },
-    client: roomy ? { x: 12, y: y(0) + high / 2 - 16, width: 82, height: 32 } : { x: -70, y: y(0), width: 60, height: high },
+    connectionGap: Math.min(radius * 1.4, pitch / 2, 26),
     peers: Array.from({ length: peers }, (_, i) => ({
-      x: width - (roomy ? 62 : 27),
-      y: column.y + column.height / 2 + (i - (peers - 1) / 2) * step,
+      x: width - (hasRoles ? 42 : radius + 4),
+      y: transport.y + heading + (i + 0.5) * pitch,
     })),
-    radius: Math.max(9, Math.min(roomy ? 27 : 19, (step - (roomy && step >= ROLE_FROM ? ROLE + 4 : 5)) / 2)),
-    hasRoles: roomy && step >= ROLE_FROM,
-    columns: { x: left + size.names, width: size.column, count: Math.max(2, Math.floor((inner - size.names - 8) / size.column)) },
-    bars: barHigh === 0 ? [] : [bar(0), bar(1)],
-    bus: left - (roomy ? 11 : 7),
+    radius,
+    hasRoles,
+    columns: { x: left + size.names, width: size.column, count: Math.max(2, Math.floor((right - left - size.names - 8) / size.column)) },
+    bars: barHeight === 0 ? [] : [bar(0), bar(1)],
   };
 }
+
+export type Connection = 'stream' | 'pipeline';
+
+/** Returns the ends of a connection: at the transport, and at the peer. */
+export function connectionLine({ stations, connectionGap, radius }: Places, peer: Point, connection: Connection): readonly [Point, Point] {
+  const y = peer.y + (connection === 'stream' ? -connectionGap : connectionGap) / 2;
+  return [
+    { x: rightOf(stations.transport), y },
+    { x: peer.x - radius, y },
+  ];
+}
+
+export const rightOf = ({ x, width }: Box): number => x + width;
+export const bottomOf = ({ y, height }: Box): number => y + height;
 
 export function middleOf({ x, y, width, height }: Box): Point {
   return { x: x + width / 2, y: y + height / 2 };

@@ -1,9 +1,9 @@
 /** All that is drawn of the inside of one node at one small step. */
-import type { Entry, Index, NodeId } from '#raft';
+import type { Entry, Index, Message, NodeId } from '#raft';
 import { type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn } from '#sim';
 import type { SmallStep } from '../core/index.ts';
 import { entryIn, type Inner, innerAfter, innerOf, type Moment } from './inner.ts';
-import { type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
+import { type Connection, connectionLine, type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
 import { stationsOf, type Way, waysOf } from './ways.ts';
 
 export interface Cell {
@@ -21,6 +21,8 @@ export interface Cell {
 /** A message between this node and another, somewhere on the line. */
 export interface Travelling {
   readonly flight: Flight;
+  readonly peer: NodeId;
+  readonly connection: Connection;
   readonly at: Point;
 }
 
@@ -34,7 +36,7 @@ export interface InsideScene {
   readonly ways: readonly Way[];
   readonly cells: readonly Cell[];
   /** What only a snapshot has, from the left edge to here. */
-  readonly snapshots: readonly { readonly row: LogStation; readonly to: number; readonly onDisk: boolean }[];
+  readonly snapshots: readonly { readonly row: LogStation; readonly to: number; readonly index: Index; readonly onDisk: boolean }[];
   /** Right end of all entries. */
   readonly filledTo: number;
   /** Indexes in sight, from the left. */
@@ -46,6 +48,7 @@ export interface InsideScene {
   readonly peers: readonly { readonly node: NodeView; readonly at: Point }[];
   /** How many have no place here. */
   readonly more: number;
+  readonly connections: readonly Connection[];
   readonly travelling: readonly Travelling[];
   readonly step: SmallStep | undefined;
   /** The bit that this event has flipped on the node's disk. */
@@ -64,10 +67,15 @@ export interface Looked {
   /** Which of them is shown, from 0. */
   readonly at: number;
   readonly written: Index;
+  /** The latest snapshot that the node has taken, which may not be synced yet. */
+  readonly snapshot?: Index;
+  /** Snapshots share the stream. */
+  readonly oneConnection?: boolean;
   readonly size: { readonly width: number; readonly height: number };
 }
 
-export function insideScene({ frame, previous, node, steps, at, written, size }: Looked): InsideScene | undefined {
+export function insideScene(looked: Looked): InsideScene | undefined {
+  const { frame, previous, node, steps, at, written, size, snapshot = 0 } = looked;
   const now = frame.nodes[node - 1];
   if (now === undefined) return undefined;
   const was = previous.nodes[node - 1] ?? now;
@@ -76,7 +84,7 @@ export function insideScene({ frame, previous, node, steps, at, written, size }:
   const inner = step === undefined ? innerOf(now, written) : innerAfter(moment, at + 1);
   const before = step === undefined ? inner : innerAfter(moment, at);
   const others = peersOf(frame, node);
-  const places = placesIn(size, others.length, now.server !== undefined);
+  const places = placesIn(size, others.length);
   const peers = others.map((other, i) => ({ node: other, at: places.peers[i] ?? { x: 0, y: 0 } }));
   const { columns } = places;
   // One more than there is, so that the next entry has a place to go to.
@@ -84,6 +92,10 @@ export function insideScene({ frame, previous, node, steps, at, written, size }:
   const first = Math.max(1, end - columns.count + 1);
   const xOf = (index: Index) => columns.x + (index - first) * columns.width;
   const peerAt = (id: NodeId) => peers.find((peer) => peer.node.id === id)?.at;
+  const lineOf = (message: Message) => {
+    const peer = peerAt(message.from === node ? message.to : message.from);
+    return peer && connectionLine(places, peer, connectionOf(message, looked));
+  };
   const cells = cellsOf(moment, inner, before, first, xOf);
   // A disk fault does not start a node that is down.
   const isUp = step === undefined || step.kind === 'disk' ? now.health === 'up' : step.kind !== 'stop';
@@ -95,26 +107,29 @@ export function insideScene({ frame, previous, node, steps, at, written, size }:
     synced: now.durable,
     isUp,
     lit: step === undefined ? [] : stationsOf(step),
-    ways: step === undefined ? [] : waysOf(step, places, (index) => within(xOf(index)), peerAt),
+    ways: step === undefined ? [] : waysOf(step, places, within(xOf(end)), lineOf),
     cells,
-    snapshots: inner.compacted < first ? [] : snapshotsOf(inner, isUp, within(xOf(inner.compacted + 1))),
+    snapshots: inner.compacted < first ? [] : snapshotsOf(inner, snapshot, isUp, within(xOf(inner.compacted + 1))),
     filledTo: within(xOf(end)),
     indexes: Array.from({ length: columns.count }, (_, i) => first + i).filter((index) => index < end),
     lostFrom: within(xOf(inner.durable + 1)),
     ends: [within(xOf(inner.commit + 1)), within(xOf(inner.applied + 1))],
     peers,
     more: frame.nodes.length - 1 - peers.length,
-    travelling: travellingOf(frame, node, steps, at, places, peerAt),
+    connections: looked.oneConnection ? ['stream'] : ['stream', 'pipeline'],
+    travelling: travellingOf(looked, lineOf),
     step,
     flipped: nodeIn(frame) === node ? frame.facts.find((fact) => fact.type === 'Damaged') : undefined,
   };
 }
 
-function snapshotsOf({ compacted, held, snapshot }: Inner, isUp: boolean, to: number): InsideScene['snapshots'] {
+function snapshotsOf({ compacted, held, snapshot }: Inner, taken: Index, isUp: boolean, to: number): InsideScene['snapshots'] {
+  // The log keeps some entries that its snapshot covers too.
+  const index = Math.max(compacted, snapshot, taken);
   // One that has arrived goes to disk and memory later.
-  if (held < compacted) return [{ row: 'unstable', to, onDisk: false }];
-  const disk = { row: 'disk', to, onDisk: snapshot >= compacted } as const;
-  return isUp ? [{ row: 'memory', to, onDisk: false }, disk] : [disk];
+  if (held < compacted) return [{ row: 'unstable', to, index, onDisk: false }];
+  const disk = { row: 'disk', to, index, onDisk: snapshot >= index } as const;
+  return isUp ? [{ row: 'memory', to, index, onDisk: false }, disk] : [disk];
 }
 
 function cellsOf(moment: Moment, inner: Inner, before: Inner, first: Index, xOf: (index: Index) => number): readonly Cell[] {
@@ -153,51 +168,28 @@ function peersOf(frame: Frame, node: NodeId): readonly NodeView[] {
   return chosen.sort((a, b) => a.id - b.id);
 }
 
-/** Pixels between two messages that meet. */
-const BELOW = 24;
-/** The width that a message label needs, in pixels. */
-const LABEL_WIDTH = 64;
-
-/** Messages between this node and the others; those of this event once they have left, and heartbeats only then. A small stage has these alone. */
-function travellingOf(
-  { flights, number, time }: Frame,
-  node: NodeId,
-  steps: readonly SmallStep[],
-  at: number,
-  places: Places,
-  peerAt: (id: NodeId) => Point | undefined,
-): readonly Travelling[] {
-  const left = new Set(steps.slice(0, at + 1).flatMap(({ kind, flights }) => (kind === 'send' ? flights.map(({ id }) => id) : [])));
-  const found: Travelling[] = [];
-  const taken = new Map<string, number>();
-  for (const flight of flights.toReversed()) {
-    const { from, to, type } = flight.message;
-    if ((from !== node && to !== node) || flight.status === 'lost') continue;
-    const isNew = flight.sentIn === number;
-    if (isNew ? steps.length > 0 && !left.has(flight.id) : !places.roomy || type.startsWith('MsgHeartbeat')) continue;
-    const peer = peerAt(from === node ? to : from);
-    const place = taken.get(`${from} ${to}`) ?? 0;
-    // One a line and way can be read.
-    if (peer === undefined || place > 0) continue;
-    taken.set(`${from} ${to}`, place + 1);
-    const done = flight.due > flight.sentAt ? (time - flight.sentAt) / (flight.due - flight.sentAt) : 0;
-    const part = places.roomy ? 0.42 + 0.3 * Math.min(1, done) : 0.5;
-    const at = onLine(peer, places, from === node ? part : 1 - part);
-    // A label moves below or above a newer one. An older message without a free place is left out.
-    const free = [0, BELOW, -BELOW]
-      .map((shift) => ({ ...at, y: at.y + shift }))
-      .find(({ x, y }) => found.every((other) => Math.abs(other.at.x - x) >= LABEL_WIDTH || Math.abs(other.at.y - y) >= BELOW - 1));
-    if (free !== undefined || isNew) found.push({ flight, at: free ?? at });
-  }
-  return found.reverse();
+function connectionOf({ type }: Message, { oneConnection }: Looked): Connection {
+  return type === 'MsgSnap' && !oneConnection ? 'pipeline' : 'stream';
 }
 
-/** A place on the line from the transport to another node. */
-function onLine(peer: Point, { stations: { transport, loop }, radius }: Places, part: number): Point {
-  const near = { x: transport.x + transport.width, y: loop.y + loop.height / 2 };
-  const far = { x: peer.x - radius - 4, y: peer.y };
-  const middle = (near.x + far.x) / 2;
-  const [a, b] = [1 - part, part];
-  const [first, second, third, fourth] = [a * a * a, 3 * a * a * b, 3 * a * b * b, b * b * b];
-  return { x: first * near.x + (second + third) * middle + fourth * far.x, y: (first + second) * near.y + (third + fourth) * far.y };
+/** Returns one message for each connection: the one that arrives, else a snapshot, else the newest that has left. */
+function travellingOf(looked: Looked, lineOf: (message: Message) => readonly [Point, Point] | undefined): readonly Travelling[] {
+  const { frame, node, steps, at } = looked;
+  const unsent = new Set(steps.slice(at + 1).flatMap(({ flights }) => flights.map(({ id }) => id)));
+  const flying = frame.flights.filter(({ id, status }) => status !== 'lost' && !unsent.has(id));
+  const found = new Map<string, Travelling>();
+  for (const flight of [...flying, ...flying.filter(({ message }) => message.type === 'MsgSnap'), ...(steps[at]?.flights ?? [])]) {
+    const { from, to } = flight.message;
+    const line = from === node || to === node ? lineOf(flight.message) : undefined;
+    if (line === undefined) continue;
+    const peer = from === node ? to : from;
+    const connection = connectionOf(flight.message, looked);
+    found.set(`${peer} ${connection}`, {
+      flight,
+      peer,
+      connection,
+      at: { x: (line[0].x + line[1].x) / 2 + (from === node ? -4 : 4), y: line[0].y },
+    });
+  }
+  return [...found.values()];
 }

@@ -26,8 +26,8 @@ const TELLING = [
   'BecameFollower',
 ] as const;
 
-export function stepSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText): Said {
-  const [what = '', why = ''] = pairOf(steps, at, frame, text);
+export function stepSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText, isAsync: boolean = false): Said {
+  const [what = '', why = ''] = isAsync && steps[at]?.kind === 'advance' ? text.inside.says.threadDone : pairOf(steps, at, frame, text);
   return { what, why };
 }
 

@@ -1,7 +1,7 @@
 /** The way of a small step through a node: where it begins, where it ends, and the line between. */
-import type { Index, NodeId } from '#raft';
+import type { Message, NodeId } from '#raft';
 import type { SmallStep } from '../core/index.ts';
-import { type Box, type LogStation, middleOf, type Places, type Point, type Station } from './places.ts';
+import { bottomOf, type LogStation, middleOf, type Places, type Point, rightOf, type Station } from './places.ts';
 
 export interface Way {
   /** An SVG path. */
@@ -11,7 +11,8 @@ export interface Way {
 }
 
 /** The parts of a node that a step is about, in its order: they are lit. */
-export function stationsOf({ kind, flights }: SmallStep): readonly Station[] {
+export function stationsOf({ kind, flights, facts }: SmallStep): readonly Station[] {
+  if (facts.some(({ type }) => type === 'ConfApplied')) return ['loop', 'core'];
   if (kind === 'arrive' && isCall(flights)) return ['transport', 'api'];
   switch (kind) {
     case 'ask':
@@ -33,6 +34,7 @@ export function stationsOf({ kind, flights }: SmallStep): readonly Station[] {
     case 'commit':
       return ['core'];
     case 'order':
+    case 'hand':
       return ['loop'];
     case 'append':
       return ['core', 'unstable'];
@@ -48,7 +50,6 @@ export function stationsOf({ kind, flights }: SmallStep): readonly Station[] {
     case 'flushed':
       return ['disk', 'loop'];
     case 'install':
-    case 'hand':
     case 'apply':
       return ['loop', 'store'];
     case 'read':
@@ -64,98 +65,51 @@ export function stationsOf({ kind, flights }: SmallStep): readonly Station[] {
   }
 }
 
-/** Pixels above the logs in which their indexes stand. */
-const INDEXES = 17;
-
-/** `columnOf`: the left edge of an index; `peerAt`: where another node stands. */
+/** Returns the arrows of a substep, apart from the channels. `logEnd`: the right edge of the entries. `lineOf`: a message's connection. */
 export function waysOf(
   step: SmallStep,
   places: Places,
-  columnOf: (index: Index) => number,
-  peerAt: (id: NodeId) => Point | undefined,
+  logEnd: number,
+  lineOf: (message: Message) => readonly Point[] | undefined,
 ): readonly Way[] {
-  const { stations, client, columns } = places;
-  const { api, store, loop, core, transport, unstable } = stations;
-  const [a, s, l, c] = [middleOf(api), middleOf(store), middleOf(loop), middleOf(core)];
-  const inside = (...points: readonly Point[]): readonly Way[] => [{ path: rounded(points), peer: 0 }];
-  const toClient = [
-    { x: api.x, y: a.y },
-    { x: client.x + client.width, y: a.y },
-  ];
-  const up = [
-    { x: s.x, y: loop.y },
-    { x: s.x, y: store.y + store.height },
-  ];
-  const down = [
-    { x: c.x, y: loop.y + loop.height },
-    { x: c.x, y: core.y },
-  ];
-  const toRow = (row: LogStation) => rowWay(places, row);
+  const { core, unstable } = places.stations;
+  const { fromClient, toStore, toTransport } = fixedArrows(places);
+  const inside = (points: readonly Point[]): Way => ({ path: rounded(points), peer: 0 });
+  const toDisk = rowWay(places, 'disk', logEnd);
+  const arrives = step.kind === 'arrive';
+  const onWire = step.flights.flatMap(({ message }): readonly Way[] => {
+    const line = lineOf(message);
+    return line === undefined ? [] : [{ path: rounded(arrives ? line.toReversed() : line), peer: arrives ? message.from : message.to }];
+  });
+  const wires = [...new Map(onWire.map((way) => [way.path, way])).values()];
   switch (step.kind) {
     case 'ask':
-      return inside(...toClient.toReversed());
+      return [inside(fromClient)];
     case 'refuse':
     case 'answer':
     case 'print':
-      return inside(...toClient);
+      return [inside(fromClient.toReversed())];
     case 'call':
-      return step.flights.flatMap(({ message: { to } }) => {
-        const peer = peerAt(to);
-        const out = `M${transport.x + transport.width} ${l.y}`;
-        return peer === undefined ? [] : [{ path: `${rounded(serverWay(places))}${out}${curve(peer, places, false)}`, peer: to }];
-      });
+      return wires;
     case 'propose':
-      return inside({ x: api.x + api.width, y: a.y }, { x: s.x, y: a.y }, { x: s.x, y: l.y }, { x: c.x, y: l.y }, { x: c.x, y: core.y });
+      return [inside(toStore)];
     case 'arrive':
-    case 'report': {
-      const from = step.flights.map(({ message }) => message.from).find((id) => peerAt(id) !== undefined) ?? 0;
-      const home = [
-        { x: transport.x, y: l.y },
-        { x: c.x, y: l.y },
-        { x: c.x, y: core.y },
-      ];
-      const peer = peerAt(from);
-      if (isCall(step.flights)) {
-        const server = rounded(serverWay(places).toReversed());
-        return [{ path: peer === undefined ? server : `${curve(peer, places, true)}${server}`, peer: from }];
-      }
-      if (peer === undefined) return inside(...home);
-      return [
-        {
-          path: `${curve(peer, places, true)}${rounded([{ x: transport.x + transport.width, y: l.y }, ...home]).replace('M', 'L')}`,
-          peer: from,
-        },
-      ];
-    }
-    case 'append': {
-      const x = Math.max(core.x + core.width + 14, columnOf(step.from) + columns.width / 2);
-      return inside({ x: core.x + core.width, y: c.y }, { x, y: c.y }, { x, y: unstable.y - INDEXES });
-    }
-    case 'ready':
-      return inside(...down.toReversed());
-    case 'advance':
-      return inside(...down);
+    case 'report':
+      return isCall(step.flights) ? wires : [...wires, inside(toTransport.toReversed())];
+    case 'append':
+      return [inside([bottomOf(core), unstable.y].map((y) => ({ x: core.x + 40, y })))];
     case 'send':
-      return step.flights.flatMap(({ message: { to } }) => {
-        const peer = peerAt(to);
-        const out = `M${loop.x + loop.width} ${l.y}H${transport.x + transport.width}`;
-        return peer === undefined ? [] : [{ path: `${out}${curve(peer, places, false)}`, peer: to }];
-      });
+      return [inside(toTransport), ...wires];
     case 'write':
-      return [...inside(...toRow('memory')), ...inside(...toRow('disk'))];
+      return [inside(rowWay(places, 'memory', logEnd)), inside(toDisk)];
+    case 'snapshot':
+      return [inside(toDisk)];
     case 'flushed':
-      return inside(...toRow('disk').toReversed());
-    case 'install':
-    case 'hand':
-    case 'apply':
-      return inside(...up);
+    case 'start':
+      return [inside(toDisk.toReversed())];
     case 'read':
     case 'watch':
-      return inside({ x: store.x, y: a.y }, { x: api.x + api.width, y: a.y });
-    case 'snapshot':
-      return inside({ x: s.x, y: store.y + store.height }, { x: s.x, y: l.y }, ...toRow('disk'));
-    case 'start':
-      return inside(...toRow('disk').toReversed(), { x: c.x, y: l.y }, { x: c.x, y: core.y });
+      return [inside(toStore.toReversed())];
     default:
       return [];
   }
@@ -166,68 +120,33 @@ export function isCall(flights: SmallStep['flights']): boolean {
   return flights[0]?.message.type === 'gRPC';
 }
 
-/** From an etcd server to the transport, past the store and the core. */
-function serverWay({ stations: { api, transport } }: Places): readonly Point[] {
-  const [y, x] = [middleOf(api).y, middleOf(transport).x];
-  return [
-    { x: api.x + api.width, y },
-    { x, y },
-    { x, y: transport.y },
-  ];
+/** The arrows that are always drawn and are no channels. */
+export function fixedArrows({ stations }: Places): Readonly<Record<'fromClient' | 'toStore' | 'toTransport', readonly Point[]>> {
+  const { api, store, loop, transport } = stations;
+  const across = (from: number, to: number, y: number) => [from, to].map((x) => ({ x, y }));
+  return {
+    fromClient: across(1, api.x, middleOf(api).y),
+    toStore: across(rightOf(api), store.x, middleOf(api).y),
+    toTransport: across(rightOf(loop), transport.x, middleOf(loop).y),
+  };
 }
 
-/** What is always there, quiet: which part can hand something to which. */
-export function channelsOf(places: Places): readonly string[] {
-  const { stations, client } = places;
-  const { api, store, loop, core, transport } = stations;
-  const [a, s, l, c] = [middleOf(api), middleOf(store), middleOf(loop), middleOf(core)];
-  const corner = { x: core.x + core.width + 14, y: c.y };
-  return [
-    rounded([
-      { x: client.x + client.width, y: a.y },
-      { x: api.x, y: a.y },
-    ]),
-    rounded([
-      { x: api.x + api.width, y: a.y },
-      { x: store.x, y: a.y },
-    ]),
-    rounded([
-      { x: s.x, y: store.y + store.height },
-      { x: s.x, y: loop.y },
-    ]),
-    rounded([
-      { x: c.x, y: loop.y + loop.height },
-      { x: c.x, y: core.y },
-    ]),
-    rounded([{ x: core.x + core.width, y: c.y }, corner, { x: corner.x, y: stations.unstable.y }]),
-    rounded([
-      { x: loop.x + loop.width, y: l.y },
-      { x: transport.x, y: l.y },
-    ]),
-    rounded(rowWay(places, 'memory')),
-    rounded(rowWay(places, 'disk')),
-  ];
-}
-
-/** From the transport to another node; `home`: the other way. Continues a path that has come there. */
-export function curve(peer: Point, { stations: { transport, loop }, radius }: Places, home: boolean): string {
-  const near = { x: transport.x + transport.width, y: middleOf(loop).y };
-  const far = { x: peer.x - radius - 4, y: peer.y };
-  const middle = (near.x + far.x) / 2;
-  return home
-    ? `M${far.x} ${far.y}C${middle} ${far.y} ${middle} ${near.y} ${near.x} ${near.y}`
-    : `C${middle} ${near.y} ${middle} ${far.y} ${far.x} ${far.y}`;
-}
-
-/** From the node loop to a log. */
-function rowWay({ stations, bus }: Places, row: LogStation): readonly Point[] {
-  const [from, to] = [middleOf(stations.loop).y, middleOf(stations[row]).y];
-  return [
-    { x: stations.loop.x, y: from },
-    { x: bus, y: from },
-    { x: bus, y: to },
-    { x: stations[row].x, y: to },
-  ];
+/** From the node loop to the end of a log or, past a stacked core, to its beginning. */
+export function rowWay({ stations, isStacked }: Places, row: LogStation, logEnd: number): readonly Point[] {
+  const { loop } = stations;
+  const { y } = middleOf(stations[row]);
+  const top = bottomOf(loop);
+  if (isStacked)
+    return [
+      { x: loop.x, y: top - 12 },
+      { x: loop.x - 5, y: top - 12 },
+      { x: loop.x - 5, y },
+      { x: loop.x + 9, y },
+    ];
+  const x = Math.max(logEnd + 26, loop.x + 26);
+  const exit = Math.min(x, rightOf(loop) - 12);
+  const detour = exit < x ? [exit, x].map((each) => ({ x: each, y: top + 4 })) : [];
+  return [{ x: exit, y: top }, ...detour, { x, y }, { x: logEnd + 2, y }];
 }
 
 const CORNER = 7;
@@ -250,8 +169,4 @@ function towards(from: Point, to: Point): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const part = length === 0 ? 0 : Math.min(CORNER, length / 2) / length;
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
-}
-
-export function rightOf({ x, width }: Box): number {
-  return x + width;
 }

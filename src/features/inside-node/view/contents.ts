@@ -1,0 +1,75 @@
+/** What the parts of a node hold at one substep, whatever the size of the picture. */
+import type { Trace } from '#node';
+import type { Index, NodeId } from '#raft';
+import type { ClusterSetup, Frame, NodeView } from '#sim';
+import { opText } from '#view/narrate';
+import { type Loop, loopDuring, type SmallStep } from '../core/index.ts';
+import type { InsideText } from '../text/index.ts';
+import { type Channel, usedChannels } from './channels.ts';
+import { type Counter, countersOf, stepLines, ticksSince } from './core-lines.ts';
+import { type ReadyRow, readyRows } from './ready-rows.ts';
+
+export interface LoopReading {
+  readonly before: Loop;
+  readonly after: Loop;
+  /** Undefined if the event is not this node's. */
+  readonly trace: Trace | undefined;
+}
+
+export interface Substep {
+  readonly frame: Frame;
+  readonly previous: Frame;
+  readonly node: NodeId;
+  /** Empty if the event is not this node's. */
+  readonly steps: readonly SmallStep[];
+  readonly at: number;
+  /** Undefined while the copy of the run catches up. */
+  readonly reading: LoopReading | undefined;
+}
+
+export interface Contents {
+  /** The client's request that waits here; empty if none does. */
+  readonly request: string;
+  readonly loopTitle: string;
+  readonly rows: readonly ReadyRow[];
+  /** The Ready was completed before this substep. */
+  readonly isPast: boolean;
+  readonly inputs: readonly string[];
+  readonly stepLines: readonly string[];
+  readonly counters: readonly Counter[];
+  readonly channels: readonly Channel[];
+  readonly snapshot: Index;
+}
+
+export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideText): Contents {
+  const { frame, previous, node, steps, at, reading } = substep;
+  const isAsync = setup.asyncStorageWrites;
+  const now = frame.nodes[node - 1] as NodeView;
+  const step = steps[at];
+  const trace = reading?.trace;
+  const done = steps.slice(0, at + 1);
+  const loop = reading && trace && at < steps.length - 1 ? loopDuring(reading.before, frame, trace, isAsync, done) : reading?.after;
+  const isUp = now.health === 'up' || at < steps.length - 1;
+  const inputs = !isUp || (step?.kind === 'tick' && trace?.inputs.length === 0) ? [] : (loop?.inputs ?? []);
+  const isPast = loop?.current?.isAdvanced === true && !done.some(({ kind }) => kind === 'ready' || (kind === 'advance' && !isAsync));
+  const call = frame.calls.findLast(
+    (each) => each.node === node && (each.status === 'pending' || steps.some(({ call }) => call === each.call)),
+  );
+  // The core resets its counters only when it has handled the input.
+  const was =
+    trace !== undefined && at === 0 && (step?.kind === 'tick' || steps.length > 1) && step?.kind !== 'start'
+      ? previous.nodes[node - 1]
+      : undefined;
+  const words = text.inside;
+  return {
+    request: call === undefined ? '' : opText(text, call.op),
+    loopTitle: loop?.current === undefined ? words.stations.loop : isPast ? words.ready.last : words.ready.current,
+    rows: loop === undefined ? [] : readyRows(loop, isAsync, isUp, text),
+    isPast,
+    inputs: [...new Set(inputs.map(({ name }) => name))],
+    stepLines: stepLines(inputs[0], text),
+    counters: was === undefined ? countersOf(now, ticksSince(now, frame.time, setup), setup) : countersOf(was, trace?.ticks ?? 0, setup),
+    channels: step === undefined ? [] : usedChannels(step, frame, inputs, isAsync),
+    snapshot: isUp ? (loop?.snapshot ?? 0) : 0,
+  };
+}

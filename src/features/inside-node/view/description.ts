@@ -1,0 +1,56 @@
+/** The picture in words, for the Text view and the live region. */
+import type { InsideText } from '../text/index.ts';
+import type { Contents } from './contents.ts';
+import type { InsideScene } from './scene.ts';
+
+/** Returns one line for each part. `brief` has only the unfinished Ready. */
+export function describeInside(
+  scene: InsideScene,
+  contents: Contents,
+  { inside: words }: InsideText,
+): { readonly lines: readonly string[]; readonly brief: string } {
+  const { holds, etcd, stations } = words;
+  const { inner } = scene;
+  const { server } = inner;
+  const line = (name: string, parts: readonly string[]) => (parts.length === 0 ? [] : [holds.line(name, parts)]);
+  const rows = contents.rows
+    .filter(({ status }) => status !== 'none')
+    .map(({ name, chips, status }) =>
+      holds.row(
+        name,
+        chips.map(({ label }) => label),
+        words.ready.status[status],
+      ),
+    );
+  const counters = contents.counters
+    .filter(({ limit }) => limit > 0)
+    .map(({ name, ticks, limit }) => `${name} ${words.core.count(ticks, limit)}`);
+  const ofServer = server ? [etcd.revision(server.revision), etcd.watches(server.watches.length), etcd.leases(server.leases.length)] : [];
+  const log = (row: 'unstable' | 'memory' | 'disk', from: number, to: number, more: readonly string[] = []) =>
+    line(`${stations[row]} (${words.second[row]})`, [
+      ...scene.snapshots.filter((each) => each.row === row).map(({ index }) => words.compacted(index)),
+      holds.entries(from, to),
+      ...more,
+    ]);
+  const ready = line(contents.loopTitle, rows);
+  const lines = [
+    ...line(stations.api, contents.request === '' ? [] : [contents.request]),
+    ...line(stations.store, [holds.pairs([...inner.pairs].map(([key, value]) => `${key} = ${value}`)), ...ofServer]),
+    ...line(stations.core, scene.isUp ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(inner), ...counters] : []),
+    ...line(holds.channels, contents.channels),
+    ...ready,
+    ...line(
+      stations.transport,
+      scene.travelling.map(({ flight: { message }, connection }) => `${message.type} ${message.from} → ${message.to} (${connection})`),
+    ),
+    ...log('unstable', inner.stable + 1, inner.last),
+    ...log('memory', inner.compacted + 1, inner.written),
+    ...log(
+      'disk',
+      inner.compacted + 1,
+      inner.durable,
+      inner.written > inner.durable ? [holds.notOnDisk(inner.durable + 1, inner.written)] : [],
+    ),
+  ];
+  return { lines, brief: contents.isPast ? '' : ready.join('') };
+}

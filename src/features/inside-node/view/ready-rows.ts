@@ -1,0 +1,115 @@
+/** A Ready as a checklist, in the order in which this node handles it. */
+import type { TracedReady } from '#node';
+import type { Entry, Message, MessageType } from '#raft';
+import { cellText } from '#view/log';
+import type { Loop, ReadyProgress } from '../core/index.ts';
+import type { InsideText } from '../text/index.ts';
+
+export type RowStatus = keyof InsideText['inside']['ready']['status'];
+
+export interface Chip {
+  readonly label: string;
+  readonly message?: MessageType;
+  readonly entry?: Entry;
+}
+
+export interface ReadyRow {
+  readonly name: string;
+  readonly chips: readonly Chip[];
+  /** Replaces the chips where they do not fit. */
+  readonly summary?: string;
+  readonly status: RowStatus;
+}
+
+export const STATUS_TONES: Readonly<Record<RowStatus, 'empty' | 'open' | 'busy' | 'done' | 'lost'>> = {
+  none: 'empty',
+  idle: 'empty',
+  waits: 'open',
+  written: 'busy',
+  syncing: 'busy',
+  applying: 'busy',
+  sent: 'done',
+  synced: 'done',
+  needsNoSync: 'done',
+  applied: 'done',
+  passed: 'done',
+  called: 'done',
+  notSynced: 'lost',
+  notDone: 'lost',
+};
+
+const AFTER_CRASH: Partial<Record<RowStatus, RowStatus>> = {
+  waits: 'notDone',
+  applying: 'notDone',
+  written: 'notSynced',
+  syncing: 'notSynced',
+};
+
+export function readyRows(loop: Loop, isAsync: boolean, isUp: boolean, text: InsideText): readonly ReadyRow[] {
+  const { current } = loop;
+  const advance: ReadyRow = {
+    name: 'Advance()',
+    chips: [],
+    status: current === undefined ? 'idle' : current.isAdvanced ? 'called' : 'waits',
+  };
+  const fields = current === undefined ? NO_READY : fieldRows(current, isAsync, text);
+  const rows = [...fields, ...(isAsync ? threadRows(loop, text) : [advance])];
+  return isUp ? rows : rows.map((each) => ({ ...each, status: AFTER_CRASH[each.status] ?? each.status }));
+}
+
+function row(name: string, chips: readonly Chip[], status: RowStatus): ReadyRow {
+  return { name, chips, status: chips.length === 0 ? 'none' : status };
+}
+
+const NO_READY = ['Snapshot', 'Entries', 'HardState', 'Messages', 'CommittedEntries'].map((name) => row(name, [], 'none'));
+
+function fieldRows(current: ReadyProgress, isAsync: boolean, text: InsideText): readonly ReadyRow[] {
+  const { ready, early, late, sent, save } = current;
+  const { snapshot, hardState, committedEntries, readStates } = ready;
+  const words = text.inside.ready;
+  const saved = save === 'waits' ? save : isAsync ? 'passed' : current.flush === 0 ? 'needsNoSync' : save;
+  const isApplied = current.applied >= (committedEntries.at(-1)?.index ?? 0);
+  const hasEarlyRow = early.length > 0 || (late.length === 0 && current.sendsFirst);
+  const entryRow = (name: string, entries: readonly Entry[], status: RowStatus): ReadyRow => ({
+    ...row(
+      name,
+      entries.map((entry) => ({ label: `${entry.index}: ${cellText(text, entry)}`, entry })),
+      status,
+    ),
+    summary: rangeOf(entries),
+  });
+  const reads = readStates.map(({ index }) => ({ label: words.readIndex(index) }));
+  return [
+    ...(hasEarlyRow ? [messageRow(early, sent >= early.length)] : []),
+    row('Snapshot', snapshot ? [{ label: words.upTo(snapshot.metadata.index) }] : [], saved),
+    entryRow('Entries', ready.entries, saved),
+    row('HardState', hardState ? [{ label: words.hardState(hardState) }] : [], saved),
+    ...(late.length > 0 || !hasEarlyRow ? [messageRow(late, sent >= early.length + late.length)] : []),
+    entryRow('CommittedEntries', committedEntries, !isApplied ? 'waits' : isAsync ? 'passed' : 'applied'),
+    ...(reads.length > 0 ? [row('ReadStates', reads, current.hasPassedReads ? 'passed' : 'waits')] : []),
+  ];
+}
+
+function messageRow(messages: readonly Message[], isSent: boolean): ReadyRow {
+  const chips = messages.map(({ type, to }) => ({ label: `${type} → ${to}`, message: type }));
+  const all = row('Messages', chips, isSent ? 'sent' : 'waits');
+  const type = messages[0]?.type;
+  return messages.length > 1 && messages.every((each) => each.type === type) ? { ...all, summary: `${messages.length} × ${type}` } : all;
+}
+
+function threadRows({ appending, applying }: Loop, { inside }: InsideText): readonly ReadyRow[] {
+  const thread = (name: string, type: MessageType, work: readonly TracedReady[], status: RowStatus): ReadyRow => {
+    const messages = work.flatMap(({ ready }) => ready.messages.filter((message) => message.type === type));
+    const chips = messages.map(({ entries }) => ({ label: `${type} ${rangeOf(entries)}`.trim() }));
+    const summary = rangeOf(messages.flatMap(({ entries }) => entries)) || 'fsync';
+    return { name, chips, summary, status: chips.length === 0 ? 'idle' : status };
+  };
+  return [
+    thread(inside.ready.appendThread, 'MsgStorageAppend', appending, 'syncing'),
+    thread(inside.ready.applyThread, 'MsgStorageApply', applying, 'applying'),
+  ];
+}
+
+function rangeOf(entries: readonly Entry[]): string {
+  return [...new Set([entries[0]?.index, entries.at(-1)?.index])].join('–');
+}

@@ -1,0 +1,27 @@
+/** Lets a view that draws its own picture describe it to the Text view and the live region. */
+import { useLayoutEffect } from 'react';
+import { useSession } from '../context/use-session.ts';
+import { sessionState } from './run-state.ts';
+
+export interface ViewDescription {
+  /** Everything that the view draws. In the Text view these lines replace the marks of the ring and the logs. */
+  readonly lines: readonly string[];
+  /** What the live region adds to the step's sentences. */
+  readonly brief: string;
+}
+
+const shown = sessionState<{ readonly description: ViewDescription | undefined }>({ description: undefined });
+
+export function useViewDescription(): ViewDescription | undefined {
+  return shown.useValue().description;
+}
+
+export function useDescribeView(description: ViewDescription | undefined): void {
+  const session = useSession();
+  const key = JSON.stringify(description);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the description's value.
+  useLayoutEffect(() => {
+    shown.set(session, { description });
+    return () => shown.set(session, { description: undefined });
+  }, [session, key]);
+}
