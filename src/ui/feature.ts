@@ -5,6 +5,7 @@ import type { Input, Source } from '#input';
 import type { Destination, ScreenRoute } from '#page/route.ts';
 import type { AnyWorkKind } from '#page/work/store.ts';
 import type { ViewName } from '#scenario';
+import type { Session } from '#session';
 import type { StageLayout } from '#view/stage';
 import type { Topic } from '#view/step';
 import type { TakeProps } from './files/take.tsx';
@@ -100,6 +101,13 @@ export interface ExperimentSlides {
   readonly destinationOf: (experiment: string) => Promise<Destination>;
 }
 
+/** A term that the command palette finds, and that opens a run. */
+export interface SearchEntry {
+  readonly name: string;
+  readonly explanation: Label;
+  readonly open: (session: Session) => Promise<void>;
+}
+
 /** A feature that needs no panel. */
 export interface ScreenFeature {
   /** The name of its folder. */
@@ -127,6 +135,8 @@ export interface ScreenFeature {
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
   /** Adds sentences and marks to the description of a step. It has priority over the built-in topics. */
   readonly topic?: Topic;
+  /** Loaded with the command palette. */
+  readonly searchEntries?: () => Promise<readonly SearchEntry[]>;
   readonly figures?: readonly FeatureFigure[];
   readonly experimentSlides?: () => Promise<ExperimentSlides>;
   /** Replaces the whole page if the address has one of these page parameters. One with a `fragment` needs that too, and has priority. */

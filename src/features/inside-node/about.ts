@@ -6,6 +6,7 @@ export const INSIDE_NODE = {
   title: { en: 'Source', zh: '源代码' },
   about: { en: 'Where each part of a node is in the source code', zh: '节点的各个部分在源代码中的位置' },
   icon: 'M7 5 2 10l5 5M13 5l5 5-5 5',
+  searchEntries: async () => (await import('./ui/search-entries.ts')).SEARCH_ENTRIES,
   dock: 'right',
   view: {
     name: 'inside',

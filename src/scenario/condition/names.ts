@@ -121,6 +121,7 @@ export const FIELDS: Record<string, Field> = {
   unsynced: count((node) => node.durable.unsyncedOps),
   /** In the configuration that it follows. */
   voters: count((node) => node.conf.voters.length),
+  transferee: count((node) => node.leadTransferee),
   starts: count((node) => node.incarnation),
   /** The revision of the node's etcd server; 0 without one. */
   revision: count((node) => node.server?.revision ?? 0),

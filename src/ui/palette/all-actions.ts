@@ -9,6 +9,7 @@ import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../actions/node-actions.ts';
 import { ACTION_IDS, type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { setTheme, THEMES } from '../controls/theme.ts';
+import type { SearchEntry } from '../feature.ts';
 import { openExampleLogs } from '../given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../given/text/index.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../language/language.ts';
@@ -24,12 +25,14 @@ export interface ListedAction {
   readonly id?: ActionId;
   /** The node that the action is listed for. */
   readonly node?: NodeId;
+  /** The explanation of a search entry. */
+  readonly detail?: string;
 }
 
 /** A larger cluster would fill the list. Its selected node has the shortcuts. */
 const MAX_LISTED_NODES = 9;
 
-export function allActions(text: Catalogue, frame: Frame): readonly ListedAction[] {
+export function allActions(text: Catalogue, frame: Frame, entries: readonly SearchEntry[] = []): readonly ListedAction[] {
   const nodes = frame.nodes.length > MAX_LISTED_NODES ? [] : frame.nodes;
   const ofNode = [...NODE_MENU.flat(), ...MEMBERSHIP_ACTIONS];
   const role = (node: NodeId) => () => (node === leaderOf(frame)?.id ? text.screen.role.leader : '');
@@ -47,6 +50,10 @@ export function allActions(text: Catalogue, frame: Frame): readonly ListedAction
         },
       }),
     ),
+    ...entries.map(({ name, explanation, open }): ListedAction => ({
+      detail: explanation[text.language],
+      action: { label: () => name, keywords: ({ language }) => explanation[language], changesRun: true, run: ({ session }) => open(session) },
+    })),
   ];
 }
 

@@ -1,10 +1,12 @@
 /** The actions that match what is typed in the palette, with their keys. */
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
 import { isEnabled, runAction } from '../actions/action.ts';
 import { actionContext } from '../actions/context.ts';
 import type { ActionId } from '../actions/shortcuts.ts';
+import type { SearchEntry } from '../feature.ts';
+import { features } from '../installed-features.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { useSession, useText } from '../session-context.tsx';
 import { everydayWords, type Findable, find } from '../top/search.ts';
@@ -14,6 +16,7 @@ import type { PaletteQuery } from './palette.tsx';
 
 interface Row extends Findable {
   readonly id: ActionId | undefined;
+  readonly detail: string | undefined;
   /** Undefined if the action is disabled. */
   readonly run: (() => void) | undefined;
 }
@@ -26,14 +29,20 @@ interface PaletteResultsProps {
   readonly onChoose: (run: (() => void) | undefined) => void;
 }
 
-export function PaletteResults({ query, onActiveChange, onChoose }: PaletteResultsProps): ReactNode {
+/** Waits for the features' search entries, so that an early Enter finds them too. */
+export async function loadPaletteResults(): Promise<ComponentType<PaletteResultsProps>> {
+  const entries = (await Promise.all(features().all.map(({ searchEntries }) => searchEntries?.() ?? []))).flat();
+  return (props) => <PaletteResults {...props} entries={entries} />;
+}
+
+function PaletteResults({ query, entries, onActiveChange, onChoose }: PaletteResultsProps & { readonly entries: readonly SearchEntry[] }): ReactNode {
   const session = useSession();
   const text = useText();
   const { palette, top } = text;
   const keyOf = useWrittenKey();
   // The rows describe the moment at which the list appeared, so that they keep their places during playback.
-  const [rows] = useState(() => rowsOf(session, text));
-  const found = useMemo(() => find(rows, query.text, everydayWords(top.synonyms)), [rows, query.text, top]);
+  const [rows] = useState(() => rowsOf(session, text, entries));
+  const found = useMemo(() => matches(rows, query.text, top.synonyms), [rows, query.text, top]);
   const active = ((query.moves % found.length) + found.length) % found.length;
   const activeId = found.length === 0 ? undefined : `command-${active}`;
   useEffect(() => {
@@ -47,7 +56,7 @@ export function PaletteResults({ query, onActiveChange, onChoose }: PaletteResul
   return (
     <>
       <div id="commands" className={styles.list} role="listbox" aria-label={palette.title}>
-        {found.map(({ name, id, run }, i) => (
+        {found.map(({ name, detail, id, run }, i) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: Enter in the text field runs the highlighted row.
           // biome-ignore lint/a11y/useFocusableInteractive: the text field keeps the focus and names the highlighted row.
           <div
@@ -59,7 +68,7 @@ export function PaletteResults({ query, onActiveChange, onChoose }: PaletteResul
             aria-disabled={run === undefined}
             onClick={() => onChoose(run)}
           >
-            <span>{name}</span>
+            <span>{name}{detail !== undefined && <small className={styles.detail}> {detail}</small>}</span>
             {id !== undefined && keyOf(id) !== '' && <kbd>{keyOf(id)}</kbd>}
           </div>
         ))}
@@ -71,13 +80,22 @@ export function PaletteResults({ query, onActiveChange, onChoose }: PaletteResul
   );
 }
 
+/** Commands come before search entries, so that "read" still reads. Only an entry whose whole name is typed comes first. */
+function matches(rows: readonly Row[], typed: string, synonyms: string): readonly Row[] {
+  const phrase = typed.trim().toLowerCase();
+  const commands = find(rows.filter(({ detail }) => detail === undefined), typed, everydayWords(synonyms));
+  const entries = phrase === '' ? [] : find(rows.filter(({ detail }) => detail !== undefined), typed, { left: [], groups: [] });
+  const exact = entries.filter(({ name }) => name.toLowerCase() === phrase);
+  return [...new Set([...exact, ...commands, ...entries])];
+}
+
 /** Enabled rows come first, so that they win among equally good matches. */
-function rowsOf(session: Session, text: Catalogue): readonly Row[] {
-  const rows = allActions(text, actionContext(session).frame).map(({ action, id, node }) => {
+function rowsOf(session: Session, text: Catalogue, entries: readonly SearchEntry[]): readonly Row[] {
+  const rows = allActions(text, actionContext(session).frame, entries).map(({ action, id, node, detail }) => {
     const context = actionContext(session, node);
     const name = node === undefined ? action.label(text) : text.top.command.node(node, (action.menuLabel ?? action.label)(text, context));
     const run = isEnabled(action, context) ? () => runAction(action, node === undefined ? actionContext(session) : context) : undefined;
-    return { name, more: action.keywords?.(text) ?? '', id, run };
+    return { name, more: action.keywords?.(text) ?? '', detail, id, run };
   });
   return rows.toSorted((a, b) => Number(a.run === undefined) - Number(b.run === undefined));
 }

@@ -6,7 +6,7 @@ import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './palette.module.css';
 
-const PaletteResults = lazy(async () => (await import('./palette-results.tsx')).PaletteResults);
+const PaletteResults = lazy(async () => (await import('./palette-results.tsx')).loadPaletteResults());
 
 export interface PaletteQuery {
   readonly text: string;

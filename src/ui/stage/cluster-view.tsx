@@ -24,6 +24,7 @@ import { ManyLabels, ManyLayer } from './many-layer.tsx';
 import { Motion, MotionContext } from './motion.ts';
 import { DrawingMark } from './network/drawing-mark.tsx';
 import { useDrawing } from './network/lasso.ts';
+import { Pipelines } from './network/pipelines.tsx';
 import { LinkLayer } from './network/link-layer.tsx';
 import type { NodeModel } from './node/node-lines.ts';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
@@ -182,6 +183,7 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
       )}
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
       {places.client && <ClientArrows space={labels.space} layout={layout} annotated={annotated} />}
+      {withMessages && <Pipelines frame={frame} layout={layout} />}
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout }} walls={partition.walls} space={labels.space} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />

@@ -21,6 +21,7 @@ export function useDescribeView(description: ViewDescription | undefined): void 
   const key = JSON.stringify(description);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the description's value.
   useLayoutEffect(() => {
+    if (description === undefined) return undefined;
     shown.set(session, { description });
     return () => shown.set(session, { description: undefined });
   }, [session, key]);

@@ -1,6 +1,6 @@
 /** The whole state as text: headings and nested lists, at the step shown; while it plays, anew once a second. */
 
-import { type ComponentType, type ReactNode, Suspense, useEffect, useState } from 'react';
+import { type ComponentType, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import type { FrameNumber } from '#sim';
 import type { SectionName, TextLine } from '#view/text-view';
 import { textView } from '#view/text-view';
@@ -9,6 +9,7 @@ import { lazy } from '../loading/lazy.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { useMarkFilter, useStep } from '../state/step.ts';
+import { useViewDescription } from '../state/view-description.ts';
 import styles from './text-panel.module.css';
 
 /** What happens inside a node. */
@@ -32,11 +33,13 @@ export function TextPanel() {
   const frame = session.frame(cursor);
   const step = useStep(cursor);
   const isAllowed = useMarkFilter();
+  const drawn = useDrawnLines(cursor);
   const words = text.textView;
   const now = Math.max(frame.time, session.now());
   const sections = textView({
     frame,
     step: { ...step, marks: step.marks.filter(isAllowed) },
+    drawn,
     upcoming: session.upcoming(),
     now,
     setup,
@@ -54,6 +57,14 @@ export function TextPanel() {
       <Suspense>{setup.logs === undefined && INSIDES.map((Told) => <Told key="inside" number={frame.number} />)}</Suspense>
     </article>
   );
+}
+
+/** Returns the description of the view. During playback it changes only with the rest of the text. */
+function useDrawnLines(cursor: FrameNumber): readonly string[] | undefined {
+  const lines = useViewDescription()?.lines;
+  const version = useSessionState((state) => state.playing) ? cursor : lines;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the version decides when the lines are taken.
+  return useMemo(() => lines, [version]);
 }
 
 function Lines({ lines }: { readonly lines: readonly TextLine[] }): ReactNode {

@@ -61,3 +61,4 @@ export type { Trip } from './trips.ts';
 export { departedFlights, flightTrip, travellerOf } from './trips.ts';
 export type { Wall } from './walls.ts';
 export { partitionWalls, wallPart } from './walls.ts';
+export { pipelineOf } from './pipeline.ts';

@@ -1,4 +1,5 @@
 /** The path of a message across the ring, and its position on that path at a given time. */
+import type { Pipeline } from './pipeline.ts';
 import type { Flight, Frame, VirtualTime } from '#sim';
 import type { Emphasis } from './emphasis.ts';
 import type { FlightPose } from './flight.ts';
@@ -31,6 +32,7 @@ interface TripOptions {
   /** It has just been delivered. */
   readonly hasArrived: boolean;
   readonly emphasis?: Emphasis;
+  readonly pipeline?: Pipeline | undefined;
 }
 
 /** On a narrower stage, a payload goes without the message's name. */
@@ -38,20 +40,20 @@ const NAMED_FROM = 500;
 
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
-export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived, emphasis }: TripOptions): Trip {
+export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived, emphasis, pipeline }: TripOptions): Trip {
   // A member that has never started counts as being in the centre, which a single node occupies.
   const layout = ring.places.length === 1 ? { ...ring, centre: { x: 0, y: ring.centre.y } } : ring;
   const { from: sender, to: receiver } = flight.message;
-  const { from, to } = linkCurve(layout, sender, receiver);
+  const { from, to } = pipeline ? { from: pipeline.points[1], to: pipeline.points[2] } : linkCurve(layout, sender, receiver);
   const lostAt = flight.status === 'lost' ? wallPart(walls, from, to) : undefined;
   const cards = layout.isInset && layout.detail !== 'medium' ? undefined : content;
   const isDimmed = emphasis?.isDimmed === true && !isSelected;
   const hasName = (layout.width >= NAMED_FROM && !isDimmed) || isSelected || cards?.short === undefined;
   return {
     key: `message ${flight.id}`,
-    lane: `${sender}-${receiver}`,
+    lane: `${sender}-${receiver}${pipeline ? ' pipeline' : ''}`,
     curve: { from, control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, to },
-    source: wayBetween(placeOf(layout, sender), placeOf(layout, receiver), radiusOf(layout, sender), 0).from,
+    source: pipeline ? from : wayBetween(placeOf(layout, sender), placeOf(layout, receiver), radiusOf(layout, sender), 0).from,
     label: hasName ? cards?.label : cards?.short,
     short: hasName ? cards?.short : undefined,
     isSelected,

@@ -32,6 +32,8 @@ export interface TextSection {
 export interface TextScene {
   readonly frame: Frame;
   readonly step: Pick<Step, 'sentences' | 'marks'>;
+  /** What the stage draws in place of the step's marks, if its view has a picture of its own. */
+  readonly drawn?: readonly string[] | undefined;
   readonly upcoming: Upcoming | undefined;
   /** Where the playhead stands. */
   readonly now: VirtualTime;
@@ -67,10 +69,10 @@ const OF_LOGS: readonly SectionName[] = ['happened', 'nodes', 'messages'];
 
 const line = (text: string, lines: readonly TextLine[] = []): TextLine => (lines.length === 0 ? { text } : { text, lines });
 
-function happened({ frame, step, text }: TextScene): readonly TextLine[] {
+function happened({ frame, step, drawn, text }: TextScene): readonly TextLine[] {
   const [headline = '', ...others] = linesOf(step.sentences(text));
   const facts = factSentences(text, frame.facts).map((sentence) => line(sentence));
-  const marks = markTexts(step.marks, text).map((each) => line(each));
+  const marks = (drawn ?? markTexts(step.marks, text)).map((each) => line(each));
   return [line(headline, facts), ...others.map((each) => line(each)), ...(marks.length > 0 ? [line(text.marks.title, marks)] : [])];
 }
 

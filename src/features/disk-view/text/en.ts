@@ -35,6 +35,8 @@ export const DISK_VIEW_EN = {
   reallySynced: 'really synced',
   reported: 'reported as synced',
   checksumsHold: 'checksums hold',
+  upToHere: (state: string): string => `Up to here: ${state}`,
+  list: (title: string, items: readonly string[]): string => `${title}: ${items.join(', ')}`,
   survives: 'Certain to survive a power failure',
   ofRegion: (region: number): string => ` (region ${region})`,
   noEntries: 'no entries',

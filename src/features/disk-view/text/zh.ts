@@ -38,6 +38,8 @@ export const DISK_VIEW_ZH: Words<typeof DISK_VIEW_EN> = {
   reallySynced: '实际落盘',
   reported: '报告为已落盘',
   checksumsHold: '校验和正确',
+  upToHere: (state) => `到此为止：${state}`,
+  list: (title, items) => `${title}：${items.join('，')}`,
   survives: '断电后一定保留的内容',
   ofRegion: (region) => `（Region ${region}）`,
   noEntries: '没有条目',

@@ -5,7 +5,9 @@ import type { NodeView } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { useFrame, useSession } from '#ui/session-context.tsx';
+import { useDescribeView } from '#ui/kit/run.ts';
+import { recordLines, survivingLine } from '../view/description.ts';
+import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
 import type { DiskReading } from '../core/reader.ts';
 import { DISK_WORDS } from '../text/index.ts';
 import { type Slot, slotAt, slotsOf } from '../view/slots.ts';
@@ -47,7 +49,9 @@ function useReading(node: NodeId): DiskReading | undefined {
 }
 
 function Picture({ node, reading }: { readonly node: NodeView; readonly reading: DiskReading }): ReactNode {
-  const { disk, diskView: words } = useWords(DISK_WORDS);
+  const text = useWords(DISK_WORDS);
+  const { disk, diskView: words } = text;
+  const region = useSessionState((state) => state.region);
   const [box, { width, height }] = useBox<HTMLElement>();
   const [unfolded, setUnfolded] = useState<{ readonly reading: DiskReading; readonly position: number }>();
   const [chosen, setChosen] = useState<Slot>();
@@ -58,6 +62,8 @@ function Picture({ node, reading }: { readonly node: NodeView; readonly reading:
   // A narrow stage has no margin, so its last column stays free for labels.
   const capacity = Math.max(4, (hasTwoRows ? 2 : 1) * columns - (isNarrow ? 1 : 0));
   const slots = slotsOf(reading, capacity, unfolded?.reading === reading ? unfolded.position : undefined);
+  const brief = survivingLine(reading, region, text);
+  useDescribeView({ lines: [words.title(node.id), ...recordLines(reading, slots, text), brief], brief });
   const current = chosen && slotAt(reading, chosen.start);
   const selected = current?.record === chosen?.record ? current : undefined;
   const choose = (slot: Slot): void => {

@@ -1,4 +1,5 @@
 /** The store of a member: all revisions that it keeps, its leases, and its database file. */
+import { StoreDescription } from './store-description.tsx';
 import { type CSSProperties, useMemo, useState } from 'react';
 import type { EntryId } from '#raft';
 import type { NodeView } from '#sim';
@@ -41,6 +42,7 @@ export function Store({ node }: StoreProps) {
   if (server !== undefined) return <Running node={node} server={server} />;
   return (
     <div className={`${styles.store} ${layout.store}`}>
+      <StoreDescription node={node} />
       <p>{words.noStore(node.id)}</p>
       {failure !== undefined && <p className={styles.alarm}>{failureText(text, failure)}</p>}
     </div>
@@ -80,6 +82,7 @@ function Running({ node, server }: StoreProps & { readonly server: Server }) {
       tabIndex={0}
       style={{ '--lines': lines, '--columns': scene.columns.length } as CSSProperties}
     >
+      <StoreDescription node={node} scene={scene} watches={watches} />
       <div className={layout.history}>
         {scene.rows.length + watches.length > 0 && (
           <Revisions

@@ -142,10 +142,26 @@ function progressed(current: ReadyProgress, { kind, facts, flights, to }: SmallS
   }
 }
 
-/** Frames do not reveal a Ready that sends, syncs and applies nothing. Adds the substeps of those that end the event. */
-export function withSilentReadys(steps: readonly SmallStep[], { readys }: Trace, isAsync: boolean): readonly SmallStep[] {
-  const silent = readys.slice(steps.filter(({ kind }) => kind === 'ready').length);
-  if (silent.length === 0 || steps.length === 0 || steps.at(-1)?.kind === 'stop') return steps;
-  const kinds = silent.flatMap((): StepKind[] => (isAsync ? ['ready'] : ['ready', 'advance']));
-  return [...steps, ...kinds.map((kind) => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }))];
+function isSilent({ ready, early, late, flush }: TracedReady): boolean {
+  return early.length + late.length + ready.committedEntries.length + flush === 0;
 }
+
+/** Frames do not reveal a Ready that sends, syncs and applies nothing. Adds its substeps. */
+export function withSilentReadys(steps: readonly SmallStep[], { readys }: Trace, isAsync: boolean): readonly SmallStep[] {
+  if (steps.length === 0 || steps.at(-1)?.kind === 'stop') return steps;
+  const kinds: readonly StepKind[] = isAsync ? ['ready'] : ['ready', 'advance'];
+  const added = kinds.map((kind) => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
+  let all = steps;
+  for (const [i, traced] of readys.entries()) {
+    const places = all.flatMap(({ kind }, at) => (kind === 'ready' ? [at] : []));
+    const next = places[i] ?? all.length;
+    if (places.length >= readys.length || (next < all.length && !isSilent(traced))) continue;
+    // An etcd server continues only after the Ready that has confirmed its read.
+    const resumed = all.findIndex(({ kind }, at) => at > (places[i - 1] ?? 0) && at < next && SERVER_STEPS.includes(kind));
+    const isAwaited = resumed >= 0 && traced.ready.readStates.length > 0 && all[0]?.kind !== 'ask';
+    all = all.toSpliced(isAwaited ? resumed : next, 0, ...added);
+  }
+  return all;
+}
+
+const SERVER_STEPS: readonly StepKind[] = ['propose', 'call', 'print'];

@@ -29,6 +29,7 @@ export const INSIDE_EN = {
     current: 'Node loop: this Ready',
     last: 'Node loop: last Ready',
     hardState: ({ term, vote, commit }: HardState) => `term ${term}, vote ${vote || '–'}, commit ${commit}`,
+    briefHardState: ({ term, vote, commit }: HardState) => `t${term} v${vote || '–'} commit ${commit}`,
     upTo: (index: Index) => `up to ${index}`,
     readIndex: (index: Index) => `read index ${index}`,
     appendThread: 'Append thread',
@@ -125,6 +126,8 @@ export const INSIDE_EN = {
       `${Entries(from, to)} ${is(from, to)} committed.`,
       'A snapshot contains only committed entries.',
     ],
+    appendFirst: (from: Index, to: Index) => [`The core creates ${entries(from, to)}.`, 'StartNode adds one for each founding member.'],
+    commitFirst: (from: Index, to: Index) => [`${Entries(from, to)} ${is(from, to)} committed.`, 'Every founding member starts with the same log.'],
     commitTheirs: (from: Index, to: Index) => [
       `${Entries(from, to)} ${is(from, to)} committed.`,
       'The leader’s message carries the new commit index.',
@@ -132,7 +135,8 @@ export const INSIDE_EN = {
     ready: 'The node loop receives a Ready: a batch of pending work.',
     todo: {
       save: (from: Index, to: Index) => `persist ${entries(from, to)}`,
-      saveState: 'persist term and vote',
+      saveState: 'save the HardState',
+      saveSnapshot: 'persist the snapshot',
       send: (count: number) => (count === 1 ? 'send 1 message' : `send ${count} messages`),
       apply: (from: Index, to: Index) => `apply ${entries(from, to)}`,
       read: 'serve a read',

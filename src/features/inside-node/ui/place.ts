@@ -9,21 +9,16 @@ import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { runState } from '#ui/state/run-state.ts';
 import {
-  extendInsides,
-  type Insides,
-  machineOf,
+ 
   type SmallStep,
   type Stop,
-  smallSteps,
+ 
   stepOf,
   typedAt,
   type WriteWay,
   wayOfWrite,
-  withSilentReadys,
-  writtenBy,
 } from '../core/index.ts';
-import type { LoopReading, Substep } from '../view/index.ts';
-import { type LoopHistory, loopHistory } from './loop-history.ts';
+import { type EventInside, eventInside, insidesOf } from './event-inside.ts';
 
 interface Place {
   readonly frame: FrameNumber;
@@ -34,63 +29,32 @@ interface Place {
 }
 
 const store = runState<Place>({ frame: -1, at: 0, follows: true }, ({ follows }) => ({ follows }));
-const known = new WeakMap<Session, Insides>();
-
-/** Of all that has happened so far. */
-function insidesOf(session: Session, setup: ClusterSetup): Insides {
-  const insides = extendInsides(known.get(session), setup, (number) => session.frame(number), session.store.getState().head);
-  known.set(session, insides);
-  return insides;
-}
-
-/** The node that an event takes place in, 0 if none, and its small steps. */
-export function stepsIn(
-  session: Session,
-  setup: ClusterSetup,
-  frame: Frame,
-): { readonly node: NodeId; readonly steps: readonly SmallStep[] } {
-  const steps = frame.number === 0 ? [] : smallSteps(insidesOf(session, setup), session.frame(frame.number - 1), frame);
-  return { node: machineOf(frame), steps };
-}
-
-const histories = new WeakMap<Session, LoopHistory>();
 
 /** Renders again until the copy of the run has reached the frame. */
-function useLoopReading(frame: FrameNumber, node: NodeId): LoopReading | undefined {
-  const session = useSession();
-  const region = useSessionState((state) => state.region);
+export function useEventInside(frame: Frame, node: NodeId): EventInside {
   const [, retry] = useReducer((count: number) => count + 1, 0);
-  const history = histories.get(session) ?? loopHistory(session.replay());
-  histories.set(session, history);
-  const reading = history(frame, node, region);
+  const event = eventInside(useSession(), frame, node);
   useEffect(() => {
-    if (reading !== undefined) return;
-    const timer = setTimeout(retry);
+    const timer = event.reading === undefined ? setTimeout(retry) : undefined;
     return () => clearTimeout(timer);
   });
-  return reading;
+  return event;
 }
 
-export interface Shown extends Substep {
-  readonly written: number;
+export interface Shown extends EventInside {
+  readonly at: number;
   /** A scene opens at this small step. */
   readonly isScene: boolean;
 }
 
 /** Steps that end an event without changing what a scene is about. */
-const FOLLOW_UPS: readonly SmallStep['kind'][] = ['advance', 'flush'];
+const FOLLOW_UPS: readonly SmallStep['kind'][] = ['ready', 'advance', 'flush'];
 
 /** The event shown as this node sees it: without steps, if it is another's. */
 export function useShown(node: NodeId): Shown {
-  const session = useSession();
-  const setup = useSetup();
-  const frame = useFrame();
-  const previous = session.frame(frame.number - 1);
+  const event = useEventInside(useFrame(), node);
+  const { frame, steps } = event;
   const place = store.useValue();
-  const insides = insidesOf(session, setup);
-  const reading = useLoopReading(frame.number, node);
-  const derived = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
-  const steps = reading?.trace === undefined ? derived : withSilentReadys(derived, reading.trace, setup.asyncStorageWrites);
   const led = useLed();
   // A scene's note describes the outcome of its event. Only the opening scene starts at the first step, to be walked through.
   const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
@@ -98,13 +62,12 @@ export function useShown(node: NodeId): Shown {
     scene > 0
       ? Math.max(
           0,
-          derived.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
+          steps.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
         )
       : 0;
   const wanted = led === undefined ? (place.frame === frame.number ? place.at : initial) : stepOf(steps, led);
   const at = Math.min(wanted, Math.max(0, steps.length - 1));
-  const written = writtenBy(insides, node, steps.length > 0 ? previous.number : frame.number);
-  return { frame, previous, node, reading, steps, at, written, isScene: scene >= 0 && at === initial };
+  return { ...event, at, isScene: scene >= 0 && at === initial };
 }
 
 /** What somebody typed last at this node and has no whole answer yet; undefined: nothing. */

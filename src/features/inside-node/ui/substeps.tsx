@@ -20,7 +20,7 @@ interface SubstepsProps {
   readonly walk: (by: 1 | -1) => boolean;
 }
 
-export function Substeps({ shown: { frame, steps, at, isScene }, way, walk }: SubstepsProps) {
+export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, walk }: SubstepsProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const session = useSession();
@@ -30,7 +30,7 @@ export function Substeps({ shown: { frame, steps, at, isScene }, way, walk }: Su
   const playing = useSessionState((state) => state.playing);
   // For a crash or a disk fault, the step's own sentences are more exact.
   const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
-  const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync) : undefined;
+  const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync, reading?.trace) : undefined;
   useNarrateSubstep(sentence && { headline: sentence.what, reason: sentence.why, isScene });
   const stop = follows ? way?.way.stops[way.at] : undefined;
   const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
@@ -45,7 +45,7 @@ export function Substeps({ shown: { frame, steps, at, isScene }, way, walk }: Su
         </Button>
         {way === undefined || stop === undefined ? (
           <Dots
-            names={steps.map((_step, i) => words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync).what))}
+            names={steps.map((_step, i) => words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync, reading?.trace).what))}
             at={at}
             onGo={(i) => goToStep(session, frame.number, i)}
           />

@@ -8,6 +8,9 @@ const OF_CORE = ['propc', 'recvc', 'confc', 'tickc', 'readyc', 'advancec'] as co
 export const CHANNELS = ['proposeC', 'confChangeC', 'commitC', ...OF_CORE, 'stream', 'pipeline'] as const;
 export type Channel = (typeof CHANNELS)[number];
 
+/** In a stacked layout, the distances of the core's channels from the left edge. They leave room for the names. */
+const STACKED_AT = [5, 51, 97, 143, 185, 235];
+
 export interface ChannelArrow {
   readonly name: Channel;
   readonly from: Point;
@@ -28,7 +31,7 @@ export function channelArrows({ isStacked, stations: { api, store, loop, core } 
     const y = core.y + ((i + 0.85) * core.height) / (OF_CORE.length + 0.1);
     const label = { x: (rightOf(core) + loop.x) / 2 + 2, y: y - 8 };
     const arrow: ChannelArrow = isStacked
-      ? vertical(name, loop.x + 5 + i * 43 + (name === 'advancec' ? 6 : 0), bottomOf(loop), core.y)
+      ? vertical(name, loop.x + (STACKED_AT[i] ?? 0), bottomOf(loop), core.y)
       : { name, from: { x: loop.x, y }, to: { x: rightOf(core), y }, label, anchor: 'middle' };
     return name === 'readyc' ? { ...arrow, from: arrow.to, to: arrow.from } : arrow;
   });

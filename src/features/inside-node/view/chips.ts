@@ -9,8 +9,13 @@ export interface PlacedChip extends Chip {
 
 const GAP = 4;
 
+/** Latin letters in the labels' weight are narrower than the estimate for semibold ones. */
+const MEDIUM = 0.94;
+
 /** Returns the width of a label in pixels. */
-export const labelWidth = (label: string, fontSize: number = 12): number => textWidth(label, fontSize);
+export function labelWidth(label: string, fontSize: number = 12): number {
+  return textWidth(label, fontSize) * (/\p{Script=Han}/u.test(label) ? 1 : MEDIUM);
+}
 
 export function clipped(label: string, room: number, fontSize: number = 12): string {
   if (labelWidth(label, fontSize) <= room) return label;

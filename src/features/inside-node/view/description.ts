@@ -1,4 +1,5 @@
 /** The picture in words, for the Text view and the live region. */
+import { PART_NAMES } from './source.ts';
 import type { InsideText } from '../text/index.ts';
 import type { Contents } from './contents.ts';
 import type { InsideScene } from './scene.ts';
@@ -13,6 +14,7 @@ export function describeInside(
   const { inner } = scene;
   const { server } = inner;
   const line = (name: string, parts: readonly string[]) => (parts.length === 0 ? [] : [holds.line(name, parts)]);
+  const part = (station: keyof typeof PART_NAMES, title: string = stations[station]) => `${title} (${PART_NAMES[station][server ? 'etcd' : 'raftexample']})`;
   const rows = contents.rows
     .filter(({ status }) => status !== 'none')
     .map(({ name, chips, status }) =>
@@ -32,15 +34,15 @@ export function describeInside(
       holds.entries(from, to),
       ...more,
     ]);
-  const ready = line(contents.loopTitle, rows);
+  const ready = line(part('loop', contents.loopTitle), rows);
   const lines = [
-    ...line(stations.api, contents.request === '' ? [] : [contents.request]),
-    ...line(stations.store, [holds.pairs([...inner.pairs].map(([key, value]) => `${key} = ${value}`)), ...ofServer]),
-    ...line(stations.core, scene.isUp ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(inner), ...counters] : []),
+    ...line(part('api'), contents.request === '' ? [] : [contents.request]),
+    ...line(part('store'), [holds.pairs([...inner.pairs].map(([key, value]) => `${key} = ${value}`)), ...ofServer]),
+    ...line(part('core'), scene.isUp ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(inner), ...counters] : []),
     ...line(holds.channels, contents.channels),
     ...ready,
     ...line(
-      stations.transport,
+      part('transport'),
       scene.travelling.map(({ flight: { message }, connection }) => `${message.type} ${message.from} → ${message.to} (${connection})`),
     ),
     ...log('unstable', inner.stable + 1, inner.last),

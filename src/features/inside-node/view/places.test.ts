@@ -1,72 +1,50 @@
 import { expect, test } from 'vitest';
-import { CHANNELS, channelLabels } from './channel-labels.ts';
+import { channelArrows } from './channels.ts';
+import { labelWidth, placeChips } from './chips.ts';
 import { pairsLabel } from './pairs-label.ts';
-import { MIN_HEIGHT, placesIn } from './places.ts';
+import { type Box, bottomOf, minHeight, placesIn, rightOf } from './places.ts';
 
-const WIDTHS = [360, 390, 490, 593, 660, 1_076];
-const HEIGHTS = [MIN_HEIGHT, 211, 230, 240, 279, 280, 288, 369, 370, 412, 800];
+const SIZES = [360, 390, 490, 593, 614, 720, 768, 902, 1_240, 1_900].flatMap((width) => [0, 40, 79, 80, 130, 209, 600].map((spare) => ({ width, height: minHeight(width) + spare })));
 
-test('at every size the rows stand in order inside the frame, each high enough for its text', () => {
-  for (const width of WIDTHS) {
-    for (const height of HEIGHTS) {
-      const { frame, stations, bars } = placesIn({ width, height }, 4, true);
-      const { api, loop, core, unstable, memory, disk } = stations;
-      let bottom = frame.y;
-      for (const box of [api, loop, core, unstable, memory, disk, ...bars]) {
-        expect(box.y, `${width}x${height}`).toBeGreaterThanOrEqual(bottom - 0.01);
-        expect(box.height, `${width}x${height}`).toBeGreaterThanOrEqual(bars.includes(box) ? 15 : 18);
-        bottom = box.y + box.height;
-      }
-      expect(bottom, `${width}x${height}`).toBeLessThanOrEqual(frame.y + frame.height);
-      expect(frame.y + frame.height).toBeLessThanOrEqual(height);
-    }
-  }
-});
+const overlap = (a: Box, b: Box) => a.x < rightOf(b) - 0.01 && b.x < rightOf(a) - 0.01 && a.y < bottomOf(b) - 0.01 && b.y < bottomOf(a) - 0.01;
 
-test('all channels are named unless the stage is small, and no name covers a part or another name', () => {
-  for (const [width, height, hasServer] of [...WIDTHS, 720].flatMap((w) =>
-    [...HEIGHTS, 330].flatMap(
-      (h) =>
-        [
-          [w, h, true],
-          [w, h, false],
-        ] as const,
-    ),
-  )) {
-    const places = placesIn({ width, height }, 4, hasServer);
-    const labels = channelLabels(places);
-    if (width >= 593 && width !== 660 && height >= 230)
-      expect(
-        labels.flatMap(({ channels }) => channels),
-        `${width}x${height}`,
-      ).toEqual(CHANNELS);
-    const boxes = [...Object.values(places.stations), ...(places.server ?? [])];
-    for (const label of labels) {
-      const own = { ...label, y: label.y - 6.5, height: 13 };
-      const covered = boxes.filter(
-        ({ x, y, width: w, height: h }) => own.x < x + w && x < own.x + own.width && own.y < y + h && y < own.y + own.height,
-      );
-      expect(covered, `${label.text} at ${width}x${height}`).toEqual([]);
-      boxes.push(own);
-    }
+test('at every size the parts and the names of the channels stand inside the frame, and none covers another', () => {
+  for (const size of SIZES) {
+    const places = placesIn(size, 4);
+    const labels = channelArrows(places).map(({ name, label, anchor }) => {
+      const width = labelWidth(name);
+      return { name, x: label.x - width * { start: 0, middle: 0.5, end: 1 }[anchor], y: label.y - 6.5, width, height: 13 };
+    });
+    const boxes = [...Object.values(places.stations), ...places.bars, ...labels];
+    const where = JSON.stringify(size);
+    expect(boxes.filter((box) => boxes.some((other) => other !== box && overlap(box, other))), where).toEqual([]);
+    expect(boxes.filter((box) => bottomOf(box) > bottomOf(places.frame) || rightOf(box) > rightOf(places.frame)), where).toEqual([]);
+    expect(Math.min(...Object.values(places.stations).map(({ height }) => height)), where).toBeGreaterThanOrEqual(18);
+    expect(bottomOf(places.frame), where).toBeLessThanOrEqual(size.height);
   }
 });
 
 test('peers stay inside the picture and do not touch each other', () => {
-  for (const width of WIDTHS) {
-    for (const height of HEIGHTS) {
-      for (const count of [1, 2, 4, 6]) {
-        const { peers, radius } = placesIn({ width, height }, count, false);
-        let bottom = 0;
-        for (const { x, y } of peers) {
-          expect(y - radius, `${count} at ${width}x${height}`).toBeGreaterThan(bottom);
-          expect(x + radius).toBeLessThan(width);
-          bottom = y + radius;
-        }
-        expect(bottom).toBeLessThan(height);
+  for (const size of SIZES) {
+    for (const count of [1, 2, 4, 6]) {
+      const { peers, radius } = placesIn(size, count);
+      let bottom = 0;
+      for (const { x, y } of peers) {
+        expect(y - radius, `${count} at ${JSON.stringify(size)}`).toBeGreaterThan(bottom);
+        expect(x + radius).toBeLessThan(size.width);
+        bottom = y + radius;
       }
+      expect(bottom).toBeLessThan(size.height);
     }
   }
+});
+
+test('chips that do not fit give way to their summary, or are counted', () => {
+  const chips = [{ label: 'MsgApp → 1' }, { label: 'MsgApp → 2' }];
+  const labels = (summary: string | undefined, room: number) => placeChips(chips, summary, room, 12, 6).map(({ label }) => label);
+  expect(labels('2 × MsgApp', 200)).toEqual(['MsgApp → 1', 'MsgApp → 2']);
+  expect(labels('2 × MsgApp', 120)).toEqual(['2 × MsgApp']);
+  expect(labels(undefined, 120)).toEqual(['MsgApp → 1 +1']);
 });
 
 test('the label of the store fits its room', () => {

@@ -1,4 +1,5 @@
 /** A small step in words: what happens, and what there is to know about it. */
+import type { Trace, TracedReady } from '#node';
 import type { Message } from '#raft';
 import type { Frame } from '#sim';
 import { factSentences, opText, resultText } from '#view/narrate';
@@ -26,12 +27,13 @@ const TELLING = [
   'BecameFollower',
 ] as const;
 
-export function stepSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText, isAsync: boolean = false): Said {
-  const [what = '', why = ''] = isAsync && steps[at]?.kind === 'advance' ? text.inside.says.threadDone : pairOf(steps, at, frame, text);
+export function stepSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText, isAsync: boolean = false, trace?: Trace): Said {
+  const [what = '', why = ''] = isAsync && steps[at]?.kind === 'advance' ? text.inside.says.threadDone : pairOf(steps, at, frame, text, trace);
   return { what, why };
 }
 
-function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText): readonly string[] {
+function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText, trace: Trace | undefined): readonly string[] {
+  const isFounding = trace?.inputs[0]?.name === 'StartNode';
   const { says } = text.inside;
   const step = steps[at] as SmallStep;
   const { kind, from, to, facts, flights } = step;
@@ -51,12 +53,12 @@ function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: Ins
     case 'core':
       return decided(step, text);
     case 'append':
-      return leads ? says.appendOwn(from, to) : says.appendTheirs(from, to);
+      return isFounding ? says.appendFirst(from, to) : leads ? says.appendOwn(from, to) : says.appendTheirs(from, to);
     case 'commit':
       if (steps.some(({ facts }) => facts.some(({ type }) => type === 'LogRestored'))) return says.commitSnapshot(from, to);
-      return leads ? says.commitOwn(from, to) : says.commitTheirs(from, to);
+      return isFounding ? says.commitFirst(from, to) : leads ? says.commitOwn(from, to) : says.commitTheirs(from, to);
     case 'ready':
-      return [says.ready, text.screen.sentences([todo(steps, at, text)])];
+      return [says.ready, todo(trace?.readys[steps.slice(0, at).filter(({ kind }) => kind === 'ready').length], text)];
     case 'send': {
       const receivers = flights.map(({ message }) => message.to);
       const savesNext = steps.slice(at + 1).find(({ kind }) => kind !== 'send')?.kind === 'write';
@@ -115,21 +117,21 @@ function decided({ facts }: SmallStep, text: InsideText): readonly string[] {
   return [factSentences(text, [telling])[0] ?? '', text.screen.sentences(factSentences(text, others))];
 }
 
-/** What the Ready holds: all that follows until the next one. */
-function todo(steps: readonly SmallStep[], at: number, text: InsideText): string {
+/** Lists the work of a Ready in its order. */
+function todo(traced: TracedReady | undefined, text: InsideText): string {
+  if (traced === undefined) return '';
   const words = text.inside.says.todo;
-  const next = steps.findIndex(({ kind }, i) => i > at && kind === 'ready');
-  const round = steps.slice(at + 1, next < 0 ? undefined : next);
-  const of = (wanted: SmallStep['kind']) => round.filter(({ kind }) => kind === wanted);
-  const [written] = of('write');
-  const sent = of('send').reduce((count, { flights }) => count + flights.length, 0);
-  const done = [...of('apply'), ...of('hand')];
+  const { early, late } = traced;
+  const { snapshot, entries, hardState, committedEntries, readStates } = traced.ready;
   const parts = [
-    ...(sent === 0 ? [] : [words.send(sent)]),
-    ...(written === undefined ? [] : [written.to === 0 ? words.saveState : words.save(written.from, written.to)]),
-    ...(done.length === 0 ? [] : [words.apply(done[0]?.from ?? 0, done.at(-1)?.to ?? 0)]),
-    ...(of('read').length === 0 ? [] : [words.read]),
-  ];
+    early.length > 0 && words.send(early.length),
+    snapshot && words.saveSnapshot,
+    entries[0] && words.save(entries[0].index, entries.at(-1)?.index ?? 0),
+    hardState && words.saveState,
+    late.length > 0 && words.send(late.length),
+    committedEntries[0] && words.apply(committedEntries[0].index, committedEntries.at(-1)?.index ?? 0),
+    readStates.length > 0 && words.read,
+  ].filter(Boolean);
   const list = text.language === 'zh' ? parts.join('，') : parts.join(', ');
   const said = list === '' ? words.none : list;
   return `${said.charAt(0).toUpperCase()}${said.slice(1)}${text.language === 'zh' ? '。' : '.'}`;

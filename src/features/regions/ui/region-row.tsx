@@ -4,7 +4,7 @@ import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { type Detail, type GridLayout, keyLabel, type RegionSummary, type Replica } from '../view/index.ts';
+import { type Detail, describeRegion, describeReplica, type GridLayout, keyLabel, type RegionSummary, type Replica } from '../view/index.ts';
 import styles from './regions-view.module.css';
 
 /** Characters of keys that a label lists before it only counts them. */
@@ -52,15 +52,10 @@ export const RegionRow = memo(
 
 function Label({ summary, layout, isShown }: RowProps) {
   const session = useSession();
-  const { overview: words, regions: names, placement } = useWords(REGIONS_WORDS);
-  const { region, from, to, leader, available, voters, health, operator, keys, isJoint } = summary;
-  const description = [
-    names.region(region),
-    names.keys(from, to),
-    names.leader(leader),
-    words.available(available, voters),
-    ...(operator === undefined ? [] : [placement.goal(operator)]),
-  ].join(', ');
+  const text = useWords(REGIONS_WORDS);
+  const { overview: words, regions: names } = text;
+  const { region, from, to, available, voters, health, keys, isJoint } = summary;
+  const description = describeRegion(summary, text);
   const contents = keys.length === 0 ? '' : keys.join(', ').length <= LISTED_KEYS ? words.keyList(keys) : words.keyCount(keys.length);
   const status = isJoint ? words.joint : health === 'healthy' ? contents : words.up(available, voters);
   const isBrief = layout.label < (layout.isTall ? 100 : 170);
@@ -90,13 +85,12 @@ function ReplicaButton({
   detail,
 }: Pick<RowProps, 'layout' | 'detail'> & { readonly replica: Replica; readonly column: number }) {
   const session = useSession();
-  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
-  const { region, node, state, change, isAsleep, term, vote, last, applied, epoch } = replica;
+  const text = useWords(REGIONS_WORDS);
+  const { overview: words, regions: names } = text;
+  const { region, state, change, isAsleep, term, vote, last, applied, epoch } = replica;
   const mark = change ?? (isAsleep ? 'asleep' : undefined);
   const exists = state !== 'missing' && state !== 'tombstone';
-  const description = [words.replica(region, node, words.states[state]), exists && words.progress(term, applied), mark && words.marks[mark]]
-    .filter(Boolean)
-    .join(', ');
+  const description = describeReplica(replica, text);
   const width = layout.column - 2 * layout.gap;
   const numbers = {
     term: words.term(term, layout.isTall && width >= 95 ? vote : 0),

@@ -3,11 +3,11 @@ import { type CSSProperties, type RefObject, useLayoutEffect, useMemo } from 're
 import type { Frame } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { describeStep, useScenes } from '#ui/kit/run.ts';
+import { describeStep, useDescribeView, useScenes } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { marksOf, pointsAt, type Step } from '#view/step';
+import { marksOf, markTexts, pointsAt, type Step } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { type GridLayout, gridLayout, newRegions, overviewOf, stepDetail } from '../view/index.ts';
+import { describeRegion, overviewLines, type GridLayout, gridLayout, newRegions, overviewOf, stepDetail } from '../view/index.ts';
 import { Activity } from './activity.tsx';
 import { Client, ClientArrow, type Request } from './client.tsx';
 import { FollowButton } from './follow-button.tsx';
@@ -40,6 +40,7 @@ export function RegionsView() {
   useRevealRow(box, rowOf(shown), layout);
   const request = currentRequest(step, frame);
   const asked = columns.findIndex(({ node }) => node === request?.node);
+  useDescription({ regions, columns }, shown, request);
   const detail = isPlaying ? undefined : stepDetail(step);
   return (
     <section
@@ -88,6 +89,13 @@ export function RegionsView() {
       </div>
     </section>
   );
+}
+
+function useDescription(overview: ReturnType<typeof overviewOf>, shown: number, request: Request | undefined): void {
+  const text = useWords(REGIONS_WORDS);
+  const summary = overview.regions.find(({ region }) => region === shown);
+  const lines = [...markTexts(request === undefined ? [] : [request], text), ...overviewLines(overview, text)];
+  useDescribeView({ lines, brief: summary === undefined ? '' : describeRegion(summary, text) });
 }
 
 /** Returns the latest request. Its outcome stays for one heartbeat interval, or while a scene points at the client. */

@@ -18,3 +18,4 @@ export { sentBy, sentByAll } from './sent.ts';
 export { type Detail, stepDetail } from './step-detail.ts';
 export type { Traffic } from './traffic.ts';
 export { extendTraffic } from './traffic.ts';
+export { describeRegion, describeReplica, overviewLines } from './description.ts';

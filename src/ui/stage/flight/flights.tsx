@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Frame } from '#sim';
 import type { Space, StageLayout, Wall } from '#view/stage';
-import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, queuePlace } from '#view/stage';
+import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, pipelineOf, queuePlace } from '#view/stage';
 import { useSession, useSessionState } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useCauses } from './causes.ts';
@@ -42,6 +42,7 @@ export function Flights({ frame, withMessages, walls, layout, space, onSelect, c
     const content = contentOf(flight);
     const isLabelled = isSelected || hasLabel(flight);
     const trip = flightTrip(layout, flight, {
+pipeline: pipelineOf(layout, flight, session.setup()),
       walls,
       content: isLabelled ? content : undefined,
       isSelected,

@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { playedPreset } from '#testkit/scenario/played-preset';
+import { openDesk } from '#testkit/session/session';
+import { machineOf } from '../core/index.ts';
+import { NAMES_EN } from '../text/names-en.ts';
+import { ETCD_NAMES, fragmentOf } from '../view/etcd-names.ts';
+import { substepsOf } from './inside.testkit.ts';
+import { SEARCH_ENTRIES } from './search-entries.ts';
+
+const ROWS = Object.values(ETCD_NAMES).flat();
+
+/** The page's words for the things that it does not call by etcd's name. */
+const SHOWN_AS: Readonly<Record<string, string>> = {
+"raftexample": "PUT answers",
+"StateProbe": "Probe",
+"StateReplicate": "Replicate",
+"Inflights": "window",
+"abortLeaderTransfer": "aborted",
+"ReadOnlyLeaseBased": "Served immediately",
+"Lookup": "stale GET",
+"ConfChangeV2": "joint",
+"mvcc": "revisions",
+"Txn": "transaction",
+"Watch": "watch delivers",
+"LeaseKeepAlive": "Renewals",
+"concurrency.Mutex": "lock",
+"Compact": "Compaction",
+"Defragment": "Defragmentation",
+"auto-compaction": "compacted",
+"initial-cluster": "from the list",
+  'Ready.Snapshot': 'Snapshot up to',
+};
+
+test.each(ROWS)('$name opens a step that shows it', async ({ name, preset, step, node, substep }) => {
+  const { session } = await openDesk();
+  await SEARCH_ENTRIES.find((entry) => entry.name === name)?.open(session);
+  const { cursor, view } = session.store.getState();
+  expect([session.scenario().name, cursor]).toEqual([preset, step]);
+  const wanted = new RegExp(`\\b${SHOWN_AS[name] ?? name}\\b`);
+  if (substep === undefined) {
+    const scene = playedPreset(preset).beats.find(({ frame }) => frame === cursor);
+    expect(`${scene?.name}: ${scene?.note}`).toMatch(wanted);
+  } else {
+    expect([view, machineOf(session.frame(cursor))]).toEqual([{ name: 'inside', target: node }, node]);
+    expect(substepsOf(session, cursor)[substep - 1].lines().join('\n')).toMatch(wanted);
+  }
+  session.dispose();
+});
+
+test('the manual lists every name in the same order', () => {
+  const manual = readFileSync(new URL('../../../../docs/etcd-source.md', import.meta.url), 'utf8');
+  expect(ROWS.map(({ name }) => name)).toEqual(Object.keys(NAMES_EN));
+  expect(manual.split('\n').filter((line) => line.startsWith('| ['))).toEqual(
+    ROWS.map((row) => `| [\`${row.name}\`](http://127.0.0.1:8090/#${fragmentOf(row)}) | ${NAMES_EN[row.name]} | ${row.substep ?? '–'} |`),
+  );
+});

@@ -1,0 +1,17 @@
+/** etcd's names in the command palette. */
+import type { SearchEntry } from '#ui/feature.ts';
+import { NAMES_EN } from '../text/names-en.ts';
+import { NAMES_ZH } from '../text/names-zh.ts';
+import { ETCD_NAMES, fragmentOf } from '../view/etcd-names.ts';
+import { goToStep } from './place.ts';
+
+export const SEARCH_ENTRIES: readonly SearchEntry[] = Object.values(ETCD_NAMES)
+  .flat()
+  .map((row) => ({
+    name: row.name,
+    explanation: { en: NAMES_EN[row.name], zh: NAMES_ZH[row.name] },
+    open: async (session) => {
+      await session.openLink(fragmentOf(row));
+      if (row.substep !== undefined) goToStep(session, row.step, row.substep - 1);
+    },
+  }));

@@ -1,0 +1,35 @@
+/** The separate connection on which a snapshot travels. The ring draws it beside the link, towards the centre. */
+import type { ClusterSetup, Flight } from '#sim';
+import { linkLine, type Point, type StageLayout } from './layout.ts';
+
+export interface Pipeline {
+  /** From the sender to the receiver. The snapshot moves between the two inner points. */
+  readonly points: readonly [Point, Point, Point, Point];
+  readonly labels: Readonly<Record<'stream' | 'pipeline', Point>>;
+}
+
+/** Pixels: the shortest link that has room for both lines, and their largest distance. */
+const MIN_LENGTH = 110;
+const MAX_GAP = 56;
+
+/** Returns undefined unless the message is a snapshot and bandwidth is limited: only then does a second connection matter. */
+export function pipelineOf(layout: StageLayout, { message }: Flight, setup: Pick<ClusterSetup, 'bandwidth' | 'oneConnection'>): Pipeline | undefined {
+  if (message.type !== 'MsgSnap' || setup.bandwidth === 0 || setup.oneConnection || layout.isInset || layout.sectors.length > 0) return undefined;
+  const { from, to } = linkLine(layout, message.from, message.to);
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
+  const length = Math.hypot(dx, dy);
+  if (length < MIN_LENGTH) return undefined;
+  const side = Math.sign((layout.centre.y - from.y) * dx - (layout.centre.x - from.x) * dy) || 1;
+  const at = (part: number, inwards: number): Point => ({
+    x: from.x + dx * part - (dy / length) * side * inwards,
+    y: from.y + dy * part + (dx / length) * side * inwards,
+  });
+  const gap = Math.min(MAX_GAP, length / 5);
+  // Labels and messages are wider than high, so they need more room beside a steep link.
+  const steepness = Math.abs(dy) / length;
+  return {
+    points: [at(0, 8), at(0.14, gap), at(0.86, gap), at(1, 8)],
+    labels: { stream: at(0.5, -26 - 24 * steepness), pipeline: at(0.5, gap + 36 + 50 * steepness) },
+  };
+}
