@@ -137,6 +137,27 @@ test('in Present a scene shows the outcome of its event, and the step’s contro
   await expect(inside(page).getByRole('button', { name: 'Source' })).toBeHidden();
 });
 
+test('the palette opens the substep of one of etcd’s names, and the Text view and the live region follow the view', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#torn-entry', 'learn');
+  await cluster.show('text');
+  const text = page.getByRole('article', { name: 'State as text' });
+  await expect(text).toContainText('Up to here: synced');
+  await expect(narration(page).getByRole('status')).toContainText('Certain to survive a power failure');
+  for (const [typed, expected] of [
+    ['Scenario: Two regions', /Region 2.*node 3/],
+    ['mvcc', /price.*revision 6/],
+    ['HardState', /HardState term 1, vote 1, commit 0 \(waits\)/],
+  ] as const) {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(typed);
+    await page.keyboard.press('Enter');
+    await expect(text.getByRole('listitem').filter({ hasText: 'Marks in the picture' })).toContainText(expected);
+  }
+  await expect(inside(page, 1).locator('[data-field="HardState"]')).toContainText('term 1, vote 1, commit 0');
+  await expect(inside(page, 1).locator('[data-channel][data-lit="true"]')).toHaveAttribute('data-channel', 'readyc');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

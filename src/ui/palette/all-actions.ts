@@ -50,10 +50,17 @@ export function allActions(text: Catalogue, frame: Frame, entries: readonly Sear
         },
       }),
     ),
-    ...entries.map(({ name, explanation, open }): ListedAction => ({
-      detail: explanation[text.language],
-      action: { label: () => name, keywords: ({ language }) => explanation[language], changesRun: true, run: ({ session }) => open(session) },
-    })),
+    ...entries.map(
+      ({ name, explanation, open }): ListedAction => ({
+        detail: explanation[text.language],
+        action: {
+          label: () => name,
+          keywords: ({ language }) => explanation[language],
+          changesRun: true,
+          run: ({ session }) => open(session),
+        },
+      }),
+    ),
   ];
 }
 

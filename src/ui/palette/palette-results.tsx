@@ -35,7 +35,12 @@ export async function loadPaletteResults(): Promise<ComponentType<PaletteResults
   return (props) => <PaletteResults {...props} entries={entries} />;
 }
 
-function PaletteResults({ query, entries, onActiveChange, onChoose }: PaletteResultsProps & { readonly entries: readonly SearchEntry[] }): ReactNode {
+function PaletteResults({
+  query,
+  entries,
+  onActiveChange,
+  onChoose,
+}: PaletteResultsProps & { readonly entries: readonly SearchEntry[] }): ReactNode {
   const session = useSession();
   const text = useText();
   const { palette, top } = text;
@@ -68,7 +73,10 @@ function PaletteResults({ query, entries, onActiveChange, onChoose }: PaletteRes
             aria-disabled={run === undefined}
             onClick={() => onChoose(run)}
           >
-            <span>{name}{detail !== undefined && <small className={styles.detail}> {detail}</small>}</span>
+            <span>
+              {name}
+              {detail !== undefined && <small className={styles.detail}> {detail}</small>}
+            </span>
             {id !== undefined && keyOf(id) !== '' && <kbd>{keyOf(id)}</kbd>}
           </div>
         ))}
@@ -83,8 +91,19 @@ function PaletteResults({ query, entries, onActiveChange, onChoose }: PaletteRes
 /** Commands come before search entries, so that "read" still reads. Only an entry whose whole name is typed comes first. */
 function matches(rows: readonly Row[], typed: string, synonyms: string): readonly Row[] {
   const phrase = typed.trim().toLowerCase();
-  const commands = find(rows.filter(({ detail }) => detail === undefined), typed, everydayWords(synonyms));
-  const entries = phrase === '' ? [] : find(rows.filter(({ detail }) => detail !== undefined), typed, { left: [], groups: [] });
+  const commands = find(
+    rows.filter(({ detail }) => detail === undefined),
+    typed,
+    everydayWords(synonyms),
+  );
+  const entries =
+    phrase === ''
+      ? []
+      : find(
+          rows.filter(({ detail }) => detail !== undefined),
+          typed,
+          { left: [], groups: [] },
+        );
   const exact = entries.filter(({ name }) => name.toLowerCase() === phrase);
   return [...new Set([...exact, ...commands, ...entries])];
 }

@@ -3,11 +3,14 @@
 import type { ReactNode } from 'react';
 import { linesOf } from '#view/step';
 import { useSessionState } from '../session-context.tsx';
+import { useViewDescription } from '../state/view-description.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { spokenLines } from '../text/spoken-lines.ts';
 import type { ShownNarration } from './use-narration.ts';
 
 export function StepAnnouncer({ narration }: { readonly narration: ShownNarration }): ReactNode {
   const playing = useSessionState((state) => state.playing);
-  return <Announcer text={playing ? narration.headline.text : spokenLines(linesOf(narration))} step={narration.step} />;
+  const brief = useViewDescription()?.brief;
+  const lines = brief ? [...linesOf(narration), brief] : linesOf(narration);
+  return <Announcer text={playing ? narration.headline.text : spokenLines(lines)} step={narration.step} />;
 }

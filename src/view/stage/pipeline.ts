@@ -13,8 +13,13 @@ const MIN_LENGTH = 110;
 const MAX_GAP = 56;
 
 /** Returns undefined unless the message is a snapshot and bandwidth is limited: only then does a second connection matter. */
-export function pipelineOf(layout: StageLayout, { message }: Flight, setup: Pick<ClusterSetup, 'bandwidth' | 'oneConnection'>): Pipeline | undefined {
-  if (message.type !== 'MsgSnap' || setup.bandwidth === 0 || setup.oneConnection || layout.isInset || layout.sectors.length > 0) return undefined;
+export function pipelineOf(
+  layout: StageLayout,
+  { message }: Flight,
+  setup: Pick<ClusterSetup, 'bandwidth' | 'oneConnection'>,
+): Pipeline | undefined {
+  if (message.type !== 'MsgSnap' || setup.bandwidth === 0 || setup.oneConnection || layout.isInset || layout.sectors.length > 0)
+    return undefined;
   const { from, to } = linkLine(layout, message.from, message.to);
   const dx = to.x - from.x;
   const dy = to.y - from.y;

@@ -1,5 +1,5 @@
 /** The path of a message across the ring, and its position on that path at a given time. */
-import type { Pipeline } from './pipeline.ts';
+
 import type { Flight, Frame, VirtualTime } from '#sim';
 import type { Emphasis } from './emphasis.ts';
 import type { FlightPose } from './flight.ts';
@@ -9,6 +9,7 @@ import { linkCurve, placeOf, radiusOf, wayBetween } from './layout.ts';
 import type { MessageCard, MessageContent } from './message-content.ts';
 import type { Traveller } from './message-spots.ts';
 import { SIGN, spanOn } from './message-spots.ts';
+import type { Pipeline } from './pipeline.ts';
 import type { Wall } from './walls.ts';
 import { wallPart } from './walls.ts';
 
@@ -40,7 +41,11 @@ const NAMED_FROM = 500;
 
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
-export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived, emphasis, pipeline }: TripOptions): Trip {
+export function flightTrip(
+  ring: StageLayout,
+  flight: Flight,
+  { walls, content, isSelected, hasArrived, emphasis, pipeline }: TripOptions,
+): Trip {
   // A member that has never started counts as being in the centre, which a single node occupies.
   const layout = ring.places.length === 1 ? { ...ring, centre: { x: 0, y: ring.centre.y } } : ring;
   const { from: sender, to: receiver } = flight.message;

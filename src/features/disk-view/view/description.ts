@@ -10,9 +10,20 @@ import type { Slot } from './slots.ts';
 type DiskText = Catalogue & { readonly diskView: typeof DISK_VIEW_EN };
 
 /** Returns a line for each record that is drawn, for each boundary between them, and for each snapshot file. */
-export function recordLines({ check, syncedEnd, reportedEnd, snapshots }: DiskReading, slots: readonly Slot[], text: DiskText): readonly string[] {
+export function recordLines(
+  { check, syncedEnd, reportedEnd, snapshots }: DiskReading,
+  slots: readonly Slot[],
+  text: DiskText,
+): readonly string[] {
   const words = text.diskView;
-  const boundaries = new Map(check === undefined ? [[reportedEnd, words.reported], [syncedEnd, words.status.synced]] : [[check.validEnd, words.checksumsHold]]);
+  const boundaries = new Map(
+    check === undefined
+      ? [
+          [reportedEnd, words.reported],
+          [syncedEnd, words.status.synced],
+        ]
+      : [[check.validEnd, words.checksumsHold]],
+  );
   const records = slots.flatMap(({ record, start, end, status }) => {
     const name = record === undefined ? `${end - start} ${words.records}` : record.content ? recordText(text, record.content) : '?';
     const boundary = boundaries.get(end);

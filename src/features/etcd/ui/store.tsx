@@ -1,5 +1,5 @@
 /** The store of a member: all revisions that it keeps, its leases, and its database file. */
-import { StoreDescription } from './store-description.tsx';
+
 import { type CSSProperties, useMemo, useState } from 'react';
 import type { EntryId } from '#raft';
 import type { NodeView } from '#sim';
@@ -23,6 +23,7 @@ import styles from './etcd.module.css';
 import { LostWrites } from './lost-writes.tsx';
 import { Lease, RevisionSpans } from './revision-marks.tsx';
 import { Read, Revisions } from './revisions.tsx';
+import { StoreDescription } from './store-description.tsx';
 import { useEtcdHistory } from './use-etcd.ts';
 import layout from './workbench.module.css';
 

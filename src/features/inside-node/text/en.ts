@@ -127,7 +127,10 @@ export const INSIDE_EN = {
       'A snapshot contains only committed entries.',
     ],
     appendFirst: (from: Index, to: Index) => [`The core creates ${entries(from, to)}.`, 'StartNode adds one for each founding member.'],
-    commitFirst: (from: Index, to: Index) => [`${Entries(from, to)} ${is(from, to)} committed.`, 'Every founding member starts with the same log.'],
+    commitFirst: (from: Index, to: Index) => [
+      `${Entries(from, to)} ${is(from, to)} committed.`,
+      'Every founding member starts with the same log.',
+    ],
     commitTheirs: (from: Index, to: Index) => [
       `${Entries(from, to)} ${is(from, to)} committed.`,
       'The leader’s message carries the new commit index.',

@@ -41,7 +41,8 @@ function fieldsOf({ hardState, snapshot, entries, committedEntries, messages, re
 }
 
 function drawnFields({ rows }: Contents) {
-  const items = (field: string) => rows.flatMap(({ name, chips }) => (name === field ? chips.map(({ entry, label }) => entry ?? label) : []));
+  const items = (field: string) =>
+    rows.flatMap(({ name, chips }) => (name === field ? chips.map(({ entry, label }) => entry ?? label) : []));
   const names = ['HardState', 'Snapshot', 'Entries', 'CommittedEntries', 'Messages', 'ReadStates'];
   return Object.fromEntries(names.map((name) => [name, name === 'Messages' ? items(name).sort() : items(name)]));
 }
@@ -64,8 +65,20 @@ async function compare(scenario: Scenario): Promise<readonly string[]> {
       const fields = drawnFields(contents);
       const sent = step.kind === 'send' ? step.flights.map(({ message }) => `${message.type} → ${message.to}`) : [];
       if (sent.length > 0) expect.soft(fields.Messages, where).toEqual(expect.arrayContaining(sent));
-      if (step.kind === 'apply') expect.soft(fields.CommittedEntries.map(({ index }) => index), where).toContain(step.to);
-      if (step.kind === 'flush') expect.soft(contents.rows.map(({ status }) => status), where).toContain('syncing');
+      if (step.kind === 'apply')
+        expect
+          .soft(
+            fields.CommittedEntries.map(({ index }) => index),
+            where,
+          )
+          .toContain(step.to);
+      if (step.kind === 'flush')
+        expect
+          .soft(
+            contents.rows.map(({ status }) => status),
+            where,
+          )
+          .toContain('syncing');
     }
   }
   expect(session.frame(frames.length - 1).hash).toBe(frames.at(-1)?.hash);
@@ -78,19 +91,34 @@ test('random runs with faults and both kinds of storage draw every Ready, and no
   for (let seed = 1; seed <= 60; seed++) {
     for (const name of await compare(chaosRun(seed, { events: 250, liveness: false }).scenario)) seen.add(name);
   }
-  expect([...seen].sort()).toEqual(['Append thread', 'Apply thread', 'CommittedEntries', 'Entries', 'HardState', 'Messages', 'ReadStates', 'Snapshot']);
+  expect([...seen].sort()).toEqual([
+    'Append thread',
+    'Apply thread',
+    'CommittedEntries',
+    'Entries',
+    'HardState',
+    'Messages',
+    'ReadStates',
+    'Snapshot',
+  ]);
 });
 
-test.each(['inside-snapshot', 'inside-membership', 'inside-start', 'joint-consensus', 'etcd-put', 'etcd-lock', 'raftexample'])('%s draws every Ready', async (id) => {
-  expect(await compare(presetScenario(id, undefined, WITH_PROGRAMS))).toContain('Entries');
-});
+test.each(['inside-snapshot', 'inside-membership', 'inside-start', 'joint-consensus', 'etcd-put', 'etcd-lock', 'raftexample'])(
+  '%s draws every Ready',
+  async (id) => {
+    expect(await compare(presetScenario(id, undefined, WITH_PROGRAMS))).toContain('Entries');
+  },
+);
 
 const checklist = ({ rows }: Contents) => rows.flatMap(({ name, status }) => (status === 'none' ? [] : `${name} ${status}`)).join(', ');
 
 test('a leader ticks off its messages before the save, and a crash leaves the rest undone', async () => {
   const write = presetScenario('inside-write', undefined);
   const asked = write.acts[0].after + 1;
-  const { substepsAt } = await openInside({ ...write, acts: [write.acts[0], { after: asked, command: { type: 'crash', node: 3, survive: { keep: 0, tornBytes: 0 } } }] }, asked + 1);
+  const { substepsAt } = await openInside(
+    { ...write, acts: [write.acts[0], { after: asked, command: { type: 'crash', node: 3, survive: { keep: 0, tornBytes: 0 } } }] },
+    asked + 1,
+  );
   expect([...substepsAt(asked).slice(3), ...substepsAt(asked + 1)].map(({ contents }) => checklist(contents))).toEqual([
     'Messages waits, Entries waits, Advance() waits',
     'Messages sent, Entries waits, Advance() waits',

@@ -8,16 +8,7 @@ import { lookInside, useLed, walkWith } from '#ui/kit/ring.ts';
 import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { runState } from '#ui/state/run-state.ts';
-import {
- 
-  type SmallStep,
-  type Stop,
- 
-  stepOf,
-  typedAt,
-  type WriteWay,
-  wayOfWrite,
-} from '../core/index.ts';
+import { type SmallStep, type Stop, stepOf, typedAt, type WriteWay, wayOfWrite } from '../core/index.ts';
 import { type EventInside, eventInside, insidesOf } from './event-inside.ts';
 
 interface Place {

@@ -45,7 +45,9 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
         </Button>
         {way === undefined || stop === undefined ? (
           <Dots
-            names={steps.map((_step, i) => words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync, reading?.trace).what))}
+            names={steps.map((_step, i) =>
+              words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync, reading?.trace).what),
+            )}
             at={at}
             onGo={(i) => goToStep(session, frame.number, i)}
           />

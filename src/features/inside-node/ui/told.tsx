@@ -2,9 +2,9 @@
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
+import { machineOf } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
-import { machineOf } from '../core/index.ts';
 import { useEventInside } from './place.ts';
 
 export function Told({ number }: { readonly number: FrameNumber }) {

@@ -1,8 +1,9 @@
 /** The picture in words, for the Text view and the live region. */
-import { PART_NAMES } from './source.ts';
+
 import type { InsideText } from '../text/index.ts';
 import type { Contents } from './contents.ts';
 import type { InsideScene } from './scene.ts';
+import { PART_NAMES } from './source.ts';
 
 /** Returns one line for each part. `brief` has only the unfinished Ready. */
 export function describeInside(
@@ -14,7 +15,8 @@ export function describeInside(
   const { inner } = scene;
   const { server } = inner;
   const line = (name: string, parts: readonly string[]) => (parts.length === 0 ? [] : [holds.line(name, parts)]);
-  const part = (station: keyof typeof PART_NAMES, title: string = stations[station]) => `${title} (${PART_NAMES[station][server ? 'etcd' : 'raftexample']})`;
+  const part = (station: keyof typeof PART_NAMES, title: string = stations[station]) =>
+    `${title} (${PART_NAMES[station][server ? 'etcd' : 'raftexample']})`;
   const rows = contents.rows
     .filter(({ status }) => status !== 'none')
     .map(({ name, chips, status }) =>

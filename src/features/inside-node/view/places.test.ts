@@ -4,9 +4,12 @@ import { labelWidth, placeChips } from './chips.ts';
 import { pairsLabel } from './pairs-label.ts';
 import { type Box, bottomOf, minHeight, placesIn, rightOf } from './places.ts';
 
-const SIZES = [360, 390, 490, 593, 614, 720, 768, 902, 1_240, 1_900].flatMap((width) => [0, 40, 79, 80, 130, 209, 600].map((spare) => ({ width, height: minHeight(width) + spare })));
+const SIZES = [360, 390, 490, 593, 614, 720, 768, 902, 1_240, 1_900].flatMap((width) =>
+  [0, 40, 79, 80, 130, 209, 600].map((spare) => ({ width, height: minHeight(width) + spare })),
+);
 
-const overlap = (a: Box, b: Box) => a.x < rightOf(b) - 0.01 && b.x < rightOf(a) - 0.01 && a.y < bottomOf(b) - 0.01 && b.y < bottomOf(a) - 0.01;
+const overlap = (a: Box, b: Box) =>
+  a.x < rightOf(b) - 0.01 && b.x < rightOf(a) - 0.01 && a.y < bottomOf(b) - 0.01 && b.y < bottomOf(a) - 0.01;
 
 test('at every size the parts and the names of the channels stand inside the frame, and none covers another', () => {
   for (const size of SIZES) {
@@ -17,8 +20,14 @@ test('at every size the parts and the names of the channels stand inside the fra
     });
     const boxes = [...Object.values(places.stations), ...places.bars, ...labels];
     const where = JSON.stringify(size);
-    expect(boxes.filter((box) => boxes.some((other) => other !== box && overlap(box, other))), where).toEqual([]);
-    expect(boxes.filter((box) => bottomOf(box) > bottomOf(places.frame) || rightOf(box) > rightOf(places.frame)), where).toEqual([]);
+    expect(
+      boxes.filter((box) => boxes.some((other) => other !== box && overlap(box, other))),
+      where,
+    ).toEqual([]);
+    expect(
+      boxes.filter((box) => bottomOf(box) > bottomOf(places.frame) || rightOf(box) > rightOf(places.frame)),
+      where,
+    ).toEqual([]);
     expect(Math.min(...Object.values(places.stations).map(({ height }) => height)), where).toBeGreaterThanOrEqual(18);
     expect(bottomOf(places.frame), where).toBeLessThanOrEqual(size.height);
   }

@@ -83,7 +83,10 @@ function fieldRows(current: ReadyProgress, isAsync: boolean, text: InsideText): 
     ...(hasEarlyRow ? [messageRow(early, sent >= early.length)] : []),
     row('Snapshot', snapshot ? [{ label: words.upTo(snapshot.metadata.index) }] : [], saved),
     entryRow('Entries', ready.entries, saved),
-    { ...row('HardState', hardState ? [{ label: words.hardState(hardState) }] : [], saved), summary: hardState ? words.briefHardState(hardState) : '' },
+    {
+      ...row('HardState', hardState ? [{ label: words.hardState(hardState) }] : [], saved),
+      summary: hardState ? words.briefHardState(hardState) : '',
+    },
     ...(late.length > 0 || !hasEarlyRow ? [messageRow(late, sent >= early.length + late.length)] : []),
     entryRow('CommittedEntries', committedEntries, !isApplied ? 'waits' : isAsync ? 'passed' : 'applied'),
     ...(reads.length > 0 ? [row('ReadStates', reads, current.hasPassedReads ? 'passed' : 'waits')] : []),

@@ -27,8 +27,16 @@ const TELLING = [
   'BecameFollower',
 ] as const;
 
-export function stepSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText, isAsync: boolean = false, trace?: Trace): Said {
-  const [what = '', why = ''] = isAsync && steps[at]?.kind === 'advance' ? text.inside.says.threadDone : pairOf(steps, at, frame, text, trace);
+export function stepSentence(
+  steps: readonly SmallStep[],
+  at: number,
+  frame: Frame,
+  text: InsideText,
+  isAsync: boolean = false,
+  trace?: Trace,
+): Said {
+  const [what = '', why = ''] =
+    isAsync && steps[at]?.kind === 'advance' ? text.inside.says.threadDone : pairOf(steps, at, frame, text, trace);
   return { what, why };
 }
 

@@ -4,7 +4,15 @@ import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { type Detail, describeRegion, describeReplica, type GridLayout, keyLabel, type RegionSummary, type Replica } from '../view/index.ts';
+import {
+  type Detail,
+  describeRegion,
+  describeReplica,
+  type GridLayout,
+  keyLabel,
+  type RegionSummary,
+  type Replica,
+} from '../view/index.ts';
 import styles from './regions-view.module.css';
 
 /** Characters of keys that a label lists before it only counts them. */

@@ -7,7 +7,7 @@ import { describeStep, useDescribeView, useScenes } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { marksOf, markTexts, pointsAt, type Step } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { describeRegion, overviewLines, type GridLayout, gridLayout, newRegions, overviewOf, stepDetail } from '../view/index.ts';
+import { describeRegion, type GridLayout, gridLayout, newRegions, overviewLines, overviewOf, stepDetail } from '../view/index.ts';
 import { Activity } from './activity.tsx';
 import { Client, ClientArrow, type Request } from './client.tsx';
 import { FollowButton } from './follow-button.tsx';

@@ -7,14 +7,18 @@ type RegionsWords = (typeof REGIONS_WORDS)['en' | 'zh'];
 export function describeRegion(summary: RegionSummary, { overview, regions, placement }: RegionsWords): string {
   const { region, from, to, leader, available, voters, operator } = summary;
   const goal = operator === undefined ? [] : [placement.goal(operator)];
-  return [regions.region(region), regions.keys(from, to), regions.leader(leader), overview.available(available, voters), ...goal].join(', ');
+  return [regions.region(region), regions.keys(from, to), regions.leader(leader), overview.available(available, voters), ...goal].join(
+    ', ',
+  );
 }
 
 export function describeReplica(replica: Replica, { overview: words }: RegionsWords): string {
   const { region, node, state, change, isAsleep, term, applied } = replica;
   const mark = change ?? (isAsleep ? 'asleep' : undefined);
   const exists = state !== 'missing' && state !== 'tombstone';
-  return [words.replica(region, node, words.states[state]), exists && words.progress(term, applied), mark && words.marks[mark]].filter(Boolean).join(', ');
+  return [words.replica(region, node, words.states[state]), exists && words.progress(term, applied), mark && words.marks[mark]]
+    .filter(Boolean)
+    .join(', ');
 }
 
 export function overviewLines({ regions, columns }: Overview, text: RegionsWords): readonly string[] {

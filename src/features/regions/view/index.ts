@@ -1,4 +1,6 @@
 /** What a frame of many groups says of each region, and of the disk and the connections that they share. */
+
+export { describeRegion, describeReplica, overviewLines } from './description.ts';
 export type { Disk, Sync } from './disk.ts';
 export { diskOf } from './disk.ts';
 export type { Heat, HeatCell, Writes } from './heat.ts';
@@ -18,4 +20,3 @@ export { sentBy, sentByAll } from './sent.ts';
 export { type Detail, stepDetail } from './step-detail.ts';
 export type { Traffic } from './traffic.ts';
 export { extendTraffic } from './traffic.ts';
-export { describeRegion, describeReplica, overviewLines } from './description.ts';

@@ -42,7 +42,7 @@ export function Flights({ frame, withMessages, walls, layout, space, onSelect, c
     const content = contentOf(flight);
     const isLabelled = isSelected || hasLabel(flight);
     const trip = flightTrip(layout, flight, {
-pipeline: pipelineOf(layout, flight, session.setup()),
+      pipeline: pipelineOf(layout, flight, session.setup()),
       walls,
       content: isLabelled ? content : undefined,
       isSelected,
