@@ -15,7 +15,7 @@ import { recordedFrames } from '#features/own-raft/core/recording.ts';
 import { CORRECT_PROGRAMS, edited, native, REFERENCE, SAFE_PROGRAMS, SNAPSHOT_PROGRAMS } from '#features/own-raft/programs.testkit.ts';
 import { SHORT_REQUESTS, SHORT_REQUESTS_WITH_SNAPSHOTS } from '#features/own-raft/short-requests.testkit.ts';
 import { SNAPSHOT_BUGS } from '#features/own-raft/snapshot-bugs.testkit.ts';
-import { handlerName } from '#view/narrate';
+import { handlerName } from '#view/step';
 
 /** An empty statement that may also stand before `else`. */
 const REMOVED = 'if (false);';

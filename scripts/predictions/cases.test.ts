@@ -6,7 +6,7 @@ import { leaderOf } from '#sim';
 import { run, until } from '#testkit/sim/run';
 import { narrate } from '#testkit/view/step/clauses';
 import { badgeText, partitionGroups, sideReason } from '#view/network';
-import { stateText, suggestion } from '#view/story';
+import { stateText, suggestion } from '#view/step';
 import { EN, fetchChinese } from '#view/text';
 import { type Question, type WhyNot, whyNot } from '#view/why';
 import { Future, runFor, view } from './claim.testkit.ts';

@@ -4,7 +4,7 @@ import type { Frame, LocalRun, VirtualTime } from '#sim';
 import { lastIndexOf, leaderOf } from '#sim';
 import { progressTable } from '#view/inspector';
 import { partitionGroups, rivalLeaders } from '#view/network';
-import { isDown, stateText, suggestion } from '#view/story';
+import { isDown, stateText, suggestion } from '#view/step';
 import { EN } from '#view/text';
 import type { Claim } from './claim.testkit.ts';
 import { view } from './claim.testkit.ts';

@@ -2,9 +2,9 @@
 
 import { type Command, type Frame, leaderOf, type NodeView, nodeOf } from '#sim';
 import { isolateCommand, machineIn } from '#view/network';
-import { readCommand, writeCommand } from '#view/story';
 import type { Catalogue } from '#view/text';
 import type { Action, ActionContext, Shortcut } from './action.ts';
+import { readCommand, writeCommand } from './client-commands.ts';
 
 export const NODE_ACTIONS = {
   node: {

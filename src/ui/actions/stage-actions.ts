@@ -2,8 +2,9 @@
 import type { NodeId } from '#raft';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { isolateCommand } from '#view/network';
-import { isDown, readCommand, type StageAct, writeCommand } from '#view/story';
+import { isDown, type StageAct } from '#view/step';
 import type { Action, ActionContext } from './action.ts';
+import { readCommand, writeCommand } from './client-commands.ts';
 import { NETWORK_ACTIONS } from './network-actions.ts';
 
 export const STAGE_ACTIONS = {

@@ -1,7 +1,7 @@
 /** One log entry: what it says and who has it. */
 import type { Frame } from '#sim';
 import { entryAt, nodeOf } from '#sim';
-import { entryText } from '#view/narrate';
+import { entryText } from '#view/log';
 import { useText } from '../session-context.tsx';
 import { TermChip } from '../text/term-chip.tsx';
 import { WhyNotButton } from '../why/why-not-button.tsx';

@@ -1,6 +1,6 @@
 /** Fact by fact what a node noticed in the step shown: what the story in short leaves out. Fetched with its words when it is first shown. */
 import type { Frame } from '#sim';
-import { factSentences } from '#view/narrate';
+import { factSentences } from '#view/step';
 import { useText } from '../session-context.tsx';
 import styles from './node-faults.module.css';
 

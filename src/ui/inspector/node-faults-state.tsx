@@ -3,7 +3,7 @@
 import { Suspense, useState } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { faultBadges, healOf, replacementOf } from '#view/inspector';
-import { failureText, recoverySteps } from '#view/narrate';
+import { failureText, recoverySteps } from '#view/step';
 import { CommandButton } from '../actions/buttons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';

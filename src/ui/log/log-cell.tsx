@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import { termLook } from '#view/frame';
 import type { LogCell } from '#view/log';
-import { entryText } from '#view/narrate';
+import { entryText } from '#view/log';
 import type { Tone } from '#view/step';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './log-cell.module.css';

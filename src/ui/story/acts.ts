@@ -1,7 +1,7 @@
 /** Runs the actions of the stage's buttons. */
 import type { Session } from '#session';
 import type { Command } from '#sim';
-import type { StageAct } from '#view/story';
+import type { StageAct } from '#view/step';
 import { isEnabled, runAction } from '../actions/action.ts';
 import { actionContext } from '../actions/context.ts';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';

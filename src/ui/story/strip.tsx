@@ -2,7 +2,7 @@
 
 import { type ReactNode, Suspense } from 'react';
 import type { FrameNumber } from '#sim';
-import { actText, suggestion } from '#view/story';
+import { actText, suggestion } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText, useFrame, useSession, useSessionState, useText } from '../session-context.tsx';

@@ -3,8 +3,7 @@
 import { useMemo } from 'react';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
-import { isStartingPoint, lostWriteBefore, lostWriteSentences, momentSentences, type StepSentences } from '#view/step';
-import { stateText } from '#view/story';
+import { isStartingPoint, lostWriteBefore, lostWriteSentences, momentSentences, type StepSentences, stateText } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFirstPageText, useFrame, useSession, useSessionState, useTextIfLoaded } from '../session-context.tsx';
 import { narratedRun, useStep } from '../state/step.ts';

@@ -1,6 +1,6 @@
 /** Where the run has nothing left to show: the lessons; for who has left a lesson: the way back. */
 import { navigate } from '#page/route.ts';
-import { suggestion } from '#view/story';
+import { suggestion } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { openLesson, useLesson } from '../state/open-lesson.ts';

@@ -1,7 +1,7 @@
 /** What each safety property means, those that are broken first. */
 
 import type { PropertyName, Violation } from '#sim';
-import { expectedText } from '#view/narrate';
+import { expectedText } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useCloseMenu } from '../controls/menu.tsx';

@@ -1,7 +1,7 @@
 /** The row above the stage: the view switch, the one-click commands, and the buttons that open panels. */
 
 import { type ReactNode, useEffect } from 'react';
-import { actText, type StageAct } from '#view/story';
+import { actText, type StageAct } from '#view/step';
 import { isEnabled } from '../actions/action.ts';
 import { actionContext } from '../actions/context.ts';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';

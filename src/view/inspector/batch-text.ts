@@ -1,6 +1,6 @@
 /** A record of the log that many groups share, in words. */
 import type { RecordContent } from '#node';
-import { entryText } from '../narrate/entry.ts';
+import { entryText } from '../log/entry-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 export function batchText(text: Catalogue, { parts }: RecordContent & { type: 'batch' }): string {

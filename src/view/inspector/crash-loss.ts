@@ -1,6 +1,6 @@
 /** What a crash would take: the writes that only the page cache holds, each as the record that it is, and the fate of each by choice. */
 import type { LocalRun } from '#sim';
-import { entryText } from '../narrate/entry.ts';
+import { entryText } from '../log/entry-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { batchText } from './batch-text.ts';
 

@@ -1,11 +1,11 @@
 /** Collects the clauses about one event from the topics. They come from the event, the node's facts and its state; nothing is guessed. */
 import type { Frame } from '#sim';
-import { violationText } from '../narrate/violation.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { narrateCommand } from './commands.ts';
 import { type Clauses, type Context, contextOf, say, withOutcomes } from './context.ts';
 import type { Topic } from './topic.ts';
 import { TOPICS } from './topics.ts';
+import { violationText } from './violation-text.ts';
 
 export function clausesOf(frame: Frame, previous: Frame | undefined, text: Catalogue, topics: readonly Topic[] = TOPICS): Clauses {
   if (frame.told !== undefined) return say(frame.told);

@@ -4,8 +4,8 @@ import { decodeRequest } from '#node';
 import type { Index, Message, NodeId } from '#raft';
 import type { Command, Frame, NodeView } from '#sim';
 import { type ClientCall, entryAt, lastIndexOf, nodeIn, nodeOf } from '#sim';
+import type { AnyFact, FactOf } from '../frame/fact-types.ts';
 import { commandText } from '../log/cell-text.ts';
-import type { AnyFact, FactOf } from '../narrate/fact-types.ts';
 import type { Catalogue, EventText } from '../text/catalogue.ts';
 import type { EntryRange } from '../text/en/events.ts';
 

@@ -3,8 +3,8 @@ import { type ClusterSetup, entryAt, lastIndexOf, type NodeView, type VirtualTim
 import { timerMillis } from '../frame/election.ts';
 import { roleOf } from '../frame/looks.ts';
 import { troubleWord } from '../inspector/trouble.ts';
+import { entryText } from '../log/entry-text.ts';
 import { lastOnDisk } from '../log/rows.ts';
-import { entryText } from '../narrate/entry.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { TextLine } from './text-view.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { entryAt } from '#sim';
 import { settledRun } from '#testkit/sim/run';
-import { entryText } from '../narrate/entry.ts';
+import { entryText } from '../log/entry-text.ts';
 import { noticeText } from './catalogue.ts';
 import { EN } from './en.ts';
 

@@ -4,8 +4,8 @@ import type { NodeId } from '#raft';
 import { NONE, RULES } from '#raft';
 import type { Flight, Frame, NodeView } from '#sim';
 import { halvesOf, nodeOf } from '#sim';
+import type { AnyFact, FactOf } from '../frame/fact-types.ts';
 import { roleOf } from '../frame/looks.ts';
-import type { AnyFact, FactOf } from '../narrate/fact-types.ts';
 import { isWriting } from '../step/elections/campaign.ts';
 import type { Cause, Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import {

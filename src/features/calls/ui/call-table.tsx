@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { CallRecord } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { opText } from '#view/narrate';
+import { opText } from '#view/step';
 import { CALLS_WORDS } from '../text/index.ts';
 import { answerText, type KeyVerdict } from '../view/index.ts';
 

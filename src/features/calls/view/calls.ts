@@ -1,7 +1,7 @@
 /** Every call of a run, added to as the run grows, and what is said of one: its short label, its sentence, its answer. */
 import { assertNever } from '#raft';
 import { type CallRecord, CallRecords, type Frame, type FrameNumber, stillTrue } from '#sim';
-import { opText, resultText } from '#view/narrate';
+import { opText, resultText } from '#view/step';
 import type { CallsText } from '../text/index.ts';
 
 export interface ClientHistory {

@@ -1,6 +1,6 @@
 /** What a checker of histories found, in words: the verdict of a key, and why its first call without a place has none. */
 import type { CallRecord } from '#sim';
-import { opText } from '#view/narrate';
+import { opText } from '#view/step';
 import type { CallsText } from '../text/index.ts';
 import { callFate, callsByKey } from './calls.ts';
 

@@ -5,7 +5,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
-import { failureText } from '#view/narrate';
+import { failureText } from '#view/step';
 import { DISK_VIEW } from '../about.ts';
 import { DISK_WORDS } from '../text/index.ts';
 import styles from './disk.module.css';

@@ -5,7 +5,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { EntryChip, SnapshotChip } from '#ui/kit/disk.ts';
 import { useSessionState, useSetup } from '#ui/session-context.tsx';
 import { cellText } from '#view/log';
-import { failureText } from '#view/narrate';
+import { failureText } from '#view/step';
 import type { DiskReading } from '../core/reader.ts';
 import { lastEntries, type SurvivingLog, survivingLog } from '../core/survivors.ts';
 import { DISK_WORDS } from '../text/index.ts';

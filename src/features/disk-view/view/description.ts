@@ -1,6 +1,6 @@
 /** The Disk view in words, for the Text view and the live region. */
 import { recordText } from '#view/inspector';
-import { failureText } from '#view/narrate';
+import { failureText } from '#view/step';
 import type { Catalogue } from '#view/text';
 import type { DiskReading } from '../core/reader.ts';
 import { survivingLog } from '../core/survivors.ts';

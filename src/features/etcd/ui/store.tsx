@@ -6,7 +6,7 @@ import type { NodeView } from '#sim';
 import { alongRun } from '#ui/along-run.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import { failureText } from '#view/narrate';
+import { failureText } from '#view/step';
 import { ETCD_WORDS } from '../text/index.ts';
 import {
   bytesText,

@@ -2,7 +2,7 @@
 import type { Trace } from '#node';
 import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, NodeView } from '#sim';
-import { opText } from '#view/narrate';
+import { opText } from '#view/step';
 import { type Loop, loopDuring, type SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { type Channel, usedChannels } from './channels.ts';

@@ -2,7 +2,7 @@
 import type { Trace, TracedReady } from '#node';
 import type { Message } from '#raft';
 import type { Frame } from '#sim';
-import { factSentences, opText, resultText } from '#view/narrate';
+import { factSentences, opText, resultText } from '#view/step';
 import type { SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { serverSentence } from './server-sentence.ts';

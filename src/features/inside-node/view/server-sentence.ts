@@ -1,7 +1,8 @@
 /** What a whole etcd server does above the core, in words. */
 import type { Frame, NodeView } from '#sim';
 import { entryAt } from '#sim';
-import { entryText, factSentences } from '#view/narrate';
+import { entryText } from '#view/log';
+import { factSentences } from '#view/step';
 import type { SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { isCall } from './ways.ts';

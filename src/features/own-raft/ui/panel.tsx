@@ -10,7 +10,7 @@ import { ScreenAside, UpdateOffer } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { lazy } from '#ui/loading/lazy.ts';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
-import { handlerName } from '#view/narrate';
+import { handlerName } from '#view/step';
 import { ruleChangeOf } from '../core/paper/changes.ts';
 import { nameOfChange, withoutName } from '../core/paper/diff.ts';
 import { EXERCISE_IDS, isExercise } from '../exercises.ts';

@@ -1,7 +1,7 @@
 /** Writes one call of a program in the notation of the program's own language, for the page and for the command line. */
 
 import type { Frame } from '#sim';
-import { handlerName } from '#view/narrate';
+import { handlerName } from '#view/step';
 import { printsOf } from '../core/adapter/output.ts';
 
 type Call = NonNullable<Frame['handled']>[number];

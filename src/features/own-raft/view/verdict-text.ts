@@ -1,6 +1,6 @@
 /** Puts a verdict into sentences, for the page and for the command line. */
 import type { ClusterSetup, Frame } from '#sim';
-import { problemText } from '#view/narrate';
+import { problemText } from '#view/step';
 import type { Catalogue, Words } from '#view/text';
 import { RULE_SOURCES } from '../core/referee/rules.ts';
 import type { OWN_EN } from '../text/en.ts';

@@ -3,7 +3,7 @@
 import type { Message } from '#raft';
 import { assertNever, RULES } from '#raft';
 import { nodeOf } from '#sim';
-import type { FactOf } from '../../narrate/fact-types.ts';
+import type { FactOf } from '../../frame/fact-types.ts';
 import type { Clauses, Context } from '../context.ts';
 import { factOf, say, sentences } from '../context.ts';
 import { narrateHigherTerm } from '../terms.ts';

@@ -1,11 +1,11 @@
 /** etcd servers: their processes, terminals and clients. */
 
 import type { Frame, FrameNumber, Moment } from '#sim';
-import type { AnyFact } from '../../narrate/fact-types.ts';
-import { factSentences } from '../../narrate/facts.ts';
-import { failureText } from '../../narrate/failure.ts';
+import type { AnyFact } from '../../frame/fact-types.ts';
 import { type Clauses, type Context, factOf, say, sentences, withOutcomes } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
+import { factSentences } from '../fact-sentences.ts';
+import { failureText } from '../faults/failure-text.ts';
 import type { StepGroup, Topic } from '../topic.ts';
 import { outputText } from './store.ts';
 

@@ -2,10 +2,10 @@
 
 import type { Command, CommandOf } from '#sim';
 import { LIMITS, lastIdOf, TICK_PER_MILLE } from '#sim';
-import { failureText } from '../../narrate/failure.ts';
-import { recoverySteps } from '../../narrate/recovery.ts';
 import type { Context } from '../context.ts';
 import { factOf, sentences } from '../context.ts';
+import { failureText } from './failure-text.ts';
+import { recoverySteps } from './recovery-text.ts';
 
 /** The plain crash keeps nothing. A tear is whole units of 8 bytes. */
 export function crashText({ t, text }: Context, { node, survive }: CommandOf<'crash'>): string {

@@ -4,8 +4,6 @@ import type { Message, NodeId } from '#raft';
 import type { Command, Frame } from '#sim';
 import { nodeOf } from '#sim';
 import { namedType } from '../../frame/looks.ts';
-import { failureText } from '../../narrate/failure.ts';
-import { recoverySteps } from '../../narrate/recovery.ts';
 import { groupsOf } from '../../network/partition.ts';
 import type { MessageNamer } from '../../text/message-names.ts';
 import { type Clauses, type Context, factOf, say } from '../context.ts';
@@ -13,6 +11,8 @@ import { type Mark, note, tag } from '../mark.ts';
 import { restoreText } from '../snapshots/paper.ts';
 import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { reportSo } from './commands.ts';
+import { failureText } from './failure-text.ts';
+import { recoverySteps } from './recovery-text.ts';
 
 export const FAULTS: Topic = {
   narrate: (context) => {

@@ -5,9 +5,9 @@
 
 import type { AppendReply, CompletedCall, Effect, HandlerCall, LogEntry, Rpc, VoteReply } from '#node';
 import type { Frame } from '#sim';
-import { handlerName, problemText } from '../../narrate/failure.ts';
 import { commandText } from '../commands.ts';
 import { type Clauses, type Context, say, sentences } from '../context.ts';
+import { handlerName, problemText } from '../faults/failure-text.ts';
 
 /** True if the frame has calls of a program whose reasons are unknown. */
 export function isTraced({ handled }: Frame): boolean {

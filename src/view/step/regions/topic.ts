@@ -1,9 +1,9 @@
 /** Multi-Raft: replicas that come and go, splits, and redirected clients. */
 
 import type { ClientCall, Refused } from '#sim';
-import { factSentences } from '../../narrate/facts.ts';
-import { opText } from '../../narrate/request.ts';
+import { opText } from '../clients/request-text.ts';
 import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
+import { factSentences } from '../fact-sentences.ts';
 import type { Topic } from '../topic.ts';
 
 export const REGIONS: Topic = {

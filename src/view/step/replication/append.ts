@@ -1,7 +1,7 @@
 import type { Message } from '#raft';
 import { lastIndexOf } from '#sim';
+import type { FactOf } from '../../frame/fact-types.ts';
 import { namedType } from '../../frame/looks.ts';
-import type { FactOf } from '../../narrate/fact-types.ts';
 import type { Clauses, Context } from '../context.ts';
 import { appended, commitText, factOf, isFigure2, say, sentences, sentNow, writeName } from '../context.ts';
 import { narrateHigherTerm } from '../terms.ts';

@@ -1,7 +1,7 @@
 /** English: one sentence for every fact that a Raft core or its node reports. */
 
 import type { ConfState, EntryId, NodeId } from '#raft';
-import type { AnyFact, FactOf } from '../../narrate/fact-types.ts';
+import type { AnyFact, FactOf } from '../../frame/fact-types.ts';
 import type { MessageNamer } from '../message-names.ts';
 
 /** These are told with sentences of the catalogue; see narrate/facts.ts. */

@@ -1,7 +1,7 @@
 /** The stage for snapshots. `npm run own-evidence -- snapshots` gives it more seeds and runs. */
 import { expect, test } from 'vitest';
 import { decodeLink, encodeLink, runScenario } from '#scenario';
-import { handlerName } from '#view/narrate';
+import { handlerName } from '#view/step';
 import { edited, native, REFERENCE, SNAPSHOT_PROGRAMS } from '../../programs.testkit.ts';
 import { SHORT_REQUESTS_WITH_SNAPSHOTS } from '../../short-requests.testkit.ts';
 import { SNAPSHOT_BUGS } from '../../snapshot-bugs.testkit.ts';

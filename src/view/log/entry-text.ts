@@ -2,9 +2,9 @@
 
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
-import { entryGlyph } from '../log/rows.ts';
+import { opText } from '../step/clients/request-text.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
-import { opText } from './request.ts';
+import { entryGlyph } from './rows.ts';
 
 export function entryText(text: FirstPageCatalogue, entry: Entry): string {
   switch (entryGlyph(entry)) {

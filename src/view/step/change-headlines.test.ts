@@ -1,10 +1,10 @@
 /** What is changed on a node or in the network is told as what it is, not as a change. */
 import { expect, test } from 'vitest';
 import { type Command, DEFAULT_SETUP, type Happening, LIMITS, LocalRun, leaderOf, type Moment } from '#sim';
-import { momentHeadline } from '../step/playback.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
+import { momentHeadline } from './playback.ts';
 
 const run = new LocalRun(DEFAULT_SETUP, 11);
 while (leaderOf(run.head) === undefined) run.step();

@@ -4,11 +4,11 @@ import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } 
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { majorityOf } from '../frame/majority.ts';
-import { momentHeadline } from '../step/playback.ts';
-import { narratedRun } from '../step/stories.testkit.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
+import { momentHeadline } from './playback.ts';
+import { narratedRun } from './stories.testkit.ts';
 import { stateText, suggestion } from './suggest.ts';
 
 /** A headline is read at a glance. */

@@ -3,7 +3,7 @@
 import type { HandlerCall, ProgramProblem } from '#node';
 import { assertNever } from '#raft';
 import type { NodeView } from '#sim';
-import type { Catalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 
 export type NodeFailure = NonNullable<NodeView['failure']>;
 

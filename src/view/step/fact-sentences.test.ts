@@ -6,7 +6,7 @@ import type { Frame } from '#sim';
 import { run, until } from '#testkit/sim/run';
 import { FACTS_EN } from '../text/en/facts.ts';
 import { EN } from '../text/en.ts';
-import { factSentences } from './facts.ts';
+import { factSentences } from './fact-sentences.ts';
 
 const ELSEWHERE = ['Applied', 'Recovered', 'RequestRepeated', 'Stopped'];
 

@@ -1,8 +1,8 @@
 /** How a machine came back: what its start found on the disk, sentence by sentence, in the order found. */
 
 import type { Index } from '#raft';
-import type { Catalogue } from '../text/catalogue.ts';
-import type { FactOf } from './fact-types.ts';
+import type { FactOf } from '../../frame/fact-types.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 
 /** `commit`: the commit index that the node starts with, where that is known. */
 export function recoverySteps({ faults }: Catalogue, fact: FactOf<'Recovered'>, commit?: Index): readonly string[] {

@@ -1,11 +1,11 @@
 /** Everything that a node noticed in one step, fact by fact: what the story in short leaves out. */
 
+import type { AnyFact } from '../frame/fact-types.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { MessageNamer } from '../text/message-names.ts';
-import type { AnyFact } from './fact-types.ts';
-import { failureText } from './failure.ts';
-import { recoverySteps } from './recovery.ts';
-import { opText } from './request.ts';
+import { opText } from './clients/request-text.ts';
+import { failureText } from './faults/failure-text.ts';
+import { recoverySteps } from './faults/recovery-text.ts';
 
 /** One sentence each; a start has several. In the order noticed. */
 export function factSentences(text: Catalogue, facts: readonly AnyFact[]): readonly string[] {

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import type { Command, Frame, LocalRun } from '#sim';
 import { lastTwo, settledRun, until } from '#testkit/sim/run';
-import { narrate } from '../step/clauses.testkit.ts';
-import { EN } from '../text/en.ts';
-import { failureText } from './failure.ts';
+import { EN } from '../../text/en.ts';
+import { narrate } from '../clauses.testkit.ts';
+import { failureText } from './failure-text.ts';
 
 /** Some entries on every disk, and a follower. */
 function written(setup: Parameters<typeof settledRun>[0] = {}): {
