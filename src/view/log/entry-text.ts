@@ -2,8 +2,8 @@
 
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
-import { opText } from '../step/clients/request-text.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import { opText } from './request-text.ts';
 import { entryGlyph } from './rows.ts';
 
 export function entryText(text: FirstPageCatalogue, entry: Entry): string {

@@ -1,9 +1,9 @@
 /** Everything that a node noticed in one step, fact by fact: what the story in short leaves out. */
 
 import type { AnyFact } from '../frame/fact-types.ts';
+import { opText } from '../log/request-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { MessageNamer } from '../text/message-names.ts';
-import { opText } from './clients/request-text.ts';
 import { failureText } from './faults/failure-text.ts';
 import { recoverySteps } from './faults/recovery-text.ts';
 

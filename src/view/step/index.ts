@@ -1,6 +1,7 @@
 /** The description of a step: its kind, subject, sentences and marks. */
+
+export { type ClientOp, opText, resultText } from '../log/request-text.ts';
 export { requestMarks } from './clients/marks.ts';
-export { type ClientOp, opText, resultText } from './clients/request-text.ts';
 export { type Clauses, type Context, factOf, type RunEvent, say } from './context.ts';
 export { factSentences } from './fact-sentences.ts';
 export { failureText, handlerName, problemText } from './faults/failure-text.ts';

@@ -6,10 +6,10 @@
 import type { ClusterSetup, Frame, Upcoming, VirtualTime } from '#sim';
 import { leaderOf } from '#sim';
 import { namedType } from '../frame/looks.ts';
+import { opText, resultText } from '../log/request-text.ts';
 import { messageSentence } from '../network/inbox.ts';
 import { type PartitionGroup, partitionGroups } from '../network/partition.ts';
 import { sideReason } from '../network/partition-text.ts';
-import { opText, resultText } from '../step/clients/request-text.ts';
 import { factSentences } from '../step/fact-sentences.ts';
 import { markTexts } from '../step/mark.ts';
 import { linesOf, type Step } from '../step/step.ts';

@@ -3,7 +3,7 @@
 import type { Frame, NodeView } from '#sim';
 import { entryAt, lastIndexOf, leaderOf, nodeOf } from '#sim';
 import { leadersOf } from '../inspector/progress.ts';
-import { opText } from '../step/clients/request-text.ts';
+import { opText } from '../log/request-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Question } from './not-checks.ts';
 

@@ -2,7 +2,7 @@
 
 import type { ClientCall, Frame } from '#sim';
 import { nodeOf } from '#sim';
-import { opText, resultText } from '../step/clients/request-text.ts';
+import { opText, resultText } from '../log/request-text.ts';
 import { dropReason } from '../step/commands.ts';
 import { askedAt, handlerIn } from './not-calls.ts';
 import type { Question, WhyNot, WhyNotContext } from './not-checks.ts';

@@ -1,5 +1,8 @@
 /** What happens inside a machine in one event, in small steps; and the way of a write through all of them. */
+
+export type { CoreInput, Trace, TracedReady } from '#node';
 export { extendInsides, type Insides, machineOf, smallSteps, stepOf, typedAt, writtenBy } from './insides.ts';
-export { IDLE_LOOP, type Loop, loopAfter, loopDuring, type ReadyProgress, withSilentReadys } from './loop.ts';
+export { type Loop, loopDuring, type ReadyProgress, withSilentReadys } from './loop.ts';
+export { LoopLog, type LoopReading } from './loop-log.ts';
 export { type SmallStep, STEP_KINDS, type StepKind } from './step.ts';
 export { type Stop, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';

@@ -3,7 +3,7 @@ import type { Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { openDesk } from '#testkit/session/session';
-import { EN } from '../../../view/text/en.ts';
+import { EN } from '#view/text';
 import { machineOf } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { contentsOf, describeInside, insideScene } from '../view/index.ts';

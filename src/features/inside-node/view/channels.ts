@@ -1,7 +1,7 @@
 /** The Go channels between the parts of a node: their arrows, and which of them a substep uses. */
-import type { CoreInput } from '#node';
+
 import type { Frame } from '#sim';
-import type { SmallStep } from '../core/index.ts';
+import type { CoreInput, SmallStep } from '../core/index.ts';
 import { bottomOf, type Places, type Point, rightOf } from './places.ts';
 
 const OF_CORE = ['propc', 'recvc', 'confc', 'tickc', 'readyc', 'advancec'] as const;

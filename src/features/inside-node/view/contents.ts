@@ -1,20 +1,12 @@
 /** What the parts of a node hold at one substep, whatever the size of the picture. */
-import type { Trace } from '#node';
 import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, NodeView } from '#sim';
 import { opText } from '#view/step';
-import { type Loop, loopDuring, type SmallStep } from '../core/index.ts';
+import { type LoopReading, loopDuring, type SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { type Channel, usedChannels } from './channels.ts';
 import { type Counter, countersOf, stepLines, ticksSince } from './core-lines.ts';
 import { type ReadyRow, readyRows } from './ready-rows.ts';
-
-export interface LoopReading {
-  readonly before: Loop;
-  readonly after: Loop;
-  /** Undefined if the event is not this node's. */
-  readonly trace: Trace | undefined;
-}
 
 export interface Substep {
   readonly frame: Frame;

@@ -1,7 +1,8 @@
 /** What the core's box shows: its input, the path of that input through `Step`, and its two counters. */
-import type { CoreInput } from '#node';
+
 import type { RaftState } from '#raft';
 import { type ClusterSetup, type NodeView, tickOf, type VirtualTime } from '#sim';
+import type { CoreInput } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 
 const STEP_FUNCTIONS: Readonly<Record<RaftState, string>> = {

@@ -1,7 +1,7 @@
 /** The inside of a node: where everything stands, what moves, what there is to say, and where it is in the source. */
 export { CHANNELS, channelArrows } from './channels.ts';
 export { clipped, labelWidth, type PlacedChip, placeChips } from './chips.ts';
-export { type Contents, contentsOf, type LoopReading, type Substep } from './contents.ts';
+export { type Contents, contentsOf, type Substep } from './contents.ts';
 export { describeInside } from './description.ts';
 export type { Inner } from './inner.ts';
 export { pairsLabel } from './pairs-label.ts';

@@ -1,8 +1,8 @@
 /** A Ready as a checklist, in the order in which this node handles it. */
-import type { TracedReady } from '#node';
+
 import type { Entry, Message, MessageType } from '#raft';
 import { cellText } from '#view/log';
-import type { Loop, ReadyProgress } from '../core/index.ts';
+import type { Loop, ReadyProgress, TracedReady } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 
 export type RowStatus = keyof InsideText['inside']['ready']['status'];

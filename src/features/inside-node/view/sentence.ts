@@ -1,9 +1,9 @@
 /** A small step in words: what happens, and what there is to know about it. */
-import type { Trace, TracedReady } from '#node';
+
 import type { Message } from '#raft';
 import type { Frame } from '#sim';
 import { factSentences, opText, resultText } from '#view/step';
-import type { SmallStep } from '../core/index.ts';
+import type { SmallStep, Trace, TracedReady } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { serverSentence } from './server-sentence.ts';
 

@@ -1,10 +1,10 @@
 /** Clients: their timeouts, retries and responses. */
 
+import { opText, resultText } from '../../log/request-text.ts';
 import { answeredCalls, type Clauses, type Context, factOf, say, withOutcomes } from '../context.ts';
 import { proposalResult } from '../replication/proposal.ts';
 import type { Topic } from '../topic.ts';
 import { duplicateMarks, requestMarks, valueMarks } from './marks.ts';
-import { opText, resultText } from './request-text.ts';
 
 export const CLIENTS: Topic = {
   narrate: ({ frame: { event, calls }, t, text }) => {

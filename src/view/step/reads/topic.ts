@@ -4,7 +4,7 @@ import type { ReadView } from '#node';
 import { type Message, RULES } from '#raft';
 import { entryAt, halvesOf, type NodeView, nodeOf } from '#sim';
 import { commandText } from '../../log/cell-text.ts';
-import { opText, resultText } from '../clients/request-text.ts';
+import { opText, resultText } from '../../log/request-text.ts';
 import {
   answeredCalls,
   type Clauses,

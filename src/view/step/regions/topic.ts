@@ -1,7 +1,7 @@
 /** Multi-Raft: replicas that come and go, splits, and redirected clients. */
 
 import type { ClientCall, Refused } from '#sim';
-import { opText } from '../clients/request-text.ts';
+import { opText } from '../../log/request-text.ts';
 import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
 import { factSentences } from '../fact-sentences.ts';
 import type { Topic } from '../topic.ts';

@@ -2,7 +2,7 @@
 
 import { assertNever } from '#raft';
 import type { Command, Frame } from '#sim';
-import type { Catalogue, FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue, FirstPageCatalogue } from '../text/catalogue.ts';
 
 export type ClientOp = Extract<Command, { readonly type: 'request' }>['op'];
 
