@@ -146,7 +146,7 @@ test('the palette opens the substep of one of etcd’s names, and the Text view 
   await expect(narration(page).getByRole('status')).toContainText('Certain to survive a power failure');
   for (const [typed, expected] of [
     ['Scenario: Two regions', /Region 2.*node 3/],
-    ['mvcc', /price.*revision 6/],
+    ['mvcc', /Revision 6: put price = 5/],
     ['HardState', /HardState term 1, vote 1, commit 0 \(waits\)/],
   ] as const) {
     await page.keyboard.press('Control+k');

@@ -36,16 +36,31 @@ export function extendInsides(
     const frame = frameAt(number);
     const machine = machineOf(frame);
     const list = machines.get(machine) ?? [];
-    if (machine > 0) list.push({ frame: number, memory: readEvent(setup, last, frame, machine, list.at(-1)?.memory ?? FRESH).memory });
+    if (machine > 0 && !isLocalRead(setup, frame))
+      list.push({ frame: number, memory: readEvent(setup, last, frame, machine, list.at(-1)?.memory ?? FRESH).memory });
     machines.set(machine, list);
     last = frame;
   }
   return { setup, last, machines };
 }
 
+const LOCAL_READ = (['ask', 'read'] as const).map((kind): SmallStep => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
+
+/** A GET of raftexample reads the store without the core. */
+function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
+  return (
+    raftexample === true &&
+    event.type === 'command' &&
+    event.note === undefined &&
+    event.command.type === 'request' &&
+    event.command.op.type === 'get'
+  );
+}
+
 /** The small steps of a frame; none, if nothing happened inside a machine. */
 export function smallSteps(insides: Insides, previous: Frame, frame: Frame): readonly SmallStep[] {
   const machine = machineOf(frame);
+  if (isLocalRead(insides.setup, frame)) return LOCAL_READ;
   return machine === 0 ? [] : readEvent(insides.setup, previous, frame, machine, memoryOf(insides, machine, previous.number)).steps;
 }
 

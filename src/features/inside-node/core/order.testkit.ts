@@ -49,6 +49,8 @@ export function writtenDown(play: () => void, see: (told: Told) => void): void {
   const look = (run: LocalRun, before: Frame, frame: Frame) => {
     const insides = extendInsides(known.get(run), run.setup, (number) => (number === frame.number ? frame : before), frame.number);
     known.set(run, insides);
+    // raftexample has responded at once, so the simulation discards the node's later answer.
+    if (run.setup.raftexample) order = order.filter((each) => typeof each !== 'string' || !each.startsWith('answer '));
     see({ frame, steps: smallSteps(insides, before, frame), order: order.splice(0) });
   };
   LocalRun.prototype.step = function (this: LocalRun) {

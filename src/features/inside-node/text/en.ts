@@ -91,6 +91,11 @@ export const INSIDE_EN = {
     ask: (op: string) => [`A client sends ${op}.`, 'The request arrives at this node’s client API.'],
     proposeWrite: ['The request is proposed to the Raft core.', 'The client waits until its entry is applied.'],
     proposeRead: ['The read goes to the Raft core.', 'It needs no log entry, only a read index.'],
+    http: {
+      propose: ['The request is proposed to the Raft core.', 'raftexample does not wait for the commit.'],
+      read: ['The key-value store is read.', 'raftexample does not ask the core, so the value may be stale.'],
+      refuse: ['The proposal is dropped.', 'raftexample does not tell the client.'],
+    },
     refuse: ['The client receives an error.', 'This node cannot accept the request now.'],
     arrive: (from: NodeId) => `A message from node ${from} reaches the core.`,
     carries: {

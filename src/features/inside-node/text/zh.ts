@@ -86,6 +86,11 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
     ask: (op) => [`客户端发送 ${op}。`, '请求到达该节点的客户端 API。'],
     proposeWrite: ['请求作为提案交给 Raft 核心。', '客户端等待对应条目被应用。'],
     proposeRead: ['读请求交给 Raft 核心。', '读请求不需要日志条目，只需要读索引。'],
+    http: {
+      propose: ['请求作为提案交给 Raft 核心。', 'raftexample 不等待提交。'],
+      read: ['读取键值存储。', 'raftexample 不询问核心，因此可能读到旧值。'],
+      refuse: ['提案被丢弃。', 'raftexample 不会告知客户端。'],
+    },
     refuse: ['客户端收到错误。', '该节点目前无法接受请求。'],
     arrive: (from) => `节点 ${from} 的消息到达核心。`,
     carries: {

@@ -7,19 +7,9 @@ import type { ClusterSetup, Frame, FrameNumber } from '#sim';
 import { lookInside, useLed, walkWith } from '#ui/kit/ring.ts';
 import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { runState } from '#ui/state/run-state.ts';
 import { type SmallStep, type Stop, stepOf, typedAt, type WriteWay, wayOfWrite } from '../core/index.ts';
 import { type EventInside, eventInside, insidesOf } from './event-inside.ts';
-
-interface Place {
-  readonly frame: FrameNumber;
-  /** From 0; beyond the last: the last. */
-  readonly at: number;
-  /** On the way of a write the next step is the write's, also where it is in another node. */
-  readonly follows: boolean;
-}
-
-const store = runState<Place>({ frame: -1, at: 0, follows: true }, ({ follows }) => ({ follows }));
+import { goToStep, store } from './substep-state.ts';
 
 /** Renders again until the copy of the run has reached the frame. */
 export function useEventInside(frame: Frame, node: NodeId): EventInside {
@@ -67,10 +57,6 @@ export function useTypedAt(node: NodeId): string | undefined {
   const setup = useSetup();
   const line = typedAt(insidesOf(session, setup), node, useFrame().number).at(-1);
   return line?.replace(/^etcdctl /, '');
-}
-
-export function goToStep(session: Session, frame: FrameNumber, at: number): void {
-  store.set(session, { frame, at });
 }
 
 /** The write that the step shown belongs to, and which of its stops that is. */

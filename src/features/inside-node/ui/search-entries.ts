@@ -3,7 +3,7 @@ import type { SearchEntry } from '#ui/feature.ts';
 import { NAMES_EN } from '../text/names-en.ts';
 import { NAMES_ZH } from '../text/names-zh.ts';
 import { ETCD_NAMES, fragmentOf } from '../view/etcd-names.ts';
-import { goToStep } from './place.ts';
+import { goToStep } from './substep-state.ts';
 
 export const SEARCH_ENTRIES: readonly SearchEntry[] = Object.values(ETCD_NAMES)
   .flat()

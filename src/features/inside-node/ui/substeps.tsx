@@ -10,7 +10,8 @@ import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
-import { follow, goToStep, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
+import { follow, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
+import { goToStep } from './substep-state.ts';
 import styles from './substeps.module.css';
 
 interface SubstepsProps {

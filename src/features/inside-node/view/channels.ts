@@ -43,9 +43,9 @@ export function channelArrows({ isStacked, stations: { api, store, loop, core } 
     anchor: 'end',
   };
   return [
-    vertical('proposeC', store.x + (isStacked ? 6 : store.width * 0.25), bottomOf(store), loop.y),
+    vertical('proposeC', store.x + (isStacked ? 3 : store.width * 0.25), bottomOf(store), loop.y),
     isStacked ? vertical('confChangeC', api.x + 5, bottomOf(api), loop.y) : diagonal,
-    vertical('commitC', store.x + (isStacked ? 74 : store.width * 0.65), loop.y, bottomOf(store)),
+    vertical('commitC', store.x + (isStacked ? 72 : store.width * 0.65), loop.y, bottomOf(store)),
     ...ofCore,
   ];
 }

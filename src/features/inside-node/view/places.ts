@@ -72,7 +72,7 @@ export function placesIn({ width, height }: { readonly width: number; readonly h
   const top = grown(29, 0.03);
   const transportX = right - size.transport;
   const loopX = left + size.core + size.channels;
-  const api = { x: left, y: top, width: size.core || 100, height: grown(20, isStacked ? 0.2 : 0.15) };
+  const api = { x: left, y: top, width: size.core || (width < 385 ? 84 : 100), height: grown(20, isStacked ? 0.2 : 0.15) };
   const loop = {
     x: loopX,
     y: bottomOf(api) + grown(16, 0.07),
@@ -82,7 +82,7 @@ export function placesIn({ width, height }: { readonly width: number; readonly h
   const core = isStacked
     ? { x: left, y: bottomOf(loop) + 22, width: right - left, height: grown(72, 0.06) }
     : { ...loop, x: left, width: size.core };
-  const storeX = isStacked ? rightOf(api) + 14 : loopX;
+  const storeX = isStacked ? rightOf(api) + 11 : loopX;
   const transportY = roomy && peers <= 2 ? loop.y : top;
   const transport = { x: transportX, y: transportY, width: size.transport, height: bottomOf(loop) - transportY };
   const logs = bottomOf(core) + grown(19, 0.04);

@@ -45,7 +45,7 @@ function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: Ins
   const { says } = text.inside;
   const step = steps[at] as SmallStep;
   const { kind, from, to, facts, flights } = step;
-  const server = serverSentence(steps, at, frame, text);
+  const server = serverSentence(steps, at, frame, text) ?? httpSentence(step, frame, text);
   if (server !== undefined) return server;
   const leads = frame.event.type !== 'origin' && frame.nodes[frame.event.node - 1]?.state === 'StateLeader';
   const call = frame.calls.find((each) => each.call === step.call);
@@ -107,6 +107,14 @@ function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: Ins
     default:
       return says[kind];
   }
+}
+
+/** raftexample's requests wait for nothing. */
+function httpSentence({ kind }: SmallStep, { http, event }: Frame, text: InsideText): readonly string[] | undefined {
+  if (http === undefined || event.type !== 'command' || event.command.type !== 'request') return undefined;
+  const { says } = text.inside;
+  if (kind === 'ask') return says.ask(opText(text, event.command.op));
+  return kind === 'propose' || kind === 'read' || kind === 'refuse' ? says.http[kind] : undefined;
 }
 
 function applied({ from, to, facts }: SmallStep, text: InsideText): readonly string[] {
