@@ -45,7 +45,7 @@ export const INSIDE_EN = {
       synced: 'synced',
       needsNoSync: 'written',
       applied: 'applied',
-      passed: 'passed on',
+      passed: 'dispatched',
       called: 'called',
       notSynced: 'not synced',
       notDone: 'not done',

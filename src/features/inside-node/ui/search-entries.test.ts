@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { playedPreset } from '#testkit/scenario/played-preset';
 import { openDesk } from '#testkit/session/session';
 import { machineOf } from '../core/index.ts';
-import { NAMES_EN } from '../text/names-en.ts';
+import { NAMES_EN } from '../text/en/names.ts';
 import { ETCD_NAMES, fragmentOf } from '../view/etcd-names.ts';
 import { substepsOf } from './inside.testkit.ts';
 import { SEARCH_ENTRIES } from './search-entries.ts';

@@ -1,7 +1,7 @@
 /** etcd's names in the command palette. */
 import type { SearchEntry } from '#ui/feature.ts';
-import { NAMES_EN } from '../text/names-en.ts';
-import { NAMES_ZH } from '../text/names-zh.ts';
+import { NAMES_EN } from '../text/en/names.ts';
+import { NAMES_ZH } from '../text/zh/names.ts';
 import { ETCD_NAMES, fragmentOf } from '../view/etcd-names.ts';
 import { goToStep } from './substep-state.ts';
 

@@ -1,7 +1,7 @@
 /** The step that shows each of etcd's names. docs/etcd-source.md lists the same rows, under the same headings. */
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
-import type { NAMES_EN } from '../text/names-en.ts';
+import type { NAMES_EN } from '../text/en/names.ts';
 
 export interface EtcdName {
   readonly name: keyof typeof NAMES_EN;

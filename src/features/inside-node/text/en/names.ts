@@ -41,7 +41,7 @@ export const NAMES_EN = {
   heartbeatElapsed: 'Counts a leader’s ticks since its last heartbeat.',
   MsgBeat: 'The local message that makes a leader send heartbeats.',
   MsgHeartbeat: 'A heartbeat. It also carries a commit index.',
-  MsgPreVote: 'With PreVote, asks for votes without starting a new term.',
+  MsgPreVote: 'With PreVote, requests votes without starting a new term.',
   MsgCheckQuorum: 'With CheckQuorum, makes a leader check that a majority is active.',
   MsgTransferLeader: 'Asks the leader to transfer leadership.',
   MsgTimeoutNow: 'Tells the target of a transfer to start an election at once.',

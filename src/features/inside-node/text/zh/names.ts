@@ -1,5 +1,5 @@
 /** Chinese: what etcd's names mean. */
-import type { NAMES_EN } from './names-en.ts';
+import type { NAMES_EN } from '../en/names.ts';
 
 export const NAMES_ZH: typeof NAMES_EN = {
   raftexample: 'Raft 库的示例应用：带 HTTP API 的键值存储。',
