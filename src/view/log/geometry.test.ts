@@ -101,3 +101,9 @@ test.each([
     expect(columnOffset(geometry, column + 1) - left).toBeLessThanOrEqual(width - geometry.names - geometry.stats);
   }
 });
+
+test('the last entry stays in sight where it is wider than the free room', () => {
+  const content = { columns: 9, rows: 3, tags: { values: 90 }, highestTerm: 2, lastIndex: 9, commandLetters: 11 };
+  const geometry = logGeometry('side', { width: 170, height: 160 }, content);
+  expect(geometry.width - 170).toBe(8 * geometry.foldedColumn);
+});

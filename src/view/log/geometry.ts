@@ -150,8 +150,8 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
     stats: fixed.stats + borrowed.length * NUMBER_COLUMN,
     emptySlots,
     nextColumn: emptySlots > 0 ? column : END_GAP,
-    // The names cut no column when the grid is scrolled to its end.
-    width: box.width + (spare < 0 ? columnOffset(columns, columnFrom(columns, -spare)) : 0),
+    // The names cut no column when the grid is scrolled to its end, and never hide the last one.
+    width: box.width + (spare < 0 ? columnOffset(columns, Math.min(Math.max(0, content.columns - 1), columnFrom(columns, -spare))) : 0),
     showsCommands: column >= COMMAND_COLUMN + inlineTerm,
     letters: Math.max(6, Math.floor((12 * textWidth) / (LETTER * fontSize))),
     fontSize,
