@@ -134,8 +134,11 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   assignment: {
     address: '#teach',
     prepare: async (page) => {
-      await page.getByRole('button', { name: 'Edit a copy' }).nth(2).click();
-      await page.getByText('Lesson · 3 points').waitFor();
+      await page.getByRole('button', { name: 'Edit a copy' }).nth(3).click();
+      await page
+        .getByText(/^Lesson · \d/)
+        .first()
+        .waitFor();
     },
   },
   answering: { address: '#assignment', prepare: answerQuestion },
