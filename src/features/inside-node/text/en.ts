@@ -140,7 +140,7 @@ export const INSIDE_EN = {
       `${Entries(from, to)} ${is(from, to)} committed.`,
       'The leader’s message carries the new commit index.',
     ],
-    ready: 'The node loop receives a Ready: a batch of pending work.',
+    ready: 'The node loop receives a Ready.',
     todo: {
       save: (from: Index, to: Index) => `persist ${entries(from, to)}`,
       saveState: 'save the HardState',

@@ -10,6 +10,8 @@ const ROWS = ['unstable', 'memory', 'disk'] as const;
 
 /** Pixels that the label of the hatched area needs. It stands across the two rows that are in memory. */
 const LOST_WIDTH = 98;
+/** Pixels for the synced term and vote, beside the arrow of an fsync. */
+const HARD_STATE_WIDTH = 170;
 
 export function Logs({ scene }: { readonly scene: InsideScene }) {
   const { inside: words } = useWords(INSIDE_WORDS);
@@ -20,6 +22,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
   const bottom = disk.y + disk.height;
   const unsynced = cells.filter(({ row, onDisk }) => row === 'disk' && !onDisk);
   const free = top.x + top.width - Math.max(lostFrom, filledTo);
+  const hasHardState = indexes.length === 0 || (scene.flipped === undefined && free > HARD_STATE_WIDTH);
   const hasSecondName = columns.x - top.x >= 190;
   return (
     <g className={styles.logs} data-up={isUp}>
@@ -44,7 +47,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
           </g>
         );
       })}
-      {indexes.length === 0 && (
+      {hasHardState && (
         <text className={styles.lostText} textAnchor="end" x={disk.x + disk.width - 6} y={disk.y + disk.height / 2} dy="0.35em">
           {words.vote(scene.synced.term, scene.synced.vote)}
         </text>

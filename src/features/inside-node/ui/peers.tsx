@@ -68,8 +68,9 @@ interface MessageProps {
 }
 
 function Message({ travelling: { flight, at }, room, height }: MessageProps) {
-  const { type } = flight.message;
-  const said = [type, type.replace('Msg', '')].find((label) => labelWidth(label) + 22 <= room) ?? '';
+  const { type, reject } = flight.message;
+  const cross = reject ? ' ✗' : '';
+  const said = [type + cross, type.replace('Msg', '') + cross].find((label) => labelWidth(label) + 22 <= room) ?? cross;
   const width = labelWidth(said) + 14;
   return (
     <g

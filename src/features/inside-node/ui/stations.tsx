@@ -1,6 +1,7 @@
 /** The parts of a node, with their names in raftexample. Those that the substep uses have the accent colour. */
 import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
+import { useSetup } from '#ui/session-context.tsx';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type Contents, clipped, type InsideScene, labelWidth, PART_NAMES, pairsLabel } from '../view/index.ts';
 import { CoreBox } from './core-box.tsx';
@@ -56,7 +57,7 @@ interface PartProps {
 /** The least height of a box whose content has a line of its own. */
 const TWO_LINES = 36;
 
-function Part({ scene: { places, lit, inner }, station, title, content }: PartProps): ReactNode {
+function Part({ scene: { places, lit }, station, title, content }: PartProps): ReactNode {
   const { x, y, width, height } = places.stations[station];
   const { fontSize, roomy } = places;
   const margin = roomy ? 12 : 4;
@@ -64,7 +65,7 @@ function Part({ scene: { places, lit, inner }, station, title, content }: PartPr
   const beside = width - 2 * margin - labelWidth(title, fontSize) - 8;
   const room = isOneLine ? beside : width - 2 * margin;
   const held = clipped(content?.(room) ?? '', room, fontSize);
-  const name = PART_NAMES[station][inner.server === undefined ? 'raftexample' : 'etcd'];
+  const name = PART_NAMES[station][useSetup().etcd ? 'etcd' : 'raftexample'];
   const top = y + (isOneLine ? height : places.heading) / 2;
   return (
     <g className={styles.station} data-lit={lit.includes(station)} fontSize={fontSize}>

@@ -1,4 +1,4 @@
-/** What the parts of a node hold at one substep, whatever the size of the picture. */
+/** The contents of a node's parts at one substep, whatever the size of the picture. */
 import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, NodeView } from '#sim';
 import { opText } from '#view/step';
@@ -52,9 +52,11 @@ export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideTe
     trace !== undefined && at === 0 && (step?.kind === 'tick' || steps.length > 1) && step?.kind !== 'start'
       ? previous.nodes[node - 1]
       : undefined;
+  const http = frame.http?.frame === frame.number && frame.http.node === node ? frame.http : undefined;
+  const exchange = http === undefined ? '' : `${http.method} /${http.path}`;
   const words = text.inside;
   return {
-    request: call === undefined ? '' : opText(text, call.op),
+    request: call === undefined ? exchange : opText(text, call.op),
     loopTitle: loop?.current === undefined ? words.stations.loop : isPast ? words.ready.last : words.ready.current,
     rows: loop === undefined ? [] : readyRows(loop, isAsync, isUp, text),
     isPast,

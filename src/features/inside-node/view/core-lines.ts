@@ -1,4 +1,4 @@
-/** What the core's box shows: its input, the path of that input through `Step`, and its two counters. */
+/** The lines of the core's box: its input, the path of that input through `Step`, and its two counters. */
 
 import type { RaftState } from '#raft';
 import { type ClusterSetup, type NodeView, tickOf, type VirtualTime } from '#sim';

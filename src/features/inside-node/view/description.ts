@@ -48,13 +48,8 @@ export function describeInside(
       scene.travelling.map(({ flight: { message }, connection }) => `${message.type} ${message.from} → ${message.to} (${connection})`),
     ),
     ...log('unstable', inner.stable + 1, inner.last),
-    ...log('memory', inner.compacted + 1, inner.written),
-    ...log(
-      'disk',
-      inner.compacted + 1,
-      inner.durable,
-      inner.written > inner.durable ? [holds.notOnDisk(inner.durable + 1, inner.written)] : [],
-    ),
+    ...log('memory', inner.held + 1, inner.written),
+    ...log('disk', inner.held + 1, inner.durable, inner.written > inner.durable ? [holds.notOnDisk(inner.durable + 1, inner.written)] : []),
   ];
   return { lines, brief: contents.isPast ? '' : ready.join('') };
 }

@@ -115,9 +115,12 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
 
 function started(now: NodeView, steps: readonly SmallStep[]): Inner {
   const { durable, applied, pairs, log } = now;
-  // The entries with which StartNode founds a cluster are written in a later step.
+  // The entries with which StartNode founds a cluster are committed at once, and written in a later step.
   const unwritten = steps.find(({ kind, to }) => kind === 'write' && to > 0)?.from;
-  const first = { ...innerOf(now, unwritten === undefined ? lastIndexOf(log) : unwritten - 1), commit: durable.commit };
+  const first = {
+    ...innerOf(now, unwritten === undefined ? lastIndexOf(log) : unwritten - 1),
+    commit: unwritten === undefined ? durable.commit : now.commit,
+  };
   // A region that was split off begins with what the old one held.
   const isSplitOff = durable.snapshot.index === 0 && applied > 0 && !steps.some(({ kind }) => kind === 'apply');
   return { ...first, applied: isSplitOff ? applied : durable.snapshot.index, pairs: isSplitOff ? pairs : pairsOfSnapshot(now, steps) };

@@ -146,13 +146,8 @@ function cellsOf(moment: Moment, inner: Inner, before: Inner, first: Index, xOf:
   };
   return [
     ...row('unstable', inner.stable + 1, inner.last, before.last),
-    ...row('memory', inner.compacted + 1, Math.min(inner.written, inner.last), before.written),
-    ...row(
-      'disk',
-      inner.compacted + 1,
-      Math.max(inner.durable, Math.min(inner.written, inner.last)),
-      Math.max(before.durable, before.written),
-    ),
+    ...row('memory', inner.held + 1, Math.min(inner.written, inner.last), before.written),
+    ...row('disk', inner.held + 1, Math.max(inner.durable, Math.min(inner.written, inner.last)), Math.max(before.durable, before.written)),
   ];
 }
 
@@ -176,7 +171,10 @@ function connectionOf({ type }: Message, { oneConnection }: Looked): Connection 
 function travellingOf(looked: Looked, lineOf: (message: Message) => readonly [Point, Point] | undefined): readonly Travelling[] {
   const { frame, node, steps, at } = looked;
   const unsent = new Set(steps.slice(at + 1).flatMap(({ flights }) => flights.map(({ id }) => id)));
-  const flying = frame.flights.filter(({ id, status }) => status !== 'lost' && !unsent.has(id));
+  // An earlier heartbeat or its reply would be mistaken for a message that this Ready still holds back.
+  const isUnrelated = ({ message, sentIn }: Flight): boolean =>
+    steps.length > 0 && sentIn < frame.number && message.type.startsWith('MsgHeartbeat') && message.context === undefined;
+  const flying = frame.flights.filter((flight) => flight.status !== 'lost' && !unsent.has(flight.id) && !isUnrelated(flight));
   const found = new Map<string, Travelling>();
   for (const flight of [...flying, ...flying.filter(({ message }) => message.type === 'MsgSnap'), ...(steps[at]?.flights ?? [])]) {
     const { from, to } = flight.message;

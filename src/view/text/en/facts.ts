@@ -68,7 +68,7 @@ const ELECTIONS: Pick<
   CampaignBlocked: () => 'It cannot start an election: a membership change in its log is not applied yet.',
   ElectionStarted: ({ term }) => `It starts a new election from term ${term}.`,
   VoteRequested: ({ voteType, to, term, last }) =>
-    `It requests a ${pre(voteType)} for term ${term} from node ${to}; its log ends at ${place(last)}.`,
+    `It requests a ${pre(voteType)} for term ${term} from node ${to}; its log ${last.index === 0 ? 'is empty' : `ends at ${place(last)}`}.`,
   VoteReceived: ({ voteType, from, term }) => `It received a ${pre(voteType)} from node ${from} for term ${term}.`,
   VoteRejectionReceived: ({ voteType, from }) => `It received a ${pre(voteType)} rejection from node ${from}.`,
   VotesCounted: ({ voteType, granted, rejected }) =>
@@ -160,7 +160,7 @@ const REPLICATION: Pick<
   SnapshotNotSentInactive: ({ to }) => `It did not send a snapshot to node ${to}, which is not recently active.`,
   SnapshotUnavailable: ({ to }) => `The snapshot for node ${to} is temporarily unavailable.`,
   SnapshotSent: ({ firstIndex, progress }) => `Node ${progress.id} needs a snapshot, because the log starts at entry ${firstIndex}.`,
-  ReplicationPaused: (fact) => `It paused sending entries to ${peer(fact)} until the snapshot arrives.`,
+  ReplicationPaused: (fact) => `The leader paused sending entries to ${peer(fact)} until the snapshot arrives.`,
   SnapshotNoLongerNeeded: ({ progress }) => `Node ${progress.id} has caught up without the snapshot, so replication resumes.`,
   SnapshotSucceeded: (fact) => `The snapshot for ${peer(fact)} arrived.`,
   SnapshotFailed: (fact) => `The snapshot for ${peer(fact)} failed; it will be sent again.`,
