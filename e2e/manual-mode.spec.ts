@@ -183,6 +183,13 @@ test.describe('a changed slide', () => {
     });
   }
 
+  test('skips to its outcome', async ({ page }) => {
+    const { cluster } = await change(page, LECTURE);
+    await cluster.button('Skip to the outcome').click();
+    await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('The leader reaches 4 of 5 voters');
+    await expect(crashed(page)).toBeVisible();
+  });
+
   test('survives leaving Present and a reload', async ({ page }) => {
     const { cluster, slide } = await change(page, LECTURE);
     await page.keyboard.press('Escape');

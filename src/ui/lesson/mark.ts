@@ -63,8 +63,8 @@ export function useHidden(hidden: readonly string[]): void {
   const names = hidden.join(' ');
   useOnPage('hide', names);
   useEffect(() => {
-    setHidden(names.split(' '));
-    return () => setHidden([]);
+    setHidden(names === '' ? [] : names.split(' '));
+    return () => setHidden(null);
   }, [names]);
 }
 

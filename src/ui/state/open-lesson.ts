@@ -34,6 +34,8 @@ interface State {
   readonly isDeciding: boolean;
   /** The concepts that the lesson has not introduced yet. */
   readonly hidden: readonly string[];
+  /** A lesson's scenes lead through the run. */
+  readonly isGuided: boolean;
   readonly challengeRule: ChallengeRule | null;
 }
 
@@ -41,7 +43,15 @@ const SCREEN = 'lesson';
 /** The data of a route that asks a host to open its lesson again, in Present. */
 const RESUME_PRESENTATION = Symbol('resume presentation');
 
-const store = create<State>(() => ({ open: null, left: null, isAsking: false, isDeciding: false, hidden: [], challengeRule: null }));
+const store = create<State>(() => ({
+  open: null,
+  left: null,
+  isAsking: false,
+  isDeciding: false,
+  hidden: [],
+  isGuided: false,
+  challengeRule: null,
+}));
 
 export function useLesson(): State {
   return store();
@@ -55,10 +65,10 @@ export function isLessonOpen(): boolean {
   return store.getState().open !== null;
 }
 
-/** An outcome could answer an open question, or use a concept that the lesson still hides. */
-export function lessonHidesOutcomes(): boolean {
-  const { isAsking, hidden } = store.getState();
-  return isAsking || hidden.length > 0;
+/** An outcome could answer a lesson's questions or use a concept that it still hides, so only its free play has outcomes. */
+export function lessonHidesOutcomes(isFreePlay: boolean): boolean {
+  const { isAsking, isGuided } = store.getState();
+  return isAsking || (isGuided && !isFreePlay);
 }
 
 export function useIsAsking(): boolean {
@@ -77,8 +87,9 @@ export function useHidesLogs(): boolean {
   return store((state) => state.hidden.includes('logs'));
 }
 
-export function setHidden(hidden: readonly string[]): void {
-  store.setState({ hidden });
+/** Pass null when the lesson closes. */
+export function setHidden(hidden: readonly string[] | null): void {
+  store.setState({ hidden: hidden ?? [], isGuided: hidden !== null });
 }
 
 /** Null unless a challenge is open. Controls use it to disable the commands that the challenge forbids. */

@@ -8,6 +8,7 @@ import type { Catalogue } from '#view/text';
 import { useSession } from '../context/use-session.ts';
 import { features } from '../installed-features.ts';
 import { useSessionState } from '../session-context.tsx';
+import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
 import { lessonHidesOutcomes, useLesson } from './open-lesson.ts';
 import { scenesOf, useScenes } from './scene.ts';
@@ -25,7 +26,7 @@ const caches = new WeakMap<Session, StepCache>();
 
 function cacheOf(session: Session): StepCache {
   const [scenes, cached] = [scenesOf(session), caches.get(session)];
-  const hidesOutcomes = lessonHidesOutcomes();
+  const hidesOutcomes = lessonHidesOutcomes(freePlayStart(session) !== undefined);
   if (cached?.scenes === scenes && cached.run.hidesOutcomes === hidesOutcomes) return cached;
   const run: NarratedRun = {
     frame: (number) => session.frame(number),

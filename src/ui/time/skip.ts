@@ -4,12 +4,11 @@ import type { Session } from '#session';
 import { deliverableFlights, type Frame } from '#sim';
 import { hasOutcomes, outcomeSearch } from '#view/step';
 import { giveCommand } from '../state/allowed-commands.ts';
-import { lessonHidesOutcomes } from '../state/open-lesson.ts';
 import { sceneLoading } from '../state/scene.ts';
 import { narratedRun } from '../state/step.ts';
 
 export function canSkipToOutcome(session: Session): boolean {
-  return hasOutcomes(session.setup()) && !lessonHidesOutcomes();
+  return hasOutcomes(session.setup()) && !narratedRun(session).hidesOutcomes;
 }
 
 /** In manual mode, the waiting messages are delivered. */
