@@ -11,7 +11,7 @@ test('curl lines reach the simulated nodes, and a link keeps the response', asyn
     await line.press('Enter');
   };
   await curl('12380/city -d Oslo');
-  await expect(response).toHaveText('400 Bad Request: Failed on POST');
+  await expect(response).toHaveText(/^400 Bad Request: Failed on POST.*use -XPUT/);
   await curl('12380/city -XPUT -d Oslo');
   await expect(response).toHaveText('204 No Content');
   await line.blur();

@@ -255,7 +255,7 @@ function isWithin(path: string, input: string): boolean {
 function writeCsv(path: string, { book, returned }: Grading, base: string): void {
   if (book.results.length === 0) throw new CommandError(`${path} is not written, because no result was graded.`);
   if (returned !== undefined && book.listed.size === 0)
-    throw new CommandError(`${path} is not written, because no result belongs to a student of the class list.`);
+    throw new CommandError(`${path} is not written, because no result belongs to a student of the class list. See “To check”.`);
   try {
     writeFileSync(path, returned?.bytes ?? gradesCsv(book, base, WORDS));
   } catch (error) {

@@ -315,7 +315,7 @@ function parseCluster(options: object): v.SafeParseResult<v.GenericSchema<unknow
   return v.safeParse<v.GenericSchema<unknown, ClusterSetup>>(cluster, { ...DEFAULT_SETUP, ...options });
 }
 
-/** What the schema found. This type is published, so it must not name the schema library. */
+/** An option's violation of the schema. This type is published, so it must not name the schema library. */
 interface OptionIssue {
   readonly type: string;
   readonly path?: readonly { readonly key: unknown }[] | undefined;

@@ -6,6 +6,7 @@ import { actText, suggestion } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText, useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { randomFaults } from '../state/random-faults.ts';
 import { useScene } from '../state/scene.ts';
 import { askDifference, askWhy } from '../why/asking.ts';
 import { useDifference } from '../why/use-difference.ts';
@@ -34,7 +35,8 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const { scene, place, of, next } = useScene(frame.number);
   const isAtScene = !playing && scene?.frame === frame.number;
 
-  const idea = isCalm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
+  const hasRandomFaults = randomFaults.useValue().isOn;
+  const idea = isCalm && !hasRandomFaults ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
   const position = [
     ...(scene === undefined ? [] : [story.scene(place, of)]),
     playing ? undefined : skipped,

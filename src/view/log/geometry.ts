@@ -155,7 +155,7 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
     showsCommands: column >= COMMAND_COLUMN + inlineTerm,
     letters: Math.max(6, Math.floor((12 * textWidth) / (LETTER * fontSize))),
     fontSize,
-    labelEvery: [1, 2, 5, 10].find((every) => every * narrowest >= digitsOf(content.lastIndex) * DIGIT + 2) ?? 10,
+    labelEvery: [1, 2, 5, 10].find((every) => every * narrowest >= digitsOf(content.lastIndex) * DIGIT + 3) ?? 10,
   };
 }
 

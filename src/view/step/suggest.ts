@@ -26,13 +26,13 @@ export function suggestion(
   const has = (...types: readonly Command['type'][]) => done.some(({ type }) => types.includes(type));
   const down = frame.nodes.find(isDown);
   const leader = leaderOf(frame);
-  if (frame.links.some(({ cut }) => cut)) return duringPartition(text, frame, setup, has('request'));
+  if (frame.links.some(({ cut }) => cut)) return duringPartition(text, frame, setup, has('request', 'write-every'));
   if (down !== undefined) return { act: 'restart', text: words.restart(down.id) };
   if (leader === undefined) return { act: undefined, text: words.more };
   if (!has('crash')) return { act: 'crash', text: words.crash(leader.conf.voters.length) };
   if (partitionGroups(frame, setup)[0]?.canCommit !== true) return { act: undefined, text: words.more };
   if (!has('partition', 'topology', 'cut')) return { act: 'partition', text: words.partition };
-  return has('request') ? { act: undefined, text: words.more } : { act: 'write', text: words.write };
+  return has('request', 'write-every') ? { act: undefined, text: words.more } : { act: 'write', text: words.write };
 }
 
 function duringPartition({ story }: FirstPageCatalogue, frame: Frame, setup: ClusterSetup, hasWritten: boolean): Suggestion {

@@ -3,7 +3,10 @@ import { type Command, type Frame, type HttpExchange, LIMITS, nodeOf } from '#si
 import { type CurlProblem, type HttpRequest, parseCurl } from './curl.ts';
 
 /** Commands, whose frame then holds the response; or the response to a request that changes nothing. */
-export type Handling = { readonly commands: readonly [Command, ...Command[]] } | { readonly response: string } | CurlProblem;
+export type Handling =
+  | { readonly commands: readonly [Command, ...Command[]] }
+  | { readonly response: string; readonly needsId?: true }
+  | CurlProblem;
 
 export function handleLine(line: string, { nodes }: Pick<Frame, 'nodes'>): Handling {
   const request = parseCurl(line);
@@ -20,7 +23,7 @@ export function handleLine(line: string, { nodes }: Pick<Frame, 'nodes'>): Handl
 
 function changeMembers({ node, method, path }: HttpRequest, machines: number): Handling {
   const nodeId = parseId(path);
-  if (nodeId === undefined) return { response: `400 Bad Request: Failed on ${method}` };
+  if (nodeId === undefined) return { response: `400 Bad Request: Failed on ${method}`, needsId: true };
   if (nodeId < 1 || nodeId > LIMITS.machines) return { problem: 'id', detail: `${LIMITS.machines}` };
   const type = method === 'POST' ? 'ConfChangeAddNode' : 'ConfChangeRemoveNode';
   const change: Command = { type: 'conf-change', node, changes: [{ type, nodeId }], transition: 'ConfChangeTransitionAuto', v1: true };

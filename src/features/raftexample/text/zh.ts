@@ -5,6 +5,7 @@ export const CURL_ZH: typeof CURL_EN = {
   label: 'curl 命令',
   send: '发送',
   hint: '节点 N 的端口是 N2380。请求不会离开本页面。',
+  needsId: (response) => `${response}。路径必须是成员 ID；写入键请用 -XPUT。`,
   problems: {
     program: () => '请以 curl 开头。',
     quote: (quote) => `引号 ${quote} 没有闭合。`,

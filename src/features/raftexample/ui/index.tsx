@@ -17,6 +17,7 @@ interface Draft {
   readonly error?: string;
 }
 
+/** A refused line is replaced by the request of another step or run. */
 export function Bar(): ReactNode {
   const session = useSession();
   const frame = useFrame();
@@ -24,6 +25,11 @@ export function Bar(): ReactNode {
   const isWritable = useSessionState(({ access }) => access === 'write');
   const [draft, setDraft] = useState<Draft>();
   const { http } = frame;
+  const [shown, setShown] = useState(http);
+  if (shown !== http) {
+    setShown(http);
+    if (draft?.error !== undefined) setDraft(undefined);
+  }
   const line = draft?.line ?? curlLine(http ?? EXAMPLE);
   const response = draft === undefined ? http && responseLine(http) : draft.error;
 
@@ -31,7 +37,7 @@ export function Bar(): ReactNode {
     event.preventDefault();
     const handling = handleLine(line, frame);
     if ('problem' in handling) return setDraft({ line, error: words.problems[handling.problem](handling.detail) });
-    if ('response' in handling) return setDraft({ line, error: handling.response });
+    if ('response' in handling) return setDraft({ line, error: handling.needsId ? words.needsId(handling.response) : handling.response });
     if (!(await giveCommand(session, ...handling.commands))) return;
     setDraft((current) => (current?.line === line ? undefined : current));
     const isRead = handling.commands.some((command) => command.type === 'request' && command.op.type === 'get');

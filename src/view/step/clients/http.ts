@@ -44,7 +44,7 @@ export function httpMark(http: HttpExchange, { frame, event, scene }: MarkContex
   return {
     shape: 'request',
     node: http.node,
-    state: isStale ? 'stale' : 'done',
+    state: isStale ? 'stale' : http.status === 404 ? 'failed' : 'done',
     arrow: http.frame === (event?.frame ?? frame).number || pointsAt(scene, 'client') ? 'response' : undefined,
     wordings: (text) => [lines(text)],
     describe: (text) => text.marks.request.at(http.node, lines(text).join(' ')),

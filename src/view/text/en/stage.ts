@@ -109,7 +109,7 @@ export const STAGE_EN = {
       `matchIndex values on node ${leader}: commit index ${commit}, ${behind === 0 ? 'no follower' : `${behind} ${behind === 1 ? 'follower' : 'followers'}`} behind it`,
     bar: (count: number, from: Index, to: Index) =>
       `${count} ${count === 1 ? 'follower matches' : 'followers match'} up to ${from === to ? from : `${from}–${to}`}`,
-    laggards: 'Behind:',
+    laggards: 'Lowest:',
     laggard: (id: NodeId, match: Index) => `${id} at ${match}`,
     more: (count: number) => `and ${count} more`,
   },

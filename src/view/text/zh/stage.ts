@@ -93,7 +93,7 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     name: (leader, commit, behind) =>
       `节点 ${leader} 上的 matchIndex：提交索引为 ${commit}，${behind === 0 ? '没有' : `${behind} 个`}跟随者落后`,
     bar: (count, from, to) => `${count} 个跟随者匹配到 ${from === to ? from : `${from}–${to}`}`,
-    laggards: '落后：',
+    laggards: '最低：',
     laggard: (id, match) => `${id} 匹配到 ${match}`,
     more: (count) => `还有 ${count} 个`,
   },
