@@ -99,7 +99,7 @@ const MARK_PICTURES = Object.entries(MARKS).flatMap(([name, [link, part]]): [str
 export const PICTURES: Readonly<Record<string, Picture>> = {
   ...Object.fromEntries(MARK_PICTURES),
   course: { address: '#learn' },
-  inside: { address: '#inside-write?step=29&view=inside:3' },
+  inside: { address: '#inside-write?step=30' },
   'be-the-node': { address: '#?lesson=decide/2', prepare: (page) => click(page, 'Step 9 of 10') },
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },

@@ -69,7 +69,7 @@ export const INSIDE_EN = {
     disk: 'On disk',
   } satisfies Record<Station, string>,
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL' },
-  vote: (term: Term, vote: NodeId) => (vote === 0 ? `term ${term}` : `term ${term}, vote ${vote}`),
+  vote: (term: Term, vote: NodeId) => (vote === 0 ? `saved: term ${term}` : `saved: term ${term}, vote ${vote}`),
   flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
   compacted: (to: Index) => `snapshot up to ${to}`,
   /** Two lines. */

@@ -66,7 +66,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
     disk: '磁盘上',
   },
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL' },
-  vote: (term, vote) => (vote === 0 ? `任期 ${term}` : `任期 ${term}，投给 ${vote}`),
+  vote: (term, vote) => (vote === 0 ? `已保存：任期 ${term}` : `已保存：任期 ${term}，投给 ${vote}`),
   flipped: (bit, offset) => `第 ${offset} 字节的比特 ${bit} 翻转`,
   compacted: (to) => `快照截至 ${to}`,
   lost: ['断电后', '会丢失'],
