@@ -68,7 +68,7 @@ export const INSIDE_EN = {
     memory: 'In memory',
     disk: 'On disk',
   } satisfies Record<Station, string>,
-  second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL' },
+  second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL', sync: 'fsync' },
   vote: (term: Term, vote: NodeId) => (vote === 0 ? `saved: term ${term}` : `saved: term ${term}, vote ${vote}`),
   flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
   compacted: (to: Index) => `snapshot up to ${to}`,

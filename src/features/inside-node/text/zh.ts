@@ -65,7 +65,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
     memory: '内存中',
     disk: '磁盘上',
   },
-  second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL' },
+  second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL', sync: 'fsync' },
   vote: (term, vote) => (vote === 0 ? `已保存：任期 ${term}` : `已保存：任期 ${term}，投给 ${vote}`),
   flipped: (bit, offset) => `第 ${offset} 字节的比特 ${bit} 翻转`,
   compacted: (to) => `快照截至 ${to}`,

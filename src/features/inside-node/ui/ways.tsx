@@ -14,7 +14,7 @@ interface WaysProps {
 }
 
 export function Ways({ scene, contents }: WaysProps) {
-  const { channels: meanings } = useWords(INSIDE_WORDS).inside.source;
+  const { source, second } = useWords(INSIDE_WORDS).inside;
   const { places, ways } = scene;
   const toDisk = rowWay(places, 'disk', scene.filledTo);
   const { disk } = places.stations;
@@ -32,7 +32,7 @@ export function Ways({ scene, contents }: WaysProps) {
       </g>
       {channelArrows(places).map(({ name, from, to, label, anchor }) => (
         <g key={name} className={parts.channel} data-channel={name} data-lit={contents.channels.includes(name)}>
-          <title>{meanings[name]}</title>
+          <title>{source.channels[name]}</title>
           <path d={rounded([from, to])} markerEnd={contents.channels.includes(name) ? 'url(#inside-lit)' : 'url(#inside-quiet)'} />
           <text x={label.x} y={label.y} dy="0.32em" textAnchor={anchor}>
             {name}
@@ -44,7 +44,7 @@ export function Ways({ scene, contents }: WaysProps) {
         <g className={parts.fsync}>
           <path d={rounded(toDisk)} markerEnd="url(#inside-fsync)" />
           <text className={styles.second} x={Math.min(labelX, disk.x + disk.width - 38)} y={disk.y + disk.height / 2} dy="0.32em">
-            fsync
+            {second.sync}
           </text>
         </g>
       )}
@@ -59,7 +59,7 @@ export function Ways({ scene, contents }: WaysProps) {
 const NAMED_GAP = 14;
 
 function Connections({ scene: { places, peers, connections, travelling } }: { readonly scene: InsideScene }) {
-  const { channels: meanings } = useWords(INSIDE_WORDS).inside.source;
+  const { source, second } = useWords(INSIDE_WORDS).inside;
   return peers.flatMap(({ node, at }, i) =>
     connections.map((name) => {
       const line = connectionLine(places, at, name);
@@ -67,7 +67,7 @@ function Connections({ scene: { places, peers, connections, travelling } }: { re
       const isNamed = places.connectionGap >= NAMED_GAP || i === (name === 'stream' ? 0 : peers.length - 1);
       return (
         <g key={`${node.id} ${name}`} className={parts.channel} data-channel={name} data-lit={message !== undefined}>
-          <title>{meanings[name]}</title>
+          <title>{source.channels[name]}</title>
           <path d={rounded(message?.from === node.id ? line.toReversed() : line)} markerEnd={message && 'url(#inside-lit)'} />
           {isNamed && (
             <text x={line[0].x - 5} y={line[0].y} dy="0.32em" textAnchor="end">
