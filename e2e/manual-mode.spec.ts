@@ -117,8 +117,11 @@ test('by keyboard, the arrow delivers the oldest message', async ({ page }) => {
   await cluster.open('#calm-election?step=60', 'learn');
   const leader = await cluster.leaderId();
   const [a, , , d] = [1, 2, 3, 4, 5].filter((id) => id !== leader);
-  for (const key of `Shift+M Shift+L ${leader} k ${a} t ${d} t ArrowRight Shift+J e Shift+E`.split(' ')) {
-    await page.keyboard.press(key);
+  // Each group of keys gives one command. Shift+J selects the newest message, which is the second candidate's last request.
+  for (const keys of ['Shift+M', 'Shift+L', `${leader} k`, `${a} t`, `${d} t`, 'Shift+J e', 'ArrowRight', 'Shift+E']) {
+    const before = await cluster.hash();
+    for (const key of keys.split(' ')) await page.keyboard.press(key);
+    await expect(cluster.root).not.toHaveAttribute('data-hash', before);
     await cluster.settled();
   }
   await expect(cluster.button(/^Node \d, candidate, term 2/)).toHaveCount(2);
