@@ -81,7 +81,7 @@ test('without bookmarks and lesson the slides are the key events', async ({ page
   await expect(cluster.leader()).toBeVisible();
 });
 
-test('a preset opened by its name is told by the beats of its own file, up to where it was changed', async ({ page }) => {
+test('a preset opened by its name is told by the beats of its own file, which return after free play', async ({ page }) => {
   const cluster = await presenting(page, '#figure-8');
   await scene(page, 'Scene 1/6', '\\(a\\) An entry on two of five');
   await cluster.settled();
@@ -93,12 +93,11 @@ test('a preset opened by its name is told by the beats of its own file, up to wh
   await page.keyboard.press('2');
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^Node 2, crashed/ })).toBeVisible();
-  await expect(page.getByText(/ of 6$/)).toHaveCount(0);
+  await expect(cluster.button('Back to the slide')).toBeVisible();
   await cluster.settled();
-  // The way on is a natural beat, the way back the lesson that is left.
   await page.keyboard.press('PageUp');
   await shows(page, first);
-  await scene(page, 'Scene 1/1', '\\(a\\) An entry on two of five');
+  await scene(page, 'Scene 1/6', '\\(a\\) An entry on two of five');
   await page.keyboard.press('Escape');
   expect(await cluster.share()).not.toMatch(/mark=|beats=/);
 });
@@ -120,7 +119,7 @@ test('reset brings the beat back as it was, whatever has been done to the cluste
   await expect(page.getByRole('button', { name: /^Node 1, crashed/ })).toHaveCount(0);
 });
 
-test('words are large, the logs are there, controls go when nobody moves, and come back', { tag: '@windows' }, async ({ page }) => {
+test('words are large, the logs are there, and the controls cover nothing', { tag: '@windows' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await presenting(page);
   await page.keyboard.press('PageDown');
