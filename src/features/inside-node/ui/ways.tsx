@@ -59,7 +59,7 @@ export function Ways({ scene, contents }: WaysProps) {
 const NAMED_GAP = 14;
 
 function Connections({ scene: { places, peers, connections, travelling } }: { readonly scene: InsideScene }) {
-  const { source, second } = useWords(INSIDE_WORDS).inside;
+  const { channels: meanings } = useWords(INSIDE_WORDS).inside.source;
   return peers.flatMap(({ node, at }, i) =>
     connections.map((name) => {
       const line = connectionLine(places, at, name);
@@ -67,7 +67,7 @@ function Connections({ scene: { places, peers, connections, travelling } }: { re
       const isNamed = places.connectionGap >= NAMED_GAP || i === (name === 'stream' ? 0 : peers.length - 1);
       return (
         <g key={`${node.id} ${name}`} className={parts.channel} data-channel={name} data-lit={message !== undefined}>
-          <title>{source.channels[name]}</title>
+          <title>{meanings[name]}</title>
           <path d={rounded(message?.from === node.id ? line.toReversed() : line)} markerEnd={message && 'url(#inside-lit)'} />
           {isNamed && (
             <text x={line[0].x - 5} y={line[0].y} dy="0.32em" textAnchor="end">
