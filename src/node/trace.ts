@@ -1,4 +1,4 @@
-/** What passed between the node loop and the core in one event. Only a node with `NodeConfig.traces` records it. */
+/** The core's inputs and Readys in one event. Only a node with `NodeConfig.traces` records them. */
 import type { Message, MessageType, RaftState, Ready, Term } from '#raft';
 
 /** A message that the core has stepped, or another call of the library. */

@@ -6,7 +6,7 @@ import { sessionState } from './run-state.ts';
 export interface ViewDescription {
   /** Everything that the view draws. In the Text view these lines replace the marks of the ring and the logs. */
   readonly lines: readonly string[];
-  /** What the live region adds to the step's sentences. */
+  /** The text that the live region adds to the step's sentences. */
   readonly brief: string;
 }
 

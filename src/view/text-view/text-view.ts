@@ -32,7 +32,7 @@ export interface TextSection {
 export interface TextScene {
   readonly frame: Frame;
   readonly step: Pick<Step, 'sentences' | 'marks'>;
-  /** What the stage draws in place of the step's marks, if its view has a picture of its own. */
+  /** The description of a view that has its own picture. It replaces the step's marks. */
   readonly drawn?: readonly string[] | undefined;
   readonly upcoming: Upcoming | undefined;
   /** Where the playhead stands. */

@@ -17,7 +17,6 @@ interface Draft {
   readonly error?: string;
 }
 
-/** A refused line is replaced by the request of another step or run. */
 export function Bar(): ReactNode {
   const session = useSession();
   const frame = useFrame();
@@ -26,6 +25,7 @@ export function Bar(): ReactNode {
   const [draft, setDraft] = useState<Draft>();
   const { http } = frame;
   const [shown, setShown] = useState(http);
+  // A refused line is replaced by the request of another step or run.
   if (shown !== http) {
     setShown(http);
     if (draft?.error !== undefined) setDraft(undefined);
