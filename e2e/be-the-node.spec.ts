@@ -123,3 +123,28 @@ test('on a small phone, a decision opens at its top, and its focus has a name', 
   await button(page, 'Try again').click();
   await expectTop();
 });
+
+test('a leader’s rows on a slide are large, and fit in the picture', async ({ page }) => {
+  await page.goto('./#?screen=present&from=lesson&lesson=lessons/unit-figure-8e');
+  const row = page.locator('[data-sender]').last();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(row).toBeVisible({ timeout: 2_000 });
+  }).toPass();
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 1024, height: 768 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect.poll(async () => (await row.boundingBox()).height).toBeGreaterThan(40);
+    await expect(row.getByText('next')).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('on a phone, the label of the previous entry is whole beside a long log', async ({ page }) => {
+  await page.goto('./#?lesson=lessons/unit-repair');
+  await button(page, /^Step 2 of/).click();
+  const label = page.getByText('prev', { exact: true });
+  await expect(label).toBeInViewport({ ratio: 1 });
+  expect(await label.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+});

@@ -72,7 +72,11 @@ export function RequestRow({ situation, action, onChange }: RowProps): ReactNode
     <div className={styles.row}>
       <small>{'reply' in input ? words.rows.sent : words.rows.request}</small>
       <div className={styles.request} style={{ gridColumn: `${first + 1} / ${index + entries.length + 2}` }}>
-        {index > 0 && <Cell column={1} term={term} text={text} name={`${text}: ${words.entry(index, term)}`} look="named" />}
+        {index > 0 && (
+          <span className={styles.named}>
+            <Cell column={1} term={term} text={text} name={`${text}: ${words.entry(index, term)}`} look="named" />
+          </span>
+        )}
         {entries.map((entry, at) => {
           const name = words.entry(index + at + 1, entry.term);
           return (

@@ -61,15 +61,21 @@ export function DecisionBoard({
 export function DecisionPicture({ situation }: { readonly situation: Situation }): ReactNode {
   const words = decisionWords(useText().language);
   const { input, clusterSize } = situation;
-  // The board's height in lines of text.
-  const lines = input.type === 'appendEntriesReply' ? 14 + 1.9 * clusterSize : 15;
+  const followers = input.type === 'appendEntriesReply' ? clusterSize - 1 : 0;
+  const columns = lastIndexOf(situation);
+  // A long log needs the whole width, unless the followers' rows need the height more.
+  const layout = columns <= 5 + followers ? 'beside' : 'below';
+  // Both are multiples of the font size.
+  const textHeight = 'reply' in input ? 8 : 7;
+  const rowsHeight = 8 + 1.9 * followers;
   return (
     <div
       className={styles.picture}
       data-part="picture"
       role="img"
       aria-label={situationText(words, situation)}
-      style={{ '--lines': lines } as CSSProperties}
+      data-layout={columns === 0 ? 'text' : layout}
+      style={{ '--text-height': textHeight, '--rows-height': rowsHeight } as CSSProperties}
     >
       <DecisionBoard situation={situation} />
     </div>
