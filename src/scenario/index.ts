@@ -50,8 +50,9 @@ export type { Decision, DecisionKind, DecisionRole, NodeAction, Situation } from
 export { actionOf, DECISION_KINDS, DECISION_ROLES, decisionsIn, isMinor, outcomeFrame } from './decision/decision.ts';
 export { ROUND_CLUSTER } from './decision/director.ts';
 export type { RoundTopic } from './decision/drills.ts';
-export { PITFALL_KINDS } from './decision/drills.ts';
+export { ROUND_ROLES, type RoundRole } from './decision/drills.ts';
 export { harmSource } from './decision/harm.ts';
+export { HOMEWORK_KINDS } from './decision/homework-sets.ts';
 export type { ActionPart } from './decision/judge.ts';
 export { ACTION_PARTS, harmOf, logAfter, readAction, writeAction, wrongParts } from './decision/judge.ts';
 export { actionText, correctionsOf, decisionWords, inputLines, ruleOf, situationText, stateLines } from './decision/sentences.ts';

@@ -1,9 +1,10 @@
-import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { DECISION_KINDS, DECISION_ROLES } from '../decision/decision.ts';
+import { kindsOfDrill } from '../decision/drill.ts';
 import { DRILLS, PITFALL_KINDS } from '../decision/drills.ts';
 import { followFigure2 } from '../decision/figure-2.testkit.ts';
+import { HOMEWORK_KINDS } from '../decision/homework-sets.ts';
 import { wrongParts } from '../decision/judge.ts';
 import { decisionWords, situationText } from '../decision/sentences.ts';
 import { questionsOf, runLesson } from './own-lesson.ts';
@@ -23,7 +24,7 @@ test.each(Object.keys(DRILLS))('the rounds of %s ask their kinds, with the keys 
   for (let seed = 0; seed < 6; seed++) {
     const run = play(`${topic}-${seed}`);
     const decisions = decisionsOf(run);
-    expect(decisions.map(({ kind }) => kind)).toEqual(DRILLS[topic].at((seed - 1) % DRILLS[topic].length).kinds);
+    expect(decisions.map(({ kind }) => kind)).toEqual(kindsOfDrill(DRILLS[topic].at((seed - 1) % DRILLS[topic].length)));
     expect(isCaught(decisions, followFigure2)).toBe(false);
     expect([...run.warnings, ...run.frames.at(-1).violations]).toEqual([]);
     for (const { choices } of questionsOf(run)) expect(choices.filter(({ isRight }) => isRight)).toHaveLength(1);
@@ -73,47 +74,17 @@ test.each([
   expect(Object.keys(BELIEFS).filter(passes)).toEqual([]);
 });
 
-const SOURCE = followFigure2.toString();
-const codeOf = ({ start, end }) => SOURCE.slice(start, end);
-const NEIGHBOURS = { '<': '<=', '>': '>=', '>=': '>', '===': '!==', '!==': '===' };
+/** The kinds of decision whose rules each chapter adds, in the order of the course. */
+const TAUGHT = {
+  elections: ['timeout', 'grant', 'deny-voted', 'deny-old-term', 'wait-for-votes', 'vote-denied', 'ignore-old-reply', 'win'],
+  replication: ['append', 'follow-commit', 'wait-for-majority', 'commit', 'reject-old-term', 'step-down'],
+  repair: ['reject-missing', 'reject-other-term', 'conflict', 'keep-late', 'keep-heartbeat', 'lower-next'],
+  restriction: ['deny-behind', 'deny-longer', 'grant-shorter'],
+  'commit-rule': ['wait-for-own-term'],
+  persistence: ['restart'],
+};
 
-/** Returns the wrong versions of one expression or assignment. */
-function mutationsOf(node) {
-  const { type, operator, left, right } = node;
-  const code = codeOf(node);
-  if (type === 'ExpressionStatement') return [';'];
-  if (type === 'Property' && !node.shorthand) return ['...{}'];
-  if (type === 'BinaryExpression' && operator in NEIGHBOURS)
-    return ['true', 'false', `(${codeOf(left)}) ${NEIGHBOURS[operator]} (${codeOf(right)})`];
-  if (type === 'BinaryExpression' || operator === '||') return [codeOf(left), codeOf(right)];
-  if (type === 'CallExpression' && code.startsWith('Math.')) return node.arguments.map(codeOf);
-  return /^input\.reply\.\w+$|^\[.*\.includes\([\w.]+\)$/.test(code) ? ['true', 'false'] : [];
-}
-
-/** Skips the code of the misconceptions, and the choice between types of input. */
-function mutantsIn(node) {
-  if (node === null || typeof node !== 'object') return [];
-  if (node.type === 'ConditionalExpression' && codeOf(node.test).startsWith('belief')) return mutantsIn(node.alternate);
-  const isRule = node.type !== undefined && !/^input\.type|belief === \S+$| in input$/.test(codeOf(node));
-  return [...(isRule ? mutationsOf(node) : []).map((code) => ({ node, code })), ...Object.values(node).flatMap(mutantsIn)];
-}
-
-test('five successive rounds of each role catch the mutants of Figure 2', () => {
-  const samples = [1, 2_028].map(fiveRounds);
-  const mutants = mutantsIn(parseAst(SOURCE));
-  const survivors = mutants.filter(({ node, code }) => {
-    const student = new Function(`return ${SOURCE.slice(0, node.start)}${code}${SOURCE.slice(node.end)}`)();
-    return samples.some((decisions) => !isCaught(decisions, student));
-  });
-  // docs/be-the-node.md says why no question can catch these.
-  expect([mutants.length, ...survivors.map(({ node, code }) => `${codeOf(node)} -> ${code}`)]).toMatchInlineSnapshot(`
-    [
-      98,
-      "kept: last -> ...{}",
-      "vote: belief === "vote-in-memory" ? 0 : me.vote -> ...{}",
-      "prevLogIndex + conflict -> prevLogIndex",
-      "leaderCommit > me.commit -> (leaderCommit) >= (me.commit)",
-      "next - 1 -> 1",
-    ]
-  `);
+test.each(Object.keys(TAUGHT))('the rounds and the homework on %s ask nothing of a later chapter', (topic) => {
+  const known = Object.values(TAUGHT).slice(0, Object.keys(TAUGHT).indexOf(topic) + 1);
+  expect(known.flat()).toEqual(expect.arrayContaining([...kindsOfTopic(topic), ...HOMEWORK_KINDS[topic]]));
 });

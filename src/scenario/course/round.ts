@@ -13,7 +13,8 @@ import {
   outcomeFrame,
 } from '../decision/decision.ts';
 import { Director, ROUND_CLUSTER } from '../decision/director.ts';
-import { DRILLS, type Drill, PITFALL_KINDS, PITFALLS, type RoundTopic } from '../decision/drills.ts';
+import { type Drill, kindsOfDrill } from '../decision/drill.ts';
+import { DRILLS, PITFALL_KINDS, PITFALLS, type RoundTopic } from '../decision/drills.ts';
 import { ENTRIES_PER_EPISODE, EPISODES, type Episode } from '../decision/episodes.ts';
 import { decisionWords } from '../decision/sentences.ts';
 import { printScenarioFile } from '../file/print.ts';
@@ -45,7 +46,7 @@ export function readRoundId(id: string): RoundId | undefined {
 
 /** The kinds of decision that the drills of a topic ask. */
 export function kindsOfTopic(topic: RoundTopic): readonly DecisionKind[] {
-  return [...new Set(DRILLS[topic].flatMap(({ kinds }) => kinds))];
+  return [...new Set(DRILLS[topic].flatMap(kindsOfDrill))];
 }
 
 /** Round 1 is a voter's, 2 a follower's, 3 a leader's, and so on in turn. */
@@ -108,14 +109,23 @@ export function generatePitfall(kind: DecisionKind, seed: number, options: RunOp
 }
 
 function playDrill(
-  { kinds, play, cluster }: Drill,
+  { kinds, play, cluster, next }: Drill,
   random: Random,
   length: number,
   options: RunOptions,
 ): { run: Director; asked: readonly Decision[] } {
   const run = new Director(random, length, options, { ...ROUND_CLUSTER, voters: DRILL_NODES, ...cluster });
-  const others = run.nodes.filter((id) => id !== run.you);
-  play(run, run.you, ...shuffled(others, random));
+  const peers = run.nodes.filter((id) => id !== run.you);
+  const others = shuffled(peers, random);
+  play(run, run.you, ...others);
+  const asked = latestDecisions(run, kinds);
+  if (next === undefined) return { run, asked };
+  run.campaign(run.you, { votes: peers, entries: peers });
+  next.play(run, run.you, ...others);
+  return { run, asked: [...asked, ...latestDecisions(run, next.kinds)] };
+}
+
+function latestDecisions(run: Director, kinds: readonly DecisionKind[]): readonly Decision[] {
   const all = decisionsOf(run, kinds);
   const asked: Decision[] = [];
   for (const kind of kinds.toReversed()) {
@@ -124,7 +134,7 @@ function playDrill(
     if (decision === undefined) throw new Error(`The drill has no decision of the kind "${kind}".`);
     asked.unshift(decision);
   }
-  return { run, asked };
+  return asked;
 }
 
 function lessonSource(run: Director, decisions: readonly Decision[], topic: RoundTopic, language: string): string {
@@ -132,8 +142,9 @@ function lessonSource(run: Director, decisions: readonly Decision[], topic: Roun
   // An outcome must not reveal the next decision, which can come before the disk write ends.
   const shownAt = (decision: Decision, next: Decision | undefined): number =>
     isMinor(decision) ? decision.frame : Math.min(outcomeFrame(run.frames, decision), (next?.frame ?? run.frames.length) - 1);
+  const intro = words.sentences([words.intro(run.you, decisions.length), ...(topic === 'elections' ? [words.lateVotes] : [])]);
   const scenes = [
-    `step ${run.frames[0]?.nodes.length}: scene "${words.opening(run.you)}": ${words.intro(run.you, decisions.length)}`,
+    `step ${run.frames[0]?.nodes.length}: scene "${words.opening(run.you)}": ${intro}`,
     `point node ${run.you}`,
     ...decisions.flatMap((decision, at) => [
       `step ${decision.frame - 1}: scene ""`,

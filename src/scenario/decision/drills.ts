@@ -1,17 +1,7 @@
-/** Scripts for five nodes that begin as followers with equal logs. Links depend on them, so a released one never changes. */
-import type { NodeId } from '#raft';
-import type { ClusterSetup } from '#sim';
+/** The drills of each round. */
 import type { DecisionKind } from './decision.ts';
-import type { Director } from './director.ts';
-
-export interface Drill {
-  /** The decisions to ask, in order. Where a kind occurs more often, the latest are asked. */
-  readonly kinds: readonly DecisionKind[];
-  readonly cluster?: Partial<ClusterSetup>;
-  readonly play: (run: Director, you: NodeId, ...others: NodeId[]) => void;
-}
-
-const drill = (kinds: Drill['kinds'], play: Drill['play']): Drill => ({ kinds, play });
+import { type Drill, drill, joined } from './drill.ts';
+import { extraEntries, failedChecks, rivalLogs, rivalTerms, shortRequest } from './rival-drills.ts';
 
 const ELECTION = drill(['grant', 'deny-voted', 'timeout', 'wait-for-votes', 'win'], (run, you, a, b, c, d) => {
   run.timeOut(a, { votes: [you] });
@@ -180,6 +170,40 @@ const RESTARTS = drill(['grant', 'restart', 'deny-voted', 'restart'], (run, you,
   run.restart(you);
 });
 
+/** The late request ends before the follower's commit index, which equals its leaderCommit. */
+const LATE_SHORT_REQUEST: Drill = {
+  kinds: ['keep-late'],
+  cluster: { maxSizePerMsg: 0 },
+  play(run, you, a, b, c) {
+    run.lead(a);
+    run.write(a, { entries: [b, c] });
+    run.write(a, { entries: [b, c] });
+    run.write(a, { late: you });
+    run.heartbeat(a, you);
+    run.heartbeat(a, you);
+    run.release();
+  },
+};
+
+const SILENT_LEADER = drill(['deny-behind', 'restart', 'timeout'], (run, you, a, b) => {
+  run.lead(a);
+  run.write(a, { entries: run.nodes });
+  run.write(a, { entries: [you] });
+  run.timeOut(b, { votes: [you] });
+  run.restart(you);
+  run.timeOut(you, {});
+});
+
+const NEWER_VOTER = drill(['step-down'], (run, you, a) => {
+  run.timeOut(a, {});
+  run.timeOut(a, {});
+  run.timeOut(you, { votes: [a] });
+});
+
+/** The roles of Practice. A voter is a follower in an election. */
+export const ROUND_ROLES = ['voter', 'follower', 'candidate', 'leader'] as const;
+export type RoundRole = (typeof ROUND_ROLES)[number];
+
 /** The rounds of a topic take its drills in turn. The topic of a chapter asks nothing of a later one. */
 export const DRILLS = {
   elections: [ELECTION, REPEATED_REQUESTS, SPLIT_VOTE, RIVALS],
@@ -188,9 +212,28 @@ export const DRILLS = {
   restriction: [RESTRICTION, SHORTER_LOG],
   'commit-rule': [OLDER_TERM],
   persistence: [RESTARTS],
-  voter: [REPEATED_REQUESTS, RESTRICTION, RESTARTS, RIVALS, SHORTER_LOG],
-  follower: [LATE_REQUEST, { ...REPAIR, kinds: REPAIR.kinds.slice(0, -1) }, LOST_ELECTION, EXTRA_ENTRIES, CATCHING_UP],
-  leader: [GROWING_LOG, SPLIT_VOTE, OLDER_TERM, DEPOSED, EXACTLY_HALF],
+  voter: [REPEATED_REQUESTS, RESTRICTION, RESTARTS, RIVALS, joined(SHORTER_LOG, SILENT_LEADER)],
+  follower: [
+    LATE_REQUEST,
+    { ...REPAIR, kinds: REPAIR.kinds.slice(0, -1) },
+    joined(LOST_ELECTION, LATE_SHORT_REQUEST),
+    EXTRA_ENTRIES,
+    CATCHING_UP,
+  ],
+  candidate: [
+    joined({ ...EXACTLY_HALF, kinds: ['wait-for-votes', 'win'] }, rivalTerms('candidate')),
+    joined({ ...LOST_ELECTION, kinds: ['follow-leader', 'reject-old-term'] }, failedChecks('candidate')),
+    rivalLogs('candidate'),
+    joined(NEWER_VOTER, extraEntries('candidate')),
+    joined(SPLIT_VOTE, shortRequest('candidate')),
+  ],
+  leader: [
+    joined(GROWING_LOG, failedChecks('leader')),
+    joined(SPLIT_VOTE, shortRequest('leader')),
+    joined(OLDER_TERM, rivalLogs('leader')),
+    joined(DEPOSED, extraEntries('leader')),
+    joined(EXACTLY_HALF, rivalTerms('leader')),
+  ],
 } satisfies Record<string, readonly Drill[]>;
 
 export type RoundTopic = keyof typeof DRILLS;

@@ -1,6 +1,6 @@
 /** The cards of Practice in Learn: a round for each role, and the generated questions of features. */
 import { type ReactNode, Suspense } from 'react';
-import { DECISION_ROLES, type DecisionRole, decisionWords, kindsOfTopic } from '#scenario';
+import { decisionWords, kindsOfTopic, ROUND_ROLES, type RoundRole } from '#scenario';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -18,7 +18,7 @@ const FEATURE_CARDS = features()
 export function PracticeCards(): ReactNode {
   return (
     <>
-      {DECISION_ROLES.map((role) => (
+      {ROUND_ROLES.map((role) => (
         <RoundCard key={role} of={role} />
       ))}
       {FEATURE_CARDS.map(({ id, Cards }) => (
@@ -30,7 +30,7 @@ export function PracticeCards(): ReactNode {
   );
 }
 
-function RoundCard({ of: role }: { readonly of: DecisionRole }): ReactNode {
+function RoundCard({ of: role }: { readonly of: RoundRole }): ReactNode {
   const words = decisionWords(useText().language);
   const progress = useProgress();
   const round = nextRound(progress, role);

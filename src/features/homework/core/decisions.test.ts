@@ -73,3 +73,33 @@ test('common mistakes need version 5, and keep their keys', async () => {
     }
   `);
 });
+
+test('the decisions of chapters need version 5, and keep their keys', async () => {
+  const assignment = golden('assignment-v5-chapters.json');
+  expect(withVersion({ ...assignment, version: 1 }).version).toBe(5);
+  expect(perfectResult(await sheetOf(assignment), '1001').answers).toMatchInlineSnapshot(`
+    {
+      "1.1": "no candidate 3 3 2 2 0 0 0",
+      "1.2": "yes follower 5 3 4 4 0 0 0",
+      "1.3": "no follower 5 1 0 5 0 0 0",
+      "1.4": "no follower 5 2 2 2 0 0 0",
+      "1.5": "no leader 5 2 4 4 0 0 5",
+      "2.1": "yes follower 3 1 2 2 1 0 0",
+      "2.2": "yes follower 4 2 4 4 0 0 0",
+      "2.3": "no follower 4 3 2 2 0 0 0",
+      "2.4": "no follower 6 0 5 5 0 5 6",
+      "3.1": "no follower 5 3 3 3 0 0 0",
+      "3.2": "no follower 6 0 5 7 0 0 0",
+      "3.3": "yes follower 5 0 2 2 1 0 0",
+      "3.4": "yes follower 4 0 3 5 0 3 4",
+      "3.5": "yes follower 4 3 3 5 0 0 0",
+      "3.6": "no leader 4 3 5 6 0 0 6",
+      "4.1": "no follower 5 0 3 4 0 0 0",
+      "4.2": "no follower 4 0 4 5 0 0 0",
+      "4.3": "yes follower 6 3 0 6 0 0 0",
+      "5.1": "no leader 4 2 7 7 0 7 8",
+      "5.2": "no leader 5 2 5 6 0 6 7",
+      "6.1": "no follower 2 2 0 3 0 0 0",
+    }
+  `);
+});

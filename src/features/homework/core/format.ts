@@ -45,7 +45,16 @@ export const HOMEWORK_LIMITS = {
 export const QUESTION_KINDS = ['electable', 'entry', 'possible', 'repair'] as const;
 export type QuestionKind = (typeof QUESTION_KINDS)[number];
 
-export const DECISION_SETS = [...DECISION_ROLES, 'pitfalls'] as const;
+export const DECISION_SETS = [
+  ...DECISION_ROLES,
+  'pitfalls',
+  'elections',
+  'replication',
+  'repair',
+  'restriction',
+  'commit-rule',
+  'persistence',
+] as const;
 
 export const QUESTION_SIZES = [3, 5] as const;
 
@@ -162,6 +171,7 @@ export function withVersion(assignment: Assignment): Assignment {
   const isCorrected = earlier !== undefined || items.some((item) => item.type === 'logs' && item.variants !== undefined);
   const lowest = isCorrected ? 3 : [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : 2;
   const sets = items.flatMap((item) => (item.type === 'decisions' ? item.role : []));
-  const version = sets.includes('pitfalls') ? ASSIGNMENT_VERSION : sets.length > 0 ? 4 : lowest;
+  const hasTopic = sets.some((set) => DECISION_ROLES.every((role) => role !== set));
+  const version = hasTopic ? ASSIGNMENT_VERSION : sets.length > 0 ? 4 : lowest;
   return version === assignment.version ? assignment : { ...assignment, version };
 }

@@ -2,16 +2,15 @@
 import { Random } from '#raft';
 import {
   type CourseRun,
-  DECISION_KINDS,
   type DecisionKind,
   type FileProblem,
   type GeneratedDecision,
   generateDecision,
   generatePitfall,
+  HOMEWORK_KINDS,
   loadLessonOptions,
   loadRunOptions,
   logsOfFrame,
-  PITFALL_KINDS,
   type ProgramLoader,
   type Question,
   ROUND_CLUSTER,
@@ -115,7 +114,7 @@ export async function sectionOf(
   if (item.type === 'decisions') {
     const origin = item.variants ?? `${fingerprint} ${number}`;
     const options = await loadRunOptions({ cluster: ROUND_CLUSTER }, loadProgram);
-    const kinds = item.role === 'pitfalls' ? PITFALL_KINDS : DECISION_KINDS[item.role];
+    const kinds = HOMEWORK_KINDS[item.role];
     return section(
       '',
       kinds.map((kind) => ({ type: 'decision', kind, isPitfall: item.role === 'pitfalls', options })),

@@ -10,23 +10,26 @@ import { CREATE_WORDS } from '../../text/index.ts';
 export function unitAssignment(language: Language, seed: number): string {
   const generated = (question: string, count: number): object => ({ type: 'logs', question, nodes: 5, count });
   const builtIn = (id: string, points: number): object => ({ type: 'lesson', source: COURSE.find((item) => item.id === id)?.text, points });
-  const changes = RULE_CHANGES.filter(({ id }) => ['retry-from-start', 'longer-log-wins', 'unanimous-election'].includes(id));
+  const decisions = (role: string): object => ({ type: 'decisions', role });
+  const change = (id: string): object => {
+    const { en, zh, outcome } = RULE_CHANGES.find((each) => each.id === id) ?? {};
+    return { type: 'change', text: en?.[1], zh: zh?.[1], outcome, link: `?layout=lab&tab=own-raft&exercise=${id}` };
+  };
   const items = [
-    { type: 'decisions', role: 'follower' },
+    decisions('elections'),
+    change('unanimous-election'),
+    decisions('replication'),
+    decisions('pitfalls'),
+    decisions('repair'),
     { ...generated('repair', 1), points: 3 },
-    generated('possible', 2),
-    { type: 'decisions', role: 'voter' },
+    change('retry-from-start'),
+    decisions('restriction'),
     generated('electable', 3),
-    { type: 'decisions', role: 'leader' },
+    generated('possible', 2),
+    change('longer-log-wins'),
+    decisions('commit-rule'),
     { ...generated('entry', 2), generator: 2 },
-    { type: 'decisions', role: 'pitfalls' },
-    ...changes.map(({ id, en, zh, outcome }) => ({
-      type: 'change',
-      text: en[1],
-      zh: zh[1],
-      outcome,
-      link: `?layout=lab&tab=own-raft&exercise=${id}`,
-    })),
+    decisions('persistence'),
     builtIn('05-crash', 3),
     builtIn('01-two-leaders', 1),
     builtIn('05-lost-request', 1),
