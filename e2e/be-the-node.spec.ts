@@ -148,3 +148,45 @@ test('on a phone, the label of the previous entry is whole beside a long log', a
   await expect(label).toBeInViewport({ ratio: 1 });
   expect(await label.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
 });
+
+const secondDecision = (page: Page) => page.getByRole('region', { name: 'Decision 2 of 3' });
+
+async function missFirstDecision(page: Page): Promise<void> {
+  await page.goto('./#learn');
+  await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
+  for (const name of ['Start', 'Deny', 'Continue', 'Continue']) await button(lessonArea(page), name).click();
+  await expect(secondDecision(page)).toBeVisible();
+}
+
+async function finishFromLearn(page: Page): Promise<void> {
+  await page.getByRole('link', { name: /Continue the round that you began/ }).click();
+  await expect(secondDecision(page)).toBeVisible();
+  for (const name of ['Grant', 'Continue', 'Deny', 'Continue']) await button(lessonArea(page), name).click();
+  await expect(lessonArea(page)).toContainText('Right at the first try: 2 of 3.');
+}
+
+test('a half-done round continues after a reload, after Back, and in a second tab', async ({ page, context }) => {
+  await missFirstDecision(page);
+  await page.reload();
+  await expect(secondDecision(page)).toBeVisible();
+  await page.goBack();
+  await expect(page.getByText('Continue the round that you began')).toBeVisible();
+  await page.goForward();
+  await expect(secondDecision(page)).toBeVisible();
+  const other = await context.newPage();
+  await other.goto('./#learn');
+  await finishFromLearn(other);
+});
+
+test('a backup takes a half-done round to a new profile', async ({ page, browser }) => {
+  await missFirstDecision(page);
+  await page.goBack();
+  await page.getByText('Keep a backup.').click();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download all work').click()]);
+  const other = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
+  await other.goto(new URL('#learn', page.url()).href);
+  await other.getByText('Keep a backup.').click();
+  await other.locator('details input[type="file"]').setInputFiles(await file.path());
+  await finishFromLearn(other);
+  await other.close();
+});

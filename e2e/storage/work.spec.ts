@@ -92,7 +92,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await page.goto('./#teach');
   await page.getByText('Browsers may delete stored work.').click();
   await expect(page.getByText('Safari deletes them after seven days')).toBeVisible();
-  await expect(page.getByText('but not settings, course progress or the open run')).toBeVisible();
+  await expect(page.getByText('but not settings or the open run')).toBeVisible();
   await letAllFall(page, { 'cut.json': BACKUP.slice(0, -30) });
   await expect(page.getByText('it is not valid JSON. Nothing was restored.')).toBeVisible();
   expect(await page.evaluate(() => window.hasAsked)).toBeUndefined();
@@ -115,7 +115,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await expect(work(page)).toHaveText([/^Who leads/, /^Changed/, /^Week 2/, /^Week 3/]);
 
   await page.getByText('Browsers may delete stored work.').click();
-  const later = Buffer.from(BACKUP.replace('"version": 1', '"version": 2'));
+  const later = Buffer.from(BACKUP.replace('"version": 1', '"version": 3'));
   await page.locator('details input[type="file"]').setInputFiles({ name: 'later.json', mimeType: 'text/plain', buffer: later });
   await expect(page.getByText('The file was made by a newer version of Flotilla. Nothing was restored.')).toBeVisible();
 });

@@ -21,6 +21,14 @@ test('a file of version 1 restores every kind of work, and is written again unch
   expect(writeBackup(store, KINDS)).toBe(GOLDEN);
 });
 
+test('a file of version 2 has the course progress, and is written again unchanged', () => {
+  const file = readFileSync(new URL('golden/work-v2.json', import.meta.url), 'utf8');
+  const { store } = openTab(new FakeStorage());
+  const { progress } = restoreBackup(store, KINDS, file);
+  expect(progress['voter-1']).toBe(3);
+  expect(writeBackup(store, KINDS, false, progress)).toBe(file);
+});
+
 function tabWith(text: string, storage = new FakeStorage()) {
   const tab = openTab(storage);
   tab.lessons.write('a', text);
@@ -73,7 +81,8 @@ test.each([
   ['text', 'hello', { code: 'not-backup' }],
   ['other JSON', 'null', { code: 'not-backup' }],
   ['a cut file', GOLDEN.slice(0, -20), { code: 'not-json' }],
-  ['a later file', changed({ version: 2, items: {} }), { code: 'later-version' }],
+  ['a later file', changed({ version: 3, items: {} }), { code: 'later-version' }],
+  ['damaged progress', changed({ version: 2, progress: { a: 'b' } }), { code: 'damaged', part: 'progress.a' }],
   ['a later item', withItem('flotilla/draft/z', '{"version":2}'), { code: 'later-version' }],
   ['a missing field', changed({ items: undefined }), { code: 'damaged', part: 'items' }],
   ['a damaged item', withItem('flotilla/draft/z', '{'), { code: 'damaged', part: 'flotilla/draft/z' }],

@@ -9,7 +9,16 @@ export const BACKUP_FORMAT = 'flotilla-work';
 export const BACKUP_BYTES = 67_108_864;
 
 const TEXTS = v.array(v.strictObject({ key: v.string(), text: v.string() }));
-const BACKUP = v.strictObject({ format: v.literal(BACKUP_FORMAT), version: v.literal(1), items: TEXTS, unreadable: TEXTS });
+const PROGRESS = v.record(v.string(), v.pipe(v.number(), v.integer()));
+const BACKUP = v.strictObject({
+  format: v.literal(BACKUP_FORMAT),
+  version: v.picklist([1, 2]),
+  items: TEXTS,
+  unreadable: TEXTS,
+  progress: v.optional(PROGRESS),
+});
+
+type Progress = v.InferOutput<typeof PROGRESS>;
 
 export type BackupProblem =
   | { readonly code: 'not-backup' | 'not-json' | 'later-version' }
@@ -18,6 +27,8 @@ export type BackupProblem =
 
 export interface RestoreReport {
   readonly items: number;
+  /** The file's course progress, which the caller restores. */
+  readonly progress: Progress | undefined;
   /** Some work differed from this browser's, and was added as a copy. */
   readonly hasCopies: boolean;
   /** Some answers differed from this browser's, and were left out. */
@@ -32,7 +43,7 @@ export type RestoreResult = ({ readonly ok: true } & RestoreReport) | { readonly
  * Returns the text of the file. It includes work that this tab could not save, and stored values that this version cannot read.
  * `omitsOverQuota` leaves out the unsaved values that exceed their quota, for a file that would otherwise be too large to restore.
  */
-export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omitsOverQuota = false): string {
+export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omitsOverQuota = false, progress: Progress = {}): string {
   store.refresh();
   const isSkipped = (key: string): boolean => store.isSaved(key) || (omitsOverQuota && store.isOverQuota(key));
   const backup: v.InferOutput<typeof BACKUP> = { format: BACKUP_FORMAT, version: 1, items: [], unreadable: [] };
@@ -43,6 +54,8 @@ export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omi
     for (const [key, text] of [...unsaved, ...stored]) backup[isValid(kind, key, text) ? 'items' : 'unreadable'].push({ key, text });
   }
   for (const [key, text] of store.storedTexts((each) => each.startsWith(DAMAGED_PREFIX))) backup.unreadable.push({ key, text });
+  // Without progress, earlier releases can open the file.
+  if (Object.keys(progress).length > 0) Object.assign(backup, { version: 2, progress });
   return `${JSON.stringify(backup, null, 1)}\n`;
 }
 
@@ -57,12 +70,12 @@ export function restoreBackup(store: WorkStore, kinds: readonly AnyWorkKind[], f
   const found = parseItem({ parse: (text) => Object(JSON.parse(text)) }, fileText);
   if (found === undefined) return refuse({ code: fileText.includes(`"${BACKUP_FORMAT}"`) ? 'not-json' : 'not-backup' });
   if (found.format !== BACKUP_FORMAT) return refuse({ code: 'not-backup' });
-  if (found.version > 1) return refuse({ code: 'later-version' });
+  if (found.version > 2) return refuse({ code: 'later-version' });
   const parsed = v.safeParse(BACKUP, found, { abortEarly: true });
   if (!parsed.success) return refuse({ code: 'damaged', part: v.getDotPath(parsed.issues[0]) ?? '' });
 
   const kindOf = (key: string): AnyWorkKind | undefined => kinds.find((kind) => kind.owns(key));
-  const { items, unreadable } = parsed.output;
+  const { items, unreadable, progress } = parsed.output;
   const stray = unreadable.find(({ key }) => kindOf(key) === undefined && !key.startsWith(DAMAGED_PREFIX));
   if (stray !== undefined) return refuse({ code: 'damaged', part: stray.key });
   const values: (readonly [AnyWorkKind, string, unknown])[] = [];
@@ -82,6 +95,7 @@ export function restoreBackup(store: WorkStore, kinds: readonly AnyWorkKind[], f
   return {
     ok: true,
     items: items.length,
+    progress,
     hasCopies: conflicts.includes('copied'),
     hasDropped: conflicts.includes('dropped'),
     hasUnsaved: store.unsavedKeys().length > 0 || kept.includes(false),

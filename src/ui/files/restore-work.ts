@@ -5,6 +5,7 @@ import { type AnyWorkKind, workStore } from '#page/work/store.ts';
 import { Part } from '#session';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
+import { restoreProgress } from '../lesson/stored-progress.ts';
 import type { Work } from './work.ts';
 
 export function isBackup(file: InputFile): boolean {
@@ -25,7 +26,10 @@ export async function restoreWork(file: InputFile, text: Catalogue, say: Work['s
     const cause = problem.code === 'damaged' ? words.damaged(problem.part.slice(0, 80)) : words.problems[problem.code];
     return say(screen.sentences([cause, words.nothingRestored]), true, problem.code === 'later-version');
   }
-  const outcome = result.items === 0 ? words.empty : result.hasUnsaved ? words.restoredUnsaved : words.restored;
+  const { items, progress } = result;
+  const isProgressSaved = progress === undefined || restoreProgress(progress);
+  const hasUnsaved = result.hasUnsaved || !isProgressSaved;
+  const outcome = items === 0 && progress === undefined ? words.empty : hasUnsaved ? words.restoredUnsaved : words.restored;
   const notes = [...(result.hasCopies ? [words.restoredCopies] : []), ...(result.hasDropped ? [words.restoredAnswers] : [])];
-  say(screen.sentences([outcome, ...notes]), result.hasUnsaved);
+  say(screen.sentences([outcome, ...notes]), hasUnsaved);
 }

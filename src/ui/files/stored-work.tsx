@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { BACKUP_BYTES, writeBackup } from '#page/work/backup.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '../controls/button.tsx';
+import { storedProgress } from '../lesson/stored-progress.ts';
 import { save } from '../picture/save.ts';
 import { useText } from '../session-context.tsx';
 import { UpdateOffer } from '../text/update-offer.tsx';
@@ -22,9 +23,10 @@ export function StoredWork(): ReactNode {
   const download = async (): Promise<void> => {
     const name = `flotilla-work-${new Date().toLocaleDateString('sv')}.json`;
     const kinds = await loadWorkKinds();
-    const whole = writeBackup(store, kinds);
+    const progress = storedProgress.get();
+    const whole = writeBackup(store, kinds, false, progress);
     const isTooLarge = new Blob([whole]).size > BACKUP_BYTES;
-    save(name, isTooLarge ? writeBackup(store, kinds, true) : whole, 'application/json');
+    save(name, isTooLarge ? writeBackup(store, kinds, true, progress) : whole, 'application/json');
     say(text.screen.sentences([savedText(text.exports.file, name), ...(isTooLarge ? [words.lacksGrading] : [])]), isTooLarge);
   };
   const restore = (picked: File): Promise<void> => run(() => withOneFile(text, picked, say, (file) => restoreWork(file, text, say)));

@@ -4,6 +4,7 @@ import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { StoredWork } from '../files/stored-work.tsx';
 import { features } from '../installed-features.ts';
 import { placeToContinue, statusOf } from '../lesson/chapter-progress.ts';
 import { activitiesOf, type Chapter, COURSE_CHAPTERS } from '../lesson/chapters.ts';
@@ -72,6 +73,7 @@ function Contents({ unknownChapter }: { readonly unknownChapter: string | undefi
         </Button>
         {Object.keys(progress).length > 0 && <Button onClick={forgetProgress}>{words.forget}</Button>}
       </div>
+      <StoredWork />
     </ScreenPage>
   );
 }

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { FakeStorage } from '#testkit/page/storage';
 import { bind, keyOf, unbindAll } from '../keys/bindings.ts';
 import { answerKept, forgetProgress, keepFirstTry, nextRound, reach, stepReached } from './progress.ts';
+import { restoreProgress, storedProgress } from './stored-progress.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -36,4 +37,16 @@ test('a half-done round continues with its answers, and a finished one begins an
   expect(next().id).toBe('leader-4');
   reach(round, 1, false);
   expect(answerKept(round, 1)).toBeUndefined();
+});
+
+test('a backup adds to the progress, and replaces no first try', () => {
+  vi.stubGlobal('localStorage', new FakeStorage());
+  storedProgress.set({ behind: 1, ahead: 5, done: -1, begun: 2, 'behind/1': 1 });
+  expect(restoreProgress({ behind: 3, ahead: 2, done: 4, begun: -1, 'behind/1': 2, other: 1 })).toBe(true);
+  expect(storedProgress.get()).toEqual({ behind: 3, ahead: 5, done: -1, begun: -3, 'behind/1': 1, other: 1 });
+});
+
+test('restored progress that the browser refuses is reported', () => {
+  vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), { refuses: () => true }));
+  expect(restoreProgress({ other: 1 })).toBe(false);
 });

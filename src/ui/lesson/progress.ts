@@ -4,20 +4,16 @@
  * and by `decision/KIND` that this kind was right at the first try.
  */
 
-import { json, preference } from '#page/storage.ts';
 import type { Choice, CourseId } from '#scenario';
-import { type DecisionKind, type DecisionRole, kindsOfTopic, type RoundTopic, readRoundId } from '#scenario';
-import { ownProgress, validProgress, writeOwnProgress } from './own-progress.ts';
+import { type DecisionKind, kindsOfTopic, type RoundRole, type RoundTopic, readRoundId } from '#scenario';
+import { ownProgress, writeOwnProgress } from './own-progress.ts';
+import { storedProgress as course, DONE, type Progress } from './stored-progress.ts';
 
-const KEY = 'flotilla/course';
-const DONE = -1;
 const PRACTICE = 'practice';
 const ANSWERS = ['shown', 'guessed', 'right'] as const;
 export type Answer = (typeof ANSWERS)[number];
 
-export type Progress = Readonly<Record<string, number>>;
-
-const course = preference(KEY, json(validProgress), {});
+export type { Progress };
 
 export const useProgress: () => Progress = course.use;
 
@@ -82,7 +78,7 @@ export function keepFirstTry(of: CourseId, step: number, isRight: boolean, maste
   if (of.kind === 'decide' && mastered) course.update((progress) => ({ ...progress, [`decision/${mastered}`]: 1 }));
 }
 
-export function masteredKinds(progress: Progress, role: DecisionRole): readonly DecisionKind[] {
+export function masteredKinds(progress: Progress, role: RoundRole): readonly DecisionKind[] {
   return kindsOfTopic(role).filter((kind) => progress[`decision/${kind}`] === 1);
 }
 

@@ -3,7 +3,7 @@ export const STORED_WORK_EN = {
   summary: 'Browsers may delete stored work. Keep a backup.',
   about:
     'Your lessons, lectures, assignments, answers, results to grade and programs are stored only in this browser. Safari deletes them after seven days without a visit, and other browsers may when space is low.',
-  lacks: 'A backup holds all of these, but not settings, course progress or the open run.',
+  lacks: 'A backup holds all of these and your course progress, but not settings or the open run.',
   lacksGrading: 'It lacks the results and class lists that this browser could not keep, because they are too large. Keep their files.',
   unsaved: 'This browser could not save your work. It is lost when you close or reload the page.',
   editing: {
