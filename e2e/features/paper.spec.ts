@@ -122,3 +122,23 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   await expect(page.getByText(/^Violated: Leader Completeness/i).first()).toBeVisible();
   expect(workers.filter((url) => url.includes('task-worker'))).toEqual([]);
 });
+
+test('a rule is changed on a run with one entry per request, and the new run has a valid link', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const setup = { ...DEFAULT_SETUP, algorithm: 'paper', maxSizePerMsg: 0 };
+  const scenario = { version: 1, name: 'Single entries', seed: 1, cluster: setup, acts: [] };
+  await page.goto(`./${await encodeLink({ scenario, step: 20 }, () => undefined)}`);
+  await cluster.settled();
+  const algorithm = page.getByRole('region', { name: 'Algorithm' });
+  await algorithm.getByRole('button').click();
+  await button(page, /^Commit an entry once/).click();
+  await button(page, 'Change this rule').click();
+  await page.locator('.cm-line', { hasText: 'this.termAt(index) === this.currentTerm' }).click({ clickCount: 3 });
+  await page.keyboard.insertText('if (this.isMajority(copies)) this.commitIndex = index;\n');
+  await button(page, 'Run').click();
+  await expect(algorithm).toContainText('with changed rules', SLOW);
+  await expect(cluster.leader()).toHaveCount(1, SLOW);
+  await cluster.pause();
+  const link = decodeLink(await cluster.share(), () => undefined);
+  expect(link.value.scenario.cluster.maxSizePerMsg).toBe(DEFAULT_SETUP.maxSizePerMsg);
+});

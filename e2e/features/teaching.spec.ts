@@ -246,7 +246,7 @@ test('the unit is presented with one click, and its copies give a handout and an
   await expect(region(page, 'Presentation')).toContainText('Raft 1: Elections and replication');
   await page.goBack();
   await button(unit.nth(3), 'Edit a copy').click();
-  await expect(items(page)).toHaveText(Array(14).fill(/· \d points?/));
+  await expect(items(page)).toHaveText(Array(17).fill(/· \d points?/));
   await button(page, 'Back to Teach').click();
   await button(unit.last(), 'Edit a copy').click();
   await pick(page, /^Split votes Learn/);

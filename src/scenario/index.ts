@@ -39,7 +39,7 @@ export type { PlayedLesson } from './course/own-lesson.ts';
 export { loadLessonOptions, ownLessonId, playLesson, questionsOf, runLesson } from './course/own-lesson.ts';
 export { playPractice } from './course/practice.ts';
 export type { GeneratedDecision } from './course/round.ts';
-export { drillSource, generateDecision, generatePitfall, kindsOfTopic, readRoundId, roundSource } from './course/round.ts';
+export { drillSource, generateDecision, generatePitfall, readRoundId, roundSource } from './course/round.ts';
 export type { RuleChange, RuleChangeOutcome } from './course/rule-changes.ts';
 export { RULE_CHANGE_OUTCOMES, RULE_CHANGES } from './course/rule-changes.ts';
 export type { SolutionVerdict } from './course/solution.ts';
@@ -50,7 +50,7 @@ export type { Decision, DecisionKind, DecisionRole, NodeAction, Situation } from
 export { actionOf, DECISION_KINDS, DECISION_ROLES, decisionsIn, isMinor, outcomeFrame } from './decision/decision.ts';
 export { ROUND_CLUSTER } from './decision/director.ts';
 export type { RoundTopic } from './decision/drills.ts';
-export { ROUND_ROLES, type RoundRole } from './decision/drills.ts';
+export { ROLE_KINDS, ROUND_ROLES, type RoundRole } from './decision/drills.ts';
 export { harmSource } from './decision/harm.ts';
 export { HOMEWORK_KINDS } from './decision/homework-sets.ts';
 export type { ActionPart } from './decision/judge.ts';

@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { DECISION_KINDS, DECISION_ROLES } from '../decision/decision.ts';
-import { kindsOfDrill } from '../decision/drill.ts';
-import { DRILLS, PITFALL_KINDS } from '../decision/drills.ts';
+import { DRILLS, PITFALL_KINDS, ROLE_KINDS, ROUND_ROLES } from '../decision/drills.ts';
 import { followFigure2 } from '../decision/figure-2.testkit.ts';
 import { HOMEWORK_KINDS } from '../decision/homework-sets.ts';
 import { wrongParts } from '../decision/judge.ts';
 import { decisionWords, situationText } from '../decision/sentences.ts';
 import { questionsOf, runLesson } from './own-lesson.ts';
-import { drillSource, generatePitfall, kindsOfTopic, readRoundId } from './round.ts';
+import { drillSource, generatePitfall, readRoundId } from './round.ts';
 
 function play(id) {
   const { ok, run, trouble, problems } = runLesson(drillSource(readRoundId(id), 'en', WITH_PROGRAMS), 'en', WITH_PROGRAMS);
@@ -16,6 +15,8 @@ function play(id) {
   return run;
 }
 
+const kindsOfDrill = ({ kinds, next }) => [...kinds, ...(next?.kinds ?? [])];
+const kindsOfTopic = (topic) => DRILLS[topic].flatMap(kindsOfDrill);
 const decisionsOf = (run) => questionsOf(run).map(({ decision }) => decision);
 const fiveRounds = (first) => DECISION_ROLES.flatMap((role) => [0, 1, 2, 3, 4].flatMap((at) => decisionsOf(play(`${role}-${first + at}`))));
 const isCaught = (decisions, student) => decisions.some((each) => wrongParts(each, student(each)).length > 0);
@@ -33,6 +34,10 @@ test.each(Object.keys(DRILLS))('the rounds of %s ask their kinds, with the keys 
 
 test.each(DECISION_ROLES)('the rounds as a %s have all kinds of its homework', (role) => {
   expect(kindsOfTopic(role)).toEqual(expect.arrayContaining(DECISION_KINDS[role]));
+});
+
+test.each(ROUND_ROLES)('the rounds as a %s have all kinds that Learn lists for it', (role) => {
+  expect(kindsOfTopic(role)).toEqual(expect.arrayContaining(ROLE_KINDS[role]));
 });
 
 test.each(['voter', 'voter-', 'constructor-1', 'voter-1234567890'])('%s is no round', (id) => {

@@ -71,9 +71,7 @@ function randomDecisions(seed) {
 }
 
 const RANDOM = Array.from({ length: 30 }, (_, seed) => randomDecisions(seed)).flat();
-const SAMPLES = [1, 2_028].map((first) =>
-  Object.fromEntries(ROUND_ROLES.map((topic) => [topic, fiveRounds(topic, first)])),
-);
+const SAMPLES = [1, 2_028].map((first) => Object.fromEntries(ROUND_ROLES.map((topic) => [topic, fiveRounds(topic, first)])));
 
 /** The rounds, the role of the node, and its input. No round asks about the reply to a request that was sent in another role. */
 const CASES = [

@@ -13,7 +13,7 @@ import {
   outcomeFrame,
 } from '../decision/decision.ts';
 import { Director, ROUND_CLUSTER } from '../decision/director.ts';
-import { type Drill, kindsOfDrill } from '../decision/drill.ts';
+import type { Drill } from '../decision/drill.ts';
 import { DRILLS, PITFALL_KINDS, PITFALLS, type RoundTopic } from '../decision/drills.ts';
 import { ENTRIES_PER_EPISODE, EPISODES, type Episode } from '../decision/episodes.ts';
 import { decisionWords } from '../decision/sentences.ts';
@@ -42,11 +42,6 @@ export function readRoundId(id: string): RoundId | undefined {
   const seed = Number(digits);
   if (topic === undefined) return { topic: roleOfRound(seed), seed, isDrill: false };
   return Object.hasOwn(DRILLS, topic) ? { topic: topic as RoundTopic, seed, isDrill: true } : undefined;
-}
-
-/** The kinds of decision that the drills of a topic ask. */
-export function kindsOfTopic(topic: RoundTopic): readonly DecisionKind[] {
-  return [...new Set(DRILLS[topic].flatMap(kindsOfDrill))];
 }
 
 /** Round 1 is a voter's, 2 a follower's, 3 a leader's, and so on in turn. */

@@ -20,7 +20,3 @@ export function drill(kinds: Drill['kinds'], play: Drill['play']): Drill {
 export function joined(first: Drill, next: Drill): Drill {
   return { ...first, cluster: { ...first.cluster, ...next.cluster }, next };
 }
-
-export function kindsOfDrill({ kinds, next }: Drill): readonly DecisionKind[] {
-  return next === undefined ? kinds : [...kinds, ...kindsOfDrill(next)];
-}

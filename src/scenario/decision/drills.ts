@@ -1,5 +1,5 @@
 /** The drills of each round. */
-import type { DecisionKind } from './decision.ts';
+import { DECISION_KINDS, type DecisionKind } from './decision.ts';
 import { type Drill, drill, joined } from './drill.ts';
 import { extraEntries, failedChecks, rivalLogs, rivalTerms, shortRequest } from './rival-drills.ts';
 
@@ -203,6 +203,14 @@ const NEWER_VOTER = drill(['step-down'], (run, you, a) => {
 /** The roles of Practice. A voter is a follower in an election. */
 export const ROUND_ROLES = ['voter', 'follower', 'candidate', 'leader'] as const;
 export type RoundRole = (typeof ROUND_ROLES)[number];
+
+/** Learn lists each kind of decision once, under the role that usually makes it. */
+export const ROLE_KINDS: Readonly<Record<RoundRole, readonly DecisionKind[]>> = {
+  voter: DECISION_KINDS.voter,
+  follower: DECISION_KINDS.follower,
+  candidate: ['timeout', 'wait-for-votes', 'vote-denied', 'win', 'follow-leader'],
+  leader: ['wait-for-majority', 'commit', 'wait-for-own-term', 'lower-next', 'ignore-old-reply', 'step-down'],
+};
 
 /** The rounds of a topic take its drills in turn. The topic of a chapter asks nothing of a later one. */
 export const DRILLS = {

@@ -1,6 +1,6 @@
 /** The cards of Practice in Learn: a round for each role, and the generated questions of features. */
 import { type ReactNode, Suspense } from 'react';
-import { decisionWords, kindsOfTopic, ROUND_ROLES, type RoundRole } from '#scenario';
+import { decisionWords, ROLE_KINDS, ROUND_ROLES, type RoundRole } from '#scenario';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -35,7 +35,7 @@ function RoundCard({ of: role }: { readonly of: RoundRole }): ReactNode {
   const progress = useProgress();
   const round = nextRound(progress, role);
   const mastered = masteredKinds(progress, role);
-  const kinds = kindsOfTopic(role);
+  const kinds = ROLE_KINDS[role];
   const about = (
     <>
       {words.sentences([stepReached(round) > 0 ? words.halfDone : words.about[role], words.mastered(mastered.length, kinds.length)])}

@@ -5,7 +5,7 @@
  */
 
 import type { Choice, CourseId } from '#scenario';
-import { type DecisionKind, kindsOfTopic, type RoundRole, type RoundTopic, readRoundId } from '#scenario';
+import { type DecisionKind, ROLE_KINDS, type RoundRole, type RoundTopic, readRoundId } from '#scenario';
 import { ownProgress, writeOwnProgress } from './own-progress.ts';
 import { storedProgress as course, DONE, type Progress } from './stored-progress.ts';
 
@@ -79,7 +79,7 @@ export function keepFirstTry(of: CourseId, step: number, isRight: boolean, maste
 }
 
 export function masteredKinds(progress: Progress, role: RoundRole): readonly DecisionKind[] {
-  return kindsOfTopic(role).filter((kind) => progress[`decision/${kind}`] === 1);
+  return ROLE_KINDS[role].filter((kind) => progress[`decision/${kind}`] === 1);
 }
 
 /** Returns the half-done round of a topic, or else the next one that is not finished. */
