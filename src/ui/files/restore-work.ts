@@ -5,7 +5,7 @@ import { type AnyWorkKind, workStore } from '#page/work/store.ts';
 import { Part } from '#session';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
-import { restoreProgress } from '../lesson/stored-progress.ts';
+import { restoreProgress } from '../state/stored-progress.ts';
 import type { Work } from './work.ts';
 
 export function isBackup(file: InputFile): boolean {

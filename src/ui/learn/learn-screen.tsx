@@ -73,7 +73,9 @@ function Contents({ unknownChapter }: { readonly unknownChapter: string | undefi
         </Button>
         {Object.keys(progress).length > 0 && <Button onClick={forgetProgress}>{words.forget}</Button>}
       </div>
-      <StoredWork />
+      <div className={styles.more}>
+        <StoredWork />
+      </div>
     </ScreenPage>
   );
 }

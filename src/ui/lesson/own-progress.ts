@@ -1,20 +1,14 @@
 /** Progress in a user's own lesson or in a round of decisions. It belongs to one opening of the lesson; the tab stores the latest, so that it survives a reload. */
 import { json, tabValue } from '#page/storage.ts';
 import type { OpenLesson } from '../state/open-lesson.ts';
+import { type Progress, validProgress } from '../state/stored-progress.ts';
 
 const KEY = 'flotilla/own-lesson';
-
-type Progress = Readonly<Record<string, number>>;
 
 interface StoredProgress {
   readonly version: 1;
   readonly source: string | undefined;
   readonly progress: Progress;
-}
-
-/** Drops the entries of stored progress that are not integers. */
-export function validProgress(found: unknown): Progress {
-  return Object.fromEntries(Object.entries<number>(Object(found)).filter(([, value]) => Number.isInteger(value)));
 }
 
 function validStoredProgress(found: unknown): StoredProgress | undefined {

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { FakeStorage } from '#testkit/page/storage';
 import { bind, keyOf, unbindAll } from '../keys/bindings.ts';
+import { restoreProgress, storedProgress } from '../state/stored-progress.ts';
 import { answerKept, forgetProgress, keepFirstTry, nextRound, reach, stepReached } from './progress.ts';
-import { restoreProgress, storedProgress } from './stored-progress.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();

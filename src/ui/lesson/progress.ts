@@ -6,8 +6,8 @@
 
 import type { Choice, CourseId } from '#scenario';
 import { type DecisionKind, ROLE_KINDS, type RoundRole, type RoundTopic, readRoundId } from '#scenario';
+import { storedProgress as course, DONE, type Progress } from '../state/stored-progress.ts';
 import { ownProgress, writeOwnProgress } from './own-progress.ts';
-import { storedProgress as course, DONE, type Progress } from './stored-progress.ts';
 
 const PRACTICE = 'practice';
 const ANSWERS = ['shown', 'guessed', 'right'] as const;

@@ -1,11 +1,15 @@
-/** Stores the course's progress, and merges that of a backup into it. progress.ts describes the keys. */
+/** Stores the course's progress, and merges that of a backup into it. lesson/progress.ts describes the keys. */
 import { browserStorage, json, preference, readItem, type StoredValue } from '#page/storage.ts';
-import { validProgress } from './own-progress.ts';
 
 const KEY = 'flotilla/course';
 export const DONE = -1;
 
 export type Progress = Readonly<Record<string, number>>;
+
+/** Drops the entries of stored progress that are not integers. */
+export function validProgress(found: unknown): Progress {
+  return Object.fromEntries(Object.entries<number>(Object(found)).filter(([, value]) => Number.isInteger(value)));
+}
 
 export const storedProgress: StoredValue<Progress> = preference(KEY, json(validProgress), {});
 
