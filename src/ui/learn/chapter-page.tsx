@@ -4,7 +4,7 @@ import { navigate } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { offerFocus } from '../controls/offer-focus.ts';
 import type { ChapterPlace } from '../lesson/chapter-progress.ts';
-import { COURSE_CHAPTERS, type Explanation } from '../lesson/chapters.ts';
+import { type Activity, COURSE_CHAPTERS, type Explanation } from '../lesson/chapters.ts';
 import { ContinueChapter } from '../lesson/continue-chapter.tsx';
 import { explanationIn } from '../lesson/course-content.ts';
 import styles from '../lesson/learn-screen.module.css';
@@ -42,7 +42,7 @@ export function ChapterPage({ chapter, after }: ChapterPlace): ReactNode {
             </ul>
           ),
         )}
-        <Misconceptions ids={chapter.misconceptions} />
+        <Misconceptions items={chapter.misconceptions} />
         {next === undefined ? <ContinueWithEtcd /> : <ContinueChapter place={{ chapter: next }} />}
       </article>
     </ScreenPage>
@@ -68,16 +68,16 @@ function ExplanationText({ of }: { readonly of: Explanation }): ReactNode {
   );
 }
 
-function Misconceptions({ ids }: { readonly ids: readonly string[] }): ReactNode {
+function Misconceptions({ items }: { readonly items: readonly Activity[] }): ReactNode {
   const { course: words } = useText();
-  if (ids.length === 0) return null;
+  if (items.length === 0) return null;
   return (
     <section>
       <h3>{words.kinds.misconceptions}</h3>
       <p>{words.aboutMisconceptions}</p>
       <ul className={styles.list}>
-        {ids.map((id) => (
-          <ActivityCard key={id} of={{ kind: 'misconceptions', id }} />
+        {items.map((item) => (
+          <ActivityCard key={item.id} of={item} />
         ))}
       </ul>
     </section>

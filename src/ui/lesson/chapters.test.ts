@@ -2,11 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { COURSE, questionsOf, readRoundId, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { placeToContinue, statusOf } from './chapter-progress.ts';
-import { activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced } from './chapters.ts';
+import { activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, listedEditionOf } from './chapters.ts';
 import { builtInFile, builtInSource, etcdLessons, explanationIn, furtherChallenges } from './course-content.ts';
 import type { Progress } from './progress.ts';
 
 const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
+const MISCONCEPTIONS = COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions);
+const FILES = [...ACTIVITIES, ...MISCONCEPTIONS].filter(({ kind }) => kind !== 'decide');
 
 test('every built-in file is in one list, or is replaced by an activity', () => {
   const others = [...etcdLessons(), ...furtherChallenges()].map(({ id }) => id);
@@ -15,8 +17,7 @@ test('every built-in file is in one list, or is replaced by an activity', () => 
 });
 
 test('every file that a chapter names or replaces exists', () => {
-  const files = ACTIVITIES.filter(({ kind }) => kind !== 'decide').flatMap(({ id, replaces = id }) => [id, replaces]);
-  const ids = [...files, ...COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions)];
+  const ids = FILES.flatMap(({ id, replaces = id }) => [id, replaces]);
   expect(ids.filter((id) => builtInFile(id) === undefined)).toEqual([]);
 });
 
@@ -38,11 +39,17 @@ test.each(COURSE_CHAPTERS.slice(1, 7))('$id has the round of its own topic', (ch
   expect(rounds.map(({ id }) => readRoundId(id)?.topic)).toEqual([chapter.id]);
 });
 
-test('the first six chapters run only the paper’s algorithm', () => {
-  const files = COURSE_CHAPTERS.slice(0, 6)
-    .flatMap(activitiesOf)
-    .flatMap(({ id }) => builtInFile(id) ?? []);
-  expect(new Set(files.map(({ cluster }) => cluster.algorithm))).toEqual(new Set(['paper']));
+test('only disks and membership, which the paper’s program lacks, run on etcd’s core', () => {
+  const others = FILES.filter(({ id }) => builtInFile(id)?.cluster.algorithm !== 'paper').map(({ id }) => id);
+  expect(others).toEqual(['unit-disk', 'unit-direct-switch', 'unit-joint', '11-replace-a-member', '12-restored-backup']);
+});
+
+test('an unlisted misconception leads to the listed one with the same title', () => {
+  for (const { id } of COURSE.filter(({ kind }) => kind === 'misconceptions')) {
+    const listed = listedEditionOf(id);
+    expect(chapterOf({ id: listed }), id).toBeDefined();
+    expect(builtInFile(listed)?.title).toBe(builtInFile(id)?.title);
+  }
 });
 
 const TERMS = [
@@ -51,7 +58,7 @@ const TERMS = [
 ];
 
 test.each(TERMS)('the first part that uses “%s” defines it', (term) => {
-  const texts = COURSE_CHAPTERS.flatMap(({ parts }) => parts).map((part) =>
+  const texts = COURSE_CHAPTERS.flatMap(({ parts, misconceptions }) => [...parts, ...misconceptions]).map((part) =>
     part.kind === 'explanation'
       ? explanationIn(part, 'en').text
       : (builtInSource(part.id)

@@ -10,7 +10,7 @@ export interface Explanation {
 }
 
 export interface Activity extends CourseId {
-  /** The unlisted lesson or challenge on the same subject. Its stored progress counts for this activity. */
+  /** The unlisted file on the same subject. Its stored progress counts for this activity. */
   readonly replaces?: string | undefined;
 }
 
@@ -19,13 +19,14 @@ export interface Chapter {
   readonly id: keyof Catalogue['course']['chapters'];
   readonly parts: readonly (Explanation | Activity)[];
   /** Optional reading, which the chapter's progress does not count. */
-  readonly misconceptions: readonly string[];
+  readonly misconceptions: readonly Activity[];
 }
 
 const slide = (lecture: string, title: string): Explanation => ({ kind: 'explanation', lecture, title });
 const run = (id: string, replaces?: string): Activity => ({ kind: 'lessons', id, replaces });
 const round = (id: string): Activity => ({ kind: 'decide', id });
 const challenge = (id: string, replaces?: string): Activity => ({ kind: 'challenges', id, replaces });
+const misconception = (id: string, replaces?: string): Activity => ({ kind: 'misconceptions', id, replaces });
 
 export const COURSE_CHAPTERS: readonly Chapter[] = [
   {
@@ -38,7 +39,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('unit-majority', '01-why-replicate'),
       challenge('20-two-nodes-down'),
     ],
-    misconceptions: ['07-four-nodes'],
+    misconceptions: [misconception('paper-four-nodes', '07-four-nodes')],
   },
   {
     id: 'elections',
@@ -51,7 +52,11 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       round('elections-1'),
       challenge('21-split-vote-by-hand', '04-split-vote'),
     ],
-    misconceptions: ['08-majority-of-the-living', '04-silence', '03-only-one-leader'],
+    misconceptions: [
+      misconception('paper-majority-of-the-living', '08-majority-of-the-living'),
+      misconception('paper-silence', '04-silence'),
+      misconception('paper-only-one-leader', '03-only-one-leader'),
+    ],
   },
   {
     id: 'replication',
@@ -62,7 +67,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       round('replication-1'),
       challenge('22-commit-by-hand'),
     ],
-    misconceptions: ['05-committed-everywhere'],
+    misconceptions: [misconception('paper-committed-everywhere', '05-committed-everywhere')],
   },
   {
     id: 'repair',
@@ -73,7 +78,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       round('repair-1'),
       challenge('23-overwrite-by-hand', '05-lost-request'),
     ],
-    misconceptions: ['06-no-answer'],
+    misconceptions: [misconception('paper-no-answer', '06-no-answer')],
   },
   {
     id: 'restriction',
@@ -84,7 +89,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       round('restriction-1'),
       challenge('24-elect-a-short-log'),
     ],
-    misconceptions: ['01-longest-log', '09-highest-term'],
+    misconceptions: [misconception('paper-longest-log', '01-longest-log'), misconception('paper-highest-term', '09-highest-term')],
   },
   {
     id: 'commit-rule',
@@ -96,7 +101,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       round('commit-rule-1'),
       challenge('25-figure-8-by-hand'),
     ],
-    misconceptions: ['02-stored-on-a-majority'],
+    misconceptions: [misconception('paper-stored-on-a-majority', '02-stored-on-a-majority')],
   },
   {
     id: 'persistence',
@@ -108,9 +113,9 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('unit-snapshot', '09-snapshot'),
       slide('safety', 'Saving takes time'),
       run('unit-disk'),
-      challenge('10-send-a-snapshot'),
+      challenge('26-catch-up-by-snapshot', '10-send-a-snapshot'),
     ],
-    misconceptions: ['12-restored-backup'],
+    misconceptions: [],
   },
   {
     id: 'membership',
@@ -121,7 +126,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('unit-joint', '10-members'),
       challenge('11-replace-a-member'),
     ],
-    misconceptions: [],
+    misconceptions: [misconception('12-restored-backup')],
   },
   {
     id: 'clients',
@@ -130,9 +135,9 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('unit-retry'),
       run('unit-read', '11-reads'),
       slide('practice', 'Reads without the log'),
-      challenge('14-one-yes-is-enough'),
+      challenge('27-commit-a-write-twice'),
     ],
-    misconceptions: ['11-reading-the-leader', '10-clocks'],
+    misconceptions: [misconception('paper-reading-the-leader', '11-reading-the-leader'), misconception('paper-clocks', '10-clocks')],
   },
 ];
 
@@ -145,9 +150,15 @@ export function activitiesOf({ parts }: Chapter): readonly Activity[] {
 
 /** Returns the chapter that lists a built-in run, round, challenge or misconception. */
 export function chapterOf({ id }: Pick<CourseId, 'id'>): Chapter | undefined {
-  return COURSE_CHAPTERS.find((chapter) => chapter.misconceptions.includes(id) || activitiesOf(chapter).some((each) => each.id === id));
+  return COURSE_CHAPTERS.find((chapter) => [...activitiesOf(chapter), ...chapter.misconceptions].some((each) => each.id === id));
+}
+
+/** Returns the id of the listed edition of an unlisted misconception, and any other id unchanged. */
+export function listedEditionOf(id: string): string {
+  const listed = COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions);
+  return listed.find(({ replaces }) => replaces === id)?.id ?? id;
 }
 
 export function isReplaced(id: string): boolean {
-  return COURSE_CHAPTERS.flatMap(activitiesOf).some(({ replaces }) => replaces === id);
+  return listedEditionOf(id) !== id || COURSE_CHAPTERS.flatMap(activitiesOf).some(({ replaces }) => replaces === id);
 }

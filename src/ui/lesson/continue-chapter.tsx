@@ -6,7 +6,7 @@ import { Button } from '../controls/button.tsx';
 import { useText } from '../session-context.tsx';
 import type { OpenLesson } from '../state/open-lesson.ts';
 import type { ChapterPlace } from './chapter-progress.ts';
-import { chapterOf } from './chapters.ts';
+import { chapterOf, listedEditionOf } from './chapters.ts';
 
 export function openChapter({ chapter, after }: ChapterPlace): void {
   navigate({ screen: 'learn', parameters: { chapter: chapter.id, ...(after !== undefined && { after }) } });
@@ -14,8 +14,9 @@ export function openChapter({ chapter, after }: ChapterPlace): void {
 
 /** Undefined in an embed, in a lecture or an assignment, and for a lesson of no chapter. */
 export function placeInChapter(of: OpenLesson): ChapterPlace | undefined {
-  const chapter = of.host === undefined && !isEmbedded() ? chapterOf(of) : undefined;
-  return chapter && { chapter, after: of.id };
+  const id = listedEditionOf(of.id);
+  const chapter = of.host === undefined && !isEmbedded() ? chapterOf({ id }) : undefined;
+  return chapter && { chapter, after: id };
 }
 
 export function ContinueChapter({ place }: { readonly place: ChapterPlace }): ReactNode {

@@ -27,7 +27,7 @@ export const COURSE_EN = {
   activities: { lessons: 'Watch', decide: 'Decide', challenges: 'Try it yourself' },
   round: { title: 'Be the node', about: 'Apply this chapter’s rules in a node’s place.' },
   questions: (count: number) => (count === 0 ? 'A short run.' : `A run with ${count === 1 ? '1 question' : `${count} questions`}.`),
-  aboutMisconceptions: 'These optional runs use the Raft of etcd, a widely used store. Its logs also hold empty entries, called no-ops.',
+  aboutMisconceptions: 'Each of these optional runs disproves the quoted belief.',
   /** The lines of a slide's text. */
   differences: [
     'etcd is a widely used store. Its Raft differs from the rules in Figure 2 of the paper, by which your decisions are marked.',
@@ -88,10 +88,10 @@ export const COURSE_EN = {
   why: 'Why?',
   done: 'Lesson complete.',
   score: (right: number, of: number) => `Correct answers: ${right} of ${of}.`,
-  explained: 'The course explains the topic in full:',
+  explained: 'This run is a counterexample. The course has the rules behind it.',
   another: 'Another question',
   challenges: 'Challenges',
-  try: 'Try it yourself',
+  try: 'Explore this run',
   copy: 'Copy the link',
   copied: 'Copied',
   used: (used: number, best: number) => `Commands: ${used} (best known: ${best})`,
