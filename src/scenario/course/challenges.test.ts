@@ -83,3 +83,16 @@ test('a command is forbidden by its verb or by its node', () => {
   expect(allowsCommand(course, { type: 'heal-all' })).toBe(false);
   expect(allowsCommand({}, { type: 'heal-all' })).toBe(true);
 });
+
+test('a snapshot sent to a crashed follower does not count', () => {
+  const steps = ['crash 3', 'put x = 5 at 1', 'put x = 7 at 1', 'past 1s: expect safe'];
+  expect(attempt('26-catch-up-by-snapshot', steps).isSolved).toBe(false);
+});
+
+test.each([
+  ['partition 1 | rest', false],
+  ['when nodes[3].last == 2: partition 1 | rest', true],
+  ['when answered: crash 1', false],
+])('a write is committed twice only if it is copied but not answered: %s', (step, isSolved) => {
+  expect(attempt('27-commit-a-write-twice', [step, 'past 2s: expect safe']).isSolved).toBe(isSolved);
+});

@@ -79,7 +79,7 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
           <Said
             asked={asked}
             step={step}
-            isSlide={chapterRunSource(of.id) !== undefined}
+            showsName={of.kind === 'misconceptions' || chapterRunSource(of.id) !== undefined}
             prompt={wanted ? step.you?.text : question && promptOf(text, question, isGraded)}
             place={place}
             isHere={isHere}
@@ -136,8 +136,8 @@ interface SaidProps {
   /** The question that this step answers, while its verdict is shown. */
   readonly asked: Question | undefined;
   readonly step: LessonStep;
-  /** The scene is also a slide of a lecture, so its note relies on its title. */
-  readonly isSlide: boolean;
+  /** The note relies on the scene's name, as on a slide of a lecture or in a misconception. */
+  readonly showsName: boolean;
   /** The learner's task, or the question with its choices. */
   readonly prompt: string | undefined;
   readonly place: Place;
@@ -147,11 +147,11 @@ interface SaidProps {
 }
 
 /** The verdict on the previous question, and the text of the step. */
-function Said({ asked, step, isSlide, prompt, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
+function Said({ asked, step, showsName, prompt, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
   const text = useText();
   const { course: words } = text;
   // In the picture of a node many things could be meant.
-  const named = step.inside !== undefined || (isSlide && step.note !== '') ? words.named(step.name) : '';
+  const named = step.inside !== undefined || (showsName && step.note !== '') ? words.named(step.name) : '';
   const verdict = asked === undefined ? '' : verdictOf(text, asked, guess);
   const reply = asked === undefined || guess === undefined || guess.isRight ? '' : guess.reply;
   return (
