@@ -24,7 +24,7 @@ export function editableCopy(source: string, language: string): string {
     const [, before, name = '', between = '', after] = TEXT_LINE.exec(line) ?? [];
     if (zh === undefined || before === undefined) return line;
     const english: string = name === '' ? '' : JSON.parse(name);
-    const isScene = /(?:beat|inside \w+(?: \d)?) $/.test(before);
+    const isScene = /(?:beat|scene|inside \w+(?: \d)?) $/.test(before);
     const rest = isScene ? (zh.get(english)?.[1] ?? after) : after && translate(after);
     return `${before}${name && JSON.stringify(translate(english))}${between}${rest ? `: ${rest === after ? rest : freeText(rest)}` : ''}`;
   });
@@ -33,5 +33,5 @@ export function editableCopy(source: string, language: string): string {
 
 /** A scene, question, instruction, choice or part of a goal: the words before its quoted text, that text, a rule, and the text after a colon. */
 const TEXT_LINE = new RegExp(
-  `^( +(?:(?:.*: )?(?:beat|inside \\w+(?: \\d)?|ask|you) |choice |(?=")))(${QUOTED.source})?((?:[^":]|${QUOTED.source})*)(?::\\s*(.*))?$`,
+  `^( +(?:(?:.*: )?(?:beat|scene|inside \\w+(?: \\d)?|ask|you) |choice |(?=")))(${QUOTED.source})?((?:[^":]|${QUOTED.source})*)(?::\\s*(.*))?$`,
 );
