@@ -4,7 +4,6 @@ import { COURSE, courseFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
-import { listedEditionOf } from '../lesson/chapters.ts';
 import { useText } from '../session-context.tsx';
 import styles from './editing.module.css';
 
@@ -26,7 +25,7 @@ export function courseEntries(
   kinds: readonly CourseText['kind'][],
   add: (item: CourseText) => void,
 ): readonly PickerEntry[] {
-  const items = kinds.flatMap((kind) => COURSE.filter((item) => item.kind === kind && listedEditionOf(item.id) === item.id));
+  const items = kinds.flatMap((kind) => COURSE.filter((item) => item.kind === kind));
   return items.flatMap((item) => {
     const file = courseFile(item.id);
     if (file === undefined) return [];

@@ -5,6 +5,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry } from '#ui/kit/editing.ts';
 import { useExperiments } from '#ui/kit/slides.ts';
+import { listedEditionOf } from '#ui/kit/unit.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { authoredWork } from '../authored.ts';
 import styles from '../create.module.css';
@@ -25,7 +26,9 @@ export function AddPart({ onAdd, onClose }: AddPartProps): ReactNode {
     ...authoredWork(text.language).flatMap(({ kind, id, title, detail, source = '' }) =>
       kind === 'lesson' ? { id, group: words.groups.own, title, about: detail, add: () => onAdd({ type: 'own', id, source }) } : [],
     ),
-    ...courseEntries(text, ['lessons', 'misconceptions'], ({ id }) => onAdd({ type: 'course', id })),
+    ...courseEntries(text, ['lessons', 'misconceptions'], ({ id }) => onAdd({ type: 'course', id })).filter(
+      ({ id }) => listedEditionOf(id) === id,
+    ),
     ...UNIT_LECTURES.flatMap((name) => unitLecture(name, text.language) ?? []).flatMap(({ title, parts }) =>
       parts.flatMap((part) =>
         part.type === 'own'
