@@ -4,7 +4,7 @@ import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { diskOf, type NodeColumn } from '../view/index.ts';
+import { describeSyncs, diskOf, interruptedRegions, type NodeColumn } from '../view/index.ts';
 import { together } from '../view/together.ts';
 import styles from './regions-view.module.css';
 import { useTraffic } from './use-traffic.ts';
@@ -62,32 +62,29 @@ export function NodeBoxes({ columns }: Pick<ColumnsProps, 'columns'>) {
 
 /** Each box is one fsync, the newest last, and counts the regions whose writes it covers. */
 export function Syncs({ columns, frame, isNarrow }: ColumnsProps & { readonly isNarrow: boolean }) {
-  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
+  const text = useWords(REGIONS_WORDS);
+  const words = text.overview;
   const previous = useSession().frame(Math.max(0, frame.number - 1));
   const traffic = useTraffic(frame);
   return (
     <div className={styles.syncs}>
       <b>{words.fsync}</b>
       {columns.map(({ node }) => {
-        const { done, waiting } = diskOf(traffic, frame, node);
-        const hasCrashed = frame.nodes[node - 1]?.health !== 'up';
-        const interrupted = new Set(hasCrashed ? diskOf(traffic, previous, node).waiting.flatMap(({ regions }) => regions) : []);
-        if (interrupted.size > 0)
+        const disk = diskOf(traffic, frame, node);
+        const interrupted = interruptedRegions(traffic, previous, frame, node).length;
+        if (interrupted > 0)
           return (
             <p key={node}>
-              <span data-interrupted="">{isNarrow ? `✕ ${interrupted.size}` : words.interrupted(words.regionCount(interrupted.size))}</span>
+              <span data-interrupted="">{isNarrow ? `✕ ${interrupted}` : words.interrupted(words.regionCount(interrupted))}</span>
             </p>
           );
         return (
           <p key={node}>
-            {[...done, ...waiting].slice(-3).map((sync) => {
-              const describe = sync === waiting[0] ? names.running : waiting.includes(sync) ? names.next : names.done;
-              return (
-                <span key={sync.end} title={describe(sync.regions.map(names.short).join(', '))} data-pending={waiting.includes(sync)}>
-                  {isNarrow ? sync.regions.length : words.regionCount(sync.regions.length)}
-                </span>
-              );
-            })}
+            {describeSyncs(disk, text).map(({ sync, label }) => (
+              <span key={sync.end} title={label} data-pending={disk.waiting.includes(sync)}>
+                {isNarrow ? sync.regions.length : words.regionCount(sync.regions.length)}
+              </span>
+            ))}
           </p>
         );
       })}

@@ -7,7 +7,7 @@ import { useSession, useSessionState, useSetup, useShownTime } from '#ui/session
 import { messageKind } from '#view/frame';
 import { pointsAt, type Scene } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { type GridLayout, isRoutine, type NodeColumn, onTracks, type Packet, packetsAt } from '../view/index.ts';
+import { type GridLayout, isRoutine, type NodeColumn, onTracks, type Packet, packetsAt, packetTitle } from '../view/index.ts';
 import styles from './regions-view.module.css';
 
 /** Regions that a packet lists before it counts the rest. */
@@ -21,25 +21,29 @@ interface LaneProps {
   readonly frame: Frame;
   readonly columns: readonly NodeColumn[];
   readonly layout: GridLayout;
-  /** A scene about messages adds the packets of the last heartbeat interval. Any other scene only counts the routine ones. */
+  readonly packets: readonly Packet[];
+  /** A scene that is not about messages only counts the routine packets. */
   readonly scene: Scene | undefined;
 }
 
-export function PacketLane({ frame, columns, layout, scene }: LaneProps) {
+/** A scene about messages adds the packets of the last heartbeat interval to those under way. */
+export function usePackets(frame: Frame, scene: Scene | undefined): readonly Packet[] {
   const session = useSession();
-  const { overview: words, regions: names, messageName } = useWords(REGIONS_WORDS);
   const shown = useSessionState((state) => state.region);
-  const now = useShownTime(frame);
   const { tick, heartbeatTick } = useSetup();
-  const showsDelivered = pointsAt(scene, 'messages');
-  const packets = packetsAt((number) => session.frame(number), frame, shown, showsDelivered ? tick * heartbeatTick : 0);
+  return packetsAt((number) => session.frame(number), frame, shown, pointsAt(scene, 'messages') ? tick * heartbeatTick : 0);
+}
+
+export function PacketLane({ frame, packets, columns, layout, scene }: LaneProps) {
+  const text = useWords(REGIONS_WORDS);
+  const { overview: words, regions: names } = text;
+  const now = useShownTime(frame);
   const { track: height, tracks, packetFont: font } = layout;
   const centerOf = (id: NodeId): number => layout.label + (columns.findIndex(({ node }) => node === id) + 0.5) * layout.column;
-  const drawn = scene === undefined || showsDelivered ? packets : packets.filter((packet) => !isRoutine(packet));
+  const drawn = scene === undefined || pointsAt(scene, 'messages') ? packets : packets.filter((packet) => !isRoutine(packet));
   const candidates = drawn.slice(0, MAX_PACKETS).map((packet) => {
-    const { type, status, regions } = packet;
-    const name = type === 'mixed' || type === 'liveness' ? words.packetTypes[type] : messageName(type);
-    const title = status === 'flying' ? name : words.packetStatus[status](name);
+    const { regions } = packet;
+    const title = packetTitle(packet, text);
     const rest = regions.length - LISTED_REGIONS;
     const chips = [...regions.slice(0, LISTED_REGIONS).map(names.short), ...(rest > 0 ? [`+${rest}`] : [])];
     const width = font * (1 + textWidth(title) + chips.reduce((sum, chip) => sum + textWidth(chip) + 0.8, 0));

@@ -3,20 +3,21 @@ import { type CSSProperties, type RefObject, useLayoutEffect, useMemo } from 're
 import type { Frame } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { describeStep, useDescribeView, useScenes } from '#ui/kit/run.ts';
+import { describeStep, useScenes } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { marksOf, markTexts, pointsAt, type Step } from '#view/step';
+import { marksOf, pointsAt, type Step } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
-import { describeRegion, type GridLayout, gridLayout, newRegions, overviewLines, overviewOf, stepDetail } from '../view/index.ts';
+import { type GridLayout, gridLayout, newRegions, overviewOf, stepDetail } from '../view/index.ts';
 import { Activity } from './activity.tsx';
 import { Client, ClientArrow, type Request } from './client.tsx';
 import { FollowButton } from './follow-button.tsx';
 import { HeatGrid, useHeat } from './heat-map.tsx';
 import { NodeBoxes, NodeHeaders, Syncs } from './node-columns.tsx';
-import { PacketLane } from './packet-lane.tsx';
+import { PacketLane, usePackets } from './packet-lane.tsx';
 import { RegionRow } from './region-row.tsx';
 import styles from './regions-view.module.css';
 import { useCalmFrame } from './use-calm-frame.ts';
+import { useDescription } from './use-description.ts';
 import { useWrites } from './use-traffic.ts';
 
 /** Microseconds of an fsync from which writes queue up behind it, so that the columns show their fsyncs. */
@@ -40,7 +41,8 @@ export function RegionsView() {
   useRevealRow(box, rowOf(shown), layout);
   const request = currentRequest(step, frame);
   const asked = columns.findIndex(({ node }) => node === request?.node);
-  useDescription({ regions, columns }, shown, request);
+  const packets = usePackets(frame, isPlaying ? undefined : step.scene);
+  useDescription({ frame, overview: { regions, columns }, request, packets, hasSyncs });
   const detail = isPlaying ? undefined : stepDetail(step);
   return (
     <section
@@ -78,7 +80,7 @@ export function RegionsView() {
             )}
             <div className={styles.foot}>
               {hasSyncs && <Syncs columns={columns} frame={frame} isNarrow={layout.column < 200} />}
-              <PacketLane frame={frame} columns={columns} layout={layout} scene={isPlaying ? undefined : step.scene} />
+              <PacketLane frame={frame} packets={packets} columns={columns} layout={layout} scene={isPlaying ? undefined : step.scene} />
             </div>
           </div>
         )}
@@ -89,13 +91,6 @@ export function RegionsView() {
       </div>
     </section>
   );
-}
-
-function useDescription(overview: ReturnType<typeof overviewOf>, shown: number, request: Request | undefined): void {
-  const text = useWords(REGIONS_WORDS);
-  const summary = overview.regions.find(({ region }) => region === shown);
-  const lines = [...markTexts(request === undefined ? [] : [request], text), ...overviewLines(overview, text)];
-  useDescribeView({ lines, brief: summary === undefined ? '' : describeRegion(summary, text) });
 }
 
 /** Returns the latest request. Its outcome stays for one heartbeat interval, or while a scene points at the client. */

@@ -5,7 +5,7 @@ import { keptUp } from '#ui/along-run.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { extendTraffic, extendWrites, type Traffic, type Writes } from '../view/index.ts';
 
-const trafficOf = keptUp(extendTraffic);
+export const trafficOf = keptUp(extendTraffic);
 const writesOf = keptUp(extendWrites);
 
 export function useTraffic(frame: Frame): Traffic {

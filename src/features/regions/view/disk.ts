@@ -29,6 +29,12 @@ export function diskOf({ saved }: Traffic, frame: Frame, node: NodeId): Disk {
   return { done: syncs(done), waiting: syncs(waiting), writes: done.length };
 }
 
+/** Returns the regions whose writes were waiting for an fsync when the node crashed in this frame. */
+export function interruptedRegions(traffic: Traffic, previous: Frame, frame: Frame, node: NodeId): readonly number[] {
+  if (frame.nodes[node - 1]?.health === 'up') return [];
+  return diskOf(traffic, previous, node).waiting.flatMap(({ regions }) => regions);
+}
+
 /** All that became durable at the same moment was one sync. */
 function syncs(writes: readonly (readonly [end: VirtualTime, region: number])[]): readonly Sync[] {
   const byEnd = together(writes, ([end]) => end);

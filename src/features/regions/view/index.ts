@@ -1,8 +1,8 @@
 /** What a frame of many groups says of each region, and of the disk and the connections that they share. */
 
-export { describeRegion, describeReplica, overviewLines } from './description.ts';
+export { describeRegion, describeReplica, describeSyncs, overviewLines, packetLines, packetTitle, syncLines } from './description.ts';
 export type { Disk, Sync } from './disk.ts';
-export { diskOf } from './disk.ts';
+export { diskOf, interruptedRegions } from './disk.ts';
 export type { Heat, HeatCell, Writes } from './heat.ts';
 export { extendWrites, heatOf, newRegions } from './heat.ts';
 export { MOVE_STEPS, nextOfMove } from './move.ts';

@@ -68,6 +68,7 @@ export const OVERVIEW_EN = {
   placement: (reach: string): string => (reach === '' ? 'Placement driver' : `Placement driver (${reach})`),
   unsupported: (nodes: readonly NodeId[]): string =>
     `Support for ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')} has expired.`,
+  syncsOf: (node: NodeId, syncs: readonly string[]): string => `Disk of node ${node} (${syncs.join('; ')})`,
   fsync: 'fsyncs',
   interrupted: (what: string): string => `interrupted: ${what}`,
   heat: 'Writes over time',

@@ -61,6 +61,7 @@ export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
   marks: { adding: '添加中', removing: '移除中', asleep: '休眠' },
   placement: (reach) => (reach === '' ? '调度器' : `调度器（${reach}）`),
   unsupported: (nodes) => `对节点 ${nodes.join('、')} 的存活支持已过期。`,
+  syncsOf: (node, syncs) => `节点 ${node} 的磁盘（${syncs.join('；')}）`,
   fsync: 'fsync',
   interrupted: (what) => `被中断：${what}`,
   heat: '写入随时间变化',

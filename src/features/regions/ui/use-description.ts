@@ -1,0 +1,32 @@
+/** Describes the Regions view to the Text view and the live region. */
+import { type Frame, nodeIn, regionFrame } from '#sim';
+import { useWords } from '#ui/feature-text.ts';
+import { useDescribeView } from '#ui/kit/run.ts';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
+import { markTexts } from '#view/step';
+import { REGIONS_WORDS } from '../text/index.ts';
+import { describeRegion, type Overview, overviewLines, type Packet, packetLines, syncLines } from '../view/index.ts';
+import type { Request } from './client.tsx';
+import { trafficOf } from './use-traffic.ts';
+
+interface Picture {
+  readonly frame: Frame;
+  readonly overview: Overview;
+  readonly request: Request | undefined;
+  readonly packets: readonly Packet[];
+  readonly hasSyncs: boolean;
+}
+
+/** The live region gets only the region shown, the most notable packet and the disk of the event's node. */
+export function useDescription({ frame, overview, request, packets, hasSyncs }: Picture): void {
+  const session = useSession();
+  const text = useWords(REGIONS_WORDS);
+  const shown = useSessionState((state) => state.region);
+  const summary = overview.regions.find(({ region }) => region === shown);
+  const previous = session.frame(Math.max(0, frame.number - 1));
+  const syncs = hasSyncs ? syncLines(trafficOf(session), previous, frame, text) : [];
+  const sent = packetLines(packets, text);
+  const lines = [...markTexts(request === undefined ? [] : [request], text), ...overviewLines(overview, text), ...syncs, ...sent];
+  const brief = [summary && describeRegion(summary, text), syncs[nodeIn(regionFrame(frame, shown)) - 1], sent[0]];
+  useDescribeView({ lines: lines.filter(Boolean), brief: brief.filter(Boolean).join('; ') });
+}
