@@ -20,6 +20,11 @@ test('votes of different terms name their terms', () => {
   );
 });
 
+test('a leader is marked in the step in which it aborts a transfer', () => {
+  const isMarked = (step) => markTexts(marksAt('transfer-timeout', step), EN).includes('Node 2: transfer to 3 aborted');
+  expect([43, 44, 45].filter(isMarked)).toEqual([44]);
+});
+
 test('a node that has forgotten its vote says that it has none', () => {
   expect(markTexts(marksAt('vote-not-saved', 14), EN)).toContain('Node 3: no vote');
 });

@@ -10,6 +10,7 @@ import { factOf } from '../context.ts';
 import { cell, type Mark, note, tag, tally } from '../mark.ts';
 import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
+import { abortedTarget } from './transfer.ts';
 
 export function electionMarks(context: MarkContext): readonly Mark[] {
   const { frame, previous, setup, scene } = context;
@@ -23,6 +24,7 @@ export function electionMarks(context: MarkContext): readonly Mark[] {
   return [
     ...counts.map(({ node, majority }) => tally(node.id, { ...majority, term: termOf(node, majority) })),
     ...comparisonMarks(context),
+    ...abortMarks(context),
     // A row has room for its vote or its progress state.
     ...(pointsAt(scene, 'progress') && !pointsAt(scene, 'votes') ? [] : voteMarks(context, terms)),
     // Broken rule M35 takes the effect from the check.
@@ -33,6 +35,12 @@ export function electionMarks(context: MarkContext): readonly Mark[] {
         : note(target, ({ marks }) => marks.transferTarget, { isProminent: true, explain: ({ tips }) => tips.notes.transferTarget }),
     ),
   ];
+}
+
+function abortMarks({ event }: MarkContext): readonly Mark[] {
+  const target = event === undefined ? 0 : abortedTarget(event);
+  if (event === undefined || target === 0) return [];
+  return [note(event.id, ({ marks }) => marks.transferAborted(target), { isProminent: true, isTransient: true, revealsAnswer: true })];
 }
 
 /** Shows each node's vote during an election in one of these terms. If there are several, each vote names its own. */

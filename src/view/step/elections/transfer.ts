@@ -35,8 +35,8 @@ export function narrateTimeoutNow(context: Context, { from }: Message): Clauses 
 
 /** Adds the phases that happen within other events: the leader waits for the target, sends TimeoutNow, or gives up. */
 export function withTransfer(context: Context, clauses: Clauses): Clauses {
-  const { t, id, frame, command, before, after, text } = context;
-  const [was, target] = [before?.leadTransferee ?? 0, after?.leadTransferee ?? 0];
+  const { t, id, command, after, text } = context;
+  const target = after?.leadTransferee ?? 0;
   const isReady = (factOf(context, 'TimeoutNowAfterCatchUp') ?? factOf(context, 'TimeoutNowAtOnce')) !== undefined;
   const sends = isReady ? t.sendsTimeoutNow(id, target, text.messageName('MsgTimeoutNow')) : undefined;
   if (factOf(context, 'TransferStarted') !== undefined) {
@@ -45,6 +45,12 @@ export function withTransfer(context: Context, clauses: Clauses): Clauses {
     return { ...clauses, because, effect: sentences(context, sends, t.transferSo()), so: undefined };
   }
   if (isReady) return withOutcomes(context, { ...clauses, result: sends }, text.reasons.transferStarted(target, true));
-  const isAborted = frame.event.type === 'timer' && was !== 0 && target === 0 && after?.state === 'StateLeader';
-  return isAborted ? say(t.abortsTransfer(id), text.reasons.transferOver(was)) : clauses;
+  const aborted = abortedTarget(context);
+  return aborted === 0 ? clauses : say(t.abortsTransfer(id), text.reasons.transferOver(aborted));
+}
+
+/** Returns the target of the transfer that has timed out in this event, or 0. */
+export function abortedTarget({ frame, before, after }: Pick<Context, 'frame' | 'before' | 'after'>): number {
+  const isOver = frame.event.type === 'timer' && after?.state === 'StateLeader' && after.leadTransferee === 0;
+  return isOver ? (before?.leadTransferee ?? 0) : 0;
 }

@@ -39,6 +39,7 @@ export const MARKS_EN = {
   against: (ids: readonly NodeId[]) => `struck out: ${ids.join(', ')}`,
   quorumCheck: 'quorum check',
   within: (millis: number) => `in ${millis} ms`,
+  transferAborted: (target: NodeId) => `transfer to ${target} aborted`,
   transferTarget: 'transfer target',
   votesFor: (node: NodeId) => `votes for ${node}`,
   inTerm: (term: number) => `in term ${term}`,

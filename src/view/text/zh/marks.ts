@@ -22,6 +22,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   against: (ids) => `已划掉：${list(ids)}`,
   quorumCheck: '多数派检查',
   within: (millis) => `${millis} ms 后`,
+  transferAborted: (target) => `中止向 ${target} 转移`,
   transferTarget: '转移目标',
   votesFor: (node) => `投给 ${node}`,
   inTerm: (term) => `任期 ${term}`,
