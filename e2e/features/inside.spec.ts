@@ -158,6 +158,18 @@ test('the palette opens the substep of one of etcd’s names, and the Text view 
   await expect(inside(page, 1).locator('[data-channel][data-lit="true"]')).toHaveAttribute('data-channel', 'readyc');
 });
 
+test('a link opens a substep, an arriving message points inward, and the step buttons stand still', async ({ page }) => {
+  await new ClusterPage(page).open('#inside-election?step=6&view=inside:2&substep=2', 'learn');
+  await expect(steps(page)).toContainText('Substep 2 of 5');
+  const back = steps(page).getByRole('button', { name: 'Previous step' });
+  const box = await back.boundingBox();
+  await back.click();
+  await expect(inside(page).locator('[data-kind="vote"] > path')).toHaveAttribute('transform', 'scale(-1 1)');
+  await back.click();
+  await expect(steps(page)).not.toContainText('of 5');
+  expect(await back.boundingBox()).toEqual(box);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

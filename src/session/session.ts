@@ -321,6 +321,10 @@ export class Session {
     this.#player.show(this.#player.cursor(), this.now(), steppedFrom);
   }
 
+  chooseSubstep(frame: FrameNumber, at: number): void {
+    this.store.setState({ substep: { frame, at } });
+  }
+
   /** Sets the main view of the stage, which the link keeps. Null leaves the choice to the scenario. */
   chooseView(view: StageView | null): void {
     this.store.setState({ view });

@@ -49,6 +49,8 @@ export interface LinkContent {
   readonly scenario: Scenario;
   /** The frame to show; undefined = where the scenario opens by itself. */
   readonly step: number | undefined;
+  /** The substep of the Inside view, from 1. It is read from links, but never written. */
+  readonly substep?: number;
   /** Of many Raft groups on the same nodes the one to show, from 1; absent: the first. */
   readonly region?: number | undefined;
   /** The user's choice. Absent: the scenario decides. */
@@ -106,11 +108,20 @@ export function decodeLink(fragment: string, presets: PresetLookup, limits: Link
   if (!scenario.ok) return scenario;
   const view = readView(parameters.get('view'), scenario.value);
   const lesson = linked && { lesson: linked.value.lesson };
-  return { ok: true, value: { scenario: scenario.value, ...position, ...shown, ...readAids(parameters), ...view, ...lesson } };
+  return {
+    ok: true,
+    value: { scenario: scenario.value, ...position, ...readSubstep(parameters), ...shown, ...readAids(parameters), ...view, ...lesson },
+  };
 }
 
 function runOfLesson(withoutCommands: Scenario, payload: string | null, limits: LinkLimits): Decoded<Scenario> {
   return payload === null ? { ok: true, value: withoutCommands } : scenarioOf(`v1/${payload}`, undefined, () => undefined, limits);
+}
+
+function readSubstep(parameters: URLSearchParams): Pick<LinkContent, 'substep' | 'leftOut'> {
+  const substep = numberOf(parameters, 'substep', LIMITS.frames);
+  if (substep === undefined) return {};
+  return substep === 'bad' || substep === 0 ? { leftOut: true } : { substep };
 }
 
 function readView(text: string | null, { cluster }: Scenario): Pick<LinkContent, 'view' | 'leftOut'> {

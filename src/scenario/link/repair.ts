@@ -5,7 +5,7 @@
  */
 
 /** The parameters that describe a run. All others belong to the screen that shows it. */
-export const RUN_PARAMETERS: readonly string[] = ['step', 'seed', 'view', 'region', 'mark', 'beats', 'bp', 'run'];
+export const RUN_PARAMETERS: readonly string[] = ['step', 'substep', 'seed', 'view', 'region', 'mark', 'beats', 'bp', 'run'];
 
 /** The parameters whose values are free text, in which spaces and punctuation are content. */
 const FREE_TEXT = /^(?:mark|bp)$/;

@@ -23,7 +23,9 @@ export function linkContentOf(session: LinkTarget, step: number, withNotes: bool
 /** A link without breakpoints leaves the user's own in place. */
 export function applyLinkContent(session: LinkTarget, content: LinkContent): void {
   const { region = null, view, breakpoints, bookmarks = [], lesson = null, leftOut, hasBadStep } = content;
-  update(session.store, { view: view ?? null, lesson });
+  const frame = content.step ?? session.store.getState().cursor;
+  const substep = content.substep === undefined ? null : { frame, at: content.substep - 1 };
+  update(session.store, { view: view ?? null, substep, lesson });
   session.chooseRegion(region);
   if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);
   session.bookmarks.replace(bookmarks);

@@ -71,6 +71,8 @@ export interface SessionState {
   readonly chosenRegion: number | null;
   /** The main view that the user has chosen; null: the scenario decides. */
   readonly view: StageView | null;
+  /** The substep of the Inside view that the user or a link has chosen. `at` counts from 0; beyond the last, it means the last. */
+  readonly substep: { readonly frame: FrameNumber; readonly at: number } | null;
   /** The run rests where it opened by itself: nothing has been played, and no step was asked for. */
   readonly isAtStart: boolean;
   readonly canUndo: boolean;
@@ -115,6 +117,7 @@ export function createSessionStore(): StoreApi<SessionState> {
     region: 1,
     chosenRegion: null,
     view: null,
+    substep: null,
     isAtStart: false,
     canUndo: false,
     canRedo: false,
@@ -139,7 +142,7 @@ export function update(store: StoreApi<SessionState>, next: Partial<SessionState
 
 /** Publishes that another run is open. Call it after the frames have been replaced. */
 export function enterRun(store: StoreApi<SessionState>, runId: number): void {
-  store.setState({ runId, selection: null, isStepping: false });
+  store.setState({ runId, selection: null, substep: null, isStepping: false });
 }
 
 export function notify(store: StoreApi<SessionState>, code: string, detail: string): void {

@@ -58,6 +58,23 @@ export const INSIDE_EN = {
     endsInStep: 'handled in Step',
     count: (ticks: number, limit: number) => `${ticks} of ${limit}`,
   },
+  tally: {
+    voters: 'voters',
+    votes: 'votes',
+    preVotes: 'pre-votes',
+    copies: (index: Index) => `acks of entry ${index}`,
+    progress: (id: NodeId, from: string, to: string) => `node ${id}: ${from} → ${to}`,
+  },
+  changes: {
+    ConfChangeAddNode: 'add',
+    ConfChangeRemoveNode: 'remove',
+    ConfChangeUpdateNode: 'update',
+    ConfChangeAddLearnerNode: 'learner',
+    leave: 'leave joint',
+  },
+  term: (term: Term) => `term ${term}`,
+  briefTerm: (term: Term) => `t${term}`,
+  briefApi: 'API',
   stations: {
     api: 'Client API',
     store: 'Key-value store',
@@ -72,12 +89,14 @@ export const INSIDE_EN = {
   vote: (term: Term, vote: NodeId) => (vote === 0 ? `saved: term ${term}` : `saved: term ${term}, vote ${vote}`),
   flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
   compacted: (to: Index) => `snapshot up to ${to}`,
+  endsAt: (index: Index) => `← ends at ${index}`,
   /** Two lines. */
   lost: ['lost in a', 'power failure'],
   bars: ['committed', 'applied'],
   holds: {
     line: (name: string, parts: readonly string[]) => `${name}: ${parts.join('; ')}.`,
     row: (name: string, items: readonly string[], status: string) => `${[name, items.join(', ')].join(' ').trim()} (${status})`,
+    cuts: 'Cut links',
     channels: 'Channels in use',
     entries: (from: Index, to: Index) => (to < from ? 'no entries' : entries(from, to)),
     notOnDisk: (from: Index, to: Index) => `${entries(from, to)} not yet on disk`,

@@ -6,7 +6,7 @@ import { openDesk } from '#testkit/session/session';
 import { EN } from '#view/text';
 import { machineOf } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { contentsOf, describeInside, insideScene } from '../view/index.ts';
+import { contentsOf, describeInside, insideScene, stepSentence } from '../view/index.ts';
 import { eventInside } from './event-inside.ts';
 
 const TEXT = { ...EN, ...INSIDE_WORDS.en };
@@ -18,8 +18,9 @@ export function substepsOf(session: Session, number: FrameNumber) {
   while (event.reading === undefined) event = eventInside(session, frame, node);
   return event.steps.map((step, at) => {
     const contents = contentsOf({ ...event, at }, session.setup(), TEXT);
-    const scene = () => insideScene({ ...event, at, snapshot: contents.snapshot, size: { width: 1_366, height: 465 } });
-    return { step, contents, lines: () => describeInside(scene(), contents, TEXT).lines };
+    const scene = (width = 1_366) => insideScene({ ...event, at, snapshot: contents.snapshot, size: { width, height: 465 } });
+    const sentence = () => stepSentence(event.steps, at, frame, TEXT, session.setup().asyncStorageWrites, event.reading.trace);
+    return { step, contents, scene, sentence, lines: () => describeInside(scene(), contents, TEXT).lines };
   });
 }
 

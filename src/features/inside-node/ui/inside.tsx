@@ -14,13 +14,14 @@ import { openTab } from '#ui/tabs.ts';
 import { roleOf } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type Contents, contentsOf, describeInside, type InsideScene, insideScene, minHeight } from '../view/index.ts';
+import { type Contents, contentsOf, describeInside, type InsideScene, insideScene, labelWidth, minHeight } from '../view/index.ts';
 import styles from './inside.module.css';
 import { Logs } from './logs.tsx';
 import { Peers } from './peers.tsx';
 import { usePlay, useShown, useTypedAt, useWalk, useWay } from './place.ts';
 import { Stations } from './stations.tsx';
 import { Substeps } from './substeps.tsx';
+import { TallyBadge } from './tally-badge.tsx';
 import { Ways } from './ways.tsx';
 
 /** Pixels of the wheel that lead out. */
@@ -165,7 +166,7 @@ function Picture({ scene, contents, turn, node }: PictureProps) {
   });
   const { inside: words, screen } = useWords(INSIDE_WORDS);
   const title = words.tab(node, screen.role[role], inner.term);
-  const wide = 22 + [...title].reduce((sum, character) => sum + (character > '\u2e7f' ? 13 : 7.4), 0);
+  const wide = 28 + labelWidth(title, places.fontSize);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.
     <svg className={styles.picture} width="100%" height="100%" role="group" aria-label={title} data-role={role}>
@@ -196,6 +197,7 @@ function Picture({ scene, contents, turn, node }: PictureProps) {
           {title}
         </text>
       </g>
+      {isUp && <TallyBadge scene={scene} node={node} x={x + wide + 22} />}
       <Stations scene={scene} contents={contents} />
       <Logs scene={scene} />
       <Ways scene={scene} contents={contents} />

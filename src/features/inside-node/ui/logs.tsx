@@ -1,9 +1,8 @@
 /** The log three times over one line of indexes, what a power failure would take, and how far it is committed and applied. */
 import { useWords } from '#ui/feature-text.ts';
 import { termLook } from '#view/frame';
-import { cellText } from '#view/log';
 import { INSIDE_WORDS } from '../text/index.ts';
-import type { Cell, InsideScene } from '../view/index.ts';
+import { type Cell, cellLabel, type InsideScene } from '../view/index.ts';
 import styles from './inside.module.css';
 
 const ROWS = ['unstable', 'memory', 'disk'] as const;
@@ -72,6 +71,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
       {cells.map((cell) => (
         <Entry key={`${cell.row} ${cell.index}`} cell={cell} scene={scene} />
       ))}
+      <OutOfSight scene={scene} />
       <FlippedBit scene={scene} />
       {bars.map((bar, i) => {
         const end = scene.ends[i] ?? 0;
@@ -92,6 +92,17 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
       })}
     </g>
   );
+}
+
+/** A log that ends to the left of the picture must not look empty. */
+function OutOfSight({ scene: { outOfSight, places } }: { readonly scene: InsideScene }) {
+  const { inside: words } = useWords(INSIDE_WORDS);
+  const { stations, columns } = places;
+  return outOfSight.map(({ row, last }) => (
+    <text key={row} className={styles.lostText} x={columns.x + 4} y={stations[row].y + stations[row].height / 2} dy="0.35em">
+      {words.endsAt(last)}
+    </text>
+  ));
 }
 
 /** The width of one bit, in pixels. A small stage has only the room for one more entry. */
@@ -161,7 +172,7 @@ function Entry({ cell, scene }: { readonly cell: Cell; readonly scene: InsideSce
     >
       <rect x={x} y={y + (height - high) / 2} width={width} height={high} rx="5" />
       <text x={x + width / 2} y={y + height / 2} dy="0.36em">
-        {columns.width > 40 ? cellText(text, cell.entry) : cell.entry.term}
+        {cellLabel(cell.entry, width - 2, scene.places.fontSize, text)}
       </text>
     </g>
   );

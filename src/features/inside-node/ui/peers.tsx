@@ -1,4 +1,5 @@
 /** The other nodes at the edge, as they look on the stage, and messages between them and this one. */
+import type { NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { lookInside, NodeShape, pill } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
@@ -6,7 +7,11 @@ import { messageKind, messageShape, roleOf } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type InsideScene, labelWidth, type Travelling } from '../view/index.ts';
 import styles from './inside.module.css';
+import parts from './parts.module.css';
 import { Loads } from './ways.tsx';
+
+/** A candidate's corners reach beyond its radius, so it is drawn smaller. */
+const DIAMOND = 0.87;
 
 export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
   const session = useSession();
@@ -35,29 +40,85 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
               lookInside(session, node.id);
             }}
           >
-            <NodeShape role={role} radius={places.radius} paused={node.paused} />
-            <text className={styles.peerId} data-inside-node={node.id} data-role={role} dy="0.36em" fontSize={places.radius < 15 ? 12 : 16}>
-              {node.id}
-            </text>
-            {places.hasRoles && (
-              <text className={styles.peerRole} y={places.radius + 17}>
-                {screen.role[role]}
-              </text>
-            )}
+            <NodeShape role={role} radius={places.radius * (role.endsWith('candidate') ? DIAMOND : 1)} paused={node.paused} />
+            <PeerLabels node={node} scene={scene} />
           </g>
         );
       })}
       {more > 0 && last !== undefined && (
-        <text className={styles.peerRole} x={last.x} y={last.y + places.radius + (places.hasRoles ? 32 : 14)}>
+        <text
+          className={styles.peerRole}
+          x={last.x}
+          y={last.y + places.radius + (places.hasRoles || places.peerTerm === 'below' ? 32 : 14)}
+        >
           {words.more(more)}
         </text>
       )}
+      <Cuts scene={scene} />
       {travelling.map((each) => (
         <Message key={each.flight.id} travelling={each} room={room} height={Math.max(14, Math.min(22, places.connectionGap))} />
       ))}
       <Loads scene={scene} turn={turn} />
     </>
   );
+}
+
+function PeerLabels({ node, scene }: { readonly node: NodeView; readonly scene: InsideScene }) {
+  const { inside: words, screen } = useWords(INSIDE_WORDS);
+  const { radius, peerTerm, hasRoles } = scene.places;
+  const role = roleOf(node);
+  const isInside = peerTerm === 'inside';
+  const term = radius >= 25 && !role.endsWith('candidate') && node.term < 10 ? words.term(node.term) : words.briefTerm(node.term);
+  return (
+    <>
+      <text
+        className={styles.peerId}
+        data-inside-node={node.id}
+        data-role={role}
+        y={isInside ? -8 : 0}
+        dy="0.36em"
+        fontSize={radius < 15 ? 12 : 16}
+      >
+        {node.id}
+      </text>
+      {isInside && (
+        <text className={`${styles.peerId} ${styles.peerTerm}`} data-role={role} y="13">
+          {term}
+        </text>
+      )}
+      {(hasRoles || peerTerm === 'below') && (
+        <text className={styles.peerRole} y={radius + (hasRoles ? 17 : 12)}>
+          {hasRoles ? screen.role[role] : term}
+        </text>
+      )}
+    </>
+  );
+}
+
+/** A cross over the connections to each peer that is cut off. A one-way cut has an arrow in the lost direction under it. */
+function Cuts({ scene: { peers, cuts, places } }: { readonly scene: InsideScene }) {
+  const {
+    inside: { holds },
+  } = useWords(INSIDE_WORDS);
+  const { frame, radius, connectionGap } = places;
+  const half = connectionGap / 2 + 2;
+  return peers.map(({ node: { id }, at }) => {
+    const links = cuts.filter(({ from, to }) => from === id || to === id);
+    if (links.length === 0) return null;
+    const x = (frame.x + frame.width + at.x - radius) / 2;
+    const cross = `M-6 ${-half}L6 ${half}M6 ${-half}L-6 ${half}`;
+    const arrow = links.length === 1 ? `M-6 ${half + 8}h12m-4 -4l4 4l-4 4` : '';
+    return (
+      <path key={id} className={parts.cut} d={cross + arrow} transform={`translate(${x} ${at.y}) scale(${links[0]?.to === id ? 1 : -1} 1)`}>
+        <title>
+          {holds.line(
+            holds.cuts,
+            links.map(({ from, to }) => `${from} → ${to}`),
+          )}
+        </title>
+      </path>
+    );
+  });
 }
 
 interface MessageProps {
@@ -67,11 +128,12 @@ interface MessageProps {
   readonly height: number;
 }
 
-function Message({ travelling: { flight, at }, room, height }: MessageProps) {
+function Message({ travelling: { flight, peer, at }, room, height }: MessageProps) {
   const { type, reject } = flight.message;
   const cross = reject ? ' ✗' : '';
   const said = [type + cross, type.replace('Msg', '') + cross].find((label) => labelWidth(label) + 22 <= room) ?? cross;
   const width = labelWidth(said) + 14;
+  const pastNotch = messageShape(type) === 'reply' ? 2 : 0;
   return (
     <g
       className={`${styles.message} ${styles.messageColor}`}
@@ -79,8 +141,13 @@ function Message({ travelling: { flight, at }, room, height }: MessageProps) {
       style={{ transform: `translate(${at.x}px, ${at.y}px)` }}
     >
       <title>{type}</title>
-      <path d={pill(width, said === '' ? 14 : height, messageShape(flight.message.type))} />
-      <text dy="0.35em">{said}</text>
+      <path
+        d={pill(width, said === '' ? 14 : height, messageShape(type))}
+        transform={flight.message.from === peer ? 'scale(-1 1)' : undefined}
+      />
+      <text x={flight.message.from === peer ? -pastNotch : pastNotch} dy="0.35em">
+        {said}
+      </text>
     </g>
   );
 }

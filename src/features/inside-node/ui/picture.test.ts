@@ -21,3 +21,68 @@ test('earlier heartbeats are not drawn while a write is handled', async () => {
 test('the entries of StartNode are committed at once', async () => {
   expect(await lineAt('inside-start', 3, 1, '(raft)')).toContain('commit 3');
 });
+
+test.each([
+  [95, 1, false],
+  [95, 2, true],
+  [95, 6, true],
+  [96, 3, true],
+  [96, 4, false],
+])('a received snapshot is in unstable until Advance: step %i, substep %i', async (step, substep, isThere) => {
+  expect((await lineAt('inside-snapshot', step, substep, '(unstable)')).includes('snapshot')).toBe(isThere);
+});
+
+test.each([
+  ['inside-election', 5, 2, 'votes: – (0 of 3)'],
+  ['inside-election', 5, 3, 'votes: 1 (1 of 3)'],
+  ['inside-election', 10, 2, 'votes: 1, 2 (2 of 3)'],
+  ['inside-snapshot', 94, 1, 'voters'],
+  ['inside-snapshot', 94, 2, '→ Snapshot'],
+  ['inside-snapshot', 97, 2, 'node 3: Snapshot → Probe'],
+  ['inside-write', 30, 1, 'acks of entry 2: – (0 of 3)'],
+  ['inside-write', 30, 2, 'acks of entry 2: 3 (1 of 3)'],
+  ['inside-write', 39, 2, 'acks of entry 2: 1, 3 (2 of 3)'],
+  ['inside-membership', 35, 1, 'voters: 1, 2, 3.'],
+  ['inside-membership', 41, 4, '(2 of 3)'],
+  ['inside-membership', 41, 5, 'voters: 1, 2, 3, 4.'],
+])('the core of %s counts at step %i, substep %i: %s', async (preset, step, substep, count) => {
+  expect(await lineAt(preset, step, substep, '(raft)')).toContain(count);
+});
+
+test('a membership change is named in the request and in its entry', async () => {
+  expect(await lineAt('inside-membership', 35, 1, 'Client API')).toContain('add 4');
+  expect(await lineAt('inside-membership', 41, 3, '(raftNode)')).toContain('2: add 4');
+});
+
+test('a request is ticked off by its response', async () => {
+  expect(await lineAt('inside-write', 39, 5, 'Client API')).not.toContain('✓');
+  expect(await lineAt('inside-write', 39, 6, 'Client API')).toContain('✓');
+});
+
+test('an isolated node shows its cut links', async () => {
+  expect(await lineAt('raftexample', 69, 1, 'Cut links')).toBe('Cut links: 1 → 2; 1 → 3; 2 → 1; 3 → 1.');
+});
+
+test('no earlier message is drawn in the place of one that the Ready holds back', async () => {
+  expect(await lineAt('inside-write', 44, 3, '(rafthttp)')).toBeUndefined();
+  expect(await lineAt('inside-write', 44, 4, '(rafthttp)')).toContain('MsgAppResp 1 → 3');
+});
+
+test('a log that ends to the left of the picture says where, until a snapshot replaces it', async () => {
+  const { substepsAt } = await openInside(presetScenario('inside-snapshot', undefined), 95);
+  expect(substepsAt(95).map(({ scene }) => scene(390).outOfSight[0]?.last)).toEqual([1, 1, 1, 1, undefined, undefined]);
+});
+
+test('the core’s state is marked in the substep in which it votes', async () => {
+  const { substepsAt } = await openInside(presetScenario('inside-election', undefined), 6);
+  expect(substepsAt(6).map(({ scene }) => scene().isStateNew)).toEqual([false, true, false, false, false]);
+});
+
+test('of two replies under way, only the one that arrives is drawn', async () => {
+  expect(await lineAt('inside-election', 10, 1, '(rafthttp)')).toBe('Transport (rafthttp): MsgVoteResp 2 → 1 (stream).');
+});
+
+test('the write of a received snapshot is not explained as that of a vote', async () => {
+  const { substepsAt } = await openInside(presetScenario('inside-snapshot', undefined), 95);
+  expect(substepsAt(95)[4].sentence().what).toBe('A snapshot up to entry 8 is written.');
+});

@@ -7,9 +7,12 @@ import type { ClusterSetup, Frame, FrameNumber } from '#sim';
 import { lookInside, useLed, walkWith } from '#ui/kit/ring.ts';
 import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
+import { sessionState } from '#ui/state/run-state.ts';
 import { type SmallStep, type Stop, stepOf, typedAt, type WriteWay, wayOfWrite } from '../core/index.ts';
 import { type EventInside, eventInside, insidesOf } from './event-inside.ts';
-import { goToStep, store } from './substep-state.ts';
+
+/** While `follows` is set, the next step of a write may be in another node. */
+const store = sessionState({ follows: true });
 
 /** Renders again until the copy of the run has reached the frame. */
 export function useEventInside(frame: Frame, node: NodeId): EventInside {
@@ -28,14 +31,14 @@ export interface Shown extends EventInside {
   readonly isScene: boolean;
 }
 
-/** Steps that end an event without changing what a scene is about. */
+/** Steps that end an event without changing what a scene is about, unless the node counts its own vote in them. */
 const FOLLOW_UPS: readonly SmallStep['kind'][] = ['ready', 'advance', 'flush'];
 
 /** The event shown as this node sees it: without steps, if it is another's. */
 export function useShown(node: NodeId): Shown {
   const event = useEventInside(useFrame(), node);
   const { frame, steps } = event;
-  const place = store.useValue();
+  const place = useSessionState(({ substep }) => substep);
   const led = useLed();
   // A scene's note describes the outcome of its event. Only the opening scene starts at the first step, to be walked through.
   const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
@@ -43,10 +46,10 @@ export function useShown(node: NodeId): Shown {
     scene > 0
       ? Math.max(
           0,
-          steps.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
+          steps.findLastIndex(({ kind, facts }) => !FOLLOW_UPS.includes(kind) || facts.some(({ type }) => type === 'VoteReceived')),
         )
       : 0;
-  const wanted = led === undefined ? (place.frame === frame.number ? place.at : initial) : stepOf(steps, led);
+  const wanted = led === undefined ? (place?.frame === frame.number ? place.at : initial) : stepOf(steps, led);
   const at = Math.min(wanted, Math.max(0, steps.length - 1));
   return { ...event, at, isScene: scene >= 0 && at === initial };
 }
@@ -105,7 +108,7 @@ export function follow(session: Session, follows: boolean): void {
 }
 
 export function goToStop(session: Session, { frame, node, at }: Stop): void {
-  goToStep(session, frame, at);
+  session.chooseSubstep(frame, at);
   lookInside(session, node);
   session.seek(frame);
 }
@@ -144,12 +147,12 @@ export function useWalk({ frame, steps, at }: Shown, onWay: OnWay | undefined): 
     session.pause();
     const next = at + by;
     if (along(by)) return true;
-    if (next >= 0 && next < steps.length) goToStep(session, frame.number, next);
+    if (next >= 0 && next < steps.length) session.chooseSubstep(frame.number, next);
     else if (by > 0) {
-      goToStep(session, frame.number + 1, 0);
+      session.chooseSubstep(frame.number + 1, 0);
       void session.next();
     } else {
-      goToStep(session, frame.number - 1, Number.MAX_SAFE_INTEGER);
+      session.chooseSubstep(frame.number - 1, Number.MAX_SAFE_INTEGER);
       session.previous();
     }
     return true;
@@ -174,7 +177,7 @@ export function usePlay({ frame, steps, at }: Shown): boolean {
   const isShort = playing && share < PACE.least;
   useEffect(() => {
     if (!playing || isShort || at >= steps.length - 1) return;
-    const timer = setTimeout(() => goToStep(session, frame.number, at + 1), Math.min(PACE.most, share));
+    const timer = setTimeout(() => session.chooseSubstep(frame.number, at + 1), Math.min(PACE.most, share));
     return () => clearTimeout(timer);
   }, [session, playing, isShort, at, steps.length, share, frame.number]);
   return isShort;

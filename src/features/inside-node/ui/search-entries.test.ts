@@ -30,6 +30,13 @@ const SHOWN_AS: Readonly<Record<string, string>> = {
   'auto-compaction': 'compacted',
   'initial-cluster': 'from the list',
   'Ready.Snapshot': 'Snapshot up to',
+  replayWAL: 'Recovery from disk',
+  ConfChangeAddLearnerNode: 'Added as a learner',
+  ConfState: 'voters: 1, 2, 3, 4',
+  StateSnapshot: 'Snapshot',
+  appliedIndex: 'x=1 \\(applied',
+  'raftLog.committed': 'commit 2',
+  'Progress.Match': 'acks of entry 2: 1, 3',
 };
 
 test.each(ROWS)('$name opens a step that shows it', async ({ name, preset, step, node, substep }) => {
@@ -43,6 +50,7 @@ test.each(ROWS)('$name opens a step that shows it', async ({ name, preset, step,
     expect(`${scene?.name}: ${scene?.note}`).toMatch(wanted);
   } else {
     expect([view, machineOf(session.frame(cursor))]).toEqual([{ name: 'inside', target: node }, node]);
+    expect(session.store.getState().substep).toEqual({ frame: step, at: substep - 1 });
     expect(substepsOf(session, cursor)[substep - 1].lines().join('\n')).toMatch(wanted);
   }
   session.dispose();
@@ -52,6 +60,13 @@ test('the manual lists every name in the same order', () => {
   const manual = readFileSync(new URL('../../../../docs/etcd-source.md', import.meta.url), 'utf8');
   expect(ROWS.map(({ name }) => name)).toEqual(Object.keys(NAMES_EN));
   expect(manual.split('\n').filter((line) => line.startsWith('| ['))).toEqual(
-    ROWS.map((row) => `| [\`${row.name}\`](http://127.0.0.1:8090/#${fragmentOf(row)}) | ${NAMES_EN[row.name]} | ${row.substep ?? '–'} |`),
+    ROWS.map((row) => `| [\`${row.name}\`](http://127.0.0.1:8090/#${fragmentOf(row)}) | ${NAMES_EN[row.name]} |`),
   );
+});
+
+test.each(['0', 'x', '-1'])('a link with substep=%s opens its step, with a notice', async (value) => {
+  const { session } = await openDesk();
+  await session.openLink(`inside-write?step=29&substep=${value}`);
+  expect(session.store.getState()).toMatchObject({ cursor: 29, substep: null, notice: { code: 'link.left-out' } });
+  session.dispose();
 });

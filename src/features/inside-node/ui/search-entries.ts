@@ -3,7 +3,6 @@ import type { SearchEntry } from '#ui/feature.ts';
 import { NAMES_EN } from '../text/en/names.ts';
 import { NAMES_ZH } from '../text/zh/names.ts';
 import { ETCD_NAMES, fragmentOf } from '../view/etcd-names.ts';
-import { goToStep } from './substep-state.ts';
 
 export const SEARCH_ENTRIES: readonly SearchEntry[] = Object.values(ETCD_NAMES)
   .flat()
@@ -12,6 +11,5 @@ export const SEARCH_ENTRIES: readonly SearchEntry[] = Object.values(ETCD_NAMES)
     explanation: { en: NAMES_EN[row.name], zh: NAMES_ZH[row.name] },
     open: async (session) => {
       await session.openLink(fragmentOf(row));
-      if (row.substep !== undefined) goToStep(session, row.step, row.substep - 1);
     },
   }));

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { useSetup } from '#ui/session-context.tsx';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type Contents, clipped, type InsideScene, labelWidth, PART_NAMES, pairsLabel } from '../view/index.ts';
+import { type Contents, clipped, type InsideScene, labelWidth, PART_NAMES, pairsLabel, titleBeside } from '../view/index.ts';
 import { CoreBox } from './core-box.tsx';
 import styles from './inside.module.css';
 import { ReadyList } from './ready-list.tsx';
@@ -26,10 +26,13 @@ export function Stations({ scene, contents }: { readonly scene: InsideScene; rea
     const waiting = `${contents.request}, ${marks.readIndex(inner.readIndex)}`;
     return inner.readIndex > 0 && contents.request !== '' && labelWidth(waiting, places.fontSize) <= room ? waiting : contents.request;
   };
+  const { api } = places.stations;
+  const apiTitles = api.height < TWO_LINES ? [stations.api, words.briefApi, ''] : [stations.api];
+  const apiTitle = titleBeside(apiTitles, contents.request, api.width - 16, places.fontSize);
   return (
     <>
       <g data-up={isUp} className={styles.stations}>
-        <Part scene={scene} station="api" title={stations.api} content={request} />
+        <Part scene={scene} station="api" title={apiTitle} content={request} />
         <Part
           scene={scene}
           station="store"

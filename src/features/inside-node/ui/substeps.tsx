@@ -11,7 +11,6 @@ import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
 import { follow, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
-import { goToStep } from './substep-state.ts';
 import styles from './substeps.module.css';
 
 interface SubstepsProps {
@@ -41,20 +40,20 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
         <span>{count}</span> {!isHere && <ThereButton frame={frame} />}
       </div>
       <div className={styles.walk} data-moves-run="">
-        <Button kind="icon" data-low="" label={words.previous} onClick={() => walk(-1)}>
-          <Icon name="back" />
-        </Button>
         {way === undefined || stop === undefined ? (
           <Dots
             names={steps.map((_step, i) =>
               words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync, reading?.trace).what),
             )}
             at={at}
-            onGo={(i) => goToStep(session, frame.number, i)}
+            onGo={(i) => session.chooseSubstep(frame.number, i)}
           />
         ) : (
           <WayDots way={way.way} at={stop.number - 1} />
         )}
+        <Button kind="icon" data-low="" label={words.previous} onClick={() => walk(-1)}>
+          <Icon name="back" />
+        </Button>
         <Button kind="icon" data-low="" label={words.next} onClick={() => walk(1)}>
           <Icon name="forward" />
         </Button>

@@ -89,7 +89,7 @@ const SAMPLES = 24;
 export function Loads({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
   const text = useWords(INSIDE_WORDS);
   const { step, ways } = scene;
-  const load = step === undefined ? '' : loadOf(step, text);
+  const load = step === undefined ? '' : loadOf(step, text, scene.inner.unstableSnapshot > 0);
   if (load === '' || matchMedia('(prefers-reduced-motion: reduce)').matches) return null;
   return ways.filter(({ peer }) => peer === 0).map(({ path }) => <Load key={`${turn} ${path}`} path={path} text={load} />);
 }

@@ -24,6 +24,11 @@ export function clipped(label: string, room: number, fontSize: number = 12): str
   return letters.length === 0 ? '' : `${letters.join('')}…`;
 }
 
+/** Returns the first title that leaves `content` whole in a line of `room` pixels, or else the last. */
+export function titleBeside(titles: readonly string[], content: string, room: number, fontSize: number): string {
+  return titles.find((title) => labelWidth(title + content, fontSize) <= room) ?? titles.at(-1) ?? '';
+}
+
 /** Places all chips if they fit, else their summary, else the first with the number of the others. */
 export function placeChips(
   chips: readonly Chip[],

@@ -6,6 +6,7 @@ import { type LoopReading, loopDuring, type SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { type Channel, usedChannels } from './channels.ts';
 import { type Counter, countersOf, stepLines, ticksSince } from './core-lines.ts';
+import { changesLabel } from './entry-label.ts';
 import { type ReadyRow, readyRows } from './ready-rows.ts';
 
 export interface Substep {
@@ -44,19 +45,14 @@ export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideTe
   const isUp = now.health === 'up' || at < steps.length - 1;
   const inputs = !isUp || (step?.kind === 'tick' && trace?.inputs.length === 0) ? [] : (loop?.inputs ?? []);
   const isPast = loop?.current?.isAdvanced === true && !done.some(({ kind }) => kind === 'ready' || (kind === 'advance' && !isAsync));
-  const call = frame.calls.findLast(
-    (each) => each.node === node && (each.status === 'pending' || steps.some(({ call }) => call === each.call)),
-  );
   // The core resets its counters only when it has handled the input.
   const was =
     trace !== undefined && at === 0 && (step?.kind === 'tick' || steps.length > 1) && step?.kind !== 'start'
       ? previous.nodes[node - 1]
       : undefined;
-  const http = frame.http?.frame === frame.number && frame.http.node === node ? frame.http : undefined;
-  const exchange = http === undefined ? '' : `${http.method} /${http.path}`;
   const words = text.inside;
   return {
-    request: call === undefined ? exchange : opText(text, call.op),
+    request: requestOf(substep, text),
     loopTitle: loop?.current === undefined ? words.stations.loop : isPast ? words.ready.last : words.ready.current,
     rows: loop === undefined ? [] : readyRows(loop, isAsync, isUp, text),
     isPast,
@@ -66,4 +62,17 @@ export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideTe
     channels: step === undefined ? [] : usedChannels(step, frame, inputs, isAsync),
     snapshot: isUp ? (loop?.snapshot ?? 0) : 0,
   };
+}
+
+/** A request is ticked off or crossed out once the node has responded to it. */
+function requestOf({ frame: { calls, http, event, number }, node, steps, at }: Substep, text: InsideText): string {
+  const call = calls.findLast((each) => each.node === node && (each.status === 'pending' || steps.some(({ call }) => call === each.call)));
+  if (call !== undefined) {
+    const last = steps.slice(0, at + 1).findLast((step) => step.call === call.call)?.kind;
+    const isAnswered = last === 'answer' && call.result?.ok === true;
+    return opText(text, call.op) + (isAnswered ? ' ✓' : last === 'refuse' ? ' ✗' : '');
+  }
+  if (http?.frame === number && http.node === node) return `${http.method} /${http.path}`;
+  const command = event.type === 'command' && steps.length > 0 ? event.command : undefined;
+  return command?.type === 'conf-change' ? changesLabel(command.changes, text) : '';
 }

@@ -4,13 +4,15 @@ import type { InsideText } from '../text/index.ts';
 import type { Contents } from './contents.ts';
 import type { InsideScene } from './scene.ts';
 import { PART_NAMES } from './source.ts';
+import { describeTally } from './tally.ts';
 
 /** Returns one line for each part. `brief` has only the unfinished Ready. */
 export function describeInside(
   scene: InsideScene,
   contents: Contents,
-  { inside: words }: InsideText,
+  text: InsideText,
 ): { readonly lines: readonly string[]; readonly brief: string } {
+  const words = text.inside;
   const { holds, etcd, stations } = words;
   const { inner } = scene;
   const { server } = inner;
@@ -40,12 +42,21 @@ export function describeInside(
   const lines = [
     ...line(part('api'), contents.request === '' ? [] : [contents.request]),
     ...line(part('store'), [holds.pairs([...inner.pairs].map(([key, value]) => `${key} = ${value}`)), ...ofServer]),
-    ...line(part('core'), scene.isUp ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(inner), ...counters] : []),
+    ...line(
+      part('core'),
+      scene.isUp
+        ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(inner), ...counters, describeTally(scene.tally, text)]
+        : [],
+    ),
     ...line(holds.channels, contents.channels),
     ...ready,
     ...line(
       part('transport'),
       scene.travelling.map(({ flight: { message }, connection }) => `${message.type} ${message.from} → ${message.to} (${connection})`),
+    ),
+    ...line(
+      holds.cuts,
+      scene.cuts.map(({ from, to }) => `${from} → ${to}`),
     ),
     ...log('unstable', inner.stable + 1, inner.last),
     ...log('memory', inner.held + 1, inner.written),

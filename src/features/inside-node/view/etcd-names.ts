@@ -12,8 +12,8 @@ export interface EtcdName {
   readonly substep?: number;
 }
 
-export function fragmentOf({ preset, step, node }: EtcdName): string {
-  return `${preset}?step=${step}${node === undefined ? '' : `&view=inside:${node}`}`;
+export function fragmentOf({ preset, step, node, substep }: EtcdName): string {
+  return `${preset}?step=${step}${node === undefined ? '' : `&view=inside:${node}&substep=${substep}`}`;
 }
 
 export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
@@ -41,13 +41,17 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'recvc', preset: 'inside-write', step: 31, node: 2, substep: 1 },
     { name: 'stepFollower', preset: 'inside-write', step: 31, node: 2, substep: 1 },
     { name: 'MsgAppResp', preset: 'inside-write', step: 35, node: 1, substep: 2 },
+    { name: 'Progress.Match', preset: 'inside-write', step: 39, node: 3, substep: 1 },
+    { name: 'raftLog.committed', preset: 'inside-write', step: 39, node: 3, substep: 2 },
     { name: 'CommittedEntries', preset: 'inside-write', step: 39, node: 3, substep: 3 },
     { name: 'commitC', preset: 'inside-write', step: 39, node: 3, substep: 5 },
     { name: 'kvstore', preset: 'inside-write', step: 39, node: 3, substep: 5 },
+    { name: 'appliedIndex', preset: 'inside-write', step: 39, node: 3, substep: 5 },
     { name: 'MsgStorageAppend', preset: 'async-writes', step: 196, node: 3, substep: 6 },
     { name: 'MsgStorageApply', preset: 'async-writes', step: 244, node: 1, substep: 6 },
     { name: 'StateProbe', preset: 'flow-control', step: 10 },
     { name: 'StateReplicate', preset: 'flow-control', step: 26 },
+    { name: 'StateSnapshot', preset: 'flow-control', step: 65 },
     { name: 'Inflights', preset: 'flow-control', step: 47 },
     { name: 'MsgUnreachable', preset: 'unreachable', step: 43, node: 2, substep: 1 },
   ],
@@ -58,9 +62,11 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'HardState', preset: 'inside-election', step: 4, node: 1, substep: 3 },
     { name: 'MsgVote', preset: 'inside-election', step: 5, node: 1, substep: 2 },
     { name: 'stepCandidate', preset: 'inside-election', step: 5, node: 1, substep: 3 },
+    { name: 'MsgVoteResp', preset: 'inside-election', step: 8, node: 2, substep: 2 },
     { name: 'heartbeatElapsed', preset: 'inside-write', step: 49, node: 3, substep: 1 },
     { name: 'MsgBeat', preset: 'inside-write', step: 49, node: 3, substep: 1 },
-    { name: 'MsgHeartbeat', preset: 'inside-write', step: 29, node: 3, substep: 1 },
+    { name: 'MsgHeartbeat', preset: 'inside-write', step: 49, node: 3, substep: 3 },
+    { name: 'MsgHeartbeatResp', preset: 'inside-write', step: 31, node: 2, substep: 3 },
     { name: 'MsgPreVote', preset: 'disruptive-returner-prevote', step: 98, node: 2, substep: 4 },
     { name: 'MsgCheckQuorum', preset: 'transfer-timeout', step: 44, node: 2, substep: 1 },
     { name: 'MsgTransferLeader', preset: 'leadership-transfer', step: 83, node: 2, substep: 1 },
@@ -77,6 +83,8 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'confChangeC', preset: 'inside-membership', step: 35, node: 3, substep: 1 },
     { name: 'ApplyConfChange', preset: 'inside-membership', step: 41, node: 3, substep: 5 },
     { name: 'confc', preset: 'inside-membership', step: 41, node: 3, substep: 5 },
+    { name: 'ConfState', preset: 'inside-membership', step: 41, node: 3, substep: 5 },
+    { name: 'ConfChangeAddLearnerNode', preset: 'learner', step: 63 },
     { name: 'ConfChangeV2', preset: 'joint-consensus', step: 56 },
   ],
   'Snapshots and starts': [
@@ -84,7 +92,9 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'pipeline', preset: 'two-connections', step: 71, node: 2, substep: 4 },
     { name: 'Ready.Snapshot', preset: 'inside-snapshot', step: 95, node: 3, substep: 4 },
     { name: 'MsgSnapStatus', preset: 'inside-snapshot', step: 97, node: 2, substep: 1 },
+    { name: 'ReportSnapshot', preset: 'snapshot-limbo', step: 180 },
     { name: 'StartNode', preset: 'inside-start', step: 3, node: 3, substep: 1 },
+    { name: 'replayWAL', preset: 'inside-restart', step: 111 },
     { name: 'RestartNode', preset: 'inside-start', step: 152, node: 3, substep: 1 },
   ],
   'The etcd server': [

@@ -32,7 +32,8 @@ function wrongIn(id: string, frames: readonly Frame[], { cluster }: Scenario): r
     const told = [inner.state, inner.term, inner.last, inner.commit, inner.applied, inner.durable, [...inner.pairs].sort().join()];
     const { state, term, log, commit, applied, pairs } = now;
     const real = [state, term, lastIndexOf(log), commit, applied, durableEnd(now), [...pairs].sort().join()];
-    const isSame = told.every((each, i) => each === real[i]) && inner.stable === now.stable;
+    const isSame =
+      told.every((each, i) => each === real[i]) && inner.stable === now.stable && `${inner.conf.voters}` === `${now.conf.voters}`;
     if (!isSame)
       wrong.push(`${id} #${frame.number} ${steps.map(({ kind }) => kind).join(' ')}: ${told} (${inner.stable}) is ${real} (${now.stable})`);
   }

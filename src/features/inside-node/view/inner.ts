@@ -1,5 +1,5 @@
 /** What a machine holds after the first small steps of an event: where its three logs end, how far it has committed and applied, and its table. */
-import type { Entry, Index, RaftState, Term } from '#raft';
+import type { ConfState, Entry, Index, RaftState, Term } from '#raft';
 import { entryAt, lastIndexOf, type NodeView } from '#sim';
 import type { SmallStep } from '../core/index.ts';
 
@@ -7,6 +7,11 @@ export interface Inner {
   readonly state: RaftState;
   readonly term: Term;
   readonly vote: number;
+  readonly conf: ConfState;
+  /** The votes or pre-votes that the core has counted in its latest campaign. */
+  readonly votes: NodeView['votes'];
+  /** The index of a received snapshot, which `unstable` holds until Advance; 0 if there is none. */
+  readonly unstableSnapshot: Index;
   /** Entries up to here are in a snapshot only. */
   readonly compacted: Index;
   readonly last: Index;
@@ -44,7 +49,9 @@ export function innerAfter({ was, now, steps, written }: Moment, count: number):
   const isSynced = now.durable.last.index > was.durable.last.index && !steps.some(({ kind }) => kind === 'flushed');
   const first = innerOf(isSynced ? { ...was, durable: now.durable } : was, written);
   const inner = steps.slice(0, count).reduce((inner, step) => after(inner, step, now, steps), first);
-  return count < steps.length ? inner : { ...inner, server: now.server, readIndex: now.reads?.[0]?.index ?? 0 };
+  if (count < steps.length) return inner;
+  const { server, readIndex, unstableSnapshot } = innerOf(now, written);
+  return { ...inner, server, readIndex, unstableSnapshot };
 }
 
 export function innerOf(node: NodeView, written: Index): Inner {
@@ -54,6 +61,10 @@ export function innerOf(node: NodeView, written: Index): Inner {
     state,
     term,
     vote,
+    conf: node.conf,
+    votes: node.votes,
+    // A snapshot is installed in the same event as its Advance.
+    unstableSnapshot: isUp && applied < log.snapshot.index ? log.snapshot.index : 0,
     compacted: log.snapshot.index,
     last: isUp ? lastIndexOf(log) : log.snapshot.index,
     stable: isUp ? stable : durable.last.index,
@@ -82,8 +93,11 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
     case 'tick':
     case 'order':
       return decided(inner, step, now);
-    case 'append':
-      return { ...inner, last: to };
+    case 'append': {
+      // Under the paper's rule, a configuration takes effect here, and no fact reports it.
+      const isReported = steps.some(({ facts }) => facts.some(({ type }) => type === 'SwitchedConfig'));
+      return { ...inner, last: to, conf: isReported ? inner.conf : now.conf };
+    }
     case 'commit':
       return { ...inner, commit: to };
     case 'write':
@@ -91,13 +105,19 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
     case 'flushed':
       return { ...inner, durable: durableEnd(now), snapshot: now.durable.snapshot.index };
     case 'advance':
-      return { ...decided(inner, step, now), stable: Math.max(inner.stable, now.stable) };
+      return {
+        ...decided(inner, step, now),
+        stable: Math.max(inner.stable, now.stable),
+        unstableSnapshot: inner.applied < inner.unstableSnapshot ? inner.unstableSnapshot : 0,
+      };
     case 'install':
       return { ...inner, applied: to, stable: Math.max(inner.stable, to), pairs: now.pairs, server: now.server };
     case 'apply':
       // What an etcd server has applied, no fact tells: the node has it.
       if (now.server !== undefined)
-        return to < now.applied ? { ...inner, applied: to } : { ...inner, applied: to, pairs: now.pairs, server: now.server };
+        return to < now.applied
+          ? { ...decided(inner, step, now), applied: to }
+          : { ...decided(inner, step, now), applied: to, pairs: now.pairs, server: now.server };
       // A leader can step down when it applies its own removal.
       return { ...decided(inner, step, now), applied: to, pairs: applied(inner.pairs, step, now, steps) };
     case 'compact':
@@ -147,15 +167,25 @@ function written(inner: Inner, { from, to }: SmallStep): Inner {
 function decided(inner: Inner, { facts }: SmallStep, { state, term, vote, log }: NodeView): Inner {
   let next = inner;
   for (const fact of facts) {
+    next = { ...next, votes: votesAfter(next.votes, fact) };
     if (fact.type.startsWith('Became') || fact.type === 'VoteCast') next = { ...next, state, term, vote };
+    else if (fact.type === 'SwitchedConfig') next = { ...next, conf: fact.config };
     else if (fact.type === 'ConflictFound')
       next = { ...next, last: Math.min(next.last, fact.index - 1), stable: Math.min(next.stable, fact.index - 1) };
     else if (fact.type === 'LogRestored') {
       const { index } = log.snapshot;
-      next = { ...next, compacted: index, last: index, stable: index };
+      next = { ...next, compacted: index, last: index, stable: index, unstableSnapshot: index };
     }
   }
   return next;
+}
+
+function votesAfter(votes: Inner['votes'], fact: SmallStep['facts'][number]): Inner['votes'] {
+  if (fact.type === 'BecameCandidate' || fact.type === 'BecamePreCandidate') return [];
+  if (fact.type !== 'VoteReceived' && fact.type !== 'VoteRejectionReceived') return votes;
+  // Only a voter's first reply counts.
+  if (votes.some(({ id }) => id === fact.from)) return votes;
+  return [...votes, { id: fact.from, granted: fact.type === 'VoteReceived' }];
 }
 
 function applied(pairs: Inner['pairs'], { facts }: SmallStep, now: NodeView, steps: readonly SmallStep[]): Inner['pairs'] {

@@ -2,7 +2,7 @@
 import type { SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 
-export function loadOf({ kind, from, to }: SmallStep, text: InsideText): string {
+export function loadOf({ kind, from, to }: SmallStep, text: InsideText, hasSnapshot: boolean): string {
   const entries = from >= to ? `${to}` : `${from}–${to}`;
   switch (kind) {
     case 'ask':
@@ -10,7 +10,7 @@ export function loadOf({ kind, from, to }: SmallStep, text: InsideText): string 
       return text.inside.loads.request;
     case 'append':
     case 'write':
-      return to === 0 ? text.inside.loads.state : entries;
+      return to === 0 ? text.inside.loads[hasSnapshot ? 'snapshot' : 'state'] : entries;
     case 'watch':
       return text.inside.loads.event;
     case 'answer':

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
+import { EN } from '#view/text';
+import { INSIDE_WORDS } from '../text/index.ts';
 import { channelArrows } from './channels.ts';
-import { labelWidth, placeChips } from './chips.ts';
+import { labelWidth, placeChips, titleBeside } from './chips.ts';
+import { cellLabel } from './entry-label.ts';
 import { pairsLabel } from './pairs-label.ts';
 import { type Box, bottomOf, minHeight, placesIn, rightOf } from './places.ts';
 
@@ -65,4 +68,18 @@ test('the label of the store fits its room', () => {
     'city=…',
   ]);
   expect(pairsLabel(new Map(), 10)).toBe('∅');
+});
+
+test('a title gives way to the request beside it', () => {
+  const titles = ['Client API', 'API', ''];
+  expect([150, 84, 45].map((room) => titleBeside(titles, 'GET /x', room, 12))).toEqual(titles);
+});
+
+test('at every size a cell and two peers have room for their terms', () => {
+  const entry = { term: 1, index: 1, type: 'EntryNormal', data: undefined } as const;
+  for (const size of SIZES) {
+    const { columns, fontSize, peerTerm } = placesIn(size, 2, 1);
+    expect(cellLabel(entry, columns.width - 6, fontSize, { ...EN, ...INSIDE_WORDS.en })).toBe('t1 no-op');
+    expect(peerTerm).not.toBe('none');
+  }
 });

@@ -31,6 +31,8 @@ export interface Places {
   readonly radius: number;
   /** Each peer has room for its role under it. */
   readonly hasRoles: boolean;
+  /** Where a peer's term is written. */
+  readonly peerTerm: 'inside' | 'below' | 'none';
   /** The common line of indexes: left edge of the first place, width of one, and how many there are. */
   readonly columns: { readonly x: number; readonly width: number; readonly count: number };
   /** Two thin bars below the logs: committed, applied. None where it is low. */
@@ -39,11 +41,11 @@ export interface Places {
 
 /** Widths in pixels, by the width of the stage: a phone, a narrow slide, a wide slide, beside a panel, a whole screen. */
 const SIZES = [
-  { from: 0, left: 3, right: 50, pad: 9, core: 0, channels: 0, between: 9, transport: 64, names: 92, column: 30 },
-  { from: 590, left: 3, right: 50, pad: 7, core: 164, channels: 64, between: 10, transport: 64, names: 92, column: 46 },
-  { from: 720, left: 8, right: 104, pad: 9, core: 168, channels: 66, between: 14, transport: 66, names: 190, column: 50 },
-  { from: 880, left: 14, right: 150, pad: 12, core: 184, channels: 72, between: 20, transport: 70, names: 190, column: 56 },
-  { from: 1_240, left: 30, right: 210, pad: 18, core: 270, channels: 100, between: 36, transport: 170, names: 220, column: 72 },
+  { from: 0, left: 3, right: 50, pad: 9, core: 0, channels: 0, between: 9, transport: 64, names: 92, column: 58 },
+  { from: 590, left: 3, right: 50, pad: 7, core: 164, channels: 64, between: 10, transport: 64, names: 92, column: 58 },
+  { from: 720, left: 8, right: 104, pad: 9, core: 168, channels: 66, between: 14, transport: 66, names: 190, column: 58 },
+  { from: 880, left: 14, right: 150, pad: 12, core: 184, channels: 72, between: 20, transport: 70, names: 190, column: 62 },
+  { from: 1_240, left: 30, right: 210, pad: 18, core: 270, channels: 100, between: 36, transport: 170, names: 220, column: 76 },
 ] as const;
 
 /** Returns the least height of the picture. A lower stage scrolls. */
@@ -59,7 +61,14 @@ const FULL = 300;
 const ROLE = 18;
 const ROLE_FROM = 60;
 
-export function placesIn({ width, height }: { readonly width: number; readonly height: number }, peers: number): Places {
+/** On a phone, a log that does not fit has cells of this width, which show only their terms. */
+const NARROW_COLUMN = 30;
+
+export function placesIn(
+  { width, height }: { readonly width: number; readonly height: number },
+  peers: number,
+  entries: number = 0,
+): Places {
   const spare = height - minHeight(width);
   const size = SIZES.findLast(({ from }, i) => width >= from && (i < 4 || spare >= 130)) ?? SIZES[0];
   const roomy = size === SIZES[4];
@@ -93,6 +102,8 @@ export function placesIn({ width, height }: { readonly width: number; readonly h
   const pitch = (transport.height - heading) / Math.max(1, peers);
   const hasRoles = size.right >= 150 && pitch >= ROLE_FROM;
   const radius = Math.min(size.right < 100 ? 13 : size.right / 7, (pitch - (hasRoles ? ROLE + 6 : 3)) / 2);
+  const logWidth = right - left - size.names - 8;
+  const column = isStacked && (entries + 1) * size.column > logWidth ? NARROW_COLUMN : size.column;
   return {
     roomy,
     isStacked,
@@ -116,7 +127,8 @@ export function placesIn({ width, height }: { readonly width: number; readonly h
     })),
     radius,
     hasRoles,
-    columns: { x: left + size.names, width: size.column, count: Math.max(2, Math.floor((right - left - size.names - 8) / size.column)) },
+    peerTerm: radius >= 18 ? 'inside' : pitch - 2 * radius >= 13 ? 'below' : 'none',
+    columns: { x: left + size.names, width: column, count: Math.max(2, Math.floor(logWidth / column)) },
     bars: barHeight === 0 ? [] : [bar(0), bar(1)],
   };
 }

@@ -1,9 +1,9 @@
 /** A Ready as a checklist, in the order in which this node handles it. */
 
 import type { Entry, Message, MessageType } from '#raft';
-import { cellText } from '#view/log';
 import type { Loop, ReadyProgress, TracedReady } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
+import { entryLabel } from './entry-label.ts';
 
 export type RowStatus = keyof InsideText['inside']['ready']['status'];
 
@@ -73,7 +73,7 @@ function fieldRows(current: ReadyProgress, isAsync: boolean, text: InsideText): 
   const entryRow = (name: string, entries: readonly Entry[], status: RowStatus): ReadyRow => ({
     ...row(
       name,
-      entries.map((entry) => ({ label: `${entry.index}: ${cellText(text, entry)}`, entry })),
+      entries.map((entry) => ({ label: `${entry.index}: ${entryLabel(entry, text)}`, entry })),
       status,
     ),
     summary: rangeOf(entries),

@@ -4,6 +4,7 @@ import { type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn }
 import type { SmallStep } from '../core/index.ts';
 import { entryIn, type Inner, innerAfter, innerOf, type Moment } from './inner.ts';
 import { type Connection, connectionLine, type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
+import { type Tally, tallyOf } from './tally.ts';
 import { stationsOf, type Way, waysOf } from './ways.ts';
 
 export interface Cell {
@@ -31,6 +32,13 @@ export interface InsideScene {
   readonly synced: Pick<NodeView['durable'], 'term' | 'vote'>;
   readonly places: Places;
   readonly inner: Inner;
+  /** This substep has changed the term, the vote or the commit index. */
+  readonly isStateNew: boolean;
+  /** The logs that end before the first index in sight. */
+  readonly outOfSight: readonly { readonly row: LogStation; readonly last: Index }[];
+  readonly tally: Tally;
+  /** The cut links from and to this node. */
+  readonly cuts: Frame['links'];
   readonly isUp: boolean;
   readonly lit: readonly Station[];
   readonly ways: readonly Way[];
@@ -84,7 +92,7 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   const inner = step === undefined ? innerOf(now, written) : innerAfter(moment, at + 1);
   const before = step === undefined ? inner : innerAfter(moment, at);
   const others = peersOf(frame, node);
-  const places = placesIn(size, others.length);
+  const places = placesIn(size, others.length, lastIndexOf(now.log));
   const peers = others.map((other, i) => ({ node: other, at: places.peers[i] ?? { x: 0, y: 0 } }));
   const { columns } = places;
   // One more than there is, so that the next entry has a place to go to.
@@ -104,12 +112,16 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   return {
     places,
     inner,
+    isStateNew: inner.term !== before.term || inner.vote !== before.vote || inner.commit !== before.commit,
+    outOfSight: isUp ? endingBefore(first, inner) : [],
+    tally: tallyOf(moment, inner, at),
+    cuts: frame.links.filter((link) => link.cut && (link.from === node || link.to === node)),
     synced: now.durable,
     isUp,
     lit: step === undefined ? [] : stationsOf(step),
     ways: step === undefined ? [] : waysOf(step, places, within(xOf(end)), lineOf),
     cells,
-    snapshots: inner.compacted < first ? [] : snapshotsOf(inner, snapshot, isUp, within(xOf(inner.compacted + 1))),
+    snapshots: snapshotsOf(inner, snapshot, isUp, (index) => within(xOf(index + 1))).filter((each) => each.to > from),
     filledTo: within(xOf(end)),
     indexes: Array.from({ length: columns.count }, (_, i) => first + i).filter((index) => index < end),
     lostFrom: within(xOf(inner.durable + 1)),
@@ -123,13 +135,21 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   };
 }
 
-function snapshotsOf({ compacted, held, snapshot }: Inner, taken: Index, isUp: boolean, to: number): InsideScene['snapshots'] {
+function endingBefore(first: Index, { held, written, durable }: Inner): InsideScene['outOfSight'] {
+  const ends = [
+    { row: 'memory', last: Math.max(held, written) },
+    { row: 'disk', last: Math.max(held, written, durable) },
+  ] as const;
+  return ends.filter(({ last }) => last > 0 && last < first);
+}
+
+function snapshotsOf(inner: Inner, taken: Index, isUp: boolean, endOf: (index: Index) => number): InsideScene['snapshots'] {
+  const { held, snapshot, unstableSnapshot } = inner;
   // The log keeps some entries that its snapshot covers too.
-  const index = Math.max(compacted, snapshot, taken);
-  // One that has arrived goes to disk and memory later.
-  if (held < compacted) return [{ row: 'unstable', to, index, onDisk: false }];
-  const disk = { row: 'disk', to, index, onDisk: snapshot >= index } as const;
-  return isUp ? [{ row: 'memory', to, index, onDisk: false }, disk] : [disk];
+  const index = Math.max(held, snapshot, taken);
+  const disk = { row: 'disk', to: endOf(held), index, onDisk: snapshot >= index } as const;
+  const received = { row: 'unstable', to: endOf(unstableSnapshot), index: unstableSnapshot, onDisk: false } as const;
+  return isUp ? [received, { ...disk, row: 'memory', onDisk: false }, disk] : [disk];
 }
 
 function cellsOf(moment: Moment, inner: Inner, before: Inner, first: Index, xOf: (index: Index) => number): readonly Cell[] {
@@ -171,9 +191,14 @@ function connectionOf({ type }: Message, { oneConnection }: Looked): Connection 
 function travellingOf(looked: Looked, lineOf: (message: Message) => readonly [Point, Point] | undefined): readonly Travelling[] {
   const { frame, node, steps, at } = looked;
   const unsent = new Set(steps.slice(at + 1).flatMap(({ flights }) => flights.map(({ id }) => id)));
-  // An earlier heartbeat or its reply would be mistaken for a message that this Ready still holds back.
-  const isUnrelated = ({ message, sentIn }: Flight): boolean =>
-    steps.length > 0 && sentIn < frame.number && message.type.startsWith('MsgHeartbeat') && message.context === undefined;
+  const receivers = new Set(steps.flatMap(({ kind, flights }) => (kind === 'send' ? flights.map(({ message }) => message.to) : [])));
+  // An earlier heartbeat, or an earlier message to the same peer, would be mistaken for one that this Ready still holds back.
+  const isUnrelated = ({ message: { type, to, context }, sentIn }: Flight): boolean => {
+    if (steps.length === 0 || sentIn === frame.number || type === 'MsgSnap') return false;
+    // A message that is still on its way in would be mistaken for this event's input.
+    if (to === node && (steps[0]?.kind === 'arrive' || steps[0]?.kind === 'report')) return true;
+    return receivers.has(to) || (type.startsWith('MsgHeartbeat') && context === undefined);
+  };
   const flying = frame.flights.filter((flight) => flight.status !== 'lost' && !unsent.has(flight.id) && !isUnrelated(flight));
   const found = new Map<string, Travelling>();
   for (const flight of [...flying, ...flying.filter(({ message }) => message.type === 'MsgSnap'), ...(steps[at]?.flights ?? [])]) {

@@ -76,7 +76,7 @@ function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: Ins
       return flights.some(({ message }) => message.type === 'MsgVote') ? says.requestAfter(receivers) : says.sendAfter(receivers);
     }
     case 'write':
-      return to === 0 ? says.writeState : says.write(from, to);
+      return to === 0 ? writtenWithoutEntries(steps.slice(0, at), trace, text) : says.write(from, to);
     case 'install':
     case 'snapshot':
     case 'compact':
@@ -182,4 +182,14 @@ function carried(message: Message, text: InsideText): string {
     default:
       return carries.other;
   }
+}
+
+function writtenWithoutEntries(
+  earlier: readonly SmallStep[],
+  trace: Trace | undefined,
+  { inside: { says } }: InsideText,
+): readonly string[] {
+  const count = earlier.filter(({ kind }) => kind === 'ready').length;
+  const snapshot = trace?.readys[count - 1]?.ready.snapshot;
+  return snapshot ? says.snapshot(snapshot.metadata.index) : says.writeState;
 }

@@ -1,0 +1,22 @@
+/** The short labels of entries and membership changes. */
+import { type ConfChangeSingle, decodeConfChange, type Entry } from '#raft';
+import { cellText } from '#view/log';
+import type { InsideText } from '../text/index.ts';
+import { clipped, labelWidth } from './chips.ts';
+
+export function changesLabel(changes: readonly ConfChangeSingle[], { inside }: InsideText): string {
+  return changes.map(({ type, nodeId }) => `${inside.changes[type]} ${nodeId}`).join(', ') || inside.changes.leave;
+}
+
+export function entryLabel(entry: Entry, text: InsideText): string {
+  const change = decodeConfChange(entry);
+  return change === undefined ? cellText(text, entry) : changesLabel(change.changes, text);
+}
+
+/** Returns the text of a cell that is `room` pixels wide: the entry's term and, where it fits, its command. */
+export function cellLabel(entry: Entry, room: number, fontSize: number, text: InsideText): string {
+  const term = text.inside.briefTerm(entry.term);
+  if (room < 40) return term;
+  const labels = [entryLabel(entry, text), cellText(text, entry), cellText(text, entry, 5)].map((command) => `${term} ${command}`);
+  return labels.find((label) => labelWidth(label, fontSize) <= room) ?? clipped(labels.at(-1) ?? term, room, fontSize);
+}
