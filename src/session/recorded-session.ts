@@ -113,6 +113,8 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   /** A recording has only the cluster view. */
   chooseView(): void {}
 
+  chooseSubstep(): void {}
+
   setSpeed(microsPerSecond: number): void {
     this.store.setState({ speed: clampSpeed(microsPerSecond) });
   }

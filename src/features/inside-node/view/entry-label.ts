@@ -1,6 +1,7 @@
 /** The short labels of entries and membership changes. */
-import { type ConfChangeSingle, decodeConfChange, type Entry } from '#raft';
+import type { ConfChangeSingle, Entry } from '#raft';
 import { cellText } from '#view/log';
+import { changesIn } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { clipped, labelWidth } from './chips.ts';
 
@@ -9,8 +10,8 @@ export function changesLabel(changes: readonly ConfChangeSingle[], { inside }: I
 }
 
 export function entryLabel(entry: Entry, text: InsideText): string {
-  const change = decodeConfChange(entry);
-  return change === undefined ? cellText(text, entry) : changesLabel(change.changes, text);
+  const changes = changesIn(entry);
+  return changes === undefined ? cellText(text, entry) : changesLabel(changes, text);
 }
 
 /** Returns the text of a cell that is `room` pixels wide: the entry's term and, where it fits, its command. */

@@ -139,6 +139,8 @@ function started(now: NodeView, steps: readonly SmallStep[]): Inner {
   const unwritten = steps.find(({ kind, to }) => kind === 'write' && to > 0)?.from;
   const first = {
     ...innerOf(now, unwritten === undefined ? lastIndexOf(log) : unwritten - 1),
+    // A restarted node learns later members only when it applies their entries.
+    conf: steps[0]?.facts.find((fact) => fact.type === 'Recovered')?.conf ?? now.conf,
     commit: unwritten === undefined ? durable.commit : now.commit,
   };
   // A region that was split off begins with what the old one held.

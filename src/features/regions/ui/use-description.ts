@@ -1,5 +1,5 @@
 /** Describes the Regions view to the Text view and the live region. */
-import { type Frame, nodeIn, regionFrame } from '#sim';
+import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useDescribeView } from '#ui/kit/run.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
@@ -17,7 +17,7 @@ interface Picture {
   readonly hasSyncs: boolean;
 }
 
-/** The live region gets only the region shown, the most notable packet and the disk of the event's node. */
+/** The live region gets only the region shown, the most notable packet and the disk at the region's latest event. */
 export function useDescription({ frame, overview, request, packets, hasSyncs }: Picture): void {
   const session = useSession();
   const text = useWords(REGIONS_WORDS);
@@ -27,6 +27,8 @@ export function useDescription({ frame, overview, request, packets, hasSyncs }: 
   const syncs = hasSyncs ? syncLines(trafficOf(session), previous, frame, text) : [];
   const sent = packetLines(packets, text);
   const lines = [...markTexts(request === undefined ? [] : [request], text), ...overviewLines(overview, text), ...syncs, ...sent];
-  const brief = [summary && describeRegion(summary, text), syncs[nodeIn(regionFrame(frame, shown)) - 1], sent[0]];
+  const event = frame.regions?.[shown - 1]?.event;
+  const disk = event === undefined || event.type === 'origin' ? undefined : syncs[event.node - 1];
+  const brief = [summary && describeRegion(summary, text), disk, sent[0]];
   useDescribeView({ lines: lines.filter(Boolean), brief: brief.filter(Boolean).join('; ') });
 }
