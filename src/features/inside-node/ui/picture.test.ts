@@ -39,7 +39,7 @@ test.each([
   ['inside-snapshot', 94, 1, 'voters'],
   ['inside-snapshot', 94, 2, '→ Snapshot'],
   ['inside-snapshot', 97, 2, 'node 3: Snapshot → Probe'],
-  ['inside-start', 152, 1, 'voters: –'],
+  ['inside-start', 152, 1, 'voters: 1, 2, 3'],
   ['inside-start', 3, 1, 'voters: 1, 2, 3'],
   ['inside-write', 30, 1, 'acks of entry 2: – (0 of 3)'],
   ['inside-write', 30, 2, 'acks of entry 2: 3 (1 of 3)'],

@@ -29,7 +29,8 @@ export function TallyBadge({ scene: { tally, places }, node, x }: TallyBadgeProp
   const dots = !isText && tally.halves.length === 1 && half.voters.length * PITCH <= room ? half.voters : [];
   const end = dots.length * PITCH;
   const countWidth = labelWidth(count, fontSize) + 2 * PADDING;
-  const hasCount = dots.length === 0 ? !isText : tally.of !== 'voters' && end + countWidth <= room;
+  // "0 of 3" would seem to deny the node's own vote or copy, which only waits for Advance.
+  const hasCount = dots.length === 0 ? !isText : tally.of !== 'voters' && half.have.length > 0 && end + countWidth <= room;
   return (
     <g className={parts.tally} transform={`translate(${x} ${frame.y})`} fontSize={fontSize} data-lit={tally.isLit}>
       <title>{describeTally(tally, text)}</title>
