@@ -2,9 +2,10 @@
  * What stands between the nodes of a large cluster: with up to 31 nodes a line from the middle to each, with the number of messages on it;
  * with more one band for all messages between the middle and a group. And the words of every group.
  */
+import type { ReactNode } from 'react';
 import type { Frame } from '#sim';
 import type { Point, StageLayout } from '#view/stage';
-import { curvePath, hubOf, linkLine } from '#view/stage';
+import { curvePath, extentOf, hubOf, linkLine, placeOf } from '#view/stage';
 import { useFirstPageText } from '../session-context.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
 import type { FrameLabels } from './labels/use-frame-labels.ts';
@@ -22,10 +23,8 @@ export function ManyLayer(props: ManyLayerProps) {
   const { layout, labels } = props;
   return (
     <g>
-      {layout.level === 'field' &&
-        layout.sectors.map(({ side, class: name, outline, thickness }) => (
-          <path key={`${side}-${name}`} className={styles.ground} d={pathOf(outline)} strokeWidth={thickness} />
-        ))}
+      {layout.level === 'field' && <Ground layout={layout} />}
+      <Lagging layout={layout} />
       {layout.walls?.map((wall) => (
         <path key={pathOf(wall)} className={styles.wall} d={pathOf(wall)} data-mark="wall" />
       ))}
@@ -33,6 +32,22 @@ export function ManyLayer(props: ManyLayerProps) {
       <Bundles bundles={labels.bundles} />
     </g>
   );
+}
+
+/** Joins the running nodes that share a band of messages. */
+function Ground({ layout }: Pick<ManyLayerProps, 'layout'>): ReactNode {
+  const running = layout.sectors.filter((sector) => sector.class !== 'down');
+  const d = running.flatMap(({ outlines }) => outlines.map(pathOf)).join('');
+  return <path className={styles.ground} d={d} strokeWidth={running[0]?.thickness} />;
+}
+
+/** Shades the followers that are far behind, which otherwise look like the rest. */
+function Lagging({ layout }: Pick<ManyLayerProps, 'layout'>): ReactNode {
+  const ids = layout.sectors.flatMap((sector) => (sector.class === 'behind' || sector.class === 'silent' ? sector.nodes : []));
+  return ids.map((id) => {
+    const { x, y } = placeOf(layout, id);
+    return <circle key={id} className={styles.lagging} cx={x} cy={y} r={extentOf(layout, id) + 3} />;
+  });
 }
 
 function pathOf(points: readonly Point[]): string {

@@ -88,7 +88,7 @@ test('of many nodes those with equal logs share a row; the leader and those that
   const frame = until(world, ({ nodes }) => nodes.every(({ id, applied }) => id === slow || id === gone || applied === 2));
   const rows = rowsOf(frame, true);
   expect(rows.map((row) => row.members.length).sort((a, b) => b - a)).toEqual([14, 1, 1, 1]);
-  expect(rows.map((row) => row.members)).toContainEqual([leader]);
+  expect(rows[0].members).toEqual([leader]);
   expect(rows.flatMap((row) => row.members).sort((a, b) => a - b)).toEqual(frame.nodes.map((node) => node.id));
 });
 

@@ -75,14 +75,15 @@ function cellOf(node: NodeView, before: NodeView | undefined, { column, index }:
 
 /**
  * Returns the nodes of each row, in node order. `folded`: nodes share a row if their logs, indexes, health and progress are equal.
- * The leader always has a row of its own.
+ * The leader's own row then comes first, so that it stays in place while the other rows divide and merge.
  */
 export function rowMembers(frame: Frame, folded: boolean): readonly (readonly NodeId[])[] {
   if (!folded) return frame.nodes.map(({ id }) => [id]);
   const leader = leaderOf(frame);
   const progress = new Map(leader?.progress.map(({ id, next, match, state, paused }) => [id, `${next} ${match} ${state} ${paused}`]));
   const rows = new Map<string, NodeId[]>();
-  for (const node of frame.nodes) {
+  const rank = (node: NodeView): number => (node === leader ? 0 : 1);
+  for (const node of [...frame.nodes].sort((a, b) => rank(a) - rank(b))) {
     const key = node === leader ? 'leader' : `${looks(node)} ${progress.get(node.id)}`;
     const row = rows.get(key);
     if (row === undefined) rows.set(key, [node.id]);

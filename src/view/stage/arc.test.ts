@@ -2,8 +2,11 @@ import { expect, test } from 'vitest';
 import { lastIndexOf } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
 import { arcLayout } from './arc.ts';
-import { movedLayout, radiusOf } from './layout.ts';
+import { movedLayout, placeOf, radiusOf } from './layout.ts';
 import { focusOf, hubOf, levelOf, sectorsOf, upToDateCounts } from './level.ts';
+import { NODE_SIZE } from './node-size.ts';
+import { layoutFor, range, STAGES } from './stages.testkit.ts';
+import { wallPart } from './walls.ts';
 
 test('detail falls with the number of nodes, and rises with the zoom', () => {
   expect([1, 7, 8, 15, 16, 31, 32, 101].map((count) => levelOf(count, 1))).toEqual([
@@ -31,7 +34,7 @@ test('the leader is always in focus, then the newest candidate, then the chosen 
   expect(focusOf(world.head, chosen).slice(0, 2)).toEqual([leader, other]);
 });
 
-test('followers stand together by the state of their logs, and each side of a partition by itself', () => {
+test('followers are counted by the state of their logs, and by their side of a partition', () => {
   const { world, leader } = settledRun({ voters: 20 });
   expect(sectorsOf(world.head).map(({ class: name, nodes }) => [name, nodes.length])).toEqual([['in-step', 19]]);
   const [gone, ...rest] = [1, 2, 3, 4, 5].filter((id) => id !== leader);
@@ -76,15 +79,14 @@ test.each([
   });
 });
 
-test('a candidate on an arc, with its votes, covers no other node', () => {
+test('a candidate on an arc, with its halo, covers no other node', () => {
   for (const count of [16, 25, 31]) {
     const nodes = Array.from({ length: count }, (_, i) => i + 1);
     const order = { sectors: [{ nodes, class: 'leaderless', side: 0 }], leader: 0, focus: [4] } as const;
     const { places } = arcLayout(order, 'arc', 690, 600);
     const [candidate] = places.slice(3) as [{ x: number; y: number }];
     const nearest = Math.min(...places.flatMap(({ x, y }, i) => (i === 3 ? [] : [Math.hypot(x - candidate.x, y - candidate.y)])));
-    // Its votes stand 41 pixels from its middle; a small node and its timer take 19.
-    expect(nearest, `${count} nodes`).toBeGreaterThan(41 + 19);
+    expect(nearest, `${count} nodes`).toBeGreaterThanOrEqual(NODE_SIZE.medium.halo + NODE_SIZE.small.extent);
   }
 });
 
@@ -127,4 +129,40 @@ test('a wall parts a side from the leader, and a moved picture moves with all it
   const moved = movedLayout(layout, { x: -10, y: 5 });
   expect(moved.places[0]).toEqual({ x: (layout.places[0]?.x ?? 0) - 10, y: (layout.places[0]?.y ?? 0) + 5 });
   expect(moved.walls?.[0]?.[0]?.x).toBe((layout.walls?.[0]?.[0]?.x ?? 0) - 10);
+});
+
+test.each([
+  ['arc', 20],
+  ['field', 40],
+] as const)('in an %s of %i, crashes, a partition and an election move only leaders and candidates', (level, voters) => {
+  const { world, leader } = settledRun({ voters });
+  const seats = new Map();
+  const expectSeated = (frame) => {
+    const focus = focusOf(frame, []);
+    const layout = arcLayout({ sectors: sectorsOf(frame), leader: hubOf(frame), focus }, level, 690, 600);
+    const seated = range(1, voters).filter((id) => !focus.includes(id));
+    for (const id of seated) if (!seats.has(id)) seats.set(id, placeOf(layout, id));
+    expect(seated.map((id) => placeOf(layout, id))).toEqual(seated.map((id) => seats.get(id)));
+  };
+  expectSeated(world.head);
+  world.act({ type: 'partition', groups: [range(5, 8), [...range(1, 4), ...range(9, voters)]] });
+  expectSeated(world.head);
+  world.act({ type: 'crash', node: leader });
+  until(world, (frame) => {
+    expectSeated(frame);
+    return frame.nodes.some(({ state, health }) => state === 'StateLeader' && health === 'up');
+  });
+});
+
+test.each([
+  ['a block', range(5, 9)],
+  ['a block across the bottom', [2, 3, 24, 25]],
+  ['scattered nodes', [3, 9, 17]],
+  ['all followers', range(2, 25)],
+])('one wall separates %s from the leader, and no other node', (_, away) => {
+  for (const [width, height] of STAGES) {
+    const layout = layoutFor([range(1, 25).filter((id) => !away.includes(id)), away], width, height);
+    expect(layout.walls).toHaveLength(1);
+    expect(range(2, 25).filter((id) => wallPart(layout.walls, layout.centre, placeOf(layout, id)) !== undefined)).toEqual(away);
+  }
 });

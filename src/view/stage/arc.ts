@@ -1,16 +1,16 @@
 /**
- * Places the nodes of a large cluster: the leader or the newest candidate in the middle, and the others around it in sectors, in as many
- * rows as they need. Nodes are as large as they can be without touching.
+ * Places the nodes of a large cluster. Each node has a seat, in the order of ids. The leader, or else the newest candidate, leaves its
+ * seat for the middle, and the other nodes in focus step forward. Only a partition whose sides interleave changes the order.
  */
 
-import { pointRadial } from 'd3';
+import { range } from 'd3';
 import type { NodeId } from '#raft';
-import { perimeterOf } from './ellipse.ts';
-import type { PlacedSector, Point, StageLayout } from './layout.ts';
-import { plainLayout, smallestGap } from './layout.ts';
+import { near } from './candidates.ts';
+import { extentOf, type PlacedSector, type Point, placeOf, plainLayout, type StageLayout } from './layout.ts';
 import type { Sector } from './level.ts';
-import type { Detail } from './node-size.ts';
-import { NODE_SIZE } from './node-size.ts';
+import { type Detail, NODE_SIZE } from './node-size.ts';
+import { type Seating, seatingOf } from './seats.ts';
+import { type Wall, wallPart } from './walls.ts';
 
 export interface ArcOrder {
   readonly sectors: readonly Sector[];
@@ -20,167 +20,115 @@ export interface ArcOrder {
   readonly focus: readonly NodeId[];
 }
 
-/** The sizes of most nodes, of the one in the middle and of the others in focus, and the number of rows. */
-interface Plan {
-  readonly detail: Detail;
-  readonly hub: Detail;
-  readonly chosen: Detail;
-  readonly rows: number;
+/** Consecutive seats, by position. `last` exceeds the number of seats if they continue past the bottom. */
+interface Stretch {
+  readonly first: number;
+  readonly last: number;
 }
 
-/** Below this shorter side, the arc takes the whole width, and the node in the middle is at most medium. */
-const ROOMY = 400;
-const WIDEST = 1.7;
-const TALLEST = 1.25;
-const MOST_ROWS = 4;
-/** Pixels between the outer row and the edge of the stage, between two nodes, and between the node in the middle and the inner row. */
-const GAP = { edge: 3, nodes: 1.5, hub: 10 };
-/** Fractions of the outline between two sectors, and left open at the bottom if there is room. */
-const BETWEEN = 0.025;
-const OPEN = 0.09;
-/** Segments of a sector's outline. */
-const OUTLINE = 32;
+/** Segments of a line along the whole outline. */
+const SEGMENTS = 64;
 
-function* plans(level: 'arc' | 'field', side: number): Generator<Plan> {
-  const large: readonly (readonly [Detail, Detail])[] = [
-    ...(side >= ROOMY ? [['full', 'medium'] as const] : []),
-    ['medium', 'medium'],
-    ['medium', 'small'],
-    ['small', 'small'],
-    ['tiny', 'tiny'],
-  ];
-  if (level === 'arc') for (const [hub, chosen] of large.slice(0, 2)) yield { detail: 'small', hub, chosen, rows: 1 };
-  for (const detail of ['tiny', 'dot'] as const)
-    for (const [hub, chosen] of large) for (let rows = 1; rows <= MOST_ROWS; rows++) yield { detail, hub, chosen, rows };
-}
-
-export function arcLayout(order: ArcOrder, level: 'arc' | 'field', width: number, height: number): StageLayout {
-  for (const plan of plans(level, Math.min(width, height))) {
-    const { layout, fits } = arrange(order, plan, level, width, height);
-    if (fits && smallestGap(layout) >= 0) return layout;
-  }
-  return arrange(order, { detail: 'dot', hub: 'dot', chosen: 'dot', rows: MOST_ROWS }, level, width, height).layout;
-}
-
-/** Concentric ellipses. A position is a fraction of the outline, clockwise from the bottom, and a depth inwards from the outer row. */
-function ellipses(width: number, height: number, margin: number) {
-  const centre = { x: width / 2, y: height / 2 };
-  const ry = Math.max(1, Math.min(height / 2 - margin, TALLEST * (width / 2 - margin)));
-  const rx = Math.max(1, Math.min(width / 2 - margin, Math.min(width, height) < ROOMY ? width : ry * WIDEST));
-  const radii = (depth: number) => [Math.max(1, rx - depth), Math.max(1, ry - depth)] as const;
-  const known = new Map<number, ReturnType<typeof perimeterOf>>();
-  const perimeter = (depth: number) => known.get(depth) ?? known.set(depth, perimeterOf(...radii(depth))).get(depth)!;
-  const at = (fraction: number, depth: number): Point => {
-    const [x, y] = pointRadial(perimeter(depth).angleAt(fraction) - Math.PI, 1);
-    const [a, b] = radii(depth);
-    return { x: Math.round((centre.x + x * a) * 2) / 2, y: Math.round((centre.y + y * b) * 2) / 2 };
-  };
-  return { centre, shorter: Math.min(rx, ry), at, lengthAt: (depth: number) => perimeter(depth).length };
-}
-
-type Ellipses = ReturnType<typeof ellipses>;
-
-/** Consecutive nodes of one size: the depth and the node count of each of their rows, and the fraction of the outline that they need. */
-interface Run {
-  readonly nodes: readonly NodeId[];
-  readonly rows: readonly { readonly depth: number; readonly count: number }[];
-  readonly need: number;
-}
-
-function runOf(nodes: readonly NodeId[], depths: readonly number[], pitch: number, { lengthAt }: Ellipses): Run {
-  const rows = depths.map((depth) => ({ depth, count: 0 }));
-  const needOf = ({ depth, count }: (typeof rows)[number], more: number) => ((count + more) * pitch) / lengthAt(depth);
-  for (const _ of nodes) rows.reduce((best, row) => (needOf(row, 1) < needOf(best, 1) ? row : best)).count++;
-  return { nodes, rows, need: Math.max(...rows.map((row) => needOf(row, 0))) };
-}
-
-/** Splits a sector at its large nodes, each of which takes all rows. */
-function runsOf(nodes: readonly NodeId[], focus: readonly NodeId[], plan: Plan, shape: Ellipses): readonly Run[] {
-  const { extent } = NODE_SIZE[plan.detail];
-  const pitch = 2 * extent + GAP.nodes;
-  const depths = Array.from({ length: plan.rows }, (_, row) => row * (pitch + 1));
-  const large = NODE_SIZE[plan.chosen].halo;
-  const isLarge = (id: NodeId) => plan.chosen !== plan.detail && focus.includes(id);
-  const groups: NodeId[][] = [];
-  nodes.forEach((id, i) => {
-    if (i === 0 || isLarge(id) || isLarge(nodes[i - 1] ?? 0)) groups.push([]);
-    groups.at(-1)?.push(id);
-  });
-  const largeDepth = Math.max(large - extent, (depths.at(-1) ?? 0) / 2);
-  return groups.map((group) =>
-    isLarge(group[0] ?? 0) ? runOf(group, [largeDepth], 2 * large + GAP.nodes, shape) : runOf(group, depths, pitch, shape),
-  );
-}
-
-function arrange({ sectors, leader, focus }: ArcOrder, plan: Plan, level: 'arc' | 'field', width: number, height: number) {
-  const { extent } = NODE_SIZE[plan.detail];
-  const shape = ellipses(width, height, extent + GAP.edge);
-  const { centre, at } = shape;
-  const runs = sectors.map(({ nodes }) => runsOf(nodes, focus, plan, shape));
-  const need = runs.flat().reduce((sum, run) => sum + run.need, 0);
-  const between = Math.min(BETWEEN, 0.25 / sectors.length);
-  const spare = 1 - need - between * sectors.length;
-  const open = between + Math.max(0, Math.min(OPEN - between, spare / 2));
-  const stretch = (1 - open - between * (sectors.length - 1)) / need;
-  const places: Point[] = Array.from({ length: Math.max(leader, ...sectors.flatMap(({ nodes }) => nodes)) }, () => centre);
-  let fraction = open / 2;
-  const spans = runs.map((own) => {
-    const from = fraction;
-    for (const { nodes, rows, need: share } of own) {
-      const slots = rows.flatMap(({ depth, count }) => Array.from({ length: count }, (_, i) => ({ depth, part: (i + 0.5) / count })));
-      for (const [i, { depth, part }] of slots.sort((a, b) => a.part - b.part).entries())
-        places[(nodes[i] ?? 0) - 1] = at(fraction + part * share * stretch, depth);
-      fraction += share * stretch;
-    }
-    fraction += between;
-    return { from, to: fraction - between };
-  });
-  const inner = (plan.rows - 1) * (2 * extent + GAP.nodes + 1);
-  // The free space between the inner row and the node in the middle.
-  const room = shape.shorter - inner - extent - NODE_SIZE[plan.hub].halo;
-  const large = new Map<NodeId, Detail>(focus.map((id) => [id, plan.chosen]));
-  if (leader !== 0) large.set(leader, plan.hub);
+export function arcLayout({ sectors, leader, focus }: ArcOrder, level: 'arc' | 'field', width: number, height: number): StageLayout {
+  const count = Math.max(leader, ...sectors.flatMap(({ nodes }) => nodes));
+  const seating = seatingOf(count, level, width, height);
+  const sideCount = Math.max(0, ...sectors.map(({ side }) => side)) + 1;
+  const sides = range(sideCount).map((side) => sectors.flatMap((sector) => (sector.side === side ? sector.nodes : [])));
+  const order = seatOrder(count, sides, leader);
+  const stretches = (nodes: readonly NodeId[]): readonly Stretch[] => stretchesOf(order, nodes, leader);
+  const seatOf = (id: NodeId): Point => seating.seats[order.indexOf(id)]?.place ?? seating.centre;
+  const places = range(1, count + 1).map((id) => (id === leader ? seating.centre : seatOf(id)));
   const layout: StageLayout = {
-    ...plainLayout(centre, places, plan.detail, width, height),
+    ...plainLayout(seating.centre, places, seating.detail, width, height),
     level,
-    large,
-    sectors: sectors.map((sector, i) => placeSector(sector, spans[i] ?? { from: 0, to: 0 }, shape, inner, extent)),
-    walls: wallsOf(sectors, spans, between / 2, (part, isInner) => at(part, isInner ? inner + extent + Math.max(4, room * 0.6) : -extent)),
+    large: new Map(leader === 0 ? [] : [[leader, seating.hub]]),
+    sectors: sectors.map((sector) => placeSector(sector, stretches(sector.nodes), seating)),
+    // The first side keeps the middle.
+    walls: sides.slice(1).flatMap((nodes) => stretches(nodes).map((stretch) => wallAround(stretch, seating))),
   };
-  return { layout, fits: spare >= 0 && room >= (plan.hub === 'tiny' ? 0 : GAP.hub) };
+  return focus.filter((id) => id !== leader).reduce(withLargeNode, layout);
 }
 
-/** Fractions of the outline. */
-interface Span {
-  readonly from: number;
-  readonly to: number;
+/** Returns the node of each seat. A side behind a wall must sit together, or the wall would cross links that work. */
+function seatOrder(count: number, sides: readonly (readonly NodeId[])[], hub: NodeId): readonly NodeId[] {
+  const ids = range(1, count + 1);
+  if (sides.slice(1).every((nodes) => stretchesOf(ids, nodes, hub).length <= 1)) return ids;
+  const complete = sides.map((nodes, side) => (side === 0 && hub !== 0 ? [hub, ...nodes] : nodes));
+  const lowestOfSide = (id: NodeId): NodeId => Math.min(...(complete.find((nodes) => nodes.includes(id)) ?? [id]));
+  return ids.sort((a, b) => lowestOfSide(a) - lowestOfSide(b));
 }
 
-function pointsOver({ from, to }: Span, at: (fraction: number) => Point): readonly Point[] {
-  return Array.from({ length: OUTLINE + 1 }, (_, step) => at(from + ((to - from) * step) / OUTLINE));
+/** Returns the stretches in which `nodes` sit. The empty seat of the hub does not end a stretch. */
+function stretchesOf(order: readonly NodeId[], nodes: readonly NodeId[], hub: NodeId): readonly Stretch[] {
+  const start = order.findIndex((id) => id !== hub && !nodes.includes(id));
+  if (start < 0) return [{ first: 0, last: order.length - 1 }];
+  const stretches: Stretch[] = [];
+  let current: Stretch | undefined;
+  for (let position = start + 1; position <= start + order.length; position++) {
+    const id = order[position % order.length] ?? 0;
+    if (nodes.includes(id)) current = { first: current?.first ?? position, last: position };
+    else if (id !== hub && current !== undefined) {
+      stretches.push(current);
+      current = undefined;
+    }
+  }
+  return stretches;
 }
 
-function placeSector(sector: Sector, { from, to }: Span, { at, lengthAt }: Ellipses, inner: number, extent: number): PlacedSector {
+function fractionAt({ seats }: Seating, position: number): number {
+  const turns = Math.floor(position / seats.length);
+  return turns + (seats[position - turns * seats.length]?.fraction ?? 0);
+}
+
+function lineAlong({ at }: Seating, from: number, to: number, depth: number): readonly Point[] {
+  const segments = Math.max(1, Math.ceil((to - from) * SEGMENTS));
+  return range(segments + 1).map((step) => at(from + ((to - from) * step) / segments, depth));
+}
+
+/** A sector's words and its band of messages belong to its longest stretch. */
+function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Seating): PlacedSector {
+  const { at, depth, detail } = seating;
+  const { extent } = NODE_SIZE[detail];
+  const spans = stretches.map(({ first, last }) => ({ from: fractionAt(seating, first), to: fractionAt(seating, last) }));
+  const [{ from, to } = { from: 0, to: 0 }] = [...spans].sort((a, b) => b.to - b.from - (a.to - a.from));
   const middle = (from + to) / 2;
-  const thickness = inner + 2 * extent + 4;
-  // The band's round caps extend beyond the ends of its line.
-  const cap = Math.min((to - from) / 2, (inner / 2 + extent) / lengthAt(inner / 2));
   return {
     ...sector,
     // The band of messages ends away from the words.
-    middle: at((from + middle) / 2, inner + extent + 2),
-    words: at(middle, inner + extent + 16),
-    outline: pointsOver({ from: from + cap, to: to - cap }, (fraction) => at(fraction, inner / 2)),
-    thickness,
+    middle: at((from + middle) / 2, depth + extent + 2),
+    words: at(middle, depth + extent + 16),
+    outlines: spans.map((span) => lineAlong(seating, span.from, span.to, depth / 2)),
+    thickness: depth + 2 * extent + 4,
   };
 }
 
-/** A wall around each side but the first, which keeps the middle. */
-function wallsOf(sectors: readonly Sector[], spans: readonly Span[], margin: number, at: (fraction: number, isInner: boolean) => Point) {
-  const sides = new Map<number, Span>();
-  sectors.forEach(({ side }, i) => {
-    const span = spans[i];
-    if (side > 0 && span !== undefined) sides.set(side, { from: sides.get(side)?.from ?? span.from - margin, to: span.to + margin });
-  });
-  return [...sides.values()].map((span) => [at(span.from, false), ...pointsOver(span, (part) => at(part, true)), at(span.to, false)]);
+function wallAround({ first, last }: Stretch, seating: Seating): Wall {
+  const { at, depth, room, detail, seats } = seating;
+  const { extent } = NODE_SIZE[detail];
+  const from = (fractionAt(seating, first - 1) + fractionAt(seating, first)) / 2;
+  const to = (fractionAt(seating, last) + fractionAt(seating, last + 1)) / 2;
+  const inner = lineAlong(seating, from, to, depth + extent + Math.max(4, room * 0.6));
+  const isWholeCircle = last - first + 1 === seats.length;
+  return isWholeCircle ? inner : [at(from, -extent), ...inner, at(to, -extent)];
+}
+
+/** Enlarges a node at the free place nearest to its seat, on its side of the walls. Without such a place, it keeps its size. */
+function withLargeNode(layout: StageLayout, node: NodeId): StageLayout {
+  const { places, bounds, radius, walls = [] } = layout;
+  const seat = placeOf(layout, node);
+  const larger: readonly Detail[] = ['medium', 'small', 'tiny'];
+  for (const detail of larger.filter((each) => NODE_SIZE[each].radius > radius)) {
+    const { halo } = NODE_SIZE[detail];
+    for (const { x, y } of near(bounds, seat, 3 * halo, { width: 2 * halo, height: 2 * halo })) {
+      const touches = (other: Point, i: number): boolean =>
+        i + 1 !== node && Math.hypot(x - other.x, y - other.y) < halo + extentOf(layout, i + 1);
+      if (places.some(touches) || wallPart(walls, seat, { x, y }) !== undefined) continue;
+      return {
+        ...layout,
+        places: places.map((place, i) => (i + 1 === node ? { x, y } : place)),
+        large: new Map(layout.large).set(node, detail),
+      };
+    }
+  }
+  return layout;
 }

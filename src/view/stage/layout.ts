@@ -47,8 +47,8 @@ export interface StageLayout {
 export interface PlacedSector extends Sector {
   readonly middle: Point;
   readonly words: Point;
-  /** The line through its rows, and how wide a band round it holds them all. */
-  readonly outline: readonly Point[];
+  /** A line through each stretch of its seats, and the width of a band that holds all rows. */
+  readonly outlines: readonly (readonly Point[])[];
   readonly thickness: number;
 }
 
@@ -115,7 +115,7 @@ export function movedLayout(layout: StageLayout, by: Point): StageLayout {
       ...sector,
       middle: move(sector.middle),
       words: move(sector.words),
-      outline: sector.outline.map(move),
+      outlines: sector.outlines.map((line) => line.map(move)),
     })),
     walls: layout.walls?.map((wall) => wall.map(move)),
   };

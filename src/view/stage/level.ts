@@ -52,10 +52,10 @@ export function hubOf(frame: Frame): NodeId {
   return (leaderOf(frame) ?? newestCandidate(frame.nodes))?.id ?? 0;
 }
 
-/** How a node's log compares with its leader's, coarse enough that no node changes place with every entry. */
+/** How a node's log compares with its leader's, coarse enough not to change with every entry. */
 export type LogClass = 'in-step' | 'behind' | 'silent' | 'down' | 'leaderless';
 
-/** Nodes that stand together: not parted from each other, and of one class. */
+/** The nodes of one class on one side of a partition. They share a label and a band of messages. */
 export interface Sector {
   readonly nodes: readonly NodeId[];
   readonly class: LogClass;

@@ -3,19 +3,19 @@
 import type { Frame } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
+import { focusOf } from '#view/stage';
 import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { NodeShape } from '../node/node-shape.tsx';
 import { keepInFocus, letGo, useChosen } from './focus.ts';
 import styles from './focus-bar.module.css';
-import { useFocus } from './use-layout.ts';
 
 export function FocusBar({ frame }: { readonly frame: Frame }) {
   const { many } = useFirstPageText().stage;
   const { screen } = useFirstPageText();
   const session = useSession();
-  const focus = useFocus(frame);
   const chosen = useChosen();
   const selected = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : 0));
+  const focus = focusOf(frame, selected === 0 ? chosen : [selected, ...chosen]);
   const leader = leaderOf(frame)?.id;
   return (
     <section className={styles.bar} aria-label={many.focus} title={many.focusHint}>

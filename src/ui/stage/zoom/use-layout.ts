@@ -5,7 +5,6 @@ import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import type { ArcOrder, StageLayout } from '#view/stage';
 import { arcLayout, FOCUS_ABOVE, focusOf, hubOf, insetLayout, levelOf, movedLayout, ringLayout, sectorsOf } from '#view/stage';
-import { useSessionState } from '../../session-context.tsx';
 import { useChosen } from './focus.ts';
 import { FIT, useLook } from './zoom.ts';
 
@@ -17,8 +16,10 @@ interface Size {
 export function useStageLayout(frame: Frame, { width, height }: Size, isInset = false): StageLayout {
   const look = useLook();
   const { zoom, offset } = isInset ? FIT : look;
-  const focus = useFocus(frame);
+  const chosen = useChosen();
   const count = frame.nodes.length;
+  // Selecting a node does not enlarge it, because it would move from under the pointer.
+  const focus = count > FOCUS_ABOVE ? focusOf(frame, chosen) : [];
   const level = levelOf(count, zoom, Math.min(width, height));
   const grown = Math.max(1, zoom);
   const order = useOrder(frame, level === 'arc' || level === 'field', focus);
@@ -30,13 +31,6 @@ export function useStageLayout(frame: Frame, { width, height }: Size, isInset = 
   }, [isInset, order, level, count, width, height, grown]);
   // What is drawn outside stays outside: the picture's own size is the stage's.
   return useMemo(() => ({ ...movedLayout(layout, { x: -offset.x, y: -offset.y }), width, height }), [layout, offset, width, height]);
-}
-
-/** Who is drawn in full: in large clusters the chosen ones, and the node that is selected. */
-export function useFocus(frame: Frame): readonly NodeId[] {
-  const chosen = useChosen();
-  const selected = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : 0));
-  return frame.nodes.length <= FOCUS_ABOVE ? [] : focusOf(frame, selected === 0 ? chosen : [selected, ...chosen]);
 }
 
 /** Changes its identity only when somebody changes place. */
