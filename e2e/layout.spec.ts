@@ -251,15 +251,19 @@ test('the inspector follows the selection, and a message shows the fields of Fig
   await expect(inspector).toBeHidden();
 });
 
-for (const [width, height] of [
-  [1280, 720],
-  [820, 1180],
-  [390, 844],
-]) {
-  test(`a panel opens without moving the ring at ${width}x${height}`, async ({ page }) => {
+for (const [width, height, address] of [
+  [1280, 720, '#leader-crash?step=60'],
+  [820, 1180, '#leader-crash?step=60'],
+  [390, 844, '#leader-crash?step=60'],
+  [1280, 720, '#leader-crash?step=60&screen=code'],
+  [1280, 720, '#?lesson=lessons/unit-election'],
+  [820, 1180, '#?lesson=lessons/unit-election'],
+] as const) {
+  test(`a panel opens without moving the ring at ${width}x${height} in ${address}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const cluster = new ClusterPage(page);
-    await cluster.open('#leader-crash?step=60', 'learn');
+    await cluster.open(address, 'learn');
+    await page.waitForLoadState('networkidle');
     const ring = page.locator('[data-part="ring"]');
     const before = await ring.boundingBox();
     await cluster.button('Nodes and options').click();

@@ -9,6 +9,7 @@ import { MayWait } from '../loading/not-loaded.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { Throttled, useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
+import { useHasWideAside } from '../state/aside.ts';
 import { allowsFreePlay, useIsFreePlay } from '../state/free-play.ts';
 import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
@@ -75,6 +76,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       data-aside={aside !== undefined || undefined}
       data-panels={parts.hasSide}
       data-sheet={parts.hasSheet}
+      data-side-column={parts.hasSideColumn}
       data-controls={embed?.controls.join(' ')}
     >
       {mode !== 'hidden' && (
@@ -86,7 +88,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
               {!isDeciding && (
                 <Stage
                   bar={hasBar && <StageBar withCommands={withCommands} withPanels={mode === 'panels'} />}
-                  panel={!parts.hasSheet && side}
+                  panel={!parts.hasSheet && !parts.hasSideColumn && side}
                   diagram={parts.hasDiagram && <SpaceTime />}
                   hasDivider={withCommands}
                   hasSheet={parts.hasSheet}
@@ -95,7 +97,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
               <Caption tells={layout === 'learn' ? 'story' : 'events'} />
             </div>
           </MayWait>
-          {parts.hasSheet && side}
+          {(parts.hasSheet || parts.hasSideColumn) && side}
           {parts.hasEventsColumn && (
             <div className={styles.events} data-part="events" data-paper="no">
               <Events />
@@ -121,6 +123,8 @@ interface Parts {
   readonly canCloseSide: boolean;
   /** The panel is open outside the stage, which is too small to hold it. */
   readonly hasSheet: boolean;
+  /** The panel is open between the stage and a screen's body. */
+  readonly hasSideColumn: boolean;
   readonly hasEventsColumn: boolean;
   readonly hasDiagram: boolean;
 }
@@ -133,6 +137,7 @@ function useParts(hasPanels: boolean, hasAside: boolean): Parts {
   const isNarrow = useIsNarrow();
   const isPhone = useIsPhone();
   const isWide = useIsWide();
+  const hasWideAside = useHasWideAside();
   const previousView = useRef(view);
   useEffect(() => {
     // On a phone, each view begins with the whole stage.
@@ -145,6 +150,7 @@ function useParts(hasPanels: boolean, hasAside: boolean): Parts {
     hasSide: isSidePermanent || (hasPanels && isOpened),
     canCloseSide: !isSidePermanent,
     hasSheet: hasPanels && isOpened && isNarrow && (isPhone || view !== 'cluster'),
+    hasSideColumn: hasPanels && isOpened && hasWideAside,
     hasEventsColumn: hasRoom && isWide && layout !== 'learn',
     hasDiagram: hasRoom && layout === 'debug' && view !== 'space-time',
   };

@@ -1,6 +1,7 @@
 /** The body of a screen that stands beside the stage. On a phone it is below the stage, and the page scrolls between them. */
 import type { ReactNode } from 'react';
 import { focusContent } from '../controls/offer-focus.ts';
+import { useAnnounceAside } from '../state/aside.ts';
 import styles from './screen-aside.module.css';
 
 interface ScreenAsideProps {
@@ -17,6 +18,7 @@ function focusPanel(panel: HTMLElement | null): void {
 }
 
 export function ScreenAside({ label, isNarrow = false, className = '', children }: ScreenAsideProps): ReactNode {
+  useAnnounceAside(!isNarrow);
   return (
     <aside ref={focusPanel} className={`${styles.panel} ${className}`} aria-label={label} data-narrow={isNarrow} data-paper="no">
       {children}

@@ -70,3 +70,6 @@ export const useIsPhone = mediaQuery('(max-width: 699px), (max-width: 899px) and
 
 /** There is room for Events in a column of its own. */
 export const useIsWide = mediaQuery('(min-width: 1600px)');
+
+/** A screen beside the stage has its full width (screen-aside.module.css). */
+export const useIsDesktop = mediaQuery('(min-width: 1280px)');
