@@ -3,7 +3,7 @@
 import { type CSSProperties, type ReactNode, useContext, useId, useMemo } from 'react';
 import type { Index, NodeId } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
-import { shownRole, successorOf } from '#view/frame';
+import { shownRole, supersedingTerm } from '#view/frame';
 import type { LogAxis, LogGeometry, LogPlace } from '#view/log';
 import { axisColumns, brokenAt, columnFrom, columnOf, logAxis, logRows, scrollTarget } from '#view/log';
 import { entryMarks, type Mark, marksOf, playbackTallies, pointsAt, type Step } from '#view/step';
@@ -101,7 +101,7 @@ function LogSheet({ place, size, box, step, playing, allMarks, lit }: LogSheetPr
             ...common,
             row,
             role: shownRole(row.node, leader),
-            stale: successorOf(frame, row.node) !== undefined,
+            stale: supersedingTerm(frame, row.node) !== undefined,
             marks: marks.filter(({ node, isTransient }) => (isTransient ? row.members.includes(node) : node === row.node.id)),
           };
           return (

@@ -11,6 +11,7 @@ import { useBox } from '../controls/use-box.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
+import { useStep } from '../state/step.ts';
 import styles from './cluster-view.module.css';
 import { chooseMessage } from './flight/choose-message.ts';
 import { Client, ClientArrows } from './flight/client-layer.tsx';
@@ -103,7 +104,7 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
   const partition = usePartition(frame, layout);
   const models = useNodeModels(frame, previous);
   const annotated = useAnnotations(frame, layout, partition);
-  const labels = useFrameLabels(frame, layout, models, annotated.space);
+  const labels = useFrameLabels(frame, layout, models, annotated.space, partition.walls);
   const drawnFlights = useFlightsDrawn(layout);
   const hasCanvas = layout.sectors.length > 0 || drawnFlights(frame).length > CANVAS_ABOVE;
   const { width, height } = layout;
@@ -166,9 +167,11 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
   const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
   const { places, voterSets, sides } = annotated;
   const isCrowd = layout.sectors.length > 0;
+  const { scene, subject } = useStep();
+  const isQuiet = scene !== undefined && subject.entries.length > 0;
   return (
     <>
-      {!isCrowd && partition.groups.length > 1 && <GroupLayer {...partition} layout={layout} />}
+      {!isCrowd && partition.groups.length > 1 && <GroupLayer {...partition} layout={layout} isQuiet={isQuiet} />}
       {isCrowd ? (
         <ManyLayer frame={frame} layout={layout} labels={labels} selected={link} onSelect={selectLink} />
       ) : (
@@ -188,7 +191,7 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
       <Flights {...{ frame, withMessages, layout }} walls={partition.walls} space={labels.space} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
         {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
-        {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} />}
+        {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} isQuiet={isQuiet} />}
         {voterSets.length > 0 && <JointLabels annotated={annotated} />}
         {places.client && <Client annotated={annotated} />}
       </Flights>

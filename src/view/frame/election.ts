@@ -1,4 +1,5 @@
-import { type Frame, leaderOf, type NodeView, tickOf, type VirtualTime } from '#sim';
+import type { Term } from '#raft';
+import { type Frame, hasMajority, leaderOf, type NodeView, tickOf, type VirtualTime } from '#sim';
 
 export interface Timing {
   /** Microseconds of one tick of a clock that is right. */
@@ -45,7 +46,15 @@ export function quorumLeft(node: NodeView, now: VirtualTime, timing: Timing): nu
   return Math.max(0, 1 - ((node.electionElapsed + since) % timing.electionTick) / timing.electionTick);
 }
 
-/** The leader of a newer term than that of this leader, who has not heard of it yet; undefined for who leads alone, and for anybody else. */
+/** Returns the term that has superseded a leader: one that has another leader, or that a majority of its voters have reached. */
+export function supersedingTerm(frame: Pick<Frame, 'nodes'>, node: NodeView): Term | undefined {
+  if (node.health !== 'up' || node.state !== 'StateLeader') return undefined;
+  const later = frame.nodes.filter(({ term }) => term > node.term);
+  const isOutvoted = later.length > 0 && hasMajority(node.conf, (id) => later.some((other) => other.id === id));
+  return successorOf(frame, node)?.term ?? (isOutvoted ? Math.min(...later.map(({ term }) => term)) : undefined);
+}
+
+/** Returns the leader of a later term than this leader's. */
 export function successorOf(frame: Pick<Frame, 'nodes'>, node: NodeView): NodeView | undefined {
   if (node.health !== 'up' || node.state !== 'StateLeader') return undefined;
   const leader = leaderOf(frame);

@@ -7,7 +7,7 @@ import { linkPairs, placeOf } from './layout.ts';
 import type { NodeLines } from './node-labels.ts';
 import { nodeSpace, placeNodeWords } from './node-labels.ts';
 import type { Area } from './space.ts';
-import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
+import { collisions, intersect, layoutFor, range, STAGES } from './stages.testkit.ts';
 import { tallyRows } from './tally.ts';
 import { partitionWalls, wallPart } from './walls.ts';
 
@@ -86,4 +86,16 @@ test.each(STAGES)('on a stage of %i by %i the client keeps its request', (width,
   ];
   const { places } = placeAll(layoutFor([range(1, 5)], width, height), { ...NOTHING, client: { nodes: [], sizes } });
   expect(places.client.wording).toBeLessThan(2);
+});
+
+test.each(STAGES)('on a stage of %i by %i a candidate’s votes keep clear of a wall', (width, height) => {
+  const layout = layoutFor([range(1, 5)], width, height);
+  const walls = partitionWalls(layout, [range(1, 2), range(3, 5)]);
+  for (const id of range(1, 5)) {
+    const lines = range(1, 5).map((each) => (each === id ? CANDIDATE : undefined));
+    const words = placeNodeWords(layout, nodeSpace(layout), lines, walls)[id - 1];
+    const area = { ...words, x: words.x + placeOf(layout, id).x, y: words.y + placeOf(layout, id).y };
+    expect(words.tally).toBeDefined();
+    expect(walls.flat().filter((point) => intersect(area, { ...point, width: 0, height: 0 }))).toEqual([]);
+  }
 });

@@ -8,6 +8,7 @@ import { distanceTo, Space } from './space.ts';
 import { STRIP } from './strip.ts';
 import type { TallyRow } from './tally.ts';
 import { textWidth } from './text-width.ts';
+import { isOnWall, type Wall } from './walls.ts';
 
 /** The space taken by the nodes. `padding` is added around each. */
 export function nodeSpace(layout: StageLayout, padding: number = 0): Space {
@@ -73,6 +74,8 @@ export function* aroundNode(layout: StageLayout, node: NodeId, size: Size, outwa
 /** Distances beyond the usual gap that are tried, to get past outlines. */
 const FURTHER = [0, 6, 14];
 
+type Candidate = Omit<NodeWordsPlace, 'isNews'>;
+
 interface Pass {
   readonly wordings: readonly Wording[];
   readonly outwardOnly: boolean;
@@ -94,7 +97,7 @@ export function isOnLink(layout: StageLayout, node: NodeId, area: Area): boolean
   });
 }
 
-function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): Generator<Area & Wording & { readonly side: number }> {
+function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): Generator<Candidate> {
   const { title, facts, cells, isNews, isImportant, tallies = [] } = lines;
   const [fact] = facts;
   const whole: readonly Wording[] = [
@@ -116,6 +119,7 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
   const worded = Math.max(1, tallies.length - 1);
   const withTally = [
     ...counted(both, 0, 2),
+    ...(isNews && title !== undefined ? counted({ ...factAlone, fact: `${title} · ${fact}` }, 0, 2) : []),
     ...(isNews ? counted({ ...both, title: undefined }, 0, worded) : []),
     ...counted(main, 0, worded),
   ];
@@ -143,17 +147,29 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
   }
 }
 
+/** Beside a partition, a tally gives up words before it covers the wall or a link. */
+function* clearTallies(candidates: Iterable<Candidate>, isClear: (area: Area) => boolean): Generator<Candidate> {
+  for (const candidate of candidates) {
+    if (candidate.tally === undefined) return;
+    if (isClear(candidate)) yield candidate;
+  }
+}
+
 /** Places the words of all nodes, the important ones first. `lines[i]` belongs to node i + 1. */
 export function placeNodeWords(
   layout: StageLayout,
   space: Space,
   lines: readonly (NodeLines | undefined)[],
+  walls: readonly Wall[] = [],
 ): readonly (NodeWordsPlace | undefined)[] {
   const places: (NodeWordsPlace | undefined)[] = lines.map(() => undefined);
   const rank = ({ isNews, isImportant, tallies }: NodeLines) => Number(tallies !== undefined) + Number(isNews) + Number(isImportant);
   const nodes = lines.flatMap((own, i) => (own === undefined ? [] : [{ own, i }])).sort((a, b) => rank(b.own) - rank(a.own));
   for (const { own, i } of nodes) {
-    const place = space.place(wordCandidates(layout, i + 1, own));
+    const candidates = (): Generator<Candidate> => wordCandidates(layout, i + 1, own);
+    const isClear = (area: Area): boolean => !isOnWall(walls, area) && !isOnLink(layout, i + 1, area);
+    const clear = walls.length > 0 && own.tallies !== undefined ? space.place(clearTallies(candidates(), isClear)) : undefined;
+    const place = clear ?? space.place(candidates());
     const { x, y } = placeOf(layout, i + 1);
     if (place !== undefined) places[i] = { ...place, x: place.x - x, y: place.y - y, isNews: own.isNews };
   }

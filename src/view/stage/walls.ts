@@ -2,6 +2,7 @@
 import type { NodeId } from '#raft';
 import type { Point, StageLayout } from './layout.ts';
 import { curvePoint, placeOf } from './layout.ts';
+import type { Area } from './space.ts';
 
 /** A line across the stage that no message passes, as a row of points. */
 export type Wall = readonly Point[];
@@ -50,6 +51,19 @@ export function wallPart(walls: readonly Wall[], a: Point, b: Point): number | u
     }
   }
   return first;
+}
+
+/** Pixels from the middle of a wall to its edge. */
+const HALF_THICKNESS = 4;
+
+/** Returns whether a wall crosses the edge of an area. */
+export function isOnWall(walls: readonly Wall[], { x, y, width, height }: Area): boolean {
+  const corner = (dx: number, dy: number): Point => ({
+    x: x + dx * (width / 2 + HALF_THICKNESS),
+    y: y + dy * (height / 2 + HALF_THICKNESS),
+  });
+  const corners = [corner(-1, -1), corner(1, -1), corner(1, 1), corner(-1, 1)];
+  return corners.some((from, i) => wallPart(walls, from, corners.at(i - 1) ?? from) !== undefined);
 }
 
 /** Where on a-b the piece p-q crosses it, 0..1 of a-b. */

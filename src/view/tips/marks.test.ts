@@ -85,7 +85,7 @@ function seenAt(id: string, step: number) {
 
 test('the words under a node’s role explain themselves', () => {
   expect(tipOf('note', 3, seenAt('leadership-transfer', 108)).text).toBe('The leader is transferring leadership to this node.');
-  expect(tipOf('note', 1, seenAt('lease-drift', 75)).text).toMatch(/^A later term has a leader.*slow clock/);
+  expect(tipOf('note', 1, seenAt('lease-drift', 75)).text).toMatch(/^The cluster has moved on to a later term.*slow clock/);
 });
 
 test('a focused node also explains the marks around it', () => {

@@ -6,7 +6,7 @@
 import type { NodeId } from '#raft';
 import type { ClusterSetup, Flight, Frame, NodeView, VirtualTime } from '#sim';
 import { lastIndexOf, nodeOf } from '#sim';
-import { successorOf, timeoutMillis, timerLeft, timerMillis } from '../frame/election.ts';
+import { supersedingTerm, timeoutMillis, timerLeft, timerMillis } from '../frame/election.ts';
 import { namedType, roleOf } from '../frame/looks.ts';
 import { troubleWord } from '../inspector/trouble.ts';
 import { cellText } from '../log/cell-text.ts';
@@ -121,8 +121,8 @@ const OF_NODE = {
   node: (node, seen) => {
     const { frame, text } = seen;
     const { tips, screen } = text;
-    const newer = successorOf(frame, node);
-    const role = newer === undefined ? tips.role[roleOf(node)] : tips.stale(node.term, newer.term);
+    const newer = supersedingTerm(frame, node);
+    const role = newer === undefined ? tips.role[roleOf(node)] : tips.stale(node.term, newer);
     const title = `${screen.node(node.id)}: ${screen.role[roleOf(node)]}`;
     const around = seen.isFocused ? marksAround(node, seen) : [];
     return { title, text: screen.sentences([role, ...(node.paused ? [tips.paused] : []), ...around]) };

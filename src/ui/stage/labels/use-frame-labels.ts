@@ -5,7 +5,7 @@ import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
-import type { Area, Bundle, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
+import type { Area, Bundle, NodeWordsPlace, Point, Space, StageLayout, Wall } from '#view/stage';
 import {
   along,
   aroundNode,
@@ -46,7 +46,13 @@ const DISK = { width: 14, height: 18 };
 const numberSize = (count: number) => ({ width: codeWidth(`${count}`, 12) + 2, height: 14 });
 
 /** `annotated` holds the nodes and the annotations. */
-export function useFrameLabels(frame: Frame, layout: StageLayout, models: readonly NodeModel[], annotated: Space): FrameLabels {
+export function useFrameLabels(
+  frame: Frame,
+  layout: StageLayout,
+  models: readonly NodeModel[],
+  annotated: Space,
+  walls: readonly Wall[],
+): FrameLabels {
   const wording: Wording = { text: useFirstPageText(), setup: useSetup(), few: useFewWords(), withValues: useHidesLogs() };
   const selection = useSessionState((state) => state.selection);
   const hasFigures = useReducedMotion() && !layout.isInset;
@@ -57,7 +63,7 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
       ? insetLines(wording, model, layout.width < TIGHT_WIDTH)
       : nodeLines(wording, model, detail);
   });
-  const words = useSameItems(placeNodeWords(layout, space, lines));
+  const words = useSameItems(placeNodeWords(layout, space, lines, walls));
   const needsFigure = ({ node }: NodeModel): boolean =>
     (selection?.type === 'node' && selection.node === node.id) || isTimerDecisive(frame, node);
   const figures = useSameItems(

@@ -7,10 +7,16 @@ import { extentOf, placeOf } from '#view/stage';
 import type { Annotated, Partition } from '../labels/use-annotations.ts';
 import styles from './group-layer.module.css';
 
-export const GroupLayer = memo(function GroupLayer({ groups, walls, layout }: Partition & { readonly layout: StageLayout }) {
+interface GroupLayerProps extends Partition {
+  readonly layout: StageLayout;
+  /** The scene is about an entry, so the partition recedes. */
+  readonly isQuiet: boolean;
+}
+
+export const GroupLayer = memo(function GroupLayer({ groups, walls, layout, isQuiet }: GroupLayerProps) {
   const width = 2 * extentOf(layout, 1) + (layout.terse ? 6 : 16);
   return (
-    <g className={styles.groups} data-thin={layout.detail !== 'full'} data-interleaved={walls.length === 0}>
+    <g className={styles.groups} data-quiet={isQuiet} data-thin={layout.detail !== 'full'} data-interleaved={walls.length === 0}>
       {groups.map((group) => (
         <path key={group.nodes.join('-')} className={styles.outline} d={outline(layout, group)} strokeWidth={width} />
       ))}
@@ -27,20 +33,28 @@ export const GroupLayer = memo(function GroupLayer({ groups, walls, layout }: Pa
   );
 });
 
-interface GroupBadgesProps {
+interface GroupBadgesProps extends Pick<GroupLayerProps, 'isQuiet'> {
   readonly groups: readonly PartitionGroup[];
   readonly annotated: Annotated;
 }
 
-export function GroupBadges({ groups, annotated: { sides, places } }: GroupBadgesProps) {
+export function GroupBadges({ groups, annotated: { sides, places }, isQuiet }: GroupBadgesProps) {
   return groups.map(({ nodes, canCommit }, side) => {
     const place = places.sides[side];
     if (place === undefined) return null;
     const { x, y, width, height, wording } = place;
     return (
       <g key={nodes[0]} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} data-mark={`group ${side}`}>
-        <rect className={styles.badge} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} data-can={canCommit} />
-        <text className={styles.words} dy="0.35em" data-good={canCommit}>
+        <rect
+          className={styles.badge}
+          x={-width / 2}
+          y={-height / 2}
+          width={width}
+          height={height}
+          rx={height / 2}
+          data-can={canCommit && !isQuiet}
+        />
+        <text className={styles.words} dy="0.35em" data-good={canCommit && !isQuiet}>
           {sides[side]?.[wording]}
         </text>
       </g>

@@ -84,7 +84,7 @@ function talliesOf({ text }: Wording, { majority, countdown }: NodeModel): NodeL
       ? []
       : [tallyRow('', [], { filled: countdown.fraction }), ...countdown.lines(text).map((line) => tallyRow(line))];
   if (majority === undefined) return [timer];
-  const tallies = (['long', 'short', 'narrow', 'dots'] as const).map((length) => tallyRows(majority, length, text));
+  const tallies = (['long', 'short', 'narrow', 'brief', 'dots'] as const).map((length) => tallyRows(majority, length, text));
   if (timer.length === 0) return tallies;
   return [...tallies.slice(0, 2).map((rows) => [...rows, ...timer]), ...(majority.of === 'contacts' ? [timer] : []), ...tallies];
 }

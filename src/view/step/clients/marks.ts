@@ -37,7 +37,8 @@ export function shownRequests(calls: readonly RegionCall[]): readonly RegionCall
 export function requestMarks(context: MarkContext): readonly Mark[] {
   const { frame, scene, subject, history, setup } = context;
   if (frame.http !== undefined) return [httpMark(frame.http, context)];
-  return shownRequests(callsOfAllRegions(frame, setup.callTimeout)).map((call) => {
+  const calls = callsOfAllRegions(frame, setup.callTimeout);
+  return shownRequests(calls).map((call) => {
     const own = frame.regions?.[(call.region ?? 1) - 1] ?? frame;
     const isShown = own.calls === frame.calls;
     const state = isShown && history.isStale(call.call) ? 'stale' : requestState(call);
@@ -46,7 +47,7 @@ export function requestMarks(context: MarkContext): readonly Mark[] {
       subject.requests.includes(call.call) || pointsAt(scene, 'client') || frame.time - call.endedAt < paceOf(setup).flight / 2;
     const arrow =
       call.status === 'pending' && call.result === undefined ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
-    const wordings = (text: FirstPageCatalogue): readonly RequestLines[] => requestWordings(text, own, call, state);
+    const wordings = (text: FirstPageCatalogue): readonly RequestLines[] => requestWordings(text, own, call, state, isRetry(call, calls));
     return {
       shape: 'request',
       node: call.node,
@@ -59,13 +60,27 @@ export function requestMarks(context: MarkContext): readonly Mark[] {
   });
 }
 
+/** A retry is a further attempt at a call, or a new call for the write that was rejected just before. */
+function isRetry(call: ClientCall, calls: readonly ClientCall[]): boolean {
+  if (call.attempts > 1) return true;
+  const previous = calls[calls.indexOf(call) - 1];
+  if (previous === undefined || requestState(previous) !== 'failed' || previous.endedAt > call.askedAt) return false;
+  return call.op.type !== 'get' && JSON.stringify(previous.op) === JSON.stringify(call.op);
+}
+
 const REQUEST_LETTERS = 14;
 
-function requestWordings(text: FirstPageCatalogue, frame: Frame, call: ClientCall, state: RequestState): readonly RequestLines[] {
+function requestWordings(
+  text: FirstPageCatalogue,
+  frame: Frame,
+  call: ClientCall,
+  state: RequestState,
+  isRepeated: boolean,
+): readonly RequestLines[] {
   const words = text.marks.request;
   const { op, result } = call;
   const request = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, REQUEST_LETTERS) : shorten(op.key, REQUEST_LETTERS)}`;
-  const name = call.attempts > 1 ? words.retry(request) : request;
+  const name = isRepeated ? words.retry(request) : request;
   if (state === 'waiting')
     return [
       [`${name}:`, result !== undefined ? words.retries : waitText(text, frame, call)],

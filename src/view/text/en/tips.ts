@@ -72,7 +72,7 @@ export const TIPS_EN = {
     leaderless: 'No leader on their side replicates to them.',
   },
   standing: {
-    stale: 'A later term has a leader, but this node has not seen that term yet.',
+    stale: 'The cluster has moved on to a later term, which this node has not seen yet.',
     'can-commit': 'This leader reaches a majority, so it can commit new entries.',
     'cannot-commit': 'This leader cannot get a majority to store new entries.',
   },

@@ -68,7 +68,7 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
     leaderless: '这一侧没有领导者向它们复制日志。',
   },
   standing: {
-    stale: '更新的任期已有领导者，但本节点还不知道。',
+    stale: '集群已进入更新的任期，但本节点还不知道。',
     'can-commit': '该领导者能联系到多数派，因此可以提交新条目。',
     'cannot-commit': '该领导者无法让多数派存储新条目。',
   },
