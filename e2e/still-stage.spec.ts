@@ -13,7 +13,7 @@ const SCREENS = [
   { name: 'a projector', viewport: { width: 1024, height: 768 }, parameters: '&screen=present', key: 'ArrowDown' },
   { name: 'a phone', viewport: { width: 390, height: 844 }, parameters: '', key: 'ArrowRight' },
 ];
-const SCENARIOS = ['paper-figure-8', 'leader-crash', 'read-index'];
+const SCENARIOS = ['paper-figure-8', 'leader-crash', 'read-index', 'figure-11'];
 /** Pixels that rounding may account for. */
 const TOLERANCE = 1.5;
 

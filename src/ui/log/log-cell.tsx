@@ -95,7 +95,9 @@ export const LogCellView = memo(
         style={paint}
         onClick={() => onSelect(cell.index, cell.term)}
       >
-        <span className={styles.term}>{cell.term}</span>
+        <span className={styles.term} data-alone={label === '' || undefined}>
+          {cell.term}
+        </span>
         <span className={styles.value} data-skipped={isSkipped}>
           {label}
         </span>

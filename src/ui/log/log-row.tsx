@@ -154,7 +154,7 @@ function Name({ row, role, stale }: { readonly row: LogRow; readonly role: Role;
       onClick={() => session.select({ type: 'node', node: node.id })}
     >
       <svg width="22" height="22" viewBox="-12 -12 24 24" aria-hidden="true">
-        <NodeShape role={role} radius={8.5} stale={stale} />
+        <NodeShape role={role} radius={8.5} stale={stale && !isAsking} />
       </svg>
       {members.length === 1 ? node.id : stage.log.times(members.length)}
       {label !== undefined && <span className={styles.label}>({label})</span>}

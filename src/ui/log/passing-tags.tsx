@@ -33,11 +33,13 @@ interface PassingTagsProps {
 export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): ReactNode {
   const text = useFirstPageText();
   const { geometry, view, axis } = grid;
-  const linesOf = (tag: MarkOf<'tag'>, level: 'row' | 'lane'): readonly string[] =>
-    level === 'row' && hasTwoLines(geometry) ? tag.lines(text) : [tag.lines(text).join(' · ')];
-  const widthAt = (level: 'row' | 'lane'): number =>
+  const linesOf = (tag: MarkOf<'tag'>, level: 'row' | 'lane', most?: number): readonly string[] => {
+    const lines = tag.lines(text).slice(0, most);
+    return level === 'row' && hasTwoLines(geometry) ? lines : [lines.join(' · ')];
+  };
+  const widthAt = (level: 'row' | 'lane', most?: number): number =>
     tags.reduce((sum, tag) => {
-      const widths = linesOf(tag, level).map((line) => textWidth(line, geometry.tagFont));
+      const widths = linesOf(tag, level, most).map((line) => textWidth(line, geometry.tagFont));
       return sum + Math.max(...widths) + PADDING[tag.tone === 'paused' ? 'paused' : 'plain'];
     }, 0);
   const above = [
@@ -47,17 +49,24 @@ export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): Reac
   const edge = view.left + view.width;
   const room = {
     visible: { from: view.left + geometry.names + geometry.snapshots, to: edge - geometry.stats },
+    start: view.left,
     edge,
     logsEnd: endOf(grid, axis.last),
     rowEnd: endOf(grid, Math.max(last, above[0] ?? 0)),
     hasLane: geometry.lane > 0,
     taken: above.length === 0 ? undefined : { from: endOf(grid, Math.min(...above) - 1), to: endOf(grid, Math.max(...above)) },
   };
-  const { left, level } = tagPlace(room, { row: widthAt('row'), lane: widthAt('lane') });
+  const whole = tagPlace(room, { row: widthAt('row'), lane: widthAt('lane') });
+  // A check is about the row's entries and has a sign of its own, so its words give way. Other tags cover the oldest entries.
+  const isCheck = marksOf(marks, 'check').length > 0;
+  const isBrief = whole === undefined && isCheck;
+  const place = isBrief ? tagPlace(room, { row: widthAt('row', 1), lane: widthAt('lane', 1) }) : whole;
+  if (place === undefined && isCheck) return null;
+  const { left, level } = place ?? { left: room.visible.from, level: 'row' };
   return (
     <span className={styles.passing} style={{ left, fontSize: geometry.tagFont }} data-level={level} aria-hidden="true">
       {tags.map((tag) => (
-        <Tag key={tag.column} tag={tag} lines={linesOf(tag, level)} />
+        <Tag key={tag.column} tag={tag} lines={linesOf(tag, level, isBrief ? 1 : undefined)} />
       ))}
     </span>
   );

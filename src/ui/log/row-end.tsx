@@ -17,6 +17,14 @@ export function hasTwoLines({ row, tagFont }: LogGeometry): boolean {
   return row >= 2 * tagFont + 5;
 }
 
+/** The width of the longest list of voters with its padding, in ems. */
+const MEMBERS_EMS = 5.5;
+
+/** The voters grow with their column, as far as the row's height allows. */
+function membersFont({ tags, tagFont, cell }: LogGeometry): number {
+  return Math.max(tagFont, Math.min((tags.members ?? 0) / MEMBERS_EMS, cell * 0.55));
+}
+
 export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly lines: readonly string[] }): ReactNode {
   const text = useFirstPageText();
   // The node whose value has just changed may be the answer to a lesson's question.
@@ -89,7 +97,7 @@ export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
         const lines = tag?.lines(text) ?? [];
         const shown = hasTwoLines(geometry) || lines.length < 2 ? lines : [`${lines[0]}${column === 'values' ? '…' : ''}`];
         return (
-          <span key={column} style={{ width: tags[column] }}>
+          <span key={column} style={{ width: tags[column], fontSize: column === 'members' ? membersFont(geometry) : undefined }}>
             {tag && <Tag tag={tag} lines={shown} />}
           </span>
         );

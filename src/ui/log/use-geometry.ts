@@ -4,8 +4,9 @@ import { useContext } from 'react';
 import type { ClusterSetup, NodeView } from '#sim';
 import { lettersOf } from '#view/drawing';
 import { columnOf, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
-import { marksOf, type Step } from '#view/step';
+import { marksOf, pointsAt, type Step } from '#view/step';
 import { useFirstPageText } from '../session-context.tsx';
+import { useScenes } from '../state/scene.ts';
 import { SlideContext } from '../state/slide.ts';
 import { FOLD_FROM } from './columns.ts';
 
@@ -15,8 +16,9 @@ export interface BoxSize {
 }
 
 /** The widths of the tags' texts at 12 pixels. */
-const TAG_WIDTH = { values: 50, members: 58, state: 74 };
+const TAG_WIDTH = { values: 50, members: 58, largeMembers: 78, state: 74 };
 const VALUE = { letters: 12, letterWidth: 7.5 };
+const LARGE_MEMBERS_FROM = 380;
 const RESERVES_VALUES_FROM = 560;
 /** The shared rows of a large cluster regroup at every step, so their height is that of a fixed number. */
 export const SHARED_ROWS = 7;
@@ -33,7 +35,11 @@ export function useGeometry(step: Step, axis: LogAxis, place: LogPlace, box: Box
   const hasValues = expectsValues || history.longestWrite > 0 || tags.some(({ column }) => column === 'values');
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : history.longestWrite);
   const valuesWidth = Math.max(TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
-  const hasMembers = tags.some(({ column }) => column === 'members') || frame.nodes.some((node) => hasNewMembers(node, setup));
+  const { scenes } = useScenes();
+  const hasMembers =
+    scenes.some((scene) => pointsAt(scene, 'members')) ||
+    tags.some(({ column }) => column === 'members') ||
+    frame.nodes.some((node) => hasNewMembers(node, setup));
   const slideNumbers = slide?.showsProgress ? 'spare' : undefined;
   return logGeometry(place, box, {
     columns: axis.columns,
@@ -41,7 +47,7 @@ export function useGeometry(step: Step, axis: LogAxis, place: LogPlace, box: Box
     snapshotColumns: blocks.length > 0 ? Math.min(...blocks) : undefined,
     tags: {
       ...(hasValues && { values: valuesWidth }),
-      ...(hasMembers && { members: TAG_WIDTH.members }),
+      ...(hasMembers && { members: box.width >= LARGE_MEMBERS_FROM ? TAG_WIDTH.largeMembers : TAG_WIDTH.members }),
       ...(slide === undefined && setup.algorithm === undefined && { state: TAG_WIDTH.state }),
     },
     numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : slideNumbers,

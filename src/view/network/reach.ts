@@ -1,6 +1,6 @@
 /** Which nodes can exchange messages, and which of them reach a quorum. This describes the present; forecast.ts says what follows. */
 import type { ConfState, NodeId } from '#raft';
-import type { Frame, LinkView } from '#sim';
+import type { Frame, LinkView, NodeView } from '#sim';
 import { decides, halvesOf, nodeOf } from '#sim';
 import { isBlocked, isRunning, linkBetween } from './channels.ts';
 
@@ -26,11 +26,17 @@ export interface Reach {
   readonly canLead: boolean;
 }
 
-/** The configuration most of the cluster goes by: that of the node with the highest commit. */
+/** The configuration most of the cluster goes by: that of the node with the highest commit index, and among those the latest configuration. */
 export function configurationOf(frame: Frame): ConfState {
   const nodes = frame.nodes.filter((node) => node.health === 'up');
   const known = nodes.length === 0 ? frame.nodes : nodes;
-  return known.reduce((best, node) => (node.commit > best.commit ? node : best)).conf;
+  const isJoint = ({ conf }: NodeView): boolean => conf.votersOutgoing.length > 0;
+  // A node that the change removes never receives the entry that ends the joint configuration.
+  const hasLeftJoint = (node: NodeView, other: NodeView): boolean =>
+    isJoint(other) && !isJoint(node) && node.conf.voters.join() === other.conf.voters.join();
+  const isAhead = (node: NodeView, other: NodeView): boolean =>
+    node.commit > other.commit || (node.commit === other.commit && hasLeftJoint(node, other));
+  return known.reduce((best, node) => (isAhead(node, best) ? node : best)).conf;
 }
 
 export function isVoter({ voters, votersOutgoing }: ConfState, id: NodeId): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { emphasisAmong } from './emphasis.ts';
-import { placeMessages } from './message-spots.ts';
+import { headingOf, placeMessages } from './message-spots.ts';
 import { Space } from './space.ts';
 
 const earlier = (importance) => ({ importance, isOfStep: false, isLost: false });
@@ -25,4 +25,9 @@ test.each([
   const travellers = messages.map(emphasisAmong(messages)).map((emphasis, i) => ({ ...trip, ...emphasis, key: `${i}`, lane: `${i}` }));
   const spots = placeMessages(new Space({ left: 0, top: 0, right: 150, bottom: 24 }), travellers, true);
   expect(travellers.map(({ key }) => spots.get(key).look)).toEqual(['sign', 'label']);
+});
+
+test('a label that has moved aside points back at its receiver', () => {
+  const curve = { from: { x: 0, y: 0 }, control: { x: 20, y: 0 }, to: { x: 40, y: 0 } };
+  expect([0, 30, -30].map((y) => Math.sign(headingOf(curve, { x: 20, y }).y))).toEqual([0, -1, 1]);
 });

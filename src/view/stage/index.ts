@@ -38,7 +38,7 @@ export { FOCUS_ABOVE, FOCUS_MOST, focusOf, hubOf, levelOf, sectorsOf, upToDateCo
 export type { MessageCard, MessageContent } from './message-content.ts';
 export { CARD, messageContent } from './message-content.ts';
 export type { MessageLook } from './message-spots.ts';
-export { arrowheadOffset, lookSize, SIGN } from './message-spots.ts';
+export { arrowheadOffset, headingOf, lookSize, SIGN } from './message-spots.ts';
 export type { NodeLines, NodeWordsPlace } from './node-labels.ts';
 export { aroundNode, isOnLink, nodeSpace, placeNodeWords } from './node-labels.ts';
 export type { Detail } from './node-size.ts';

@@ -99,3 +99,9 @@ test.each(STAGES)('on a stage of %i by %i a candidate’s votes keep clear of a 
     expect(walls.flat().filter((point) => intersect(area, { ...point, width: 0, height: 0 }))).toEqual([]);
   }
 });
+
+test('on a wide slide, the votes of the top node stand beside it, clear of its requests', () => {
+  const layout = layoutFor([range(1, 5)], 790, 335);
+  const [words] = placeAll(layout, NOTHING).words;
+  expect(Math.abs(words.x - placeOf(layout, 1).x)).toBeGreaterThan(words.width / 2);
+});

@@ -43,7 +43,11 @@ function card(lines: readonly string[], items: readonly Omit<MessageCell, 'x' | 
     const width =
       item.term === undefined
         ? textWidth(item.text, 12)
-        : Math.max(CARD.cell, textWidth(item.text, 12) + 6, textWidth(item.values ?? '', 12) + 6);
+        : Math.max(
+            item.text === '' ? textWidth(`${item.term}`, 12) + 8 : CARD.cell,
+            textWidth(item.text, 12) + 6,
+            textWidth(item.values ?? '', 12) + 6,
+          );
     rowWidth += width + CARD.padding;
     return { ...item, width, x: rowWidth - CARD.padding - width / 2 };
   });

@@ -68,8 +68,19 @@ export function arrowheadOffset({ width, height }: Size, dx: number, dy: number)
   return { x: dx * scale, y: dy * scale };
 }
 
-function arrowheadArea({ from, to }: LinkCurve, label: Area): Area {
-  const { x, y } = arrowheadOffset(label, to.x - from.x, to.y - from.y);
+/** Pixels from the end of a link to about the middle of its receiver. */
+const TO_RECEIVER = 34;
+
+/** Returns the direction from a label to its receiver. It differs from the link's if the label has moved aside. */
+export function headingOf(curve: LinkCurve, label: Point): Point {
+  const { from, to } = curve;
+  const scale = TO_RECEIVER / lengthOf(curve);
+  return { x: to.x + (to.x - from.x) * scale - label.x, y: to.y + (to.y - from.y) * scale - label.y };
+}
+
+function arrowheadArea(curve: LinkCurve, label: Area): Area {
+  const heading = headingOf(curve, label);
+  const { x, y } = arrowheadOffset(label, heading.x, heading.y);
   return { x: label.x + x, y: label.y + y, width: ARROWHEAD, height: ARROWHEAD };
 }
 

@@ -1,4 +1,5 @@
 /** The space that nodes take, and the places of the words beside them. */
+import { polygonContains } from 'd3';
 import type { NodeId } from '#raft';
 import { beside, directions } from './candidates.ts';
 import type { Point, StageLayout } from './layout.ts';
@@ -73,6 +74,8 @@ export function* aroundNode(layout: StageLayout, node: NodeId, size: Size, outwa
 
 /** Distances beyond the usual gap that are tried, to get past outlines. */
 const FURTHER = [0, 6, 14];
+/** On a wide stage, a tally goes further still, to get past a link. */
+const PAST_LINKS = [...FURTHER, 26, 40];
 
 type Candidate = Omit<NodeWordsPlace, 'isNews'>;
 
@@ -85,10 +88,12 @@ interface Pass {
 /** Pixels that messages need on each side of a link. */
 const LINK_CLEARANCE = 10;
 
-/** Whether an area is in the way of the messages between a node and its neighbours on the ring. */
+/** Whether an area is in the way of the messages across the ring, or between a node and its neighbours. */
 export function isOnLink(layout: StageLayout, node: NodeId, area: Area): boolean {
   const count = layout.places.length;
   if (layout.sectors.length > 0) return false;
+  const corners = layout.places.map(({ x, y }): [number, number] => [x, y]);
+  if (count > 3 && polygonContains(corners, [area.x, area.y])) return true;
   const from = placeOf(layout, node);
   return [(node % count) + 1, ((node + count - 2) % count) + 1].some((neighbour) => {
     const to = placeOf(layout, neighbour);
@@ -122,6 +127,7 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
     ...(isNews && title !== undefined ? counted({ ...factAlone, fact: `${title} · ${fact}` }, 0, 2) : []),
     ...(isNews ? counted({ ...both, title: undefined }, 0, worded) : []),
     ...counted(main, 0, worded),
+    ...(isNews ? [] : counted(bare, 0, worded)),
   ];
   const passes: readonly Pass[] = [
     ...withTally.map((wordings) => ({ wordings, outwardOnly: true, avoidsLinks: true })),
@@ -137,7 +143,7 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
     const sized = wordings.map((wording) => ({ wording, size: sizeOf(wording) })).filter(({ size }) => size.height > 0);
     for (const direction of directions(outward(layout, node), outwardOnly)) {
       for (const { wording, size } of sized) {
-        for (const further of FURTHER) {
+        for (const further of avoidsLinks && layout.words === 'beside' ? PAST_LINKS : FURTHER) {
           const area = beside(layout.bounds, centre, extentOf(layout, node) + WORDS.gap + further, direction, size);
           if (avoidsLinks && isOnLink(layout, node, area)) continue;
           yield { ...area, tally: undefined, ...wording, side: Math.sign(direction.x) };

@@ -1,10 +1,17 @@
 /** The outlines of messages: requests point where they go, replies are notched where they come from, a snapshot is a box with a lid. */
 import type { MessageShape } from '#view/frame';
-import type { LinkCurve } from '#view/stage';
+import { arrowheadOffset, type LinkCurve, type Point, type Size } from '#view/stage';
 
 /** The direction of a curve, clockwise from the right (-180..180). */
 export function degreesOf({ from, to }: LinkCurve): number {
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+}
+
+/** Puts a card's arrowhead on its edge, pointing in a direction. */
+export function arrowheadTransform(card: Size, direction: Point): string {
+  const { x, y } = arrowheadOffset(card, direction.x, direction.y);
+  const degrees = (Math.atan2(direction.y, direction.x) * 180) / Math.PI;
+  return `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${degrees.toFixed(1)})`;
 }
 
 /** A path about the middle, pointing right. */

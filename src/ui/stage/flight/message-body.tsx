@@ -4,6 +4,7 @@ import { type MessageKind, type MessageShape, termLook } from '#view/frame';
 import { arrowheadOffset, CARD, type MessageCard, type MessageContent, type Point } from '#view/stage';
 import { rectPath } from '../overlay/paint.ts';
 import styles from './flight-mark.module.css';
+import { arrowheadTransform } from './flight-shape.ts';
 
 interface BodyProps {
   readonly shape: MessageShape;
@@ -15,18 +16,13 @@ interface BodyProps {
 export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly card: MessageCard }): ReactNode {
   const { width, height, lines, cells } = card;
   const radians = (degrees * Math.PI) / 180;
-  const head = arrowheadOffset(card, Math.cos(radians), Math.sin(radians));
+  const direction = { x: Math.cos(radians), y: Math.sin(radians) };
   const top = CARD.padding - height / 2;
   const corner = shape === 'box' ? 1 : cells.length > 0 ? 6 : 10;
   return (
     <>
       <path className={styles.body} d={rectPath(-width / 2, -height / 2, width, height, corner)} />
-      <path
-        className={styles.arrowhead}
-        data-arrowhead
-        d="M-5.5-4.5 6 0-5.5 4.5-3 0Z"
-        transform={`translate(${head.x.toFixed(1)} ${head.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}
-      />
+      <path className={styles.arrowhead} data-arrowhead d="M-5.5-4.5 6 0-5.5 4.5-3 0Z" transform={arrowheadTransform(card, direction)} />
       {lines.map((line, i) => (
         <text key={line} className={styles.glyph} y={top + (i + 0.5) * CARD.line - (cells.length > 0 ? 1 : 0)} dy="0.36em">
           {line}
@@ -35,7 +31,7 @@ export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly ca
       {cells.map((cell) => (
         <Cell key={cell.x} {...cell} y={top + lines.length * CARD.line + CARD.cell / 2} />
       ))}
-      {isLost && <Cross {...head} />}
+      {isLost && <Cross {...arrowheadOffset(card, direction.x, direction.y)} />}
     </>
   );
 }
@@ -56,7 +52,7 @@ export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][n
         d={rectPath(x - width / 2, y - CARD.cell / 2, width, CARD.cell, 3)}
         style={{ color: `var(--term-${termLook(term).slot})` }}
       />
-      <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={y - CARD.line / 2} dy="0.36em">
+      <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={text === '' ? y : y - CARD.line / 2} dy="0.36em">
         {values ?? term}
       </text>
       <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={y + CARD.line / 2} dy="0.36em">

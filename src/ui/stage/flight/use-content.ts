@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { Message } from '#raft';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { type Emphasis, emphasisAmong, type Importance, type MessageContent, messageContent, type WeighedMessage } from '#view/stage';
-import { historyAt, pointsAt } from '#view/step';
+import { historyAt, marksOf, pointsAt } from '#view/step';
 import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
 import { useLesson } from '../../state/open-lesson.ts';
@@ -20,7 +20,7 @@ export function useContents({ flights, number, manual }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
   const [showsHeartbeats] = useHeartbeats();
-  const { scene, event, subject } = useStep();
+  const { scene, event, subject, marks } = useStep();
   const playing = useSessionState((state) => state.playing);
   const { hidden } = useLesson();
   const contentOf = useMemo(() => {
@@ -50,14 +50,24 @@ export function useContents({ flights, number, manual }: Frame): Contents {
   // During playback, steps change too fast to have messages of their own.
   const isOfStep = ({ id, sentIn }: Flight): boolean =>
     !playing && event !== undefined && (sentIn === event.frame.number || sentIn === number || subject.messages.includes(id));
+  const isEarlierLoss = (flight: Flight): boolean => {
+    // A scene that marks no entry may be about the loss.
+    if (playing || flight.status !== 'lost' || isOfStep(flight) || (scene !== undefined && subject.entries.length === 0)) return false;
+    return session.frame(Math.max(0, number - 1)).flights.some(({ id, status }) => id === flight.id && status === 'lost');
+  };
+  // Entries in flight would outweigh a scene about configurations or overwritten entries.
+  const hidesEntries = !playing && scene !== undefined && (pointsAt(scene, 'members') || marksOf(marks, 'lost').length > 0);
+  const isBackground = (flight: Flight): boolean =>
+    isEarlierLoss(flight) || (hidesEntries && manual === undefined && contentOf(flight).carries === 'entries');
   const weigh = (flight: Flight): WeighedMessage => ({
-    importance: importanceOf(flight),
+    importance: isBackground(flight) ? 'routine' : importanceOf(flight),
     isOfStep: isOfStep(flight),
     isLost: flight.status === 'lost',
   });
   const emphasis = emphasisAmong(playing ? [] : flights.map(weigh));
   const emphasisOf = (flight: Flight): Emphasis => emphasis(weigh(flight));
   const hasLabel = (flight: Flight): boolean => {
+    if (isBackground(flight)) return false;
     if (showsHeartbeats || manual !== undefined || !isRoutine(flight)) return true;
     if (playing || emphasisOf(flight).isDimmed) return false;
     return flight.message.type === 'MsgHeartbeat' || pointsAt(scene, 'messages');

@@ -2,11 +2,12 @@
 import { useCallback, useRef, useState } from 'react';
 import type { Flight } from '#sim';
 import type { MessageLook, Point, Space, Trip } from '#view/stage';
-import { lookSize, stepPose, Traffic, travellerOf } from '#view/stage';
+import { headingOf, lookSize, stepPose, Traffic, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
 import { readShape, readSprite } from '../overlay/sprites.ts';
+import { arrowheadTransform } from './flight-shape.ts';
 
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
 const GLIDE = 45;
@@ -114,6 +115,8 @@ function drawMark({ element, trail }: Mark, trip: Trip, pose: Pose | undefined):
   const shared = { opacity: `${Math.round(pose.opacity * 100) / 100}`, 'data-crossed': String(pose.crossed) };
   draw(element, { ...shared, transform: `translate(${pose.x.toFixed(1)} ${pose.y.toFixed(1)})`, 'data-look': pose.look });
   draw(trail, { ...shared, d: trailPath(trip, pose) });
+  const arrowhead = element.children[CHILD[pose.look]]?.querySelector('[data-arrowhead]');
+  if (arrowhead) draw(arrowhead, { transform: arrowheadTransform(lookSize(trip, pose.look), headingOf(trip.curve, pose)) });
 }
 
 /** The index of each look among the children of a message's element. */

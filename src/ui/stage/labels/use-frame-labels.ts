@@ -23,6 +23,7 @@ import {
 } from '#view/stage';
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
 import { useHidesLogs } from '../../state/open-lesson.ts';
+import { useStep } from '../../state/step.ts';
 import { useFewWords } from '../../state/wording.ts';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
 import { insetLines, nodeLines } from '../node/node-lines.ts';
@@ -64,8 +65,9 @@ export function useFrameLabels(
       : nodeLines(wording, model, detail);
   });
   const words = useSameItems(placeNodeWords(layout, space, lines, walls));
+  const isAboutEntries = useStep().subject.entries.length > 0;
   const needsFigure = ({ node }: NodeModel): boolean =>
-    (selection?.type === 'node' && selection.node === node.id) || isTimerDecisive(frame, node);
+    (selection?.type === 'node' && selection.node === node.id) || (!isAboutEntries && isTimerDecisive(frame, node));
   const figures = useSameItems(
     models.map((model) => (hasFigures && needsFigure(model) ? placeFigure(layout, space, model, wording) : undefined)),
   );

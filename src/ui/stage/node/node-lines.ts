@@ -100,8 +100,8 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   const { leader } = text.stage;
   // Beside an incomplete tally, "can commit" would read as a contradiction.
   const showsStanding = standing === 'stale' || (standing !== undefined && !few && !isCounting);
-  const isOrdinary = standing !== undefined || (role === 'follower' && !node.paused && setup.zones.length === 0);
-  const title = few && isOrdinary ? undefined : standing === undefined ? roleWords(text, setup, model).title : leader.of(node.term);
+  const isOrdinary = standing === 'stale' || (role === 'follower' && !node.paused && setup.zones.length === 0);
+  const title = few && isOrdinary ? undefined : standing === undefined || few ? roleWords(text, setup, model).title : leader.of(node.term);
   const ordered = [...notes.filter(({ isProminent }) => isProminent), ...notes.filter(({ isProminent }) => !isProminent)];
   const facts = [showsStanding ? leader[standing] : undefined, troubleWord(text, node, setup), ...ordered.map(({ words }) => words(text))];
   return { title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) };

@@ -88,8 +88,8 @@ export function Tally({ row: { dots, bar, text, width }, counts }: { readonly ro
       {dots.map(({ id, state }, position) => (
         <g key={id} className={styles.dot} transform={`translate(${(position + 0.5) * TALLY.pitch} 0)`} data-state={state}>
           <circle r={7.4} />
-          <text dy="0.36em">{id}</text>
           {state === 'struck' && <path d="M-7 7 7-7" />}
+          <text dy="0.36em">{id}</text>
         </g>
       ))}
       {bar !== undefined && (

@@ -69,3 +69,16 @@ test('without scenes, each lost entry is shown by one stop', () => {
   for (let stop = 1; stop <= FIGURE_8.last; stop = stopsOf(run).after(stop)) shown.push(...lost(stepAt(run, stop)));
   expect(shown.sort()).toEqual(lost(part('d')));
 });
+
+test.each(['paper-figure-7', 'paper-figure-8'])('in %s, an acknowledgement counts the entry that it acknowledges', (id) => {
+  const { run, stops } = presetRun(id);
+  const isOpenAcknowledgement = ({ event, scene }) =>
+    scene === undefined && event?.message?.type === 'MsgAppResp' && !event.message.reject && event.message.index > event.after.commit;
+  const steps = stops.map((stop) => stepAt(run, stop)).filter(isOpenAcknowledgement);
+  expect(steps.length).toBeGreaterThan(0);
+  expect(steps.map((step) => copies(step)[0]?.index)).toEqual(steps.map(({ event }) => event.message.index));
+});
+
+test('the scene that overwrites an entry has no tally of an older term', () => {
+  expect(copies(part('d'))).toEqual([]);
+});

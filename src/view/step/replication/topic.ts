@@ -8,7 +8,7 @@ import { refer } from '../../text/references.ts';
 import { committedAsLeader, MAX_WRITE_LETTERS, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { outputSummary } from '../etcd/topic.ts';
-import { type Mark, note, tag } from '../mark.ts';
+import { type Mark, marksOf, note, tag } from '../mark.ts';
 import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { narrateAppend, narrateHeartbeat } from './append.ts';
 import { checkMarks } from './append-check.ts';
@@ -39,8 +39,7 @@ export const REPLICATION: Topic = {
     return index === undefined ? undefined : { entries: [{ node: event.id, index }] };
   },
   marks: (context) => [
-    ...copyTallies(context),
-    ...lostMarks(context),
+    ...talliesAndLosses(context),
     ...diskNotes(context),
     ...checkMarks(context),
     ...slowDiskTags(context),
@@ -63,6 +62,13 @@ export const REPLICATION: Topic = {
       ) ?? headline.repair(ids),
   },
 };
+
+/** A step that overwrites entries is about their loss, so it omits the tally that explains why older entries wait. */
+function talliesAndLosses(context: MarkContext): readonly Mark[] {
+  const losses = lostMarks(context);
+  const tallies = marksOf(copyTallies(context), 'tally');
+  return [...tallies.filter(({ majority }) => losses.length === 0 || majority.olderTerm === undefined), ...losses];
+}
 
 /** Returns the index that the event's sentence is about. A leader that commits and appends at once is described by its commit. */
 function changedIndex(event: RunEvent): Index | undefined {
