@@ -56,7 +56,7 @@ test('Continue leads by keyboard through a chapter’s text, a run and a challen
 
   await page.goto('./#learn?chapter=restriction');
   await page.getByRole('link', { name: /Elect a short log/ }).press('Enter');
-  await expect(lesson).toContainText('Commands: 0');
+  await expect(lesson).toContainText('Your commands: 0');
   for (const key of ['4', 't', 'Shift+E']) {
     await new ClusterPage(page).settled();
     await page.keyboard.press(key);
@@ -293,11 +293,11 @@ test('challenge 1 is solved by hand, and its link opens the solution for somebod
   const cluster = new ClusterPage(page);
   await page.goto('./?lesson=challenges/01-two-leaders');
   const challenge = lessonOf(page);
-  await expect(challenge).toContainText('Commands: 0 (best known: 1)');
+  await expect(challenge).toContainText('Your commands: 0 (best known: 1)');
   await cluster.settled();
   await nodeOf(page, 3).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Isolate/ }).click();
-  await expect(challenge).toContainText('Commands: 1');
+  await expect(challenge).toContainText('Your commands: 1');
   for (const key of '++') await page.keyboard.press(key);
   await page.keyboard.press('Space');
   await expect(challenge).toContainText('Solved. No shorter solution is known.', { timeout: 60_000 });
@@ -329,7 +329,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
       .getByRole('menuitem', { name: /^Crash/ })
       .first()
       .click();
-    await expect(challenge).toContainText(`Commands: ${i + 1}`);
+    await expect(challenge).toContainText(`Your commands: ${i + 1}`);
   }
   await expect(challenge).toContainText('Crashing its followers stops commits, but does not make it step down.');
   for (const act of ['write', 'isolate', 'restart']) await expect(page.locator(`[data-act="${act}"]`)).toBeDisabled();
@@ -348,7 +348,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await expect(page.getByRole('dialog')).toHaveCount(0);
   for (const key of '1k') await page.keyboard.press(key);
   await expect(page.getByRole('alert')).toContainText('This command is not available here.');
-  await expect(challenge).toContainText('Commands: 3');
+  await expect(challenge).toContainText('Your commands: 3');
   await page.locator('[data-act="crash"]').click();
   await expect(parts.first()).toHaveText('Met: No node is the leader');
   for (const key of '++++') await page.keyboard.press(key);

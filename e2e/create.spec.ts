@@ -166,7 +166,7 @@ test('a solution link is judged again, and without the commands it is the challe
   await page.getByRole('checkbox', { name: 'Include my commands' }).uncheck();
   await expect(link).not.toHaveValue(/run=/);
   await page.goto(await sharedLink(page));
-  await expect(lessonArea(page)).toContainText('Commands: 0 (best known: 1)');
+  await expect(lessonArea(page)).toContainText('Your commands: 0 (best known: 1)');
 });
 
 test('a long question and long choices wrap on a phone', async ({ browser, baseURL }) => {

@@ -105,11 +105,11 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
 });
 
 async function solveTwoLeaders(phone: Page): Promise<void> {
-  await expect(lessonArea(phone)).toContainText('Commands: 0');
+  await expect(lessonArea(phone)).toContainText('Your commands: 0');
   await new ClusterPage(phone).settled();
   await phone.locator('[data-mark="node"][data-node="3"]').click({ button: 'right' });
   await phone.getByRole('menuitem', { name: /^Isolate/ }).tap();
-  await expect(lessonArea(phone)).toContainText('Commands: 1');
+  await expect(lessonArea(phone)).toContainText('Your commands: 1');
   for (const key of ['+', '+', 'Space']) await phone.keyboard.press(key);
   await expect(lessonArea(phone)).toContainText('Solved.', { timeout: 60_000 });
 }

@@ -95,7 +95,7 @@ export const LogCellView = memo(
         style={paint}
         onClick={() => onSelect(cell.index, cell.term)}
       >
-        <span className={styles.term} data-alone={label === '' || undefined}>
+        <span className={styles.term} data-topic="terms" data-alone={label === '' || undefined}>
           {cell.term}
         </span>
         <span className={styles.value} data-skipped={isSkipped}>

@@ -36,7 +36,11 @@ export function clientArrow(
     const reach = (gap + 6) / (Math.hypot(control.x - target.x, control.y - target.y) || 1);
     const head = { x: target.x + (control.x - target.x) * reach, y: target.y + (control.y - target.y) * reach };
     const hitsNode = ({ x, y }: Point): boolean =>
-      x < 0 || y < 0 || others.some((other) => Math.abs(other.x - x) < other.radius && Math.hypot(other.x - x, other.y - y) < other.radius);
+      x < 0 ||
+      y < 0 ||
+      x > layout.bounds.right ||
+      y > layout.bounds.bottom ||
+      others.some((other) => Math.abs(other.x - x) < other.radius && Math.hypot(other.x - x, other.y - y) < other.radius);
     const hitsLabel = (point: Point): boolean =>
       labels.some(({ x, y, width, height }) => Math.abs(point.x - x) < width / 2 + 3 && Math.abs(point.y - y) < height / 2 + 3);
     let sum = 3 * Number(hitsLabel(head));

@@ -24,7 +24,7 @@ export function progressMarks({ frame, previous, scene, setup }: MarkContext): r
       inFlight,
       lags,
       isProgress: true,
-      concepts: ['logs'],
+      concepts: ['logs', 'terms'],
       describe: ({ views, marks }) =>
         views.logs.progress(leader.id, id, next, match, undefined) + (inFlight ? marks.inFlightRange(...inFlight) : ''),
       ...(lags && { legend: ({ marks: { legend } }) => [legend.progress, legend.progressMeans] }),

@@ -74,7 +74,7 @@ export const COURSE_ZH: Catalogue['course'] = {
   try: '自由探索',
   copy: '复制链接',
   copied: '已复制',
-  used: (used, best) => `命令：${used}（已知最少：${best}）`,
+  used: (used, best) => `你的命令：${used}（已知最少：${best}）`,
   solved: (used, best) =>
     used < best
       ? '挑战成功，所用命令比已知的最佳解法还少。欢迎分享。'
