@@ -93,9 +93,11 @@ function Tape({ run: { tape, last, lanes }, end, width }: LanesProps & { readonl
                 color: piece.leader === 0 ? 'var(--ink)' : `var(--term-${look.slot}-ink)`,
               }}
             >
-              {piece.term > 0 &&
-                (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
-                [screen.term(piece.term), `${piece.term}`].find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
+              <span data-topic="terms">
+                {piece.term > 0 &&
+                  (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
+                  [screen.term(piece.term), `${piece.term}`].find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
+              </span>
             </span>
           );
         })}

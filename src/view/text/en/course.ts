@@ -94,7 +94,7 @@ export const COURSE_EN = {
   try: 'Explore this run',
   copy: 'Copy the link',
   copied: 'Copied',
-  used: (used: number, best: number) => `Your commands: ${used} (best known: ${best})`,
+  used: (used: number, best: number) => `Your commands: ${used} (best\u00a0known:\u00a0${best})`,
   solved: (used: number, best: number) =>
     used < best
       ? 'Solved with fewer commands than the best known solution. Please share it.'
