@@ -2,8 +2,9 @@
 
 export type { CoreInput, Trace, TracedReady } from '#node';
 export { changesIn } from './changes.ts';
-export { extendInsides, type Insides, machineOf, smallSteps, stepOf, typedAt, writtenBy } from './insides.ts';
+export { extendInsides, type Insides, machineOf, replacedLog, smallSteps, stepOf, typedAt, writtenBy } from './insides.ts';
 export { type Loop, loopDuring, type ReadyProgress, withSilentReadys } from './loop.ts';
 export { LoopLog, type LoopReading } from './loop-log.ts';
+export type { ReplacedLog } from './replaced-log.ts';
 export { type SmallStep, STEP_KINDS, type StepKind } from './step.ts';
 export { type Stop, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';

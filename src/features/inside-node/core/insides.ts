@@ -4,12 +4,14 @@ import type { Index, NodeId } from '#raft';
 import { type ClusterSetup, type Frame, type FrameNumber, lastAtMost, stillTrue } from '#sim';
 import { FRESH, type Memory } from './memory.ts';
 import { readEvent } from './read.ts';
+import { type ReplacedLog, replacedAfter } from './replaced-log.ts';
 import type { SmallStep } from './step.ts';
 
 /** What is remembered of a machine after one of its events. */
 interface Remembered {
   readonly frame: FrameNumber;
   readonly memory: Memory;
+  readonly replaced: ReplacedLog | undefined;
 }
 
 /** Up to `last`. Its lists are shared by the insides of one run and only ever added to. */
@@ -36,12 +38,20 @@ export function extendInsides(
     const frame = frameAt(number);
     const machine = machineOf(frame);
     const list = machines.get(machine) ?? [];
-    if (machine > 0 && !isLocalRead(setup, frame))
-      list.push({ frame: number, memory: readEvent(setup, last, frame, machine, list.at(-1)?.memory ?? FRESH).memory });
+    if (machine > 0 && !isLocalRead(setup, frame)) list.push(remember(setup, last, frame, list.at(-1)));
     machines.set(machine, list);
     last = frame;
   }
   return { setup, last, machines };
+}
+
+function remember(setup: ClusterSetup, previous: Frame, frame: Frame, known: Remembered | undefined): Remembered {
+  const machine = machineOf(frame);
+  const before = known?.memory ?? FRESH;
+  const { memory, steps } = readEvent(setup, previous, frame, machine, before);
+  const node = previous.nodes[machine - 1];
+  const replaced = node && replacedAfter(known?.replaced, { node, written: before.written }, steps);
+  return { frame: frame.number, memory, replaced };
 }
 
 const LOCAL_READ = (['ask', 'read'] as const).map((kind): SmallStep => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
@@ -75,14 +85,22 @@ export function writtenBy(insides: Insides, machine: NodeId, frame: FrameNumber)
   return memoryOf(insides, machine, frame).written;
 }
 
+export function replacedLog(insides: Insides, machine: NodeId, frame: FrameNumber): ReplacedLog | undefined {
+  return rememberedAt(insides, machine, frame)?.replaced;
+}
+
 /** What was typed at a machine and goes on after a frame, the newest last. */
 export function typedAt(insides: Insides, machine: NodeId, frame: FrameNumber): readonly string[] {
   return [...memoryOf(insides, machine, frame).typed.values()];
 }
 
-function memoryOf({ machines }: Insides, machine: NodeId, frame: FrameNumber): Memory {
+function memoryOf(insides: Insides, machine: NodeId, frame: FrameNumber): Memory {
+  return rememberedAt(insides, machine, frame)?.memory ?? FRESH;
+}
+
+function rememberedAt({ machines }: Insides, machine: NodeId, frame: FrameNumber): Remembered | undefined {
   const list = machines.get(machine) ?? [];
-  return list[lastAtMost(list.length, (place) => list[place]?.frame ?? 0, frame)]?.memory ?? FRESH;
+  return list[lastAtMost(list.length, (place) => list[place]?.frame ?? 0, frame)];
 }
 
 /** The machine that an event takes place in; 0: none. */

@@ -2,7 +2,16 @@
 import type { Index, NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame } from '#sim';
-import { extendInsides, type Insides, machineOf, smallSteps, withSilentReadys, writtenBy } from '../core/index.ts';
+import {
+  extendInsides,
+  type Insides,
+  machineOf,
+  type ReplacedLog,
+  replacedLog,
+  smallSteps,
+  withSilentReadys,
+  writtenBy,
+} from '../core/index.ts';
 import type { Substep } from '../view/index.ts';
 import { type LoopHistory, loopHistory } from './loop-history.ts';
 
@@ -18,6 +27,7 @@ export function insidesOf(session: Session, setup: ClusterSetup): Insides {
 export interface EventInside extends Omit<Substep, 'at'> {
   /** The last entry that had been written before the first substep. */
   readonly written: Index;
+  readonly replaced?: ReplacedLog | undefined;
 }
 
 export function eventInside(session: Session, frame: Frame, node: NodeId): EventInside {
@@ -29,5 +39,6 @@ export function eventInside(session: Session, frame: Frame, node: NodeId): Event
   const reading = history(frame.number, node, session.store.getState().region);
   const derived = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
   const steps = reading?.trace === undefined ? derived : withSilentReadys(derived, reading.trace, setup.asyncStorageWrites);
-  return { frame, previous, node, steps, reading, written: writtenBy(insides, node, steps.length > 0 ? previous.number : frame.number) };
+  const { number } = steps.length > 0 ? previous : frame;
+  return { frame, previous, node, steps, reading, written: writtenBy(insides, node, number), replaced: replacedLog(insides, node, number) };
 }

@@ -17,6 +17,7 @@ export function Stations({ scene, contents }: { readonly scene: InsideScene; rea
   const { server } = inner;
   const { etcd, stations } = words;
   const stored = (room: number) => {
+    if (inner.loaded !== undefined) return words.compacted(inner.loaded);
     if (server === undefined)
       return inner.pairs.size === 0 ? words.holds.pairs([]) : pairsLabel(inner.pairs, Math.floor(room / LETTER / places.fontSize));
     const all = [etcd.revision(server.revision), etcd.watches(server.watches.length), etcd.leases(server.leases.length)].join(', ');

@@ -39,9 +39,10 @@ export function describeInside(
       ...more,
     ]);
   const ready = line(part('loop', contents.loopTitle), rows);
+  const pairs = [...inner.pairs].map(([key, value]) => `${key} = ${value}`);
   const lines = [
     ...line(part('api'), contents.request === '' ? [] : [contents.request]),
-    ...line(part('store'), [holds.pairs([...inner.pairs].map(([key, value]) => `${key} = ${value}`)), ...ofServer]),
+    ...line(part('store'), [inner.loaded === undefined ? holds.pairs(pairs) : words.compacted(inner.loaded), ...ofServer]),
     ...line(
       part('core'),
       scene.isUp

@@ -28,6 +28,7 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'unstable', preset: 'inside-write', step: 29, node: 3, substep: 3 },
     { name: 'readyc', preset: 'inside-write', step: 29, node: 3, substep: 4 },
     { name: 'Ready', preset: 'inside-write', step: 29, node: 3, substep: 4 },
+    { name: 'RawNode', preset: 'inside-write', step: 29, node: 3, substep: 4 },
     { name: 'raftNode', preset: 'inside-write', step: 29, node: 3, substep: 4 },
     { name: 'Messages', preset: 'inside-write', step: 29, node: 3, substep: 5 },
     { name: 'MsgApp', preset: 'inside-write', step: 29, node: 3, substep: 5 },
@@ -94,7 +95,7 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'MsgSnapStatus', preset: 'inside-snapshot', step: 97, node: 2, substep: 1 },
     { name: 'ReportSnapshot', preset: 'snapshot-limbo', step: 180 },
     { name: 'StartNode', preset: 'inside-start', step: 3, node: 3, substep: 1 },
-    { name: 'replayWAL', preset: 'inside-restart', step: 111 },
+    { name: 'replayWAL', preset: 'inside-restart', step: 111, node: 3, substep: 1 },
     { name: 'RestartNode', preset: 'inside-start', step: 152, node: 3, substep: 1 },
   ],
   'The etcd server': [

@@ -1,7 +1,7 @@
 /** What a machine holds after the first small steps of an event: where its three logs end, how far it has committed and applied, and its table. */
 import type { ConfState, Entry, Index, RaftState, Term } from '#raft';
 import { entryAt, lastIndexOf, type NodeView } from '#sim';
-import type { SmallStep } from '../core/index.ts';
+import type { ReplacedLog, SmallStep } from '../core/index.ts';
 
 export interface Inner {
   readonly state: RaftState;
@@ -30,6 +30,8 @@ export interface Inner {
   /** The read index of the oldest read that waits here; 0 if none does. */
   readonly readIndex: Index;
   readonly pairs: ReadonlyMap<string, string>;
+  /** The snapshot that a restarted store has loaded, while frames do not reveal all of its pairs. */
+  readonly loaded?: Index | undefined;
   /** Of an etcd server: its revision, watches and leases. */
   readonly server: NodeView['server'];
 }
@@ -41,20 +43,25 @@ export interface Moment {
   readonly steps: readonly SmallStep[];
   /** The last entry that had been handed out to be written. */
   readonly written: Index;
+  readonly replaced?: ReplacedLog | undefined;
 }
 
 /** After `count` of its steps. */
-export function innerAfter({ was, now, steps, written }: Moment, count: number): Inner {
+export function innerAfter({ was, now, steps, written, replaced }: Moment, count: number): Inner {
   // Regions share a disk: a sync for another one has made this durable, too.
   const isSynced = now.durable.last.index > was.durable.last.index && !steps.some(({ kind }) => kind === 'flushed');
-  const first = innerOf(isSynced ? { ...was, durable: now.durable } : was, written);
+  const first = innerOf(isSynced ? { ...was, durable: now.durable } : was, written, replaced);
   const inner = steps.slice(0, count).reduce((inner, step) => after(inner, step, now, steps), first);
   if (count < steps.length) return inner;
   const { server, readIndex, unstableSnapshot } = innerOf(now, written);
   return { ...inner, server, readIndex, unstableSnapshot };
 }
 
-export function innerOf(node: NodeView, written: Index): Inner {
+export function innerOf(node: NodeView, written: Index, replaced?: ReplacedLog): Inner {
+  if (replaced !== undefined && node.health === 'up') {
+    const stored = innerOf({ ...replaced.node, durable: node.durable }, replaced.written);
+    return { ...innerOf(node, written), held: stored.held, written: stored.written, durable: stored.durable };
+  }
   const { state, term, vote, stable, durable, commit, applied, pairs, log, server } = node;
   const isUp = node.health === 'up';
   return {
@@ -101,9 +108,13 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
     case 'commit':
       return { ...inner, commit: to };
     case 'write':
-      return { ...written(inner, step), held: inner.compacted };
+      return written(withSnapshotSaved(inner), step);
     case 'flushed':
-      return { ...inner, durable: durableEnd(now), snapshot: now.durable.snapshot.index };
+      return {
+        ...inner,
+        durable: hasUnsavedSnapshot(inner) ? now.durable.last.index : durableEnd(now),
+        snapshot: now.durable.snapshot.index,
+      };
     case 'advance':
       return {
         ...decided(inner, step, now),
@@ -119,7 +130,7 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
           ? { ...decided(inner, step, now), applied: to }
           : { ...decided(inner, step, now), applied: to, pairs: now.pairs, server: now.server };
       // A leader can step down when it applies its own removal.
-      return { ...decided(inner, step, now), applied: to, pairs: applied(inner.pairs, step, now, steps) };
+      return { ...decided(inner, step, now), applied: to, pairs: applied(inner.pairs, step, now, steps), loaded: undefined };
     case 'compact':
       return { ...inner, compacted: to, held: to };
     case 'snapshot':
@@ -137,10 +148,12 @@ function started(now: NodeView, steps: readonly SmallStep[]): Inner {
   const { durable, applied, pairs, log } = now;
   // The entries with which StartNode founds a cluster are committed at once, and written in a later step.
   const unwritten = steps.find(({ kind, to }) => kind === 'write' && to > 0)?.from;
+  const isOverwritten = now.server === undefined && steps.some(({ facts }) => facts.some(({ type }) => type === 'Applied'));
   const first = {
     ...innerOf(now, unwritten === undefined ? lastIndexOf(log) : unwritten - 1),
     // A restarted node learns later members only when it applies their entries.
     conf: steps[0]?.facts.find((fact) => fact.type === 'Recovered')?.conf ?? now.conf,
+    loaded: durable.snapshot.index > 0 && isOverwritten ? durable.snapshot.index : undefined,
     commit: unwritten === undefined ? durable.commit : now.commit,
   };
   // A region that was split off begins with what the old one held.
@@ -159,6 +172,17 @@ function pairsOfSnapshot({ pairs, durable }: NodeView, steps: readonly SmallStep
   if (durable.snapshot.index === 0) return new Map();
   const written = new Set(steps.flatMap(({ facts }) => facts.flatMap((fact) => (fact.type === 'Applied' ? fact.op.key : []))));
   return new Map([...pairs].filter(([key]) => !written.has(key)));
+}
+
+/** True while only the core has a received snapshot, and the storage still has the old log. */
+export function hasUnsavedSnapshot({ held, compacted }: Inner): boolean {
+  return held < compacted;
+}
+
+function withSnapshotSaved(inner: Inner): Inner {
+  if (!hasUnsavedSnapshot(inner)) return inner;
+  const { compacted, durable } = inner;
+  return { ...inner, held: compacted, written: compacted, durable: Math.min(durable, compacted) };
 }
 
 function written(inner: Inner, { from, to }: SmallStep): Inner {

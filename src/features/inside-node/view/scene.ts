@@ -1,8 +1,8 @@
 /** All that is drawn of the inside of one node at one small step. */
 import type { Entry, Index, Message, NodeId } from '#raft';
-import { type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn } from '#sim';
+import { entryAt, type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn } from '#sim';
 import type { SmallStep } from '../core/index.ts';
-import { entryIn, type Inner, innerAfter, innerOf, type Moment } from './inner.ts';
+import { entryIn, hasUnsavedSnapshot, type Inner, innerAfter, innerOf, type Moment } from './inner.ts';
 import { type Connection, connectionLine, type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
 import { type Tally, tallyOf } from './tally.ts';
 import { stationsOf, type Way, waysOf } from './ways.ts';
@@ -75,6 +75,7 @@ export interface Looked {
   /** Which of them is shown, from 0. */
   readonly at: number;
   readonly written: Index;
+  readonly replaced?: Moment['replaced'];
   /** The latest snapshot that the node has taken, which may not be synced yet. */
   readonly snapshot?: Index;
   /** Snapshots share the stream. */
@@ -83,13 +84,13 @@ export interface Looked {
 }
 
 export function insideScene(looked: Looked): InsideScene | undefined {
-  const { frame, previous, node, steps, at, written, size, snapshot = 0 } = looked;
+  const { frame, previous, node, steps, at, written, replaced, size, snapshot = 0 } = looked;
   const now = frame.nodes[node - 1];
   if (now === undefined) return undefined;
   const was = previous.nodes[node - 1] ?? now;
-  const moment: Moment = { was, now, steps, written };
+  const moment: Moment = { was, now, steps, written, replaced };
   const step = steps[at];
-  const inner = step === undefined ? innerOf(now, written) : innerAfter(moment, at + 1);
+  const inner = step === undefined ? innerOf(now, written, replaced) : innerAfter(moment, at + 1);
   const before = step === undefined ? inner : innerAfter(moment, at);
   const others = peersOf(frame, node);
   const places = placesIn(size, others.length, lastIndexOf(now.log));
@@ -153,21 +154,25 @@ function snapshotsOf(inner: Inner, taken: Index, isUp: boolean, endOf: (index: I
 }
 
 function cellsOf(moment: Moment, inner: Inner, before: Inner, first: Index, xOf: (index: Index) => number): readonly Cell[] {
+  const old = hasUnsavedSnapshot(inner) ? (moment.replaced?.node ?? moment.was) : undefined;
+  const written = old ? inner.written : Math.min(inner.written, inner.last);
   const row = (name: LogStation, from: Index, to: Index, had: Index): readonly Cell[] => {
     const cells: Cell[] = [];
+    const source = name === 'unstable' ? undefined : old;
+    const { commit } = source ?? inner;
     for (let index = Math.max(first, from); index <= to; index++) {
-      const entry = entryIn(moment, index);
+      const entry = source ? entryAt(source.log, index) : entryIn(moment, index);
       if (entry === undefined) continue;
       const onDisk = name === 'disk' && index <= inner.durable;
       const fresh = index > had || (onDisk && index > before.durable);
-      cells.push({ row: name, index, entry, x: xOf(index), onDisk, committed: index <= inner.commit, fresh });
+      cells.push({ row: name, index, entry, x: xOf(index), onDisk, committed: index <= commit, fresh });
     }
     return cells;
   };
   return [
     ...row('unstable', inner.stable + 1, inner.last, before.last),
-    ...row('memory', inner.held + 1, Math.min(inner.written, inner.last), before.written),
-    ...row('disk', inner.held + 1, Math.max(inner.durable, Math.min(inner.written, inner.last)), Math.max(before.durable, before.written)),
+    ...row('memory', inner.held + 1, written, before.written),
+    ...row('disk', inner.held + 1, Math.max(inner.durable, written), Math.max(before.durable, before.written)),
   ];
 }
 

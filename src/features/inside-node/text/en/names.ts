@@ -10,6 +10,7 @@ export const NAMES_EN = {
   unstable: 'The entries that the core does not yet know to be saved.',
   readyc: 'Carries each Ready to the node loop.',
   Ready: 'One batch of work: what to save, send and apply.',
+  RawNode: 'The core’s interface: Step, Tick, Ready and Advance. Node wraps it in channels.',
   raftNode: 'The node loop, which handles one Ready after another.',
   Messages: 'The messages that a Ready asks to send.',
   MsgApp: 'AppendEntries: entries and the commit index for a follower.',

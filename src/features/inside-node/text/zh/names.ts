@@ -12,6 +12,7 @@ export const NAMES_ZH: typeof NAMES_EN = {
   unstable: '核心尚未确认已保存的条目。',
   readyc: '把每个 Ready 传给节点循环的通道。',
   Ready: '一批待处理的工作：要保存、发送和应用的内容。',
+  RawNode: '核心的接口：Step、Tick、Ready 和 Advance。Node 用通道封装它。',
   raftNode: '节点循环，逐个处理 Ready。',
   Messages: 'Ready 中需要发送的消息。',
   MsgApp: '即 AppendEntries：发给跟随者的条目和提交索引。',
