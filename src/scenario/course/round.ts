@@ -137,7 +137,15 @@ function lessonSource(run: Director, decisions: readonly Decision[], topic: Roun
   // An outcome must not reveal the next decision, which can come before the disk write ends.
   const shownAt = (decision: Decision, next: Decision | undefined): number =>
     isMinor(decision) ? decision.frame : Math.min(outcomeFrame(run.frames, decision), (next?.frame ?? run.frames.length) - 1);
-  const intro = words.sentences([words.intro(run.you, decisions.length), ...(topic === 'elections' ? [words.lateVotes] : [])]);
+  const commits = decisions.map(({ frame }) => run.frames[frame]?.nodes[run.you - 1]?.commit ?? 0);
+  const losesCommit = commits.some((commit, i) => commit < (commits[i - 1] ?? 0));
+  // A round that asks about the restart must not give its answer away.
+  const mentionsRestart = topic !== undefined && losesCommit && decisions.every(({ kind }) => kind !== 'restart');
+  const intro = words.sentences([
+    words.intro(run.you, decisions.length),
+    ...(mentionsRestart ? [words.restarts] : []),
+    ...(topic === 'elections' ? [words.lateVotes] : []),
+  ]);
   const scenes = [
     `step ${run.frames[0]?.nodes.length}: scene "${words.opening(run.you)}": ${intro}`,
     `point node ${run.you}`,

@@ -10,6 +10,7 @@ import { entryMarks, type Mark, marksOf, playbackTallies, pointsAt, type Step } 
 import { useThrottled } from '../controls/use-throttled.ts';
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSessionState } from '../session-context.tsx';
+import { useChosen } from '../stage/zoom/focus.ts';
 import { useHighlight } from '../state/highlight.ts';
 import { SlideContext } from '../state/slide.ts';
 import { useMarkFilter, useMarks, useStep } from '../state/step.ts';
@@ -62,7 +63,7 @@ function LogSheet({ place, size, box, step, playing, allMarks, lit }: LogSheetPr
   const { left, resume } = useFollow(box, scrollTarget(geometry, size.width, marked), geometry.width - size.width);
   const grid = useGridPlace(axis, geometry, { left, width: size.width });
   const isShared = frame.nodes.length >= FOLD_FROM;
-  const rows = logRows(frame, playing ? undefined : decision.previous, grid.columns, isShared);
+  const rows = logRows(frame, playing ? undefined : decision.previous, grid.columns, isShared, useChosen());
   const { press, active } = useWalk(id, rows, axis, geometry, box);
   const leader = leaderOf(frame);
   const rowOf = (node: NodeId): number => rows.findIndex(({ members }) => members.includes(node));
@@ -75,6 +76,7 @@ function LogSheet({ place, size, box, step, playing, allMarks, lit }: LogSheetPr
       style={sizesOf(geometry)}
       data-centred={place === 'main' && !isShared}
       data-playing={playing}
+      data-low-cells={geometry.isOneLine}
       data-compact={geometry.isCompact}
       data-content={!geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both'}
       data-lost-place={geometry.lane > 0 ? 'lane' : geometry.row >= STACKED_ROW ? 'top' : 'left'}

@@ -57,11 +57,11 @@ export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): Reac
     taken: above.length === 0 ? undefined : { from: endOf(grid, Math.min(...above) - 1), to: endOf(grid, Math.max(...above)) },
   };
   const whole = tagPlace(room, { row: widthAt('row'), lane: widthAt('lane') });
-  // A check is about the row's entries and has a sign of its own, so its words give way. Other tags cover the oldest entries.
-  const isCheck = marksOf(marks, 'check').length > 0;
-  const isBrief = whole === undefined && isCheck;
+  // Checks and votes also show on the ring, so their words give way. Other tags cover the oldest entries.
+  const givesWay = marksOf(marks, 'check').length > 0 || tags.every(({ concepts }) => concepts?.includes('votes'));
+  const isBrief = whole === undefined && givesWay;
   const place = isBrief ? tagPlace(room, { row: widthAt('row', 1), lane: widthAt('lane', 1) }) : whole;
-  if (place === undefined && isCheck) return null;
+  if (place === undefined && givesWay) return null;
   const { left, level } = place ?? { left: room.visible.from, level: 'row' };
   return (
     <span className={styles.passing} style={{ left, fontSize: geometry.tagFont }} data-level={level} aria-hidden="true">

@@ -5,6 +5,7 @@ import type { ClusterSetup, NodeView } from '#sim';
 import { lettersOf } from '#view/drawing';
 import { columnOf, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
 import { marksOf, pointsAt, type Step } from '#view/step';
+import { useView } from '../current-view.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { useScenes } from '../state/scene.ts';
 import { SlideContext } from '../state/slide.ts';
@@ -32,7 +33,9 @@ export function useGeometry(step: Step, axis: LogAxis, place: LogPlace, box: Box
   const tags = marksOf(marks, 'tag');
   // A narrow grid makes room for values together with the index of the first write.
   const expectsValues = box.width >= RESERVES_VALUES_FROM && !setup.etcd && setup.logs === undefined;
-  const hasValues = expectsValues || history.longestWrite > 0 || tags.some(({ column }) => column === 'values');
+  // The etcd view shows the store itself, and its inset is too narrow for the keys.
+  const isBesideStore = useView().name === 'etcd' && place === 'side';
+  const hasValues = !isBesideStore && (expectsValues || history.longestWrite > 0 || tags.some(({ column }) => column === 'values'));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : history.longestWrite);
   const valuesWidth = Math.max(TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
   const { scenes } = useScenes();

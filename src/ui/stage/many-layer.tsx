@@ -75,10 +75,11 @@ function Spokes({ frame, layout, selected, onSelect }: ManyLayerProps) {
 
 function Bundles({ bundles }: Pick<FrameLabels, 'bundles'>) {
   const { many } = useFirstPageText().stage;
-  return bundles.map(({ key, curve, count, width, reply }) => (
+  return bundles.map(({ key, curve, count, width, reply, isLost }) => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
     <g key={key} className={styles.bundle} data-reply={reply} role="img" aria-label={many.bundle(count)} data-mark={`bundle ${count}`}>
       <path d={curvePath(curve)} strokeWidth={width} />
+      {isLost && <path className={styles.cross} d={`${pathOf([curve.to])}m-6-6 12 12m0-12-12 12`} />}
     </g>
   ));
 }

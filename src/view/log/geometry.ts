@@ -96,6 +96,8 @@ const NUMBERS = ['commit', 'next', 'match'] as const;
 /** The narrowest column with room for a command, and the lowest cell with room for a term above it. */
 const COMMAND_COLUMN = 44;
 const COMMAND_CELL = 28;
+/** Commands such as x=1 fit into a narrower column, which is used if it saves folding a slide's logs. */
+const SHORT_COMMAND = { letters: 3, column: 34 };
 /** The width that a term takes on the line of its command. */
 const INLINE_TERM = 12;
 /** The widths of a digit in a label, and of a letter in a cell, at 12 pixels. */
@@ -133,7 +135,8 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const fixed = fixedColumns(box.width, rows, content);
   const free = box.width - fixed.names - fixed.snapshots - fixed.stats - END_GAP;
   const inlineTerm = rows.isOneLine ? INLINE_TERM : 0;
-  const commandColumn = clamp(content.commandLetters * LETTER + 4, COMMAND_COLUMN, free - inlineTerm) + inlineTerm;
+  const least = leastColumn(free, inlineTerm, content);
+  const commandColumn = clamp(content.commandLetters * LETTER + 4, least, free - inlineTerm) + inlineTerm;
   const columns = entryColumns(free, commandColumn, content);
   const { column, foldedColumns, foldedColumn } = columns;
   const spare = free - columnOffset(columns, content.columns);
@@ -152,11 +155,18 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
     nextColumn: emptySlots > 0 ? column : END_GAP,
     // The names cut no column when the grid is scrolled to its end, and never hide the last one.
     width: box.width + (spare < 0 ? columnOffset(columns, Math.min(Math.max(0, content.columns - 1), columnFrom(columns, -spare))) : 0),
-    showsCommands: column >= COMMAND_COLUMN + inlineTerm,
+    showsCommands: column >= least + inlineTerm,
     letters: Math.max(6, Math.floor((12 * textWidth) / (LETTER * fontSize))),
     fontSize,
     labelEvery: [1, 2, 5, 10].find((every) => every * narrowest >= digitsOf(content.lastIndex) * DIGIT + 3) ?? 10,
   };
+}
+
+/** Returns the narrowest column that shows commands, without the room for a term on the same line. */
+function leastColumn(free: number, inlineTerm: number, { columns, commandLetters, prefersWhole }: LogContent): number {
+  const share = Math.floor(free / Math.max(1, columns)) - inlineTerm;
+  const isShort = prefersWhole && commandLetters > 0 && commandLetters <= SHORT_COMMAND.letters;
+  return isShort && share >= SHORT_COMMAND.column ? Math.min(share, COMMAND_COLUMN) : COMMAND_COLUMN;
 }
 
 function rowSizes(place: LogPlace, { width, height }: Size, rows: number): RowSizes {

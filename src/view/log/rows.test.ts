@@ -4,7 +4,7 @@ import { run, settledRun, until } from '#testkit/sim/run';
 import { configurationOf } from '../network/reach.ts';
 import { axisColumns, columnOf, logAxis } from './columns.ts';
 import type { LogCell } from './rows.ts';
-import { logRows, majorityStable } from './rows.ts';
+import { logRows, majorityStable, rowMembers } from './rows.ts';
 
 const put = { type: 'put', key: 'x', value: '1' } as const;
 
@@ -129,4 +129,10 @@ test('an entry that a lying disk has only cached is not shown as on disk', () =>
   world.act({ type: 'request', node: leader, op: put });
   until(world, ({ nodes }) => nodes.every(({ stable }) => stable === 2));
   for (const id of frameIds(world.head)) expect(cellsOf(world.head, id)).toMatchObject([{ stable: true }, { stable: id !== leader }]);
+});
+
+test('a node in focus has its own row, under the leader’s', () => {
+  const { world, leader } = settledRun({ voters: 17 });
+  const chosen = (leader % 17) + 1;
+  expect(rowMembers(world.head, true, [chosen]).slice(0, 2)).toEqual([[leader], [chosen]]);
 });

@@ -75,16 +75,16 @@ function cellOf(node: NodeView, before: NodeView | undefined, { column, index }:
 
 /**
  * Returns the nodes of each row, in node order. `folded`: nodes share a row if their logs, indexes, health and progress are equal.
- * The leader's own row then comes first, so that it stays in place while the other rows divide and merge.
+ * The leader and the `chosen` nodes then have the first rows to themselves, which stay in place while the other rows divide and merge.
  */
-export function rowMembers(frame: Frame, folded: boolean): readonly (readonly NodeId[])[] {
+export function rowMembers(frame: Frame, folded: boolean, chosen: readonly NodeId[] = []): readonly (readonly NodeId[])[] {
   if (!folded) return frame.nodes.map(({ id }) => [id]);
   const leader = leaderOf(frame);
   const progress = new Map(leader?.progress.map(({ id, next, match, state, paused }) => [id, `${next} ${match} ${state} ${paused}`]));
   const rows = new Map<string, NodeId[]>();
-  const rank = (node: NodeView): number => (node === leader ? 0 : 1);
+  const rank = (node: NodeView): number => (node === leader ? 0 : chosen.includes(node.id) ? 1 : 2);
   for (const node of [...frame.nodes].sort((a, b) => rank(a) - rank(b))) {
-    const key = node === leader ? 'leader' : `${looks(node)} ${progress.get(node.id)}`;
+    const key = node === leader || chosen.includes(node.id) ? `${node.id}` : `${looks(node)} ${progress.get(node.id)}`;
     const row = rows.get(key);
     if (row === undefined) rows.set(key, [node.id]);
     else row.push(node.id);
@@ -93,8 +93,14 @@ export function rowMembers(frame: Frame, folded: boolean): readonly (readonly No
 }
 
 /** Returns the rows with their cells in the given columns. */
-export function logRows(frame: Frame, previous: Frame | undefined, columns: readonly AxisColumn[], folded: boolean): readonly LogRow[] {
-  return rowMembers(frame, folded).map((members) => {
+export function logRows(
+  frame: Frame,
+  previous: Frame | undefined,
+  columns: readonly AxisColumn[],
+  folded: boolean,
+  chosen: readonly NodeId[] = [],
+): readonly LogRow[] {
+  return rowMembers(frame, folded, chosen).map((members) => {
     const node = frame.nodes[(members[0] as NodeId) - 1] as NodeView;
     const before = nodeOf(previous?.nodes, node.id);
     const cells = columns.flatMap((column) => ('index' in column ? cellOf(node, before, column) : []));

@@ -161,7 +161,9 @@ function* plateCandidates(layout: StageLayout, roomy: readonly Space[], walls: r
         if (space.isFree(area) && wallPart(walls, target, area) === undefined) yield area;
     }
   }
-  yield* candidates(widths.length - 1, Math.max(layout.width, layout.height));
+  // In a large cluster, only the wall shows which side a label belongs to.
+  const isOwnSide = (area: Area): boolean => layout.sectors.length === 0 || wallPart(walls, target, area) === undefined;
+  for (const area of candidates(widths.length - 1, Math.max(layout.width, layout.height))) if (isOwnSide(area)) yield area;
 }
 
 /** The point that a set's label belongs near: amid its nodes, or outside them on a small stage, where messages need the inside. */

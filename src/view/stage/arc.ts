@@ -87,7 +87,7 @@ function lineAlong({ at }: Seating, from: number, to: number, depth: number): re
 
 /** A sector's words and its band of messages belong to its longest stretch. */
 function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Seating): PlacedSector {
-  const { at, depth, detail } = seating;
+  const { at, depth, detail, room } = seating;
   const { extent } = NODE_SIZE[detail];
   const spans = stretches.map(({ first, last }) => ({ from: fractionAt(seating, first), to: fractionAt(seating, last) }));
   const [{ from, to } = { from: 0, to: 0 }] = [...spans].sort((a, b) => b.to - b.from - (a.to - a.from));
@@ -96,7 +96,7 @@ function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Sea
     ...sector,
     // The band of messages ends away from the words.
     middle: at((from + middle) / 2, depth + extent + 2),
-    words: at(middle, depth + extent + 16),
+    words: at(middle, depth + extent + Math.min(16, room / 2)),
     outlines: spans.map((span) => lineAlong(seating, span.from, span.to, depth / 2)),
     thickness: depth + 2 * extent + 4,
   };

@@ -3,6 +3,7 @@ import { settledRun } from '#testkit/sim/run';
 import { arcLayout } from './arc.ts';
 import { bundlesOf, flightsOf, linkCounts } from './crowd.ts';
 import { sectorsOf } from './level.ts';
+import { wallPart } from './walls.ts';
 
 function busy() {
   const { world, leader } = settledRun({ voters: 33 });
@@ -31,4 +32,15 @@ test('single messages are those of the chosen nodes, and the one that is selecte
   expect(flightsOf(frame.flights, [], 0)).toEqual([]);
   expect(flightsOf(frame.flights, [], flight.id)).toEqual([flight]);
   for (const { message } of flightsOf(frame.flights, [other], 0)) expect([message.from, message.to]).toContain(other);
+});
+
+test('a band to the other side of a partition ends at the wall', () => {
+  const { world, leader } = settledRun({ voters: 33 });
+  world.act({ type: 'request', node: leader, op: { type: 'put', key: 'k', value: '1' } });
+  const frame = world.act({ type: 'partition', groups: [[leader], world.head.nodes.map(({ id }) => id).filter((id) => id !== leader)] });
+  const layout = arcLayout({ sectors: sectorsOf(frame), leader, focus: [] }, 'field', 690, 600);
+  const [{ curve, isLost }] = bundlesOf(frame.flights, layout, leader);
+  const twiceAsFar = { x: 2 * curve.to.x - curve.from.x, y: 2 * curve.to.y - curve.from.y };
+  expect(isLost).toBe(true);
+  expect(wallPart(layout.walls, curve.from, twiceAsFar)).toBeCloseTo(0.5);
 });

@@ -1,8 +1,9 @@
 /** What is told of many messages in a large cluster instead of each: how many are on each link, and how many between the middle and each sector. */
 import type { NodeId } from '#raft';
 import type { Flight, MessageId } from '#sim';
-import type { LinkCurve, PlacedSector, StageLayout } from './layout.ts';
+import type { LinkCurve, PlacedSector, Point, StageLayout } from './layout.ts';
 import { extentOf, placeOf, wayBetween } from './layout.ts';
+import { type Wall, wallPart } from './walls.ts';
 
 /** Above this many, messages are drawn on one canvas instead of as elements (measured: 800 elements ran at 16 frames a second). */
 export const CANVAS_ABOVE = 100;
@@ -25,6 +26,8 @@ export interface Bundle {
   /** Pixels. */
   readonly width: number;
   readonly reply: boolean;
+  /** It ends at a wall. */
+  readonly isLost: boolean;
 }
 
 const WIDEST = 18;
@@ -41,9 +44,17 @@ export function bundlesOf(flights: readonly Flight[], layout: StageLayout, hub: 
 
 function bundle(sector: PlacedSector, layout: StageLayout, hub: NodeId, count: number, reply: boolean): Bundle {
   const [middle, edge] = [placeOf(layout, hub), extentOf(layout, hub) + 6];
-  const curve = reply ? wayBetween(sector.middle, middle, 6, edge) : wayBetween(middle, sector.middle, edge, 6);
+  const whole = reply ? wayBetween(sector.middle, middle, 6, edge) : wayBetween(middle, sector.middle, edge, 6);
+  const isLost = sector.side > 0;
+  const curve = isLost ? upToWall(whole, layout.walls ?? []) : whole;
   const width = Math.min(WIDEST, 1.5 + Math.sqrt(count) * 1.8);
-  return { key: `${sector.side}-${sector.class}-${reply}`, curve, count, width, reply };
+  return { key: `${sector.side}-${sector.class}-${reply}`, curve, count, width, reply, isLost };
+}
+
+function upToWall({ from, to }: LinkCurve, walls: readonly Wall[]): LinkCurve {
+  const end = wallPart(walls, from, to) ?? 0;
+  const at = (part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
+  return { from, control: at(end / 2), to: at(end) };
 }
 
 /** The messages that are drawn one by one in a field: those of the nodes that somebody has chosen. */

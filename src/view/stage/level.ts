@@ -38,12 +38,12 @@ export function focusOf(frame: Frame, chosen: readonly NodeId[]): readonly NodeI
   return [...new Set(wanted)].slice(0, FOCUS_MOST);
 }
 
-/** Of those that stand for election now, the one of the highest term, and the last to begin. */
+/** Returns the first candidate of the highest term. Later ones seldom win, and would each displace it from the middle. */
 function newestCandidate(nodes: readonly NodeView[]): NodeView | undefined {
   return nodes.reduce<NodeView | undefined>((best, node) => {
     if (node.health !== 'up' || (node.state !== 'StateCandidate' && node.state !== 'StatePreCandidate')) return best;
     if (best === undefined || node.term > best.term) return node;
-    return node.term === best.term && node.asOf - node.electionElapsed > best.asOf - best.electionElapsed ? node : best;
+    return node.term === best.term && node.asOf - node.electionElapsed < best.asOf - best.electionElapsed ? node : best;
   }, undefined);
 }
 

@@ -173,6 +173,7 @@ export const DECISION_EN = {
   opening: (node: number): string => `You are node ${node}`,
   intro: (node: number, count: number): string =>
     `You are node ${node}. The run stops ${count} times for you to decide by the rules of Figure 2 of the Raft paper. Your node does the rest by itself.`,
+  restarts: 'It also crashes and restarts, which resets its commit index to 0.',
   lateVotes: 'A vote counts only in its own term, and the node that has your vote gets it again if its request arrives twice.',
   question: 'What do you do?',
   questionAbout: (node: number): string => `You are node ${node}. What do you do?`,

@@ -125,6 +125,7 @@ export const DECISION_ZH: DecisionWords = {
   isMastered: '已一次答对',
   opening: (node) => `你是节点 ${node}`,
   intro: (node, count) => `你是节点 ${node}。运行会暂停 ${count} 次，由你按 Raft 论文图 2 的规则做决定。其余的事由你的节点自动完成。`,
+  restarts: '它还会宕机并重启，提交索引会因此归零。',
   lateVotes: '选票只在所属的任期内有效；已得到你选票的节点，其请求重复到达时仍会得到同意。',
   question: '你会怎么做？',
   questionAbout: (node) => `你是节点 ${node}。你会怎么做？`,

@@ -9,6 +9,7 @@ import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
 import { useIsAsking } from '../../state/open-lesson.ts';
 import { type ClientModel, clientSize, useClient } from './use-client.ts';
+import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
 /** The wordings of a label, longest first. */
 type Wordings = readonly string[];
@@ -39,7 +40,10 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   // A partition's texts load after the first picture, which must not wait for them.
   const fullText = useTextIfLoaded();
   // A badge says who can commit, which may be the answer to a lesson's question.
-  const hasBadges = !useIsAsking() && !layout.isInset;
+  const isAsking = useIsAsking();
+  // In a scene about votes or two majorities, a badge's count would be read as theirs.
+  const isCounting = useIsSceneAboutVoters() && walls.length > 0;
+  const hasBadges = !isCounting && !isAsking && !layout.isInset;
   const links = useSignedLinks(frame, layout);
   const full = (wordings: Wordings): Wordings => (layout.isInset ? [] : wordings);
   const widths = (wordings: Wordings, padding: number) => wordings.map((each) => textWidth(each, 12) + padding);

@@ -27,6 +27,7 @@ import { useStep } from '../../state/step.ts';
 import { useFewWords } from '../../state/wording.ts';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
 import { insetLines, nodeLines } from '../node/node-lines.ts';
+import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
 export interface FrameLabels {
   /** Everything that messages must keep clear of. */
@@ -65,9 +66,10 @@ export function useFrameLabels(
       : nodeLines(wording, model, detail);
   });
   const words = useSameItems(placeNodeWords(layout, space, lines, walls));
-  const isAboutEntries = useStep().subject.entries.length > 0;
+  const { subject } = useStep();
+  const hasOtherSubject = useIsSceneAboutVoters() || subject.entries.length > 0;
   const needsFigure = ({ node }: NodeModel): boolean =>
-    (selection?.type === 'node' && selection.node === node.id) || (!isAboutEntries && isTimerDecisive(frame, node));
+    (selection?.type === 'node' && selection.node === node.id) || (!hasOtherSubject && isTimerDecisive(frame, node));
   const figures = useSameItems(
     models.map((model) => (hasFigures && needsFigure(model) ? placeFigure(layout, space, model, wording) : undefined)),
   );

@@ -2,6 +2,7 @@
 
 import type { ConfChangeTransition, EntryId, Index, NodeId, Term } from '#raft';
 import type { Command, CommandNote, LossReason, PlacementReach } from '#sim';
+import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
 
@@ -11,7 +12,7 @@ const entries = (from: Index, to: Index, write?: string): string =>
 const upTo = (index: Index): string => referToEntries(1, index, index === 1 ? 'entry 1' : `entries up to ${index}`);
 const list = (ids: readonly NodeId[]): string =>
   ids.length === 1 ? ref.node(ids[0] ?? 0) : refer('node', ids, `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`);
-const braces = (ids: readonly NodeId[]): string => `{${ids.join(', ')}}`;
+const braces = (ids: readonly NodeId[]): string => `{${idRanges(ids).join(', ')}}`;
 /** Links that are cut, both directions as one: 1 ⇄ 2, 3 → 4. */
 const linksText = (cut: readonly (readonly [NodeId, NodeId])[]): string => {
   const has = (from: NodeId, to: NodeId) => cut.some(([a, b]) => a === from && b === to);

@@ -47,7 +47,7 @@ export const NOTICES_EN = {
     wayOn: 'Save the whole run as a file under Share.',
   },
   'unknown-preset': { text: () => 'There is no such scenario.', wayOn: 'Choose one from the list.' },
-  quiet: { text: () => 'The cluster is idle.', wayOn: 'Start a node, or send a client request.' },
+  quiet: { text: () => 'The cluster is idle.', wayOn: 'Send a client request, or restart a node if one is down.' },
   'limit-acts': { text: () => 'This run has reached the maximum number of actions.', wayOn: 'Undo some, or start with another seed.' },
   'limit-frames': {
     text: () => 'This run has reached the maximum length.',

@@ -2,18 +2,17 @@
 
 import type { ConfState, EntryId, Index, NodeId, ProgressState, SnapshotRefusal, Term } from '#raft';
 import type { StoreChange } from '#sim';
+import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
 
 const entries = (from: Index, to: Index): string => (from === to ? ref.entry(from) : referToEntries(from, to, `entries ${from} to ${to}`));
-export const nodes = (ids: readonly NodeId[]): string =>
-  ids.length === 0
-    ? 'no node'
-    : refer(
-        'node',
-        ids,
-        `${ids.length === 1 ? 'node' : 'nodes'} ${ids.length < 3 ? ids.join(' and ') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`}`,
-      );
+export function nodes(ids: readonly NodeId[]): string {
+  if (ids.length === 0) return 'no node';
+  const items = idRanges(ids);
+  const list = items.length === 1 ? items[0] : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  return refer('node', ids, `${ids.length === 1 ? 'node' : 'nodes'} ${list}`);
+}
 export const logEnd = ({ index, term }: EntryId): string => (index === 0 ? 'is empty' : `ends at ${ref.entry(index)} of term ${term}`);
 
 /** A count toward a quorum: "nodes 1 and 4 (2 of 3 needed)". In joint consensus there are two of them, the new configuration's first. */

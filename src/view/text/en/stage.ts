@@ -61,7 +61,7 @@ export const STAGE_EN = {
     sectorShort: (count: number) => `×${count}`,
     bundle: (count: number) => `${count} ${count === 1 ? 'message' : 'messages'}`,
     focus: 'In focus',
-    focusHint: 'The leader, the latest candidate and the nodes you keep in focus are drawn large, with all their messages.',
+    focusHint: 'The leader, a candidate of the latest term and the nodes you keep in focus are drawn large, with all their messages.',
     keep: (id: NodeId) => `Keep node ${id} in focus`,
     letGo: (id: NodeId) => `Remove node ${id} from focus`,
   },

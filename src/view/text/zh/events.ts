@@ -3,6 +3,7 @@
 import type { ConfChangeTransition, Index, NodeId } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { EVENTS_EN, MemberChange } from '../en/events.ts';
+import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
 import { entries, entry, list, logEnd, ms, tight } from './words.ts';
@@ -258,7 +259,7 @@ const ACTS = {
   partition: (groups) =>
     `网络分区：${groups
       .filter((group) => group.length > 0)
-      .map((group) => `{${group.join(', ')}}`)
+      .map((group) => `{${idRanges(group).join(', ')}}`)
       .join(' 与 ')}。`,
   topology: (cut) => (cut.length === 0 ? '网络恢复。' : `链路被切断：${linksText(cut)}。其他链路正常。`),
   holdAll: (on) => (on ? '从现在起拦截所有消息。' : '放行所有被拦截的消息。'),

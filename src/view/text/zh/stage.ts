@@ -55,7 +55,7 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     sectorShort: (count) => `×${count}`,
     bundle: (count) => `${count} 条消息`,
     focus: '重点显示',
-    focusHint: '领导者、最新的候选人和所选节点会放大显示，并显示其全部消息。',
+    focusHint: '领导者、最新任期的一个候选人和保持关注的节点会放大显示，并显示其全部消息。',
     keep: (id) => `重点显示节点 ${id}`,
     letGo: (id) => `取消重点显示节点 ${id}`,
   },

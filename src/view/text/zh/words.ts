@@ -3,13 +3,14 @@
 import type { EntryId, Index, NodeId } from '#raft';
 import type { VirtualTime } from '#sim';
 import type { CountText } from '../en/reasons.ts';
+import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
 
 export const entries = (from: Index, to: Index): string =>
   referToEntries(from, to, from === to ? `日志条目 ${from}` : `日志条目 ${from} 到 ${to}`);
 export const entry = ({ index, term }: EntryId): string => `任期 ${term} 的${ref.entry(index)}`;
-export const list = (ids: readonly NodeId[]): string => ids.join('、');
+export const list = (ids: readonly NodeId[]): string => idRanges(ids).join('、');
 export const nodes = (ids: readonly NodeId[]): string => (ids.length === 0 ? '没有节点' : refer('node', ids, `节点 ${list(ids)}`));
 export const logEnd = (last: EntryId): string => (last.index === 0 ? '为空' : `结束于${entry(last)}`);
 export const ms = (micros: VirtualTime): string => `${Math.round(micros / 100) / 10} ms`;
