@@ -140,7 +140,7 @@ function lessonSource(run: Director, decisions: readonly Decision[], topic: Roun
   const commits = decisions.map(({ frame }) => run.frames[frame]?.nodes[run.you - 1]?.commit ?? 0);
   const losesCommit = commits.some((commit, i) => commit < (commits[i - 1] ?? 0));
   // A round that asks about the restart must not give its answer away.
-  const mentionsRestart = topic !== undefined && losesCommit && decisions.every(({ kind }) => kind !== 'restart');
+  const mentionsRestart = losesCommit && decisions.every(({ kind }) => kind !== 'restart');
   const intro = words.sentences([
     words.intro(run.you, decisions.length),
     ...(mentionsRestart ? [words.restarts] : []),

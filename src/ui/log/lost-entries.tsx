@@ -22,13 +22,16 @@ interface LostEntriesProps {
 export function LostEntries({ mark, grid, history }: LostEntriesProps): ReactNode {
   const text = useFirstPageText();
   const { geometry } = grid;
-  const fontSize = Math.min(laneFont(geometry), geometry.fontSize);
+  const smallest = Math.min(laneFont(geometry), geometry.fontSize);
+  const largest = geometry.isOneLine ? smallest : geometry.lane;
   return mark.entries
     .filter(({ index }) => isInSight(grid, index))
     .map((entry) => {
       const { index, term } = entry;
       const { left, width } = spanOf(grid, index, index);
       const label = entryLabel(text, entry, history, geometry.letters);
+      const filling = Math.floor((width - 4) / (0.6 * lettersOf(`${term} ${label}`)));
+      const fontSize = Math.max(smallest, Math.min(largest, filling));
       const fits = (words: string): boolean => label !== '' && lettersOf(words) * (fontSize * 0.6 - TIGHTENING) + 2 <= width;
       const style = { left, fontSize, '--width': `${width}px`, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
       return (
