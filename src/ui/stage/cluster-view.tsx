@@ -167,8 +167,8 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
   const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
   const { places, voterSets, sides } = annotated;
   const isCrowd = layout.sectors.length > 0;
-  const { scene, subject } = useStep();
-  const isQuiet = scene !== undefined && subject.entries.length > 0;
+  const { scene } = useStep();
+  const isQuiet = scene?.points?.some((point) => typeof point === 'object' && 'entry' in point) ?? false;
   return (
     <>
       {!isCrowd && partition.groups.length > 1 && <GroupLayer {...partition} layout={layout} isQuiet={isQuiet} />}

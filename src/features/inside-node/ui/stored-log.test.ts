@@ -1,4 +1,4 @@
-/** What Inside says about a node's storage and store around a snapshot. */
+/** Inside's description of a node's storage and store around a snapshot. */
 import { expect, test } from 'vitest';
 import { presetScenario, readScenarioFile, runScenarioFile } from '#scenario';
 import { machineOf } from '../core/index.ts';

@@ -1,4 +1,4 @@
-/** What the core counts at a substep: votes, the copies of an entry, or else just its voters. */
+/** The core's count at a substep: votes, the copies of an entry, or else just its voters. */
 import type { Index, NodeId } from '#raft';
 import { halvesOf } from '#sim';
 import type { InsideText } from '../text/index.ts';
