@@ -26,7 +26,9 @@ function OpenTip({ element }: { readonly element: Element }) {
   const { mode } = useText().views;
   // The cross that drops a waiting message is above it.
   const isOffered = element.getAttribute('data-status') === 'offered';
-  useAnchored(box, () => element, isOffered ? 'bottom' : 'top', isPlaying || element.hasAttribute('data-message'));
+  // Following an anchor forces a layout in every frame, and controls stay in place.
+  const mayMove = isPlaying && element.closest('button') === null;
+  useAnchored(box, () => element, isOffered ? 'bottom' : 'top', mayMove || element.hasAttribute('data-message'));
   useEffect(() => {
     const timer = setInterval(() => setGone(!element.isConnected), CHECK_EVERY);
     return () => clearInterval(timer);

@@ -3,6 +3,7 @@ import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { hasMajority, nodeOf } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
+import { idRanges } from '../text/id-ranges.ts';
 import { isRunning } from './channels.ts';
 import type { PartitionGroup } from './partition.ts';
 import { groupsOf } from './partition.ts';
@@ -24,7 +25,7 @@ export function badgeText(network: Catalogue['network'], { quorum, canCommit, ob
  * no wall shows them. Under a broken rule it has no count, since a node may count differently.
  */
 export function badgeWordings(network: Catalogue['network'], group: PartitionGroup, hasWall: boolean): readonly string[] {
-  const members = `{${group.nodes.join(', ')}}`;
+  const members = `{${idRanges(group.nodes).join(', ')}}`;
   if (group.obstacle?.type === 'broken-rule') return hasWall ? [] : [members];
   const { long, short } = badgeText(network, group);
   return hasWall ? [long, short] : [`${members} ${long}`, `${members} ${short}`, members];

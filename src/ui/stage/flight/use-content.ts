@@ -20,7 +20,8 @@ export function useContents({ flights, number, manual }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
   const [showsHeartbeats] = useHeartbeats();
-  const { scene, event, subject, marks } = useStep();
+  const step = useStep();
+  const { scene, event, subject } = step;
   const playing = useSessionState((state) => state.playing);
   const { hidden } = useLesson();
   const contentOf = useMemo(() => {
@@ -56,7 +57,7 @@ export function useContents({ flights, number, manual }: Frame): Contents {
     return session.frame(Math.max(0, number - 1)).flights.some(({ id, status }) => id === flight.id && status === 'lost');
   };
   // Entries in flight would outweigh a scene about configurations or overwritten entries.
-  const hidesEntries = !playing && scene !== undefined && (pointsAt(scene, 'members') || marksOf(marks, 'lost').length > 0);
+  const hidesEntries = !playing && scene !== undefined && (pointsAt(scene, 'members') || marksOf(step.marks, 'lost').length > 0);
   const isBackground = (flight: Flight): boolean =>
     isEarlierLoss(flight) || (hidesEntries && manual === undefined && contentOf(flight).carries === 'entries');
   const weigh = (flight: Flight): WeighedMessage => ({

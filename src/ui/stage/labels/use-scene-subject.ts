@@ -1,12 +1,11 @@
 import { marksOf } from '#view/step';
 import { useSessionState } from '../../session-context.tsx';
-import { useMarks, useStep } from '../../state/step.ts';
+import { useStep } from '../../state/step.ts';
 
 /** Whether the run is paused at a scene that counts votes, or the two majorities of a joint configuration. */
 export function useIsSceneAboutVoters(): boolean {
-  const { scene } = useStep();
-  const marks = useMarks();
+  const step = useStep();
   const playing = useSessionState((state) => state.playing);
-  if (playing || scene === undefined) return false;
-  return marksOf(marks, 'tally').some(({ majority }) => majority.of === 'votes' || majority.halves.length > 1);
+  if (playing || step.scene === undefined) return false;
+  return marksOf(step.marks, 'tally').some(({ majority }) => majority.of === 'votes' || majority.halves.length > 1);
 }
