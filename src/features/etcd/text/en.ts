@@ -27,7 +27,7 @@ export const ETCD_EN = {
   run: 'Run',
   interrupt: 'Ctrl-C',
   interruptMeans: 'Interrupt the running command',
-  waitsForPlay: 'a command waits for Play',
+  waitsForPlay: 'waits for Play',
   running: (count: number) => (count === 1 ? 'a command is running' : `${count} commands are running`),
   printedBy: (line: string) => `from ${line}:`,
   exit: (code: string) => `exit code ${code}`,

@@ -32,7 +32,7 @@ export const TOP_EN = {
     leader: 'Replication progress of each follower',
     'space-time': 'Messages between nodes as a diagram over time',
     disk: 'The write-ahead log of a node, record by record',
-    text: 'The cluster state as text, for screen readers',
+    text: 'A text view of the cluster’s state, for screen readers',
     legend: 'What the shapes and colours mean',
     rules: 'Raft’s safety rules; break one to see what it prevents',
   },
