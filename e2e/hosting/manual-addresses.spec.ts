@@ -32,6 +32,7 @@ const PROMISES = {
   '#?screen=code': editor('Begin here'),
   '#?screen=code&exercise=two-votes': editor('This program has one bug'),
   '#?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
+  '?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
   '#figure-8?screen=present': (page: Page) => page.getByRole('region', { name: 'Presentation' }),
   '#experiment': (page: Page) => page.getByRole('radio', { name: 'The first election' }),
   '#?lesson=decide/2': (page: Page) =>
