@@ -9,9 +9,14 @@ try {
 if (location.hash !== '' && document.currentScript?.dataset.links) {
   const { links, english, presets, fonts } = document.currentScript.dataset;
   const preload = (file, kind) =>
-    document.head.append(Object.assign(document.createElement('link'), { ...kind, crossOrigin: '', href: `./assets/${file}` }));
+    document.head.appendChild(Object.assign(document.createElement('link'), { ...kind, crossOrigin: '', href: `./assets/${file}` }));
   const isChinese = (new URLSearchParams(location.search).get('lang') ?? navigator.language).startsWith('zh');
   const preset = presets.split(' ').filter((file) => `#${file.replace(/-\w+\.js$/, '')}` === location.hash.split('?')[0]);
-  for (const file of [...links.split(' '), ...preset, ...(isChinese ? [] : english.split(' '))]) preload(file, { rel: 'modulepreload' });
-  for (const file of fonts.split(' ')) preload(file, { rel: 'preload', as: 'font' });
+  const scripts = [...links.split(' '), ...preset, ...(isChinese ? [] : english.split(' '))];
+  const [first] = scripts.map((file) => preload(file, { rel: 'modulepreload' }));
+  // Fonts would take bandwidth from the scripts, and can arrive while those run.
+  document.documentElement.dataset.preloadsFonts = '';
+  first.addEventListener('load', () => {
+    for (const file of fonts.split(' ')) preload(file, { rel: 'preload', as: 'font' });
+  });
 }

@@ -1,4 +1,4 @@
-/** Vite plugin: lets the page request everything that the first picture of a link needs in one round trip. public/first-visit.js reads the lists. */
+/** Vite plugin: lets the page request the scripts that the first picture of a link needs in one round trip. public/first-visit.js reads the lists. */
 import { basename } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
