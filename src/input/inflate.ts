@@ -1,17 +1,13 @@
-/// <reference path="./pako-zlib.d.ts" />
 /**
  * Decompresses gzip files and zip entries. pako's zlib port unpacks one piece on request and verifies checksums.
  * `DecompressionStream` refuses a second gzip member, and drops buffered output when it meets a cut.
  */
-import crc32 from 'pako/lib/zlib/crc32.js';
-import { inflate, inflateInit2, inflateReset, type ZStream } from 'pako/lib/zlib/inflate.js';
+import { Z_BUF_ERROR, Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2, zlibInflateReset } from 'pako';
 import { type Content, type Context, chargeUnpacked, NO_BYTES, PIECE, piecesOf, readRange, sequentialContent, viewOf } from './content.ts';
+import { crc32 } from './crc32.ts';
 import { InputError } from './problem.ts';
 
 const WINDOW_BITS = { gzip: 31, raw: -15 } as const;
-const Z_OK = 0;
-const Z_STREAM_END = 1;
-const Z_BUF_ERROR = -5;
 /** The compression ratio is estimated once this share of the limit is unpacked. */
 const SAMPLE_SHARE = 1 / 64;
 
@@ -22,18 +18,9 @@ interface Inflated {
 }
 
 async function* inflated(path: string, packed: Content, format: keyof typeof WINDOW_BITS): AsyncGenerator<Inflated> {
-  const stream: ZStream = {
-    input: NO_BYTES,
-    next_in: 0,
-    avail_in: 0,
-    total_in: 0,
-    output: NO_BYTES,
-    next_out: 0,
-    avail_out: 0,
-    total_out: 0,
-  };
-  inflateInit2(stream, WINDOW_BITS[format]);
-  let status = Z_OK;
+  const stream = new ZStream();
+  zlibInflateInit2(stream, WINDOW_BITS[format]);
+  let status: number = Z_OK;
   let before = 0;
   for await (const input of piecesOf(packed)) {
     Object.assign(stream, { input, next_in: 0, avail_in: input.length });
@@ -42,11 +29,11 @@ async function* inflated(path: string, packed: Content, format: keyof typeof WIN
         // Zeros after a gzip member are padding. Anything else starts the next member.
         for (; stream.avail_in > 0 && input[stream.next_in] === 0; stream.avail_in -= 1) stream.next_in += 1;
         if (stream.avail_in === 0) break;
-        inflateReset(stream);
+        zlibInflateReset(stream);
       }
       if (stream.avail_out === 0) Object.assign(stream, { output: new Uint8Array(PIECE), next_out: 0, avail_out: PIECE });
       const start = stream.next_out;
-      status = inflate(stream, 0);
+      status = zlibInflate(stream, Z_NO_FLUSH);
       if (stream.next_out > start) yield { piece: stream.output.subarray(start, stream.next_out), consumed: before + stream.next_in };
       if (status === Z_STREAM_END && format === 'raw') return;
       if (status !== Z_OK && status !== Z_STREAM_END && status !== Z_BUF_ERROR) throw new InputError(path, { code: 'damaged' });
@@ -91,9 +78,9 @@ export function deflatedContent(path: string, packed: Content, size: number, che
     for await (const { piece } of inflated(path, packed, 'raw')) {
       count += piece.length;
       if (count > size) break;
-      crc = crc32(crc, piece, piece.length, 0);
+      crc = crc32(crc, piece);
       yield piece;
     }
-    if (count !== size || crc >>> 0 !== checksum) throw new InputError(path, { code: 'damaged' });
+    if (count !== size || crc !== checksum) throw new InputError(path, { code: 'damaged' });
   });
 }

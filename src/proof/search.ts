@@ -39,8 +39,7 @@ export interface Tried {
 export type Aside = PropertyName | 'not-linearizable';
 
 export type SearchProgress =
-  | ({ readonly phase: 'searching'; readonly strategy: Strategy } & Tried)
-  | ({ readonly phase: 'minimising' } & Tried & Smaller);
+  ({ readonly phase: 'searching'; readonly strategy: Strategy } & Tried) | ({ readonly phase: 'minimising' } & Tried & Smaller);
 
 export interface Found extends Tried {
   readonly failure: Failure | undefined;

@@ -31,9 +31,7 @@ export function isMinor({ kind }: Decision): boolean {
 }
 
 export type DecisionInput =
-  | Exclude<Rpc, { readonly type: 'installSnapshot' | 'installSnapshotReply' }>
-  | { readonly type: 'timeout' }
-  | { readonly type: 'restart' };
+  Exclude<Rpc, { readonly type: 'installSnapshot' | 'installSnapshotReply' }> | { readonly type: 'timeout' } | { readonly type: 'restart' };
 
 /** All that the student is shown. */
 export interface Situation {

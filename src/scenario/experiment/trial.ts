@@ -47,8 +47,7 @@ export interface Trial extends RunId {
 }
 
 export type ReadExperiment =
-  | { readonly ok: true; readonly file: ExperimentFile }
-  | { readonly ok: false; readonly problems: readonly FileProblem[] };
+  { readonly ok: true; readonly file: ExperimentFile } | { readonly ok: false; readonly problems: readonly FileProblem[] };
 
 /** Like `readScenarioFile`, but a file without a `measure` step is a problem. */
 export function readExperiment(source: string): ReadExperiment {

@@ -2,7 +2,7 @@
  * Raw deflate (RFC 1951) back to bytes, and hardly more than asked for. The platform's own streams unpack as far ahead as each engine
  * likes (Node's some 16 MB of a bomb before anybody sees the first byte); this one hands out one piece at a time, and can be stopped.
  */
-import { Inflate } from 'pako/lib/inflate.js';
+import { Z_BUF_ERROR, Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2 } from 'pako';
 
 export type Inflated =
   | { readonly ok: true; readonly bytes: Uint8Array<ArrayBuffer> }
@@ -11,28 +11,25 @@ export type Inflated =
 
 /** Bytes unpacked before they are counted. */
 const PIECE = 65_536;
-/** zlib's word for "more input is needed". */
-const BUFFER_ERROR = -5;
+/** A negative size selects raw deflate. */
+const WINDOW_BITS = -15;
 
 /** Never throws. `most`: bytes; what unpacks to one more is too large. */
 export function inflateRaw(packed: Uint8Array, most: number): Inflated {
   const pieces: Uint8Array[] = [];
   let made = 0;
-  const inflate = new Inflate({ raw: true, chunkSize: PIECE });
-  const tooLarge = new Error('too large');
-  inflate.onData = (piece) => {
-    pieces.push(piece);
-    made += piece.length;
-    if (made > most) throw tooLarge;
-  };
-  try {
-    inflate.push(packed, true);
-  } catch (error) {
-    if (error !== tooLarge) throw error;
-    return { ok: false, reason: 'too-large', made };
+  const stream = Object.assign(new ZStream(), { input: packed, next_in: 0, avail_in: packed.length });
+  let status = zlibInflateInit2(stream, WINDOW_BITS);
+  while (status === Z_OK) {
+    Object.assign(stream, { output: new Uint8Array(PIECE), next_out: 0, avail_out: PIECE });
+    status = zlibInflate(stream, Z_NO_FLUSH);
+    pieces.push(stream.output.subarray(0, stream.next_out));
+    made += stream.next_out;
+    if (made > most) return { ok: false, reason: 'too-large', made };
   }
-  if (inflate.err !== 0) return { ok: false, reason: inflate.err === BUFFER_ERROR ? 'cut-off' : 'broken', made };
-  return inflate.strm.avail_in > 0 ? { ok: false, reason: 'broken', made } : { ok: true, bytes: concat(pieces, made) };
+  if (status === Z_STREAM_END && stream.avail_in === 0) return { ok: true, bytes: concat(pieces, made) };
+  // With room for output, a buffer error means that the input has ended.
+  return { ok: false, reason: status === Z_BUF_ERROR ? 'cut-off' : 'broken', made };
 }
 
 function concat(pieces: readonly Uint8Array[], size: number): Uint8Array<ArrayBuffer> {

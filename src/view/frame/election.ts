@@ -25,7 +25,7 @@ export function timerLeft(node: NodeView, now: VirtualTime, timing: Timing): num
   const whole = leader ? timing.heartbeatTick : node.electionTimeout;
   if (whole <= 0) return 0;
   const left = 1 - elapsed / whole;
-  return left < 0 ? 0 : left > 1 ? 1 : left;
+  return Math.max(0, Math.min(1, left));
 }
 
 /** Milliseconds that the election timeout takes which the node has drawn, by its own clock; rounded. */

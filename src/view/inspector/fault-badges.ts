@@ -4,17 +4,7 @@ import { LIMITS, TICK_PER_MILLE } from '#sim';
 
 /** What is in force on a machine; `beyond-model` stays for ever. */
 export type FaultBadge =
-  | 'clock-slow'
-  | 'clock-fast'
-  | 'slow'
-  | 'fail-flush'
-  | 'full'
-  | 'limited'
-  | 'lying'
-  | 'muted'
-  | 'damaged'
-  | 'lost'
-  | 'beyond-model';
+  'clock-slow' | 'clock-fast' | 'slow' | 'fail-flush' | 'full' | 'limited' | 'lying' | 'muted' | 'damaged' | 'lost' | 'beyond-model';
 
 /** What is in force, worst last. A node that only runs as it was set up to has none. */
 export function faultBadges({ faults }: NodeView, setup: ClusterSetup): readonly FaultBadge[] {

@@ -17,7 +17,7 @@ export interface FlightPose {
 }
 
 function clamp(part: number): number {
-  return part < 0 ? 0 : part > 1 ? 1 : part;
+  return Math.max(0, Math.min(1, part));
 }
 
 const GONE: FlightPose = { part: 1, opacity: 0, crossed: false };

@@ -6,17 +6,7 @@ import { leaderOf } from '#sim';
 import { partOf } from '../drawing/part.ts';
 
 export type MarkType =
-  | 'election'
-  | 'leader'
-  | 'commit'
-  | 'crash'
-  | 'restart'
-  | 'partition'
-  | 'heal'
-  | 'act'
-  | 'violation'
-  | 'bookmark'
-  | 'breakpoint';
+  'election' | 'leader' | 'commit' | 'crash' | 'restart' | 'partition' | 'heal' | 'act' | 'violation' | 'bookmark' | 'breakpoint';
 
 export interface TimelineMark {
   readonly type: MarkType;

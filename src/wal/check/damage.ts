@@ -15,14 +15,7 @@ import { differenceOf, isSameEntry } from './crash-points.ts';
 import { ExpectedLog, type Meaning, WORKLOAD_SEGMENT_BYTES, Workload } from './workload.ts';
 
 export type DamageKind =
-  | 'bit-flip'
-  | 'zeroed-sector'
-  | 'misdirected-write'
-  | 'overwritten'
-  | 'missing-file'
-  | 'snapshot-file'
-  | 'foreign-file'
-  | 'torn-sector';
+  'bit-flip' | 'zeroed-sector' | 'misdirected-write' | 'overwritten' | 'missing-file' | 'snapshot-file' | 'foreign-file' | 'torn-sector';
 
 export interface DamageTally {
   tried: number;

@@ -22,8 +22,7 @@ export type DocumentProblem =
   | { readonly code: 'over-limit'; readonly field: string; readonly limit: number };
 
 export type ReadDocument =
-  | { readonly ok: true; readonly document: HomeworkDocument }
-  | { readonly ok: false; readonly problem: DocumentProblem };
+  { readonly ok: true; readonly document: HomeworkDocument } | { readonly ok: false; readonly problem: DocumentProblem };
 
 /** The parameter of a link's fragment that carries a document. */
 export const LINK_PARAMETER = 'homework';

@@ -4,9 +4,7 @@ import { type CurlProblem, type HttpRequest, parseCurl } from './curl.ts';
 
 /** Commands, whose frame then holds the response; or the response to a request that changes nothing. */
 export type Handling =
-  | { readonly commands: readonly [Command, ...Command[]] }
-  | { readonly response: string; readonly needsId?: true }
-  | CurlProblem;
+  { readonly commands: readonly [Command, ...Command[]] } | { readonly response: string; readonly needsId?: true } | CurlProblem;
 
 export function handleLine(line: string, { nodes }: Pick<Frame, 'nodes'>): Handling {
   const request = parseCurl(line);

@@ -76,6 +76,7 @@ function membershipTest(spans: readonly Span[]): (key: Bytes) => boolean {
   const ends: Bytes[] = [];
   for (const span of sorted) {
     const [end, before] = [endOf(span) ?? AFTER_ALL_KEYS, ends.at(-1) ?? ''];
+    // biome-ignore lint/complexity/useMathMinMax: the keys are strings.
     ends.push(end > before ? end : before);
   }
   return (key) => key < (ends[countBefore(sorted, (span) => span.key <= key) - 1] ?? '');

@@ -31,13 +31,7 @@ import { decodeState, encodeState } from './snapshot.ts';
 
 /** What an entry can be answered with. */
 export type EntryResponse =
-  | RangeResponse
-  | PutResponse
-  | DeleteRangeResponse
-  | TxnResponse
-  | HeaderResponse
-  | LeaseGrantResponse
-  | AlarmResponse;
+  RangeResponse | PutResponse | DeleteRangeResponse | TxnResponse | HeaderResponse | LeaseGrantResponse | AlarmResponse;
 
 export interface Applied {
   /** By which the member that proposed the entry knows it again. */

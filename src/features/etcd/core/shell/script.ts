@@ -14,8 +14,7 @@ export type Part =
 
 /** Where a stream goes: away, or where the other one goes; or what standard input is. */
 export type Redirect =
-  | { readonly from: 'stdout' | 'stderr'; readonly to: 'nowhere' | 'stdout' | 'stderr' }
-  | { readonly from: 'stdin'; readonly text: Word };
+  { readonly from: 'stdout' | 'stderr'; readonly to: 'nowhere' | 'stdout' | 'stderr' } | { readonly from: 'stdin'; readonly text: Word };
 
 export interface Simple {
   readonly type: 'simple';
