@@ -17,7 +17,7 @@ import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
-import { SLOW_TESTS } from './scripts/testing/slow-tests.ts';
+import { SLOW_TESTS } from './scripts/testing/slow-tests.mjs';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
 const FLOORS = /\/src\/(input|raft|wal|node|sim|scenario|session|view|ui\/kit)\//;
@@ -103,6 +103,8 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // A loop over nothing has shown nothing.
     expect: { requireAssertions: true },
+    // The longest import is the test file itself; vitest-reporter.mjs reads its time.
+    experimental: { importDurations: { limit: 1 } },
     projects: [
       {
         extends: true,

@@ -7,7 +7,7 @@ test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
 
-test('a correct first try sends the reply, and Learn ticks its kind', { tag: '@default' }, async ({ page }) => {
+test('a correct first try sends the reply, and Learn ticks its kind', async ({ page }) => {
   await page.goto('./#learn');
   await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
   await expect(lessonArea(page)).toContainText('The run stops 3 times');

@@ -13,7 +13,7 @@ const courseButton = (page: Page) => page.getByRole('button', { name: 'Learn', e
 /** Answers are then shown at once, so a journey takes as long as its clicks. */
 const calm = (page: Page) => page.emulateMedia({ reducedMotion: 'reduce' });
 
-test('an unlisted lesson is taken by keyboard alone, from its link to the next lesson', { tag: '@default' }, async ({ page }) => {
+test('an unlisted lesson is taken by keyboard alone, from its link to the next lesson', async ({ page }) => {
   await calm(page);
   await page.goto('./?lesson=lessons/02-election');
   const lesson = lessonOf(page);
@@ -348,7 +348,7 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   expect((card?.width ?? 0) * (card?.height ?? 0)).toBeGreaterThan(0.8 * width * height);
 });
 
-test('challenge 1 is solved by hand, and its link opens the solution for somebody else', { tag: '@default' }, async ({ page, browser }) => {
+test('challenge 1 is solved by hand, and its link opens the solution for somebody else', async ({ page, browser }) => {
   await calm(page);
   const cluster = new ClusterPage(page);
   await page.goto('./?lesson=challenges/01-two-leaders');

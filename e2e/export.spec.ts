@@ -40,7 +40,7 @@ async function openTrace(cluster: ClusterPage, path: string): Promise<void> {
 
 const said = (page: Page) => page.getByRole('region', { name: 'Trace' }).getByRole('status');
 
-test('a trace is verified and opened, unless it was changed', { tag: '@default' }, async ({ page }) => {
+test('a trace is verified and opened, unless it was changed', async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
   const head = await cluster.head();
   const { path, name, bytes } = await take(cluster, 'Download the trace');

@@ -38,9 +38,7 @@ test('axe finds nothing to complain about where disks fail', async ({ page }) =>
   await look('a new cluster');
 });
 
-test('a crash keeps what is chosen of the unflushed writes, says before what it takes, and the start finds the tear', {
-  tag: '@default',
-}, async ({ page }) => {
+test('a crash keeps what is chosen of the unflushed writes, says before what it takes, and the start finds the tear', async ({ page }) => {
   const cluster = new ClusterPage(page);
   // A client has just asked node 3: one entry and the state are in the page cache only.
   await cluster.open('#leader-crash?step=40');

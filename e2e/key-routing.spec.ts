@@ -15,7 +15,7 @@ async function open(page, link) {
 }
 
 for (const [screen, link] of Object.entries(SCREENS)) {
-  test(`in ${screen}, Esc closes one thing at a time`, { tag: '@default' }, async ({ page }) => {
+  test(`in ${screen}, Esc closes one thing at a time`, async ({ page }) => {
     const cluster = await open(page, link);
     await page.keyboard.press('1');
     await cluster.button(/^Details: /).click();

@@ -55,7 +55,7 @@ async function openManual(user, parameters = '') {
   return [leader, ...[1, 2, 3, 4, 5].filter((id) => id !== leader)];
 }
 
-test('in Present, an entry reaches one follower before the leader crashes', { tag: '@default' }, async ({ page, browser }) => {
+test('in Present, an entry reaches one follower before the leader crashes', async ({ page, browser }) => {
   const user = userOf(page);
   const [leader, follower] = await openManual(user, '&screen=present');
   await user.press('Write');

@@ -155,7 +155,7 @@ test('Back in Code returns to the previous program', async ({ page }) => {
   await expect(program).toHaveValue('own');
 });
 
-test('a command survives a visit to another screen, by the header and by Back', { tag: '@default' }, async ({ page }) => {
+test('a command survives a visit to another screen, by the header and by Back', async ({ page }) => {
   await page.goto(`./${LINKS.preset}`);
   await click(page, 'Crash the leader');
   const crashed = page.getByRole('button', { name: /^Node \d, crashed/ });

@@ -69,7 +69,7 @@ async function strandWrite(page) {
   return { cluster, stage };
 }
 
-test('an outcome leaves the stage in place, and a line leads to its step', { tag: '@default' }, async ({ page }) => {
+test('an outcome leaves the stage in place, and a line leads to its step', async ({ page }) => {
   const { cluster, stage } = await strandWrite(page);
   expect(await page.locator('[data-part="picture"]').boundingBox()).toEqual(stage);
   await narration(page)

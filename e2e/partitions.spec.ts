@@ -100,7 +100,7 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await context.close();
 });
 
-test('a one-way line cuts only from its left, and Escape ends drawing', { tag: '@default' }, async ({ page }) => {
+test('a one-way line cuts only from its left, and Escape ends drawing', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('x');

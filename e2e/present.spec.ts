@@ -31,7 +31,7 @@ const shows = (page: Page, step: number, timeout = 15_000) =>
 const scene = (page: Page, place: string, title: string) =>
   expect(page.getByRole('region', { name: 'What just happened' })).toContainText(new RegExp(`^${title}.*${place}`));
 
-test('a clicker goes through the beats, blanks the screen, and starts anew', { tag: '@default' }, async ({ page }) => {
+test('a clicker goes through the beats, blanks the screen, and starts anew', async ({ page }) => {
   const cluster = await presenting(page);
   await page.keyboard.press('PageDown');
   await shows(page, 20);

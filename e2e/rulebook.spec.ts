@@ -54,7 +54,7 @@ test('a rule shows its purpose, its count and its last effect, and is found by a
   await expect(page.getByText('No rule matches “zzz”.')).toBeVisible();
 });
 
-test('a broken rule wears a banner and a chip, stays in the link, and undo mends it', { tag: '@default' }, async ({ page, context }) => {
+test('a broken rule wears a banner and a chip, stays in the link, and undo mends it', async ({ page, context }) => {
   const cluster = await open(page, '#leader-crash?step=60');
   const sound = await cluster.hash();
   await expect(banner(page)).toHaveCount(0);

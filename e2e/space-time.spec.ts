@@ -28,7 +28,7 @@ const FIGURE_8 = '#paper-figure-8?step=98';
 const STANDS = /^Step \d+, node \d: candidate/;
 const WINS = /^Step \d+, node \d: leader/;
 
-test('a click on an event goes to its step, where the diagram then ends', { tag: '@default' }, async ({ page }) => {
+test('a click on an event goes to its step, where the diagram then ends', async ({ page }) => {
   const cluster = await openDiagram(page, '#log-replication?step=75');
   const step = Number(await cluster.part(WINS).getAttribute('data-step'));
   await expect(cluster.part(/responds x=7 ok$/)).toBeVisible();

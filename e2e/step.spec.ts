@@ -17,7 +17,7 @@ async function step(cluster: ClusterPage): Promise<void> {
   await expect.poll(() => cluster.frame()).toBeGreaterThan(from);
 }
 
-test('Text, Events and Why have the headline of the stage @default', async ({ page }) => {
+test('Text, Events and Why have the headline of the stage', async ({ page }) => {
   for (const tab of ['text', 'events', 'why']) {
     await page.goto(`./?layout=learn&tab=${tab}#read-index?step=87`);
     await expect(headline(page)).toHaveText('Node 1 appends x=2.');
@@ -25,7 +25,7 @@ test('Text, Events and Why have the headline of the stage @default', async ({ pa
   }
 });
 
-test('after each step by hand, the live region has the text that is shown @default', async ({ page }) => {
+test('after each step by hand, the live region has the text that is shown', async ({ page }) => {
   const cluster = await open(page, '#calm-election?step=5');
   while ((await cluster.frame()) < 17) {
     await step(cluster);

@@ -175,7 +175,7 @@ test('branches that two stages cannot show are compared in a table', async ({ pa
   await expect(dialog.getByRole('row', { name: /^same Leader/ })).toBeVisible();
 });
 
-test('acting in the past keeps the old future as a branch, to compare with and to switch to', { tag: '@default' }, async ({ page }) => {
+test('acting in the past keeps the old future as a branch, to compare with and to switch to', async ({ page }) => {
   const cluster = await open(page, '#leader-crash?step=40');
   const old = await cluster.head();
   await page.keyboard.press('1');
@@ -198,7 +198,7 @@ test('acting in the past keeps the old future as a branch, to compare with and t
   await expect(cluster.root).toHaveAttribute('data-head', '41');
 });
 
-test('going to a bookmark that the run has not come to yet makes the run', { tag: '@default' }, async ({ page }) => {
+test('going to a bookmark that the run has not come to yet makes the run', async ({ page }) => {
   const cluster = await open(page, '#calm-election?step=10&mark=90:the calm');
   await showTime(page);
   await cluster.button(/^Step 90 the calm/).click();
@@ -206,7 +206,7 @@ test('going to a bookmark that the run has not come to yet makes the run', { tag
   expect([await cluster.frame(), await cluster.head()]).toEqual([90, 90]);
 });
 
-test('a bookmark is set, named, found again after a reload, and taken away', { tag: '@default' }, async ({ page }) => {
+test('a bookmark is set, named, found again after a reload, and taken away', async ({ page }) => {
   const cluster = await open(page, '#leader-crash?step=60');
   await page.keyboard.press('F2');
   await cluster.menu('time');

@@ -18,9 +18,7 @@ async function openAt(page: Page, fragment: string): Promise<ClusterPage> {
   return cluster;
 }
 
-test('a refused vote is explained with both log ends and its rule; the chain jumps back to the timeout', { tag: '@default' }, async ({
-  page,
-}) => {
+test('a refused vote is explained with both log ends and its rule; the chain jumps back to the timeout', async ({ page }) => {
   const cluster = await openAt(
     page,
     await momentOfPreset('disruptive-returner', ({ facts }) =>
@@ -51,7 +49,7 @@ test('a refused vote is explained with both log ends and its rule; the chain jum
   await expect(why).toContainText('A timer fired; no earlier event caused this.');
 });
 
-test('the button at the sentence opens the chain; a long one is folded to five, and opened', { tag: '@default' }, async ({ page }) => {
+test('the button at the sentence opens the chain; a long one is folded to five, and opened', async ({ page }) => {
   const { step, causes: count } = longestChain('follower-far-behind');
   const cluster = await openAt(page, `#follower-far-behind?step=${step}`);
   await cluster.button('Why did this happen? (W)').click();
@@ -62,7 +60,7 @@ test('the button at the sentence opens the chain; a long one is folded to five, 
   await expect(rows.last()).toContainText(/Root cause:/);
 });
 
-test('the live region says each step’s sentence, also when two are the same', { tag: '@default' }, async ({ page }) => {
+test('the live region says each step’s sentence, also when two are the same', async ({ page }) => {
   // Without node 3's replies, the rounds of heartbeats have the same sentence, and lie an even number of steps apart.
   const command = { type: 'filter', from: 3, to: 1, both: false, drop: ['MsgHeartbeatResp'], hold: [] } as const;
   const setup = { ...DEFAULT_SETUP, voters: 3, firstTimeouts: [155, 200, 295] };

@@ -5,74 +5,36 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { DEFAULT_ARGUMENTS, missingFromReport } from './testing/default-tests.mjs';
 import { ensureBrowser, tryBrowser } from './testing/find-browser.mjs';
-import { describeMachine } from './testing/machine.mjs';
-import { readPlaywright, readVitest } from './testing/reports.mjs';
+import { measureMachine } from './testing/machine.mjs';
+import { LIMIT, SLOW_TESTS, unlistedSlowFiles, updateSlowTests } from './testing/slow-tests.mjs';
+import { STAGES, selectStages } from './testing/stages.mjs';
 
 const root = resolve(import.meta.dirname, '..');
 const results = resolve(root, 'test-results');
-const node = (script, ...args) => [process.execPath, [resolve(root, script), ...args]];
-const vitest = (project, report = project) =>
-  node(
-    'node_modules/vitest/vitest.mjs',
-    'run',
-    `--project=${project}`,
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=test-results/${report}.json`,
-  );
 
 const NO_TESTS = { passed: 0, failed: 0, skipped: 0, files: [] };
 
-/** A listed file or a guide without a test counts as a failure. */
-function readEndToEnd(report) {
-  const counts = readPlaywright(report);
-  const missing = missingFromReport(report);
-  for (const name of missing) console.error(`No end-to-end test ran for ${name}.`);
-  return { ...counts, failed: counts.failed + missing.length };
-}
-
-const STAGES = [
-  { name: 'check', command: node('scripts/check.mjs') },
-  { name: 'unit', command: vitest('node'), env: { FLOTILLA_QUICK: 'yes' }, report: 'node.json', read: readVitest },
-  {
-    name: 'slow',
-    command: vitest('node', 'slow').with(0, process.env.FLOTILLA_SLOW_TESTS_NODE || process.execPath),
-    env: { FLOTILLA_SLOW: 'yes' },
-    for: ['unit'],
-    report: 'slow.json',
-    read: readVitest,
-  },
-  { name: 'build', command: node('node_modules/vite/bin/vite.js', 'build', '--logLevel=warn'), for: ['e2e'] },
-  { name: 'browser', command: vitest('browser'), report: 'browser.json', read: readVitest, needsBrowser: true },
-  {
-    name: 'e2e',
-    command: node('node_modules/playwright/cli.js', 'test', '--config=e2e/playwright.config.ts'),
-    report: 'e2e.json',
-    read: readEndToEnd,
-    needsBrowser: true,
-    needsEngines: true,
-  },
-];
-
-const QUICK_STAGES = STAGES.slice(0, 2);
+/** Every shard needs a file of the smallest stage. */
+const MAX_SHARDS = 8;
 
 const STAGE_NAMES = STAGES.map(({ name }) => name);
 
 const HELP = `Usage: npm test -- [options]
 
-Runs these stages in order: ${STAGE_NAMES.join(', ')}. The last line is "N passed, N failed".
-Without options, the stages slow, browser and e2e run a selection (scripts/testing/default-tests.txt).
+The stages are ${STAGE_NAMES.join(', ')}. The last line is "N passed, N failed".
+Without options it runs a selection: check, the fast unit tests, the build, and the end-to-end tests in e2e/smoke.
 If no browser is found, runs the other stages and then installs Chromium; on a terminal it asks first.
 
 Options:
   --all              run every test, with the chaos campaigns at ten times their size, as before a release
   --only STAGE       run every test of one stage (unit includes slow; e2e builds first)
-  --quick            run check, and the unit tests that need no browser, real server or long campaign
+  --shard I/N        run the I-th of N parts of every test; N is at most ${MAX_SHARDS}
+  --quick            run only check and the fast unit tests
+  --update-slow      afterwards, write the list of slow unit test files from this run's times
   --no-install       never install a browser; fail if a stage needs one and there is none
   --install-engines  try to install Firefox and WebKit with apt-get, and run every test, as CI does
   --whole-campaigns  another name for --all
@@ -90,7 +52,9 @@ function readOptions() {
   const { values } = parseArgs({
     options: {
       only: { type: 'string' },
+      shard: { type: 'string' },
       all: flag,
+      'update-slow': flag,
       quick: flag,
       'no-install': flag,
       'install-engines': flag,
@@ -99,25 +63,33 @@ function readOptions() {
     },
   });
   if (values.only !== undefined && !STAGE_NAMES.includes(values.only)) throw new Error(`--only is one of ${STAGE_NAMES.join(', ')}.`);
+  if (values.shard !== undefined && !isShard(values.shard)) throw new Error(`--shard is I/N, such as 2/4, with N at most ${MAX_SHARDS}.`);
   const all = values.all || values['whole-campaigns'];
-  const isUnfiltered = all || values.only !== undefined || values['install-engines'];
+  const isUnfiltered = all || values.only !== undefined || values.shard !== undefined || values['install-engines'];
   if (values.quick && isUnfiltered)
-    throw new Error('--quick cannot be combined with --all, --only, --whole-campaigns or --install-engines.');
+    throw new Error('--quick cannot be combined with --all, --only, --shard, --whole-campaigns or --install-engines.');
   if (values['no-install'] && values['install-engines']) throw new Error('--no-install and --install-engines contradict each other.');
+  if (values['update-slow'] && ![undefined, 'unit', 'slow'].includes(values.only))
+    throw new Error('--update-slow needs a run of unit tests.');
   return { ...values, all, isUnfiltered };
+}
+
+function isShard(text) {
+  const [, part, parts] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
+  return part >= 1 && part <= parts && parts <= MAX_SHARDS;
 }
 
 /** Installs Firefox and WebKit in the background. Returns a function that waits for the installer and prints its output. */
 function installEngines() {
-  const [program, args] = node('scripts/testing/find-engines.mjs');
-  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [resolve(root, 'scripts/testing/find-engines.mjs')], { stdio: ['ignore', 'pipe', 'inherit'] });
   const said = text(child.stdout);
   return async () => process.stdout.write(await said);
 }
 
 function counted(stage) {
   try {
-    return stage.read(JSON.parse(readFileSync(resolve(results, stage.report), 'utf8')));
+    const report = JSON.parse(readFileSync(resolve(results, stage.report), 'utf8'));
+    return stage.read?.(report) ?? report;
   } catch {
     // No report: the stage ended before its first test.
     return NO_TESTS;
@@ -128,13 +100,15 @@ function counted(stage) {
 const BEGAN = performance.now();
 const minutes = (from) => `${((performance.now() - from) / 60_000).toFixed(1)} min`;
 
-function run(stage, selection = []) {
+function run(stage) {
+  const report = stage.report && resolve(results, stage.report);
   // The report of an earlier run must never be counted for this one.
-  if (stage.report !== undefined) rmSync(resolve(results, stage.report), { force: true });
+  if (report) rmSync(report, { force: true });
   const began = performance.now();
-  const [program, args] = stage.command;
-  const { status } = spawnSync(program, [...args, ...selection], { cwd: root, stdio: 'inherit', env: { ...process.env, ...stage.env } });
-  const counts = stage.read === undefined ? NO_TESTS : counted(stage);
+  const [program, ...args] = stage.command;
+  const env = { ...process.env, ...stage.env, FLOTILLA_REPORT: report };
+  const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit', env });
+  const counts = report ? counted(stage) : NO_TESTS;
   const failed = status !== 0 && counts.failed === 0 ? 1 : counts.failed;
   return { name: stage.name, ...counts, failed, seconds: (performance.now() - began) / 1000 };
 }
@@ -150,15 +124,28 @@ async function prepareBrowser(options) {
   }
 }
 
+const timeLine = ({ path, millis }) => `${(millis / 1000).toFixed(1).padStart(7)} s  ${path}`;
+
 /** Stores the time of every file, and prints the ten slowest. */
 function reportTimes(outcomes, machine) {
   const files = outcomes.flatMap((outcome) => outcome.files).sort((a, b) => b.millis - a.millis);
   if (files.length === 0) return;
-  const lines = files.map(({ path, millis }) => `${(millis / 1000).toFixed(1).padStart(7)} s  ${relative(root, resolve(root, path))}`);
+  const lines = files.map(timeLine);
   mkdirSync(results, { recursive: true });
   writeFileSync(resolve(results, 'timings.txt'), [machine, ...lines, ''].join('\n'));
   console.log('\nThe slowest files (test-results/timings.txt has all):');
   console.log([...lines.slice(0, 10), machine].join('\n'));
+}
+
+/** Applies the rule for slow files to this run's times. Slowness never fails a run. */
+function reportSlowFiles(outcomes, workload, isUpdating) {
+  const files = outcomes.filter(({ name }) => name === 'unit' || name === 'slow').flatMap((outcome) => outcome.files);
+  if (isUpdating) return console.log(`\nscripts/testing/slow-tests.txt now lists ${updateSlowTests(files, workload).length} files.`);
+  const unlisted = unlistedSlowFiles(SLOW_TESTS, files, workload);
+  if (unlisted.length === 0) return;
+  const limit = `${((LIMIT * workload) / 1000).toFixed(1)} s`;
+  console.log(`\nThese files exceed the default tier's limit of ${limit}. Shorten them, or run \`npm test -- --quick --update-slow\`:`);
+  console.log(unlisted.map(timeLine).join('\n'));
 }
 
 function summary(outcomes) {
@@ -175,11 +162,9 @@ function summary(outcomes) {
 }
 
 async function runStages(options) {
-  const stages = (options.quick ? QUICK_STAGES : STAGES).filter(({ name, for: others }) =>
-    [undefined, name, ...(others ?? [])].includes(options.only),
-  );
-  const machine = describeMachine();
-  console.log(machine);
+  const stages = selectStages(options);
+  const machine = measureMachine();
+  console.log(machine.description);
   if (options.all) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
   const installed = options['install-engines'] && stages.some((stage) => stage.needsEngines) ? installEngines() : undefined;
   const outcomes = [];
@@ -192,13 +177,15 @@ async function runStages(options) {
       problem = await prepareBrowser(options);
     }
     if (stage.needsBrowser && problem !== undefined) outcomes.push({ name: stage.name, ...NO_TESTS, failed: 1, problem });
-    else outcomes.push(run(stage, options.isUnfiltered ? [] : DEFAULT_ARGUMENTS[stage.name]));
+    else outcomes.push(run(stage));
   }
-  reportTimes(outcomes, machine);
+  reportTimes(outcomes, machine.description);
+  reportSlowFiles(outcomes, machine.workload, options['update-slow']);
   console.log(`\nall stages: ${minutes(BEGAN)}`);
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');
   }
+  if (!options.isUnfiltered) console.log('This was a selection. `npm test -- --all` runs every test.');
   process.exitCode = summary(outcomes) > 0 ? 1 : 0;
 }
 

@@ -13,9 +13,10 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
+  # The README's command, on the oldest and the newest supported Node.
+  default:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 15
     strategy:
       fail-fast: false
       matrix:
@@ -26,8 +27,24 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - run: npm ci && npm test
+
+  every-test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
       # With CI set, a missing etcd or SVG renderer fails its tests. The runner already has Chrome and Firefox.
       - run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends etcd-server etcd-client librsvg2-bin fonts-inter fonts-jetbrains-mono
-      - run: npm ci && npm test
+          sudo apt-get install -y --no-install-recommends etcd-server etcd-client librsvg2-bin fonts-inter fonts-jetbrains-mono \
+            xvfb openbox xdotool webkit2gtk-driver
+      - run: npm ci && npm test -- --shard=${{ matrix.shard }}/6

@@ -162,7 +162,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(page.getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
 
-test('a snapshot file and the directory of a restored member show their keys', { tag: '@default' }, async ({ page }) => {
+test('a snapshot file and the directory of a restored member show their keys', async ({ page }) => {
   const recorded = 'src/features/etcd/core/real/recorded-restored';
   await openCluster(page);
   await new ClusterPage(page).show('etcd');

@@ -164,7 +164,7 @@ test('a cut link says so', async ({ page }) => {
   );
 });
 
-test('variants are printed in black and white, with the key on its own page', { tag: '@default' }, async ({ page }) => {
+test('variants are printed in black and white, with the key on its own page', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
@@ -189,7 +189,7 @@ test('variants are printed in black and white, with the key on its own page', { 
   expect((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 });
 
-test('a Canvas gradebook comes back with the scores that the lecturer decided', { tag: '@default' }, async ({ page }) => {
+test('a Canvas gradebook comes back with the scores that the lecturer decided', async ({ page }) => {
   const result = JSON.parse(golden('result-v1.json'));
   const gradebook = [
     'Student,ID,SIS User ID,SIS Login ID,Section',

@@ -10,9 +10,7 @@ const narration = (page: Page) => page.locator('[data-part="sentence"]');
 /** The moment of the write, seen from outside: the preset itself opens inside the leader. */
 const written = async () => `${await momentOfPreset('inside-write', ({ calls }) => calls.length > 0)}&view=cluster`;
 
-test('a write is followed through thirteen steps on three nodes, and told in words; out is where one came in', { tag: '@default' }, async ({
-  page,
-}) => {
+test('a write is followed through thirteen steps on three nodes, and told in words; out is where one came in', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open(await written(), 'learn');
   const leader = await cluster.leaderId();

@@ -173,7 +173,7 @@ test('placement tells what it does and why, and why it does no more; a person ca
   await expect(cluster.node(3).getByText('follower, zone 2', { exact: true })).toBeVisible();
 });
 
-test('a click in the Regions view opens that group, and the key bar leads back', { tag: '@default' }, async ({ page }) => {
+test('a click in the Regions view opens that group, and the key bar leads back', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#two-regions?step=60&region=1', 'learn');
   await expect(segment(page, /^Region 1/)).toHaveAttribute('aria-current', 'true');

@@ -5,9 +5,11 @@ import { DEFAULT_SETUP } from '#sim';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 
-test('the policy admits only the page’s own files, and the browser refuses markup, other scripts, evaluation and connections', {
-  tag: '@default',
-}, async ({ page, request, complaints }) => {
+test('the policy admits only the page’s own files, and the browser refuses markup, other scripts, evaluation and connections', async ({
+  page,
+  request,
+  complaints,
+}) => {
   const html = (await (await request.get('./')).text()).replaceAll('&#39;', "'");
   const policy = /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.split('; ');
   expect(policy).toEqual(

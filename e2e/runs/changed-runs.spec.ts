@@ -31,7 +31,7 @@ async function reload(cluster) {
   await expect(cluster.button('Back to the slide')).toBeVisible();
 }
 
-test('a changed slide of a lecture is shared as shown, after Undo and a reload', { tag: '@default' }, async ({ page, browser }) => {
+test('a changed slide of a lecture is shared as shown, after Undo and a reload', async ({ page, browser }) => {
   const cluster = await openSlide(page, LECTURE);
   await press(cluster, '2', 'k', 'Shift+M', '3', 't');
   const beforeDrop = await cluster.hash();

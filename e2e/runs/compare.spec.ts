@@ -78,7 +78,7 @@ test.describe('from a slide, three inputs show both outcomes', () => {
   }
 });
 
-test('a comparison on a slide survives a reload, and still leads back', { tag: '@default' }, async ({ page }) => {
+test('a comparison on a slide survives a reload, and still leads back', async ({ page }) => {
   const cluster = await open(page, slide(6));
   const hash = await cluster.hash();
   await choose(cluster, 'Commit by counting');

@@ -25,7 +25,7 @@ async function kill(page: Page): Promise<void> {
   await crashed;
 }
 
-test('a duplicated tab shows the same run, looks at all of it, and changes nothing', { tag: '@default' }, async ({ page, context }) => {
+test('a duplicated tab shows the same run, looks at all of it, and changes nothing', async ({ page, context }) => {
   const first = await elected(page);
   const [head, hash] = [await first.head(), await first.hash()];
   const second = await duplicate(context, page);

@@ -85,7 +85,7 @@ for (const follows of [true, false]) {
   }
 }
 
-test('a backup is dropped on the page or picked, replaces nothing, and is downloaded again', { tag: '@default' }, async ({ page }) => {
+test('a backup is dropped on the page or picked, replaces nothing, and is downloaded again', async ({ page }) => {
   await page.addInitScript(() => {
     navigator.storage.persist = async () => Object.assign(window, { hasAsked: true }).hasAsked;
   });

@@ -11,8 +11,10 @@ function timeWorkload() {
   return Math.round(performance.now() - began);
 }
 
-export function describeMachine() {
+/** `workload` is the time of the fixed workload in milliseconds. */
+export function measureMachine() {
   const processor = cpus()[0]?.model.trim() || 'Unknown processor';
-  const millis = Math.min(timeWorkload(), timeWorkload(), timeWorkload());
-  return `${processor}, ${availableParallelism()} cores, Node ${process.version}; fixed workload: ${millis} ms`;
+  const workload = Math.min(timeWorkload(), timeWorkload(), timeWorkload());
+  const description = `${processor}, ${availableParallelism()} cores, Node ${process.version}; fixed workload: ${workload} ms`;
+  return { workload, description };
 }

@@ -1,16 +1,7 @@
-/** Reads the JSON reports of Vitest and Playwright into counts of tests and the time of each file. */
+/** Reads Playwright's JSON report into counts of tests and the time of each file, as vitest-reporter.mjs writes them. */
 
-export function readVitest(report) {
-  return {
-    passed: report.numPassedTests,
-    failed: report.numFailedTests,
-    skipped: report.numPendingTests + report.numTodoTests,
-    files: report.testResults.map(({ name, startTime, endTime }) => ({ path: name, millis: endTime - startTime })),
-  };
-}
-
-/** Returns the tests of a Playwright report or suite, including those of nested suites. */
-export function specsOf({ specs = [], suites = [] }) {
+/** Returns the tests of a report or suite, including those of nested suites. */
+function specsOf({ specs = [], suites = [] }) {
   return [...specs, ...suites.flatMap(specsOf)];
 }
 

@@ -21,7 +21,9 @@ test('--help lists the options and runs nothing', () => {
   expect(stdout.match(/--[a-z-]+(?= .* )/g)).toEqual([
     '--all',
     '--only',
+    '--shard',
     '--quick',
+    '--update-slow',
     '--no-install',
     '--install-engines',
     '--whole-campaigns',
@@ -34,6 +36,8 @@ test.each([
   [['--install-engines'], 'contradict'],
   [['--only=everything'], '--only is one of check, unit, slow, build, browser, e2e.'],
   [['--quick', '--only=unit'], '--quick cannot be combined'],
+  [['--shard=3/2'], '--shard is I/N'],
+  [['--update-slow', '--only=e2e'], '--update-slow needs a run of unit tests.'],
   [['--fast'], "'--fast'"],
 ])('--no-install with %j fails before the first stage', (args, message) => {
   expect(runTestCommand('--no-install', ...args)).toMatchObject({

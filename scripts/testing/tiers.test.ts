@@ -1,25 +1,39 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
-import { DEFAULT_ARGUMENTS, DEFAULT_TESTS } from './default-tests.mjs';
-import { SLOW_TESTS } from './slow-tests.ts';
+import { SLOW_TESTS } from './slow-tests.mjs';
 
 const TESTS = ['src', 'scripts'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
 const matching = (pattern) => TESTS.filter((path) => !path.endsWith('tiers.test.ts') && pattern.test(readFileSync(path, 'utf8')));
 
-test('the quick tier leaves out only files that exist, and every test of a real etcd', () => {
+test('the default tier leaves out only files that exist, and every test of a real etcd', () => {
   expect(SLOW_TESTS.filter((path) => !existsSync(path))).toEqual([]);
   expect(matching(/skipsRealEtcd/).filter((path) => !SLOW_TESTS.some((slow) => path.endsWith(slow)))).toEqual([]);
 });
 
-test('the default selection names only files that exist, and no quick unit test', () => {
-  expect(DEFAULT_TESTS.filter((path) => !existsSync(path))).toEqual([]);
-  expect(SLOW_TESTS).toEqual(expect.arrayContaining(DEFAULT_ARGUMENTS.slow));
+test.each(['src/raft/', 'src/wal/', 'src/sim/', 'src/scenario/link/', 'src/view/step/'])(
+  'most test files of %s are in the default tier',
+  (folder) => {
+    const files = TESTS.filter((path) => path.startsWith(folder) && !path.endsWith('.browser.test.ts'));
+    expect(files.filter((path) => !SLOW_TESTS.includes(path)).length).toBeGreaterThan(files.length / 2);
+  },
+);
+
+test('the released formats are opened in the default tier', () => {
+  const files = TESTS.filter((path) => path.startsWith('scripts/released/'));
+  expect(files.filter((path) => SLOW_TESTS.includes(path))).toEqual([]);
+  expect(files).not.toEqual([]);
 });
 
-test('in the quick tier, Vitest selects every unit test file except the slow ones', () => {
+test('the tour and each guide have an end-to-end test', () => {
+  const guides = readdirSync('docs').flatMap((name) => /^guide-\w+(?=\.md$)/.exec(name) ?? []);
+  const specs = filesUnder('e2e', /\.spec\.ts$/).map((path) => readFileSync(path, 'utf8'));
+  expect(['guide-tour', ...guides].filter((guide) => !specs.some((spec) => spec.includes(`tag: '@${guide}'`)))).toEqual([]);
+});
+
+test('in the default tier, Vitest selects every unit test file except the slow ones', () => {
   const command = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--project=node'];
   const listed = execFileSync(process.execPath, command, {
     env: { ...process.env, FLOTILLA_QUICK: 'yes', FLOTILLA_SLOW: '' },
