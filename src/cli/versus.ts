@@ -1,21 +1,11 @@
 /** The two outcomes of a scenario file with `versus`. */
-import { fetchProgram } from '#programs';
-import {
-  changesTiming,
-  completed,
-  framesOfActs,
-  loadRunOptions,
-  type PlayedRun,
-  readVersus,
-  replayInSteps,
-  secondCluster,
-  secondRunInSteps,
-} from '#scenario';
-import { Alignment, LIMITS, LocalRun, mapPair, type Pair } from '#sim';
-import { type ComparedOutcome, compareOutcomes, outcomeFinder, plainRun } from '#view/compare';
+import { type PlayedRun, readVersus } from '#scenario';
+import { mapPair, type Pair } from '#sim';
+import { type ComparedOutcome, compareOutcomes } from '#view/compare';
 import { fileProblemText } from '#view/export';
 import { transferSentences } from '#view/step';
 import { EN } from '#view/text';
+import { playComparison } from './compared-runs.ts';
 
 interface SideResult {
   readonly headline: string;
@@ -29,33 +19,12 @@ export type VersusResult = { readonly change: string } & (
   | { readonly error: string }
 );
 
-/** Both runs go on beyond the file's last step, until each has an outcome. */
 export async function compareWith(first: PlayedRun, change: string): Promise<VersusResult> {
   const read = readVersus(change, first.scenario);
   if (!read.ok) return { change, error: fileProblemText(EN, read.problem) };
-  const clusters = [first.scenario.cluster, secondCluster(first.scenario, read.versus)] as const;
-  const options = await Promise.all(clusters.map((cluster) => loadRunOptions({ cluster }, fetchProgram)));
-  const second = completed(secondRunInSteps(first, read.versus, options[1] ?? {}));
-  const played = [first, second] as const;
-  const worlds = mapPair(played, ({ scenario, frames }, side) => {
-    const world = new LocalRun(scenario.cluster, scenario.seed, options[side]);
-    completed(replayInSteps(world, scenario, frames.length - 1));
-    return world;
-  });
-  const runs = mapPair(worlds, ({ setup, frames }) => plainRun(setup, frames));
-  const alignment = new Alignment(
-    mapPair(worlds, (world, side) => ({ frame: runs[side].frame, head: () => world.head.number })),
-    second.anchors,
-  );
-  const searched = mapPair(worlds, (world, side) => ({
-    run: runs[side],
-    earliest: () => framesOfActs(played[side].scenario),
-    hasEnded: () => world.due() === undefined || world.isFull() || world.head.number >= LIMITS.frames,
-  }));
-  const find = outcomeFinder(searched, alignment);
-  let found = find();
-  for (; typeof found === 'number'; found = find()) worlds[found].step();
-  const outcome = compareOutcomes(runs, found, EN, changesTiming(...clusters));
+  const played = await playComparison(first, read.versus);
+  const { second } = played;
+  const outcome = compareOutcomes(played, played.frames, EN);
   const notes = second.transfer === undefined ? [] : transferSentences(EN, second.transfer);
   return { change, outcomes: sidesOf(outcome), differs: outcome.differs, notes };
 }

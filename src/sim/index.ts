@@ -19,7 +19,7 @@ export type {
   VirtualTime,
 } from './command.ts';
 export { DAMAGE_PLACES, DISK_FILE, HEARTBEAT_WAYS, loadedBytes, PLACEMENT_REACHES, SENT_TYPES, TICK_PER_MILLE } from './command.ts';
-export { type CommandOf, type CommandWith, hasScope, isFigure2Command, needsStartedNode } from './command-table.ts';
+export { COMMANDS, type CommandOf, type CommandWith, hasScope, isFigure2Command, needsStartedNode } from './command-table.ts';
 export type {
   CallStatus,
   ClientCall,

@@ -4,8 +4,8 @@
  */
 import type { NodeId } from '#raft';
 import type { Command, FrameNumber, VirtualTime } from '../command.ts';
-import type { Frame, NodeView } from '../frame.ts';
-import { lastIdOf } from '../log-view.ts';
+import type { Frame, LogView, NodeView } from '../frame.ts';
+import { entryAt, lastIdOf, lastIndexOf } from '../log-view.ts';
 import { leaderOf } from '../role.ts';
 import { type Alignment, type GrowingRun, mapPair, otherSide, type Pair, SIDES, type Side } from './alignment.ts';
 
@@ -30,11 +30,16 @@ type Traces = Map<string, Change[]>;
 /** In this order, so that among simultaneous differences a cause is preferred to its effect. */
 const ASPECTS: Readonly<Record<string, (node: NodeView) => string>> = {
   role: ({ health, paused, state, term, vote }) => `${health} ${paused} ${state} ${term} ${vote}`,
-  log: ({ log }) => `${JSON.stringify(lastIdOf(log))} ${log.snapshot.index}`,
+  log: ({ log }) => `${JSON.stringify(lastIdOf(log))} ${log.snapshot.index} ${endsWithNoOp(log)}`,
   commit: ({ commit }) => `${commit}`,
   members: ({ conf }) => JSON.stringify(conf),
   values: ({ pairs }) => JSON.stringify([...pairs]),
 };
+
+/** A no-op in one run can have the index and the term of a write in the other. */
+function endsWithNoOp(log: LogView): boolean {
+  return !entryAt(log, lastIndexOf(log))?.data?.length;
+}
 
 /** A run is at most this many changes behind: a follower's term, for example, and then its vote. */
 const MAX_CATCHING_UP = 2;
@@ -61,10 +66,10 @@ export function firstDifference(
   return later === undefined ? first : { ...later, isAfterFirstCommand: true };
 }
 
-/** Before the first command, the leader and its term decide everything else. */
+/** Before the first command, the leader, its term and its log decide everything else. */
 function standingOf(frame: Frame): string {
   const leader = leaderOf(frame);
-  return `${leader?.id} ${leader?.term}`;
+  return JSON.stringify(leader && [leader.id, leader.term, lastIdOf(leader.log)]) ?? '';
 }
 
 /** One run may be a little behind where the search begins. Its changes up to the other run's state there are no difference. */

@@ -109,7 +109,7 @@ export function ComparedOutcomePanel({ open }: { readonly open: OpenComparison }
   const text = useText();
   const titles = useTitles(open);
   const { outcome } = usePosition(open);
-  const { lines, headlines } = outcome ?? outcomesAt(open.comparison, mapPair(open.comparison.sessions, cursorOf), text);
+  const { lines, headlines } = outcome ?? outcomesAt(open, mapPair(open.comparison.sessions, cursorOf), text);
   const note = open.transfer === undefined ? '' : text.screen.sentences(transferSentences(text, open.transfer));
   return (
     <div className={styles.panel}>

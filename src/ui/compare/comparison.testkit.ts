@@ -48,5 +48,5 @@ export function framesShown({ sessions }: Comparison): Pair<Frame> {
 
 export async function outcomesOf({ comparison }: ComparedDesk): Promise<ComparedOutcome> {
   await comparison.showOutcome();
-  return outcomesAt(comparison, mapPair(comparison.sessions, cursorOf), EN);
+  return outcomesAt({ ...comparison.store.getState().runs, comparison }, mapPair(comparison.sessions, cursorOf), EN);
 }

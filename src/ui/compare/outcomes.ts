@@ -4,12 +4,16 @@ import type { Comparison, Session } from '#session';
 import { deliverableFlights, type FrameNumber, lastAtMost, mapPair, type Pair, SIDES, type Side } from '#sim';
 import { type ComparedOutcome, compareOutcomes } from '#view/compare';
 import type { Catalogue } from '#view/text';
+import type { OpenComparison } from '../state/comparison.ts';
 import { runWithoutScenes } from './controller.ts';
 
-export function outcomesAt({ sessions, store }: Comparison, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
-  const versus = store.getState().runs?.versus;
-  const isTimed = versus?.type === 'options' && changesTiming(sessions[0].setup(), versus.cluster);
-  return compareOutcomes(mapPair(sessions, runWithoutScenes), frames, text, isTimed);
+export function outcomesAt(
+  { comparison: { sessions }, versus, alignment }: OpenComparison,
+  frames: Pair<FrameNumber>,
+  text: Catalogue,
+): ComparedOutcome {
+  const isTimed = versus.type === 'options' && changesTiming(sessions[0].setup(), versus.cluster);
+  return compareOutcomes({ runs: mapPair(sessions, runWithoutScenes), alignment, isTimed }, frames, text);
 }
 
 export function cursorOf(session: Session): FrameNumber {

@@ -51,7 +51,7 @@ export function usePosition(open: OpenComparison): Position {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the frames, and `open` changes with the second run.
   const outcome = useMemo(() => {
     const frames = key === '' ? undefined : outcomeFrames(comparison);
-    return frames && outcomesAt(comparison, frames, text);
+    return frames && outcomesAt(open, frames, text);
   }, [open, key, text]);
   if (playing) return { sides: undefined, difference: undefined, outcome };
   const shown = mapPair(sessions, cursorOf);

@@ -2,7 +2,8 @@
 
 import { Suspense, useState } from 'react';
 import type { Frame, NodeView } from '#sim';
-import { faultBadges, healOf, replacementOf } from '#view/inspector';
+import { machineFaultsOf } from '#view/faults';
+import { replacementOf } from '#view/inspector';
 import { failureText, recoverySteps } from '#view/step';
 import { CommandButton } from '../actions/buttons.tsx';
 import { Button } from '../controls/button.tsx';
@@ -31,13 +32,13 @@ export function Stopped({ node }: { readonly node: NodeView }) {
 export function InForce({ node, frame }: StateProps) {
   const setup = useSetup();
   const { faults, trouble } = useText();
-  const badges = faultBadges(node, setup);
-  if (badges.length === 0) return null;
+  const active = machineFaultsOf(node, setup);
+  if (active.length === 0) return null;
   return (
     <>
       <ul className={styles.inForce} aria-label={faults.menu.inForce}>
-        {badges.map((badge) => {
-          const heal = healOf(badge, node.id, setup);
+        {active.map(({ state: badge, row }) => {
+          const heal = row.repair?.(node.id, setup);
           return (
             <li key={badge} data-badge={badge}>
               <span className={badge === 'beyond-model' ? styles.beyond : styles.badge}>{trouble.word[badge]}</span>

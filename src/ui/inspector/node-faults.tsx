@@ -1,12 +1,12 @@
 /** What can be made wrong with a node's clock, disk and transport: each with what it means, and with the reason when it cannot be done now. */
 
 import { useId, useState } from 'react';
-import type { Command, Frame, NodeView } from '#sim';
-import { DAMAGE_PLACES } from '#sim';
-import type { DamagePlace, FaultOffer } from '#view/inspector';
-import { BEYOND_MODEL, bitToFlip, CLOCKS, FAULT_OFFERS, faultBar, SLOW_MICROS, STALE_RECORDS } from '#view/inspector';
+import type { Frame, NodeView } from '#sim';
+import type { DamagePlace, FaultChoice, MachineFault, NodeFault } from '#view/faults';
+import { FAULT_OFFERS, faultBar, MACHINE_FAULTS } from '#view/faults';
+import type { Catalogue } from '#view/text';
 import { CommandButton } from '../actions/buttons.tsx';
-import { useText } from '../session-context.tsx';
+import { useSetup, useText } from '../session-context.tsx';
 import { useIsForbidden } from '../state/allowed-commands.ts';
 import styles from './node-faults.module.css';
 import { Reports } from './node-faults-reports.tsx';
@@ -22,7 +22,7 @@ function revealList(list: HTMLElement | null): void {
 }
 
 /** `offers` restricts the list, for a panel of its own. */
-export function NodeFaults({ node, frame, offers }: NodeFaultsProps & { readonly offers?: readonly FaultOffer[] }) {
+export function NodeFaults({ node, frame, offers }: NodeFaultsProps & { readonly offers?: readonly MachineFault[] }) {
   const { faults, screen } = useText();
   const { menu } = faults;
   return (
@@ -46,43 +46,27 @@ export function Beyond() {
   return <span className={styles.beyond}>{menu.beyond}</span>;
 }
 
-function Offer({ offer, node, frame }: NodeFaultsProps & { readonly offer: FaultOffer }) {
+function Offer({ offer, node, frame }: NodeFaultsProps & { readonly offer: MachineFault }) {
   const { menu } = useText().faults;
-  const [perMille, setPerMille] = useState<number>(CLOCKS[4]);
-  const [micros, setMicros] = useState<number>(SLOW_MICROS[1]);
-  const [where, setWhere] = useState<DamagePlace>('middle');
-  const [records, setRecords] = useState<number>(STALE_RECORDS[1]);
+  const row: NodeFault = MACHINE_FAULTS[offer];
+  const [choice, setChoice] = useState(row.choices?.initial);
   const why = useId();
-  const bar = faultBar(offer, node);
-  const id = node.id;
-  const command: Record<FaultOffer, Command> = {
-    clock: { type: 'tick-period', node: id, perMille },
-    slow: { type: 'flush-latency', node: id, micros },
-    'fail-flush': { type: 'fail-flush', node: id },
-    full: { type: 'disk-capacity', node: id, bytes: 0 },
-    lying: { type: 'lying-disk', node: id, on: true },
-    muted: { type: 'mute-feedback', node: id, on: true },
-    damage: { type: 'damage', node: id, where, bit: bitToFlip(frame) },
-    stale: { type: 'stale-disk', node: id, records },
-    lose: { type: 'lose-disk', node: id },
-  };
-  if (useIsForbidden()(command[offer])) return null;
+  const bar = faultBar(offer, node, useSetup());
+  const command = row.command(node.id, choice, frame.number);
+  if (useIsForbidden()(command)) return null;
   return (
     <li className={styles.offer}>
       <div className={styles.says}>
-        <strong>{menu.offer[offer]}</strong> {BEYOND_MODEL.has(offer) && <Beyond />}
+        <strong>{menu.offer[offer]}</strong> {row.isBeyondModel && <Beyond />}
         <p id={why} className={styles.hint}>
           {menu.means[offer]} {bar !== undefined && <em>{menu.bar[bar]}</em>}
         </p>
       </div>
       <div className={styles.does}>
-        {offer === 'clock' && <Choice label={menu.clockRate} value={perMille} of={CLOCKS} word={menu.clockRates} onChoose={setPerMille} />}
-        {offer === 'slow' && <Choice label={menu.flushTime} value={micros} of={SLOW_MICROS} word={menu.time} onChoose={setMicros} />}
-        {offer === 'damage' && (
-          <Choice label={menu.place} value={where} of={DAMAGE_PLACES} word={(place) => menu.places[place]} onChoose={setWhere} />
+        {row.choices && (
+          <Choice {...choiceWords(menu)[offer as FaultWithChoices]} value={choice} all={row.choices.all} onChoose={setChoice} />
         )}
-        {offer === 'stale' && <Choice label={menu.lacks} value={records} of={STALE_RECORDS} word={menu.records} onChoose={setRecords} />}
-        <CommandButton disabled={bar !== undefined} aria-describedby={why} command={command[offer]}>
+        <CommandButton disabled={bar !== undefined} aria-describedby={why} command={command}>
           {menu.act[offer]}
         </CommandButton>
       </div>
@@ -90,26 +74,34 @@ function Offer({ offer, node, frame }: NodeFaultsProps & { readonly offer: Fault
   );
 }
 
-interface ChoiceProps<T> {
+type FaultWithChoices = { [Name in MachineFault]: (typeof MACHINE_FAULTS)[Name] extends { choices: object } ? Name : never }[MachineFault];
+
+interface ChoiceWords {
   readonly label: string;
-  readonly value: T;
-  readonly of: readonly T[];
-  readonly word: (value: T) => string;
-  readonly onChoose: (value: T) => void;
+  word(value: FaultChoice): string;
 }
 
-function Choice<T extends string | number>({ label, value, of, word, onChoose }: ChoiceProps<T>) {
+function choiceWords(menu: Catalogue['faults']['menu']): Readonly<Record<FaultWithChoices, ChoiceWords>> {
+  return {
+    clock: { label: menu.clockRate, word: menu.clockRates },
+    slow: { label: menu.flushTime, word: menu.time },
+    damage: { label: menu.place, word: (place: DamagePlace) => menu.places[place] },
+    stale: { label: menu.lacks, word: menu.records },
+  };
+}
+
+interface ChoiceProps extends ChoiceWords {
+  readonly value: FaultChoice | undefined;
+  readonly all: readonly FaultChoice[];
+  readonly onChoose: (value: FaultChoice | undefined) => void;
+}
+
+function Choice({ label, value, all, word, onChoose }: ChoiceProps) {
   return (
     <label className={styles.choice}>
       <span>{label}</span>
-      <select
-        value={value}
-        onChange={(event) => {
-          const chosen = of[event.target.selectedIndex];
-          if (chosen !== undefined) onChoose(chosen);
-        }}
-      >
-        {of.map((each) => (
+      <select value={value} onChange={(event) => onChoose(all[event.target.selectedIndex])}>
+        {all.map((each) => (
           <option key={each} value={each}>
             {word(each)}
           </option>

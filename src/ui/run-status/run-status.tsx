@@ -1,6 +1,7 @@
 /** The row that counts the steady client's writes, and the source of random faults. */
 import { type ReactNode, useEffect } from 'react';
 import { startRandomFaults } from '#session';
+import { keepsCommits } from '#view/step';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useChallengeRule } from '../state/open-lesson.ts';
 import { randomFaults } from '../state/random-faults.ts';
@@ -26,11 +27,13 @@ export function RunStatus({ hasClient, place }: { readonly hasClient: boolean; r
   const session = useSession();
   const words = useText().steady;
   const steady = useSessionState(({ cursor }) => session.frame(cursor).steady);
+  const isSafe = useSessionState(({ cursor }) => keepsCommits(session.frame(cursor)));
+  const { acknowledged = 0, lost: missed = 0 } = steady ?? {};
   const hasFaults = useHasRandomFaults();
   const note = steady?.stalledSince === undefined ? hasFaults && words.faultsOn : words.stalled;
   return (
     <p className={styles.status} data-part="run-status" data-place={place}>
-      {hasClient && <b>{words.count(steady?.acknowledged ?? 0, steady?.lost ?? 0)}</b>}
+      {hasClient && <b>{missed > 0 ? words.missed(acknowledged, missed) : words.count(acknowledged, isSafe)}</b>}
       <span>{note}</span>
     </p>
   );

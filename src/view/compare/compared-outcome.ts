@@ -1,15 +1,17 @@
 /** Sets the summaries of two runs side by side, line by line, and says which lines differ. */
-import { type FrameNumber, mapPair, type Pair, paceOf, type VirtualTime } from '#sim';
+import { type Alignment, type FrameNumber, followsRaft, mapPair, type Pair, paceOf, SIDES, type Side } from '#sim';
 import { describeOutcome, lineOf, type OutcomeLine, type OutcomeText } from '../step/outcome/describe.ts';
-import { RANKS, requestLine } from '../step/outcome/history-lines.ts';
+import { LINE_KINDS, type LineKind, RANKS, requestLine } from '../step/outcome/history-lines.ts';
 import type { Outcome } from '../step/outcome/outcome.ts';
 import { outcomeAt } from '../step/outcome/outcome-at.ts';
-import { requestLabel } from '../step/outcome/request-text.ts';
+import { stateOutcome } from '../step/outcome/settled.ts';
 import type { NarratedRun } from '../step/run.ts';
 import type { Summary } from '../summary/facts.ts';
 import { summarize } from '../summary/summary.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { type Sentence, sentenceOf, withReferences } from '../text/references.ts';
+import { leaderlessTime } from './leaderless-time.ts';
+import { pairRequests, type RequestPair } from './request-pairs.ts';
 
 export interface ComparedLine {
   readonly key: string;
@@ -24,11 +26,19 @@ export interface ComparedLine {
 export interface ComparedOutcome {
   readonly headlines: Pair<Sentence>;
   readonly hasViolation: Pair<boolean>;
-  /** The steps that the summaries end with. */
+  /** The steps that state the outcomes. No key event lies between them and the end of the summaries. */
   readonly steps: Pair<FrameNumber>;
   /** In reading order. */
   readonly lines: readonly ComparedLine[];
   readonly differs: boolean;
+}
+
+export interface ComparedRuns {
+  /** They must have no scenes. */
+  readonly runs: Pair<NarratedRun>;
+  readonly alignment: Alignment;
+  /** The change is one of timing, so any difference in the time without a leader counts. */
+  readonly isTimed: boolean;
 }
 
 interface Described {
@@ -38,38 +48,72 @@ interface Described {
   readonly text: OutcomeText;
 }
 
-/** The kinds of line in reading order. Requests keep the order of their commands. */
-const ORDER = ['leaders', 'elections', 'leaderless', 'write', 'read', 'steady', 'request', 'faults', 'now', 'safety'];
 /** Equal lines get room only after all that differ. */
 const EQUAL = 100;
 
-/** The runs must have no scenes. `isTimed`: the change is one of timing, so any difference in the time without a leader counts. */
-export function compareOutcomes(runs: Pair<NarratedRun>, frames: Pair<FrameNumber>, text: Catalogue, isTimed: boolean): ComparedOutcome {
+/** Both summaries begin at the start, and end at `frames`. */
+export function compareOutcomes(compared: ComparedRuns, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
+  const { runs } = compared;
+  const stated = mapPair(runs, (run, side) => outcomeUpTo(run, frames[side]));
+  const steps = mapPair(stated, ({ to }) => to);
+  const outcomes = mapPair(stated, ({ state }, side): Outcome => ({ from: 0, to: frames[side], state }));
+  // Only Raft gets the analysis of a failed election, which must not count as a difference.
+  const areAlike = followsRaft(runs[0].setup()) === followsRaft(runs[1].setup());
+  const comparable = areAlike ? outcomes : mapPair(outcomes, (outcome, side) => withoutAnalysis(runs[side], outcome));
+  const result = setSideBySide(compared, comparable, statesDiffer(comparable), text);
+  const isAnalysed = SIDES.some((side) => comparable[side] !== outcomes[side]);
+  return { ...(result.differs && isAnalysed ? setSideBySide(compared, outcomes, statesDiffer(comparable), text) : result), steps };
+}
+
+function setSideBySide(
+  compared: ComparedRuns,
+  outcomes: Pair<Outcome>,
+  differsNow: boolean,
+  text: Catalogue,
+): Omit<ComparedOutcome, 'steps'> {
+  const { runs, alignment } = compared;
+  const summaries = mapPair(runs, (run, side) => summarize(run, 0, outcomes[side].to));
+  const electionsFrom = beforeFirstCommand(summaries, alignment);
   const sides = mapPair(runs, (run, side): Described => {
-    const outcome = outcomeUpTo(run, frames[side]);
-    return { run, outcome, summary: summarize(run, 0, outcome.to), text: describeOutcome(run, outcome, text, true) };
+    const options = { isWhole: true, electionsFrom: Math.min(electionsFrom[side], outcomes[side].to) };
+    return { run, outcome: outcomes[side], summary: summaries[side], text: describeOutcome(run, outcomes[side], text, options) };
   });
-  const own = mapPair(sides, (side) => new Map(side.text.lines.map((line) => [sharedKey(side, line.key, text), line])));
-  const keys = [...new Set(['safety', ...own[0].keys(), ...own[1].keys()])];
-  const lines = keys.map((key): ComparedLine => {
-    const found = mapPair(own, (each, side) => requestLineOf(sides[side], key, each.get(key), text) ?? each.get(key));
+  const lineWith = (key: string, found: Pair<OutcomeLine | undefined>): ComparedLine => {
     const label = (found[0] ?? found[1])?.label ?? text.summary.label.safety;
-    const cells = mapPair(found, (line, side) => line ?? absentCell(key, sides[side].outcome.to, text));
-    const differs = key === 'now' ? statesDiffer(sides) : cells[0]?.text.text !== cells[1]?.text.text;
+    const cells = mapPair(found, (line, side) => line ?? absentCell(key, outcomes[side].to, text));
+    const differs = key === 'now' ? differsNow : cells[0]?.text.text !== cells[1]?.text.text;
     const priority = priorityOf(key, found, sides);
     return { key, label, cells, differs, priority: differs ? priority : EQUAL + priority };
+  };
+  const keys = new Set(['safety', ...sides.flatMap((side) => side.text.lines.map(({ key }) => key))]);
+  const general = [...keys]
+    .filter((key) => kindOf(key) !== 'request')
+    .map((key) =>
+      lineWith(
+        key,
+        mapPair(sides, (side) => lineIn(side, key)),
+      ),
+    );
+  const requests = pairRequests(
+    mapPair(summaries, (summary) => summary.requests),
+    alignment,
+  ).flatMap((pair, position) => {
+    const found = requestLines(sides, pair, text);
+    return found === undefined ? [] : lineWith(`request ${position + 1} ${(found[0] ?? found[1])?.label}`, found);
   });
-  const all = [...lines, ...leaderlessLine(sides, isTimed, text)].sort((a, b) => rankOf(a) - rankOf(b));
+  const all = [...general, ...requests, ...leaderlessLine(compared, sides, text)].sort((a, b) => rankOf(a) - rankOf(b));
   const differs = all.some((line) => line.differs);
-  // Only Raft gets a forecast, which would look like a difference between equal outcomes.
-  const shown = differs ? all : all.filter(({ cells }) => !cells.includes(undefined));
   return {
     headlines: mapPair(sides, (side) => side.text.headline),
     hasViolation: mapPair(sides, (side) => side.text.hasViolation),
-    steps: mapPair(sides, (side) => side.outcome.to),
-    lines: shown,
+    // Only Raft gets a forecast, which would look like a difference between equal outcomes.
+    lines: differs ? all : all.filter(({ cells }) => !cells.includes(undefined)),
     differs,
   };
+}
+
+function lineIn({ text }: Described, key: string): OutcomeLine | undefined {
+  return text.lines.find((line) => line.key === key);
 }
 
 function priorityOf(key: string, lines: Pair<OutcomeLine | undefined>, sides: Pair<Described>): number {
@@ -84,69 +128,67 @@ function outcomeUpTo(run: NarratedRun, frame: FrameNumber): Outcome {
   const events = run.keyEvents();
   for (let step = frame; step > 0; step = events.stopBefore(step)) {
     const outcome = outcomeAt(run, step);
-    if (outcome !== undefined) return { ...outcome, from: 0 };
+    if (outcome !== undefined) return outcome;
     if (events.at(step) !== undefined) break;
   }
   return { from: 0, to: frame, state: undefined };
 }
 
-/** The steps of commands differ between the runs, so a request is known by its label and its place among such requests. */
-function requestKeys({ summary }: Described, text: Catalogue): readonly string[] {
-  const counts = new Map<string, number>();
-  return summary.requests.map((fate) => {
-    const label = requestLabel(fate, text);
-    counts.set(label, (counts.get(label) ?? 0) + 1);
-    return `request ${counts.get(label)} ${label}`;
-  });
+function withoutAnalysis(run: NarratedRun, outcome: Outcome): Outcome {
+  const isAnalysed = outcome.state?.type === 'split-vote' || outcome.state?.type === 'log-cannot-win';
+  return isAnalysed ? { ...outcome, state: stateOutcome(run, run.frame(outcome.to)) } : outcome;
 }
 
-function sharedKey(side: Described, key: string, text: Catalogue): string {
-  const position = side.summary.requests.findIndex(({ frame }) => key === `request ${frame}`);
-  return position < 0 ? key : (requestKeys(side, text)[position] as string);
+/** Returns the position just before the earliest command of either run; the start if neither has one. */
+function beforeFirstCommand(summaries: Pair<Summary>, alignment: Alignment): Pair<FrameNumber> {
+  const [ours, theirs] = mapPair(summaries, ({ commands }) => commands[0]);
+  if (ours !== undefined && theirs !== undefined && alignment.order([ours, theirs]) === 0) return [ours - 1, theirs - 1];
+  const side: Side = theirs === undefined || (ours !== undefined && alignment.order([ours, theirs]) < 0) ? 0 : 1;
+  const first = side === 0 ? ours : theirs;
+  return first === undefined ? [0, 0] : alignment.pairAt(side, first - 1);
 }
 
 /** A request that either run lists gets a line in both. It has no forecast, which only Raft would get. */
-function requestLineOf(side: Described, key: string, listed: OutcomeLine | undefined, text: Catalogue): OutcomeLine | undefined {
-  const fate = side.summary.requests[requestKeys(side, text).indexOf(key)];
-  const line = fate && lineOf({ ...requestLine(fate, side.run.frame(side.outcome.to), false, withReferences(text)), rank: 'request' });
-  return line && { ...line, priority: listed?.priority ?? line.priority };
+function requestLines(sides: Pair<Described>, pair: RequestPair, text: Catalogue): Pair<OutcomeLine | undefined> | undefined {
+  const listed = mapPair(pair, (fate, side) => fate && lineIn(sides[side], `request ${fate.frame}`));
+  if (listed.every((line) => line === undefined)) return undefined;
+  return mapPair(pair, (fate, side) => {
+    const { run, outcome } = sides[side];
+    const line = fate && lineOf({ ...requestLine(fate, run.frame(outcome.to), false, withReferences(text)), rank: 'request' });
+    return line && { ...line, priority: listed[side]?.priority ?? line.priority };
+  });
 }
 
+/** Only where the lack of a line is itself a fact does its cell get a text. */
 function absentCell(key: string, step: FrameNumber, { compare: { absent } }: Catalogue): ComparedLine['cells'][0] {
-  const words: Readonly<Record<string, string>> = absent;
+  const words: Partial<Record<LineKind, string>> = absent;
   const text = words[kindOf(key)];
   return text === undefined ? undefined : { text: sentenceOf(text), step };
 }
 
 /** Only Raft gets a forecast, so the sentences can differ where the facts do not. */
-function statesDiffer(sides: Pair<Described>): boolean {
-  const [first, second] = mapPair(sides, ({ outcome: { state } }) => state && `${state.type} ${state.nodes}`);
+function statesDiffer(outcomes: Pair<Outcome>): boolean {
+  const [first, second] = mapPair(outcomes, ({ state }) => state && `${state.type} ${state.nodes}`);
   return first !== undefined && second !== undefined && first !== second;
 }
 
-function leaderlessLine(sides: Pair<Described>, isTimed: boolean, { compare }: Catalogue): readonly ComparedLine[] {
-  if (sides.some(({ run, outcome }) => run.frame(outcome.to).manual !== undefined)) return [];
-  const times = mapPair(sides, timeWithoutLeader);
-  const cells = mapPair(sides, ({ outcome }, side) => ({ text: sentenceOf(compare.leaderless.total(times[side])), step: outcome.to }));
+function leaderlessLine({ alignment, isTimed }: ComparedRuns, sides: Pair<Described>, { compare }: Catalogue): readonly ComparedLine[] {
+  const last = mapPair(sides, ({ run, outcome }) => run.frame(outcome.to));
+  if (last.some(({ manual }) => manual !== undefined)) return [];
+  // A run's last event can lie well before the other's.
+  const delay = alignment.delayAt(1, last[1].number) ?? 0;
+  const end = Math.max(last[0].time, last[1].time - delay);
+  const times = mapPair(sides, ({ run, summary }, side) => leaderlessTime(run, summary, side === 0 ? end : end + delay));
+  const cells = mapPair(last, ({ number }, side) => ({ text: sentenceOf(compare.leaderless.total(times[side])), step: number }));
   const isLarge = Math.abs(times[0] - times[1]) > paceOf(sides[0].run.setup()).election;
   if (cells[0].text.text === cells[1].text.text || !(isTimed || isLarge)) return [];
   return [{ key: 'leaderless', label: compare.leaderless.label, cells, differs: true, priority: isTimed ? 1 : EQUAL - 1 }];
 }
 
-function timeWithoutLeader({ run, summary }: Described): VirtualTime {
-  const end = run.frame(summary.to).time;
-  let [total, ledUntil] = [0, 0];
-  for (const leader of summary.leaders) {
-    total += Math.max(0, run.frame(leader.frame).time - ledUntil);
-    ledUntil = Math.max(ledUntil, leader.end === undefined ? end : run.frame(leader.end.frame).time);
-  }
-  return total + end - ledUntil;
-}
-
-function kindOf(key: string): string {
-  return key.split(' ')[0] as string;
+function kindOf(key: string): LineKind {
+  return key.split(' ')[0] as LineKind;
 }
 
 function rankOf({ key }: ComparedLine): number {
-  return ORDER.indexOf(kindOf(key));
+  return LINE_KINDS.indexOf(kindOf(key));
 }

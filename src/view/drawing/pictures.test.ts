@@ -25,7 +25,7 @@ test('timeline: every lane by name, the terms, marks that fit, and where the pla
   world.act({ type: 'crash', node: leader });
   world.runTo(world.head.number + 200);
   const head = world.head.number;
-  const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, head);
+  const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, head, world.setup);
   const marks = [0, 100, 200].map((frame) => ({ type: 'leader' as const, frame, node: 1 }));
   const drawing = timelineDrawing(index, marks, 100, EN, 'Timeline');
   expectInside(drawing);

@@ -1,12 +1,11 @@
-/** What is in force, what can be done about it, what a crash takes, what waits in storage threads. */
+/** How a lost member is replaced, what a crash takes, what waits in storage threads. */
 import { expect, test } from 'vitest';
 import type { LocalRun } from '#sim';
-import { DEFAULT_SETUP, LIMITS } from '#sim';
+import { DEFAULT_SETUP } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
 import { EN } from '../text/en.ts';
 import { fateOf, longestTear, lossText, pendingWrites } from './crash-loss.ts';
-import { faultBadges } from './fault-badges.ts';
-import { FAULT_OFFERS, faultBar, healOf, replacementOf } from './faults.ts';
+import { replacementOf } from './replacement.ts';
 import { storageThreads } from './storage-threads.ts';
 import { troubleWord } from './trouble.ts';
 
@@ -18,36 +17,6 @@ function three(setup: Parameters<typeof settledRun>[0] = {}): { readonly world: 
 }
 
 const nodeOf = (world: LocalRun, id: number) => world.head.nodes[id - 1] ?? expect.unreachable();
-
-test('a node as it was set up shows no badge; each fault shows its own, and its end takes it away again', () => {
-  const { world, node } = three();
-  expect(faultBadges(nodeOf(world, node), SETUP)).toEqual([]);
-  world.act({ type: 'flush-latency', node, micros: 120_000 });
-  world.act({ type: 'tick-period', node, perMille: 2_000 });
-  world.act({ type: 'disk-capacity', node, bytes: 0 });
-  world.act({ type: 'mute-feedback', node, on: true });
-  world.act({ type: 'lying-disk', node, on: true });
-  world.act({ type: 'fail-flush', node });
-  const badges = faultBadges(nodeOf(world, node), SETUP);
-  expect(badges).toEqual(['clock-slow', 'slow', 'fail-flush', 'full', 'muted', 'beyond-model', 'lying']);
-  for (const badge of badges) {
-    const heal = healOf(badge, node, SETUP);
-    if (heal !== undefined) world.act(heal);
-  }
-  expect(faultBadges(nodeOf(world, node), SETUP)).toEqual(['fail-flush', 'beyond-model']);
-  expect(nodeOf(world, node).faults.capacity).toBe(LIMITS.diskBytes);
-});
-
-test('what happens to a disk at rest is barred while its node is up, and what is in force is not offered again', () => {
-  const { world, node } = three();
-  const bars = () => Object.fromEntries(FAULT_OFFERS.map((offer) => [offer, faultBar(offer, nodeOf(world, node))]));
-  expect(bars()).toMatchObject({ slow: undefined, lying: undefined, damage: 'node-is-up', stale: 'node-is-up', lose: 'node-is-up' });
-  world.act({ type: 'lying-disk', node, on: true });
-  world.act({ type: 'crash', node });
-  expect(bars()).toMatchObject({ lying: 'in-force', damage: undefined, stale: undefined, lose: undefined });
-  world.act({ type: 'lose-disk', node });
-  expect(new Set(Object.values(bars()))).toEqual(new Set(['disk-is-lost']));
-});
 
 test('the way back for a lost member: add a machine, make it a voter, remove the lost one, done', () => {
   const { world, leader, node } = three();

@@ -1,7 +1,7 @@
 /** A node's trouble in a few letters, for the picture: why it has stopped, or the worst of what is in force on it. */
 import type { ClusterSetup, NodeView } from '#sim';
+import { machineFaultsOf } from '../faults/node-faults.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
-import { faultBadges } from './fault-badges.ts';
 
 /** Undefined: nothing is wrong with it. */
 export function troubleWord(text: FirstPageCatalogue, node: NodeView, setup: ClusterSetup): string | undefined {
@@ -10,7 +10,7 @@ export function troubleWord(text: FirstPageCatalogue, node: NodeView, setup: Clu
     const { record, offset } = failure.code === 'log-damaged' ? failure : {};
     return record === undefined ? text.trouble.stopped[failure.code] : text.trouble.record(record, offset ?? 0);
   }
-  const badges = faultBadges(node, setup);
-  const worst = badges.at(-1);
-  return worst === undefined ? undefined : text.trouble.badge(text.trouble.word[worst], badges.length - 1);
+  const faults = machineFaultsOf(node, setup);
+  const worst = faults.at(-1);
+  return worst && text.trouble.badge(text.trouble.word[worst.state], faults.length - 1);
 }

@@ -1,5 +1,6 @@
 /** Who hears whom: groups, shapes of networks, what a link does to messages, and what is on its way to each node. */
 
+export type { LinkManner, LinkSign } from '../faults/link-faults.ts';
 export { mayElect } from './forecast.ts';
 export { groupColumns, groupsFrom, placesOf } from './group-table.ts';
 export type { Inbox } from './inbox.ts';
@@ -8,7 +9,6 @@ export type { Standing } from './leaders.ts';
 export { rivalLeaders } from './leaders.ts';
 export type { FilterFate, FilterScope } from './link-filter.ts';
 export { dropOnly, FILTER_FATES, FILTER_SCOPES, FILTER_TYPES, filterCommand, filteredWay, filterFate, isFiltering } from './link-filter.ts';
-export type { LinkManner, LinkSign } from './link-signs.ts';
 export { isAcrossPartition, linkSigns, mannerOf } from './link-signs.ts';
 export type { PartitionGroup } from './partition.ts';
 export { groupsAfterLasso, groupsOf, partitionGroups } from './partition.ts';

@@ -1,6 +1,6 @@
 /** Records which entry was committed at each index. A frame alone cannot say: a crash loses the commit index, and a snapshot the terms. */
 import type { EntryId, Index, Term } from '#raft';
-import { entryAt, type FrameNumber, type NodeView } from '#sim';
+import { entryAt, type FrameNumber, lastAtMost, type NodeView } from '#sim';
 import { type AtNode, knownAt } from './facts.ts';
 import type { NodeChange } from './node-change.ts';
 
@@ -12,6 +12,8 @@ export interface Commit extends AtNode {
 /** Only the first commit of an index counts; a broken rule can commit a second entry there. */
 export class Commits {
   readonly #commits = new Map<Index, Commit>();
+  /** The committed indexes, ascending. */
+  readonly #indexes: Index[] = [];
   #highest: EntryId = { index: 0, term: 0 };
 
   /** Returns true if a further index is committed. */
@@ -21,9 +23,13 @@ export class Commits {
     for (let index = this.#highest.index + 1; index <= last; index += 1) {
       // One event can commit an entry and compact it.
       const term = termAt(after, index) ?? termAt(before, index);
-      if (term !== undefined) this.#commits.set(index, { frame: frame.number, node: after.id, term });
-      // A disk from outside can start with a snapshot far beyond every log.
-      else index = after.log.snapshot.index - 1;
+      if (term === undefined) {
+        // A disk from outside can start with a snapshot far beyond every log.
+        index = after.log.snapshot.index - 1;
+        continue;
+      }
+      this.#commits.set(index, { frame: frame.number, node: after.id, term });
+      this.#indexes.push(index);
     }
     this.#highest = { index: last, term: this.#commits.get(last)?.term ?? 0 };
     return true;
@@ -31,6 +37,13 @@ export class Commits {
 
   at(index: Index, to: FrameNumber): Commit | undefined {
     return knownAt(this.#commits.get(index), to);
+  }
+
+  /** Returns the last entry that had been committed by the step `to`, apart from the latest `skipped` ones. */
+  highestAt(to: FrameNumber, skipped: number = 0): EntryId {
+    const commitOf = (position: number): Commit | undefined => this.#commits.get(this.#indexes[position] ?? 0);
+    const position = lastAtMost(this.#indexes.length, (each) => commitOf(each)?.frame ?? 0, to) - skipped;
+    return { index: this.#indexes[position] ?? 0, term: commitOf(position)?.term ?? 0 };
   }
 
   /** Returns true if no log can hold both this entry and the committed ones. */

@@ -3,8 +3,8 @@ import type { AnyFact } from '#node';
 import type { NodeId, Term } from '#raft';
 import type { FrameNumber } from '#sim';
 import { isVoter } from '../network/reach.ts';
-import { type Denial, knownAt, type Leadership, type LeadershipEnd, type LostCampaigns, type Summary } from './facts.ts';
-import { hasWon, isLeader, type NodeChange } from './node-change.ts';
+import { type AtNode, type Denial, knownAt, type Leadership, type LeadershipEnd, type LostCampaigns, type Summary } from './facts.ts';
+import { hasWon, isLeader, type NodeChange, takesHandover } from './node-change.ts';
 
 interface LeadershipRecord extends Omit<Leadership, 'end'> {
   end: LeadershipEnd | undefined;
@@ -32,10 +32,13 @@ export class Elections {
   readonly #campaigns: Campaign[] = [];
   readonly #leading = new Map<NodeId, LeadershipRecord>();
   readonly #campaigning = new Map<NodeId, Campaign>();
-  /** The step at which each term got its first leader. */
-  readonly #wins = new Map<Term, FrameNumber>();
+  /** The first leader of each term. */
+  readonly #wins = new Map<Term, AtNode>();
+  /** The elections that TimeoutNow has started, by `handoverKey`. */
+  readonly #handovers = new Set<string>();
 
   add(change: NodeChange): void {
+    if (takesHandover(change)) this.#handovers.add(handoverKey(senderOf(change), change.after.id, change.after.term));
     for (const fact of change.frame.facts) this.#addDenial(fact, change.frame.number);
     this.#addLeadership(change);
     this.#addCampaign(change);
@@ -52,7 +55,7 @@ export class Elections {
     const leadership = { node: after.id, term: after.term, frame: frame.number, end: undefined };
     this.#leaderships.push(leadership);
     this.#leading.set(after.id, leadership);
-    if (!this.#wins.has(after.term)) this.#wins.set(after.term, frame.number);
+    if (!this.#wins.has(after.term)) this.#wins.set(after.term, leadership);
   }
 
   #addCampaign(change: NodeChange): void {
@@ -81,18 +84,26 @@ export class Elections {
     if (campaign?.isPreVote === (fact.voteType === 'MsgPreVote') && denial !== undefined) campaign.denials[denial] ??= frame;
   }
 
+  /** A leadership counts as transferred once the target has won the term that ended it. */
+  #endAt({ node, end: ended }: LeadershipRecord, to: FrameNumber): LeadershipEnd | undefined {
+    const end = knownAt(ended, to);
+    if (end?.cause !== 'later-term') return end;
+    const winner = knownAt(this.#wins.get(end.term), to);
+    return winner && this.#handovers.has(handoverKey(node, winner.node, end.term)) ? { ...end, cause: 'transfer' } : end;
+  }
+
   /** `latestTerm` is the highest term of any node at `to`. */
   between(from: FrameNumber, to: FrameNumber, latestTerm: Term): Pick<Summary, 'leaders' | 'campaigns' | 'failedTerms'> {
     const leaders = this.#leaderships
       .filter(({ frame, end }) => frame <= to && (end === undefined || end.frame > from))
-      .map((leadership) => ({ ...leadership, end: knownAt(leadership.end, to) }));
+      .map((leadership) => ({ ...leadership, end: this.#endAt(leadership, to) }));
     const lost = this.#campaigns.filter(({ frame, endedAt, isWon }) => frame <= to && endedAt > from && !(isWon && endedAt <= to));
     const byNode = new Map<NodeId, Campaign[]>();
     const failedTerms = new Set<Term>();
     for (const campaign of lost) {
       const { node, term, isPreVote } = campaign;
       if (byNode.get(node)?.push(campaign) === undefined) byNode.set(node, [campaign]);
-      const hasLeader = (this.#wins.get(term) ?? Number.POSITIVE_INFINITY) <= to;
+      const hasLeader = knownAt(this.#wins.get(term), to) !== undefined;
       if (!isPreVote && !hasLeader && term < latestTerm) failedTerms.add(term);
     }
     return {
@@ -117,16 +128,23 @@ function denialOf(fact: Extract<AnyFact, { readonly type: 'VoteRejected' | 'Vote
   return fact.reason === 'already-voted' ? 'already-voted' : undefined;
 }
 
-function endOf(change: NodeChange): LeadershipEnd {
-  const { frame, after } = change;
-  const by = frame.event.type === 'deliver' ? frame.event.flight.message.from : 0;
-  return { frame: frame.number, cause: causeOf(change, by), term: after.term, by };
+function handoverKey(leader: NodeId, target: NodeId, term: Term): string {
+  return `${leader} ${target} ${term}`;
 }
 
-function causeOf({ frame, before, after }: NodeChange, sender: NodeId): LeadershipEnd['cause'] {
+/** Returns 0 unless the event delivers a message. */
+function senderOf({ frame: { event } }: NodeChange): NodeId {
+  return event.type === 'deliver' ? event.flight.message.from : 0;
+}
+
+function endOf(change: NodeChange): LeadershipEnd {
+  return { frame: change.frame.number, cause: causeOf(change), term: change.after.term, by: senderOf(change) };
+}
+
+function causeOf({ frame, before, after }: NodeChange): LeadershipEnd['cause'] {
   if (after.health === 'down') return 'crash';
   if (after.health === 'stopped') return 'stop';
   if (frame.facts.some(({ type }) => type === 'QuorumLost')) return 'no-quorum';
-  if (after.term === before.term) return isVoter(after.conf, after.id) ? 'other' : 'removed';
-  return sender !== 0 && sender === before.leadTransferee ? 'transfer' : 'later-term';
+  if (after.term !== before.term) return 'later-term';
+  return isVoter(after.conf, after.id) ? 'other' : 'removed';
 }

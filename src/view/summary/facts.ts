@@ -2,6 +2,8 @@
 import type { ClientOp, ClientResult } from '#node';
 import type { ConfChangeSingle, EntryId, NodeId, Term } from '#raft';
 import type { FrameNumber, Violation } from '#sim';
+import type { LinkFault } from '../faults/link-faults.ts';
+import type { MachineState, ProcessState } from '../faults/node-faults.ts';
 
 export interface AtStep {
   readonly frame: FrameNumber;
@@ -19,6 +21,7 @@ export interface Leadership extends AtNode {
 }
 
 export interface LeadershipEnd extends AtStep {
+  /** `transfer`: the node that it sent TimeoutNow has won the resulting election. */
   readonly cause: 'crash' | 'stop' | 'later-term' | 'transfer' | 'no-quorum' | 'removed' | 'other';
   /** The node's term afterwards. */
   readonly term: Term;
@@ -47,7 +50,7 @@ export type RequestKind =
 export type RefusalReason =
   | ('not-running' | 'no-leader' | 'not-leader' | 'transferring' | 'over-limit' | 'other')
   | ('change-pending' | 'still-joint' | 'not-joint' | 'new-leader' | 'impossible')
-  | ('learner' | 'already-leader' | 'aborted' | 'other-winner');
+  | ('learner' | 'already-leader' | 'aborted' | 'other-winner' | 'own-election');
 
 export interface Refusal extends AtNode {
   readonly reason: RefusalReason;
@@ -63,7 +66,7 @@ export interface RequestFate extends AtNode {
   /** Its committed entry, or else its latest one. `appended` names the leader that made it. */
   readonly entry: EntryId | undefined;
   readonly appended: AtNode | undefined;
-  /** The nodes whose logs have that entry at the end of the range. It is empty for a committed entry that is not lost. */
+  /** The nodes whose logs have one of its entries at the end of the range. It is empty if it is committed and no leader has missed it. */
   readonly holders: readonly NodeId[];
   /** The first leader whose commit index covered it. */
   readonly committed: AtNode | undefined;
@@ -71,6 +74,8 @@ export interface RequestFate extends AtNode {
   readonly answered: Answer | undefined;
   /** A client waits for a response at the end of the range. */
   readonly isAwaited: boolean;
+  /** Its client still waits, and asks again if it gets no response. A dropped attempt is therefore not its end. */
+  readonly isRetrying: boolean;
   /** Its client stopped waiting without a response. */
   readonly abandoned: AtStep | undefined;
   /** A node dropped it, and it has no entry; or a committed change was cancelled; or a transfer failed. */
@@ -80,10 +85,10 @@ export interface RequestFate extends AtNode {
   /** No log and no message has its entry any more. */
   readonly discarded: AtStep | undefined;
   /** It was committed, and the leader of a later term lacked it. That is a violation of safety. */
-  readonly lost: AtNode | undefined;
-  /** The first node that replaced the entry after it was lost. */
+  readonly missed: AtNode | undefined;
+  /** The first node that replaced the entry after a leader had missed it. */
   readonly overwritten: AtNode | undefined;
-  /** The target of a transfer became the leader. */
+  /** The target of a transfer won the election that its TimeoutNow started. */
   readonly completed: AtStep | undefined;
 }
 
@@ -91,21 +96,28 @@ export interface RequestFate extends AtNode {
 export interface SteadyCount {
   readonly acknowledged: number;
   /** Acknowledged writes that a later leader lacked. */
-  readonly lost: number;
+  readonly missed: number;
   /** Writes that were never committed, and whose last copy is gone. */
   readonly discarded: readonly RequestFate[];
 }
 
-export type NodeFaultKind = 'down' | 'stopped' | 'paused' | 'slow-disk' | 'faulty-disk' | 'clock';
-export type LinkFaultKind = 'cut' | 'loss' | 'filter' | 'hold' | 'slow-link' | 'duplicates';
+/** `current`: it had missed no committed entry. `entries` and `snapshot`: it has caught up that way. `behind`: it lacks a committed entry. */
+export type CatchUp = 'current' | 'entries' | 'snapshot' | 'behind';
+
+/** A node that a command has brought back, and its state at the end of the range. */
+export interface NodeReturn extends AtNode {
+  readonly cause: 'restart' | 'resume' | 'heal';
+  readonly catchUp: CatchUp;
+}
+
 export type Way = readonly [from: NodeId, to: NodeId];
 
 export type FaultKind =
-  | { readonly type: NodeFaultKind; readonly nodes: readonly NodeId[] }
+  | { readonly type: ProcessState | MachineState; readonly nodes: readonly NodeId[] }
   /** Every link between two groups is cut in both directions. */
   | { readonly type: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   /** `ways` is empty if the cluster was set up with this fault on every link. */
-  | { readonly type: LinkFaultKind; readonly ways: readonly Way[] };
+  | { readonly type: LinkFault; readonly ways: readonly Way[] };
 
 /** `frame` is the step since which the fault has been as it is. */
 export type Fault = FaultKind & AtStep;
@@ -126,6 +138,8 @@ export interface Summary {
   readonly requests: readonly RequestFate[];
   /** Undefined unless the steady client has been on. */
   readonly steady: SteadyCount | undefined;
+  /** Ascending by node. */
+  readonly returns: readonly NodeReturn[];
   /** The faults in force at `to`. */
   readonly faults: readonly Fault[];
   /** All violations up to `to`. */
@@ -139,7 +153,7 @@ export function knownAt<Fact extends AtStep>(fact: Fact | undefined, to: FrameNu
 
 /** Returns the step of the latest fact about a request. */
 export function lastChangeOf(fate: RequestFate): FrameNumber {
-  const { appended, committed, answered, abandoned, refused, superseded, discarded, lost, overwritten, completed } = fate;
-  const facts = [fate, appended, committed, answered, abandoned, refused, superseded, discarded, lost, overwritten, completed];
+  const { appended, committed, answered, abandoned, refused, superseded, discarded, missed, overwritten, completed } = fate;
+  const facts = [fate, appended, committed, answered, abandoned, refused, superseded, discarded, missed, overwritten, completed];
   return Math.max(...facts.map((fact) => fact?.frame ?? 0));
 }

@@ -1,26 +1,11 @@
 /** Records the faults in force. */
-import { type ClusterSetup, type Frame, type FrameNumber, LIMITS, type LinkView, lastAtMost, type NodeView, TICK_PER_MILLE } from '#sim';
+import type { NodeId } from '#raft';
+import { type ClusterSetup, type Frame, type FrameNumber, type LinkView, lastAtMost } from '#sim';
+import { LINK_FAULT_NAMES, type LinkFault, linkFaultsOf } from '../faults/link-faults.ts';
+import { type MachineState, nodeFaultsOf, type ProcessState } from '../faults/node-faults.ts';
 import { groupsOf } from '../network/partition.ts';
 import { cutOf } from '../network/reach.ts';
-import type { Fault, FaultKind, LinkFaultKind, NodeFaultKind, Way } from './facts.ts';
-
-const NODE_FAULTS: Readonly<Record<NodeFaultKind, (node: NodeView, setup: ClusterSetup) => boolean>> = {
-  down: ({ health, incarnation }) => health === 'down' && incarnation > 0,
-  stopped: ({ health }) => health === 'stopped',
-  paused: ({ paused, health }) => paused && health === 'up',
-  'slow-disk': ({ faults }, setup) => faults.flushLatency > setup.flushLatency,
-  'faulty-disk': ({ faults }) => faults.failNextFlush || faults.lying || faults.lost || faults.capacity < LIMITS.diskBytes,
-  clock: ({ faults }) => faults.tickPerMille !== TICK_PER_MILLE.asSetUp,
-};
-
-/** These count only on a link that is not cut. */
-const LINK_FAULTS: Readonly<Record<Exclude<LinkFaultKind, 'cut'>, (link: LinkView, setup: ClusterSetup) => boolean>> = {
-  loss: ({ loss }, setup) => loss > setup.loss,
-  filter: ({ drops, holds }) => drops.length + holds.length > 0,
-  hold: ({ hold }) => hold,
-  'slow-link': ({ latency, jitter }, setup) => latency + jitter > setup.latency + setup.jitter,
-  duplicates: ({ duplicate }, setup) => duplicate > setup.duplicate,
-};
+import type { Fault, FaultKind, Way } from './facts.ts';
 
 export class Faults {
   readonly #setup: ClusterSetup;
@@ -48,9 +33,11 @@ export class Faults {
 }
 
 function nodeFaults({ nodes }: Frame, setup: ClusterSetup): readonly FaultKind[] {
-  return (Object.keys(NODE_FAULTS) as NodeFaultKind[])
-    .map((type) => ({ type, nodes: nodes.filter((node) => NODE_FAULTS[type](node, setup)).map(({ id }) => id) }))
-    .filter((fault) => fault.nodes.length > 0);
+  const nodesByState = new Map<ProcessState | MachineState, readonly NodeId[]>();
+  for (const node of nodes) {
+    for (const { state } of nodeFaultsOf(node, setup)) nodesByState.set(state, [...(nodesByState.get(state) ?? []), node.id]);
+  }
+  return [...nodesByState].map(([type, ids]) => ({ type, nodes: ids }));
 }
 
 function linkFaults({ nodes, links }: Frame, setup: ClusterSetup): readonly FaultKind[] {
@@ -59,17 +46,19 @@ function linkFaults({ nodes, links }: Frame, setup: ClusterSetup): readonly Faul
   const sides = new Map(groups.flatMap((group) => group.map((id) => [id, group] as const)));
   const crosses = ({ from, to }: LinkView): boolean => sides.get(from) !== sides.get(to);
   const isPartition = groups.length > 1 && links.every((link) => !link.cut || !crosses(link) || isCut(link.to, link.from));
-  const waysOf = (has: (link: LinkView) => boolean): readonly Way[] => links.filter(has).map(({ from, to }) => [from, to]);
-  const onLinks = [
-    { type: 'cut' as const, ways: waysOf((link) => link.cut && !(isPartition && crosses(link))) },
-    ...(Object.keys(LINK_FAULTS) as (keyof typeof LINK_FAULTS)[]).map((type) => ({
-      type,
-      ways: waysOf((link) => !link.cut && LINK_FAULTS[type](link, setup)),
-    })),
-  ];
+  // A cut hides the other faults of its link, and a partition stands for its cuts.
+  const listedFaults = (link: LinkView): readonly LinkFault[] => {
+    if (!link.cut) return linkFaultsOf(link, setup);
+    return isPartition && crosses(link) ? [] : ['cut'];
+  };
+  const listed = links.map((link) => ({ way: [link.from, link.to] as Way, faults: listedFaults(link) }));
+  const onLinks = LINK_FAULT_NAMES.map((type) => ({
+    type,
+    ways: listed.filter(({ faults }) => faults.includes(type)).map(({ way }) => way),
+  }));
   return [
     ...(isPartition ? [{ type: 'partition', groups } as const] : []),
     ...onLinks.filter(({ ways }) => ways.length > 0),
-    ...(setup.loss > 0 ? [{ type: 'loss', ways: [] } as const] : []),
+    ...(setup.loss > 0 && links.every(({ loss }) => loss > 0) ? [{ type: 'loss', ways: [] } as const] : []),
   ];
 }

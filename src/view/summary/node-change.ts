@@ -1,5 +1,5 @@
 /** The one node that an event has changed. */
-import type { EntryId } from '#raft';
+import type { Entry } from '#raft';
 import { entryAt, type Frame, type NodeView } from '#sim';
 
 export interface NodeChange {
@@ -16,7 +16,21 @@ export function hasWon({ before, after }: NodeChange): boolean {
   return isLeader(after) && !(isLeader(before) && before.term === after.term);
 }
 
+/** Returns true if the node has started an election because it received TimeoutNow. */
+export function takesHandover({ frame: { event }, before, after }: NodeChange): boolean {
+  return event.type === 'deliver' && event.flight.message.type === 'MsgTimeoutNow' && after.term > before.term && after.vote === after.id;
+}
+
+export type EntryContent = Pick<Entry, 'index' | 'term' | 'data'>;
+
+/** The index and the term are not enough: two leaders of one term make different entries with both. */
+export function isSameEntry(entry: EntryContent | undefined, { index, term, data }: EntryContent): boolean {
+  if (entry?.index !== index || entry.term !== term) return false;
+  const [ours = [], theirs = []] = [entry.data, data];
+  return ours === theirs || (ours.length === theirs.length && ours.every((byte, position) => byte === theirs[position]));
+}
+
 /** Returns false for an entry that a snapshot has replaced. */
-export function hasEntry({ log }: NodeView, { index, term }: EntryId): boolean {
-  return entryAt(log, index)?.term === term;
+export function hasEntry({ log }: NodeView, entry: EntryContent): boolean {
+  return isSameEntry(entryAt(log, entry.index), entry);
 }

@@ -1,13 +1,12 @@
 /** Follows the entries of requests through the logs, until each is committed or gone. */
-import type { EntryId } from '#raft';
-import { type Frame, lastIdOf } from '#sim';
+import { entryAt, type Frame, lastIndexOf } from '#sim';
 import type { Commits } from './commits.ts';
-import { hasEntry, hasWon, isLeader, type NodeChange } from './node-change.ts';
+import { type EntryContent, hasEntry, hasWon, isLeader, isSameEntry, type NodeChange } from './node-change.ts';
 import type { EntryRecord, RequestRecord } from './request-record.ts';
 
 /**
  * Invariants:
- * - `#watched` holds the entries that still exist and are either uncommitted or lost.
+ * - `#watched` holds the entries that still exist and are either uncommitted or missed by a leader.
  * - `#unstored` is true if one of them exists only in a message.
  */
 export class RequestEntries {
@@ -21,8 +20,8 @@ export class RequestEntries {
     this.#onGone = onGone;
   }
 
-  append(request: RequestRecord, { index, term }: EntryId, { frame, after }: NodeChange): void {
-    const entry = { index, term, appended: { frame: frame.number, node: after.id } };
+  append(request: RequestRecord, { index, term, data }: EntryContent, { frame, after }: NodeChange): void {
+    const entry = { index, term, data, appended: { frame: frame.number, node: after.id } };
     request.entries.push(entry);
     this.#watched.set(entry, request);
   }
@@ -42,28 +41,27 @@ export class RequestEntries {
   }
 
   /** Marks the committed requests that a new leader lacks. Without a violation there are none. */
-  findLost(change: NodeChange, requests: readonly RequestRecord[]): void {
+  findMissed(change: NodeChange, requests: readonly RequestRecord[]): void {
     const { frame, after } = change;
     if (frame.violations.length === 0 || !hasWon(change)) return;
     for (const request of requests) {
       const entry = request.entries.find(({ committed }) => committed !== undefined);
-      if (entry === undefined || request.lost !== undefined || after.term <= (request.committedInTerm ?? 0)) continue;
+      if (entry === undefined || request.missed !== undefined || after.term <= (request.committedInTerm ?? 0)) continue;
       if (entry.index <= after.log.snapshot.index || hasEntry(after, entry)) continue;
-      request.lost = { frame: frame.number, node: after.id };
+      request.missed = { frame: frame.number, node: after.id };
       this.#watched.set(entry, request);
     }
   }
 
   /** Marks the entries whose last copy has disappeared in this event. */
   findGone(frame: Frame, change: NodeChange | undefined): void {
-    const hasShrunk =
-      change !== undefined && change.before.log !== change.after.log && !hasEntry(change.after, lastIdOf(change.before.log));
+    const hasShrunk = change !== undefined && hasLostEntries(change);
     if (!hasShrunk && !this.#unstored) return;
     this.#unstored = false;
     for (const [entry, request] of this.#watched) {
-      // A snapshot that covers a lost entry may well contain it.
+      // A snapshot that covers a missed entry may well contain it.
       if (entry.committed !== undefined && frame.nodes.some(({ log }) => log.snapshot.index >= entry.index)) continue;
-      if (hasShrunk && request.lost !== undefined && hasEntry(change.before, entry) && !hasEntry(change.after, entry))
+      if (hasShrunk && request.missed !== undefined && hasEntry(change.before, entry) && !hasEntry(change.after, entry))
         request.overwritten ??= { frame: frame.number, node: change.after.id };
       if (frame.nodes.some((node) => hasEntry(node, entry))) continue;
       if (isInFlight(frame, entry)) {
@@ -77,8 +75,11 @@ export class RequestEntries {
   }
 }
 
-function isInFlight({ flights }: Frame, { index, term }: EntryId): boolean {
-  return flights.some(
-    ({ status, message }) => status !== 'lost' && message.entries.some((entry) => entry.index === index && entry.term === term),
-  );
+function hasLostEntries({ before, after }: NodeChange): boolean {
+  const last = before.log === after.log ? undefined : entryAt(before.log, lastIndexOf(before.log));
+  return last !== undefined && !hasEntry(after, last);
+}
+
+function isInFlight({ flights }: Frame, entry: EntryContent): boolean {
+  return flights.some(({ status, message }) => status !== 'lost' && message.entries.some((each) => isSameEntry(each, entry)));
 }

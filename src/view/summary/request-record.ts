@@ -1,11 +1,10 @@
 /** A request with all that has become of it so far, and its fate as of any step. */
-import type { EntryId } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
 import { type Answer, type AtNode, type AtStep, knownAt, type Refusal, type RequestFate, type RequestKind } from './facts.ts';
-import { hasEntry } from './node-change.ts';
+import { type EntryContent, hasEntry } from './node-change.ts';
 
 /** One entry of a request. A client that retries can cause several. */
-export interface EntryRecord extends EntryId {
+export interface EntryRecord extends EntryContent {
   readonly appended: AtNode;
   committed?: AtNode;
   superseded?: AtStep;
@@ -18,6 +17,8 @@ export interface RequestRecord extends AtNode {
   readonly kind: RequestKind;
   /** A client waits for its response. raftexample's does not, and nor does an operator. */
   readonly hasClient: boolean;
+  /** That client asks again if it gets no response. */
+  readonly retries: boolean;
   readonly entries: EntryRecord[];
   committed?: AtNode;
   /** The term of the node in `committed`. */
@@ -25,7 +26,7 @@ export interface RequestRecord extends AtNode {
   answered?: Answer;
   abandoned?: AtStep;
   refused?: Refusal;
-  lost?: AtNode;
+  missed?: AtNode;
   overwritten?: AtNode;
   completed?: AtStep;
 }
@@ -36,26 +37,28 @@ export function fateAt(record: RequestRecord, { number: to, nodes }: Frame): Req
   const entry = entries.find((each) => knownAt(each.committed, to)) ?? entries.at(-1);
   const answered = knownAt(record.answered, to);
   const abandoned = knownAt(record.abandoned, to);
-  const lost = knownAt(record.lost, to);
+  const missed = knownAt(record.missed, to);
   const refused = knownAt(record.refused, to);
-  const isOpen = committed === undefined || lost !== undefined;
-  // A request that one node has dropped may have succeeded at another.
-  const isAccepted = entry !== undefined || answered?.result.ok === true;
+  const isOpen = committed === undefined || missed !== undefined;
+  const isAwaited = record.hasClient && answered === undefined && abandoned === undefined;
+  // A request that one node has dropped may succeed at another. A client that retries gets a refusal only if every attempt was dropped.
+  const mayBeAccepted = entry !== undefined || (answered === undefined ? record.retries : answered.result.ok);
   return {
     frame: record.frame,
     node: record.node,
     kind: record.kind,
     entry: entry && { index: entry.index, term: entry.term },
     appended: entry?.appended,
-    holders: entry !== undefined && isOpen ? nodes.filter((node) => hasEntry(node, entry)).map(({ id }) => id) : [],
+    holders: isOpen ? nodes.filter((node) => entries.some((each) => hasEntry(node, each))).map(({ id }) => id) : [],
     committed,
     answered,
-    isAwaited: record.hasClient && answered === undefined && abandoned === undefined,
+    isAwaited,
+    isRetrying: isAwaited && record.retries,
     abandoned,
-    refused: isAccepted && refused?.reason !== 'impossible' ? undefined : refused,
+    refused: mayBeAccepted && refused?.reason !== 'impossible' ? undefined : refused,
     superseded: committed === undefined ? latestOfAll(entries, 'superseded', to) : undefined,
     discarded: isOpen ? latestOfAll(entries, 'gone', to) : undefined,
-    lost,
+    missed,
     overwritten: knownAt(record.overwritten, to),
     completed: knownAt(record.completed, to),
   };

@@ -1,10 +1,10 @@
 /** Records the requests of clients and operators, and connects each with its entries, its response and its refusal. */
 import { type AnyFact, decodeRequest } from '#node';
-import type { ConfChangeSingle, Entry } from '#raft';
+import type { ConfChangeSingle, Entry, NodeId, Term } from '#raft';
 import { type Command, changesIn, entryAt, type Frame, type FrameNumber, lastIndexOf } from '#sim';
 import type { Commits } from './commits.ts';
 import { lastChangeOf, type RefusalReason, type RequestFate, type RequestKind } from './facts.ts';
-import { hasWon, isLeader, type NodeChange } from './node-change.ts';
+import { hasWon, isLeader, type NodeChange, takesHandover } from './node-change.ts';
 import { changeRefusalOf, proposalRefusalIn, transferRefusalIn } from './refusals.ts';
 import { RequestEntries } from './request-entries.ts';
 import { fateAt, type RequestRecord } from './request-record.ts';
@@ -20,9 +20,13 @@ export class Requests {
   /** The membership changes that no leader has taken or refused yet, and the transfers that have not ended. */
   readonly #undecided = new Set<RequestRecord>();
   readonly #entries: RequestEntries;
+  /** For each node, the term of the latest election that TimeoutNow has started, and the transfers that asked for it. */
+  readonly #handovers = new Map<NodeId, { readonly term: Term; readonly transfers: readonly RequestRecord[] }>();
+  readonly #clientsRetry: boolean;
   #lastCall = 0;
 
-  constructor(commits: Commits) {
+  constructor(commits: Commits, clientsRetry: boolean) {
+    this.#clientsRetry = clientsRetry;
     this.#entries = new RequestEntries(commits, (request) => this.#steady.has(request) && this.#dropped.add(request));
   }
 
@@ -32,8 +36,9 @@ export class Requests {
       this.#addEntries(change);
       if (change.after.commit !== change.before.commit) this.#entries.commit(change);
       for (const fact of frame.facts) this.#addFact(fact, change);
+      this.#followHandover(change);
       if (this.#undecided.size > 0) this.#decide(change);
-      this.#entries.findLost(change, this.#own);
+      this.#entries.findMissed(change, this.#own);
     }
     if (frame.calls !== previous.calls || frame.event.type === 'call-timeout') this.#addResponses(frame);
     this.#entries.findGone(frame, change);
@@ -58,7 +63,15 @@ export class Requests {
     const kind = kindOf(command);
     if (kind === undefined || event.type !== 'command' || !('node' in command)) return;
     const call = calls.at(-1)?.askedIn === number ? calls.at(-1)?.call : undefined;
-    const record: RequestRecord = { frame: number, node: command.node, kind, hasClient: call !== undefined, entries: [] };
+    const hasClient = call !== undefined;
+    const record: RequestRecord = {
+      frame: number,
+      node: command.node,
+      kind,
+      hasClient,
+      retries: hasClient && this.#clientsRetry,
+      entries: [],
+    };
     if (event.by === 'client') this.#steady.add(record);
     else this.#own.push(record);
     if (event.note !== undefined) {
@@ -116,7 +129,24 @@ export class Requests {
     }
   }
 
-  /** Ends the membership changes that a node has dropped, and the transfers that have succeeded or failed. */
+  /** A transfer succeeds if its target wins the election that TimeoutNow has started, even after the leader has given up on it. */
+  #followHandover(change: NodeChange): void {
+    const { frame, after } = change;
+    if (takesHandover(change)) {
+      const asked = this.#own.filter(({ kind }) => kind.type === 'transfer' && kind.to === after.id);
+      const open = asked.filter((request) => this.#undecided.has(request));
+      const transfers = open.length > 0 ? open : asked.filter(({ refused }) => refused?.reason === 'aborted').slice(-1);
+      this.#handovers.set(after.id, { term: after.term, transfers });
+    }
+    const handover = this.#handovers.get(after.id);
+    if (handover?.term !== after.term || !hasWon(change)) return;
+    for (const request of handover.transfers) {
+      request.completed ??= { frame: frame.number };
+      this.#undecided.delete(request);
+    }
+  }
+
+  /** Ends the membership changes that a node has dropped, and the transfers that have failed. */
   #decide(change: NodeChange): void {
     const { frame, before, after } = change;
     const message = frame.event.type === 'deliver' ? frame.event.flight.message : undefined;
@@ -126,10 +156,7 @@ export class Requests {
       if (kind.type !== 'transfer') {
         const isForwarded = message?.type === 'MsgProp' && message.entries.some((entry) => this.#requestOf(entry) === request);
         if (isOwnEvent || isForwarded) this.#refuse(request, proposalRefusalIn(frame.facts), change);
-      } else if (hasWon(change) && after.id === kind.to) {
-        request.completed = { frame: frame.number };
-        this.#undecided.delete(request);
-      } else if (hasWon(change)) this.#refuse(request, 'other-winner', change);
+      } else if (hasWon(change)) this.#refuse(request, after.id === kind.to ? 'own-election' : 'other-winner', change);
       else if (before.leadTransferee === kind.to && after.leadTransferee !== kind.to && isLeader(after))
         this.#refuse(request, 'aborted', change);
       else if (isOwnEvent || (message?.type === 'MsgTransferLeader' && message.from === kind.to))

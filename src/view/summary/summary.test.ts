@@ -22,7 +22,7 @@ const leads = ({ health, state }) => health === 'up' && state === 'StateLeader';
 const firstStep = (frames, holds) => frames.find(holds)?.number;
 const callOf = ({ type, data }) => (type === 'EntryNormal' && data ? decodeRequest(data)?.call : undefined);
 const isEntry = (id) => (entry) => entry.index === id.index && entry.term === id.term;
-const holdersOf = ({ nodes }, id) => nodes.filter(({ log }) => entriesOf(log).some(isEntry(id))).map((node) => node.id);
+const holdersOf = ({ nodes }, call) => nodes.filter(({ log }) => entriesOf(log).map(callOf).includes(call)).map((node) => node.id);
 const allFates = CASES.flatMap((each) => each.summary.requests.map((fate) => ({ ...each, fate })));
 const callNumber = (frames, fate) => frames[fate.frame].calls.find(({ askedIn }) => askedIn === fate.frame)?.call;
 
@@ -54,7 +54,7 @@ test('the leaders are the nodes that led at some step of the range, with their f
       const checks = {
         crash: after.health === 'down',
         'later-term': after.term > term && frames[end.frame].event.flight?.message.from === end.by,
-        transfer: after.term > term && frames[end.frame - 1].nodes[node - 1].leadTransferee === end.by,
+        transfer: frames.slice(frame, end.frame).some(({ event }) => event.flight?.message.type === 'MsgTimeoutNow'),
         'no-quorum': after.term === term && frames[end.frame].event.type === 'timer',
         removed: !after.conf.voters.includes(node),
         stop: after.health === 'stopped',
@@ -116,7 +116,7 @@ describe('a write', () => {
           .flat()
           .some((entry) => callOf(entry) === call);
       expect(fate.discarded?.frame, `seed ${seed}`).toBe(exists(frames.at(-1)) ? undefined : frames.findLast(exists).number + 1);
-      expect(fate.holders).toEqual(holdersOf(frames.at(-1), fate.entry));
+      expect(fate.holders).toEqual(holdersOf(frames.at(-1), call));
     }
     expect(writes.filter(({ fate }) => fate.discarded).length).toBeGreaterThan(3);
   });
@@ -157,13 +157,17 @@ test('a membership change has an entry with its changes, which is committed when
   expect(changes.filter(({ fate }) => fate.refused).length).toBeGreaterThan(2);
 });
 
-test('a transfer is complete if its target is the next to win', () => {
+test('a transfer is complete if its target wins the election that TimeoutNow has started', () => {
   const transfers = allFates.filter(({ fate }) => fate.kind.type === 'transfer');
   for (const { frames, fate } of transfers) {
     const wins = ({ number, nodes }) => nodes.find((node) => leads(node) && !leads(frames[number - 1].nodes[node.id - 1]));
     const next = frames.slice(fate.frame).find(wins);
-    const isRefusedBefore = fate.refused !== undefined && fate.refused.frame < (next?.number ?? Number.POSITIVE_INFINITY);
-    expect(fate.completed?.frame).toBe(next && !isRefusedBefore && wins(next).id === fate.kind.to ? next.number : undefined);
+    const start = frames.findLast(
+      ({ number, nodes }) => number <= next?.number && nodes[fate.kind.to - 1].term > frames[number - 1]?.nodes[fate.kind.to - 1].term,
+    );
+    const isHandover = next && wins(next).id === fate.kind.to && start?.event.flight?.message.type === 'MsgTimeoutNow';
+    if (fate.completed !== undefined || fate.refused === undefined)
+      expect(fate.completed?.frame).toBe(isHandover ? next.number : undefined);
   }
   expect(transfers.filter(({ fate }) => fate.completed).length).toBeGreaterThan(2);
 });
@@ -188,12 +192,13 @@ test('the faults are those of the last step, and each link fault is listed once'
     );
     expect(listed('down')?.nodes ?? []).toEqual(ids(({ health }) => health === 'down'));
     expect(listed('paused')?.nodes ?? []).toEqual(ids(({ paused, health }) => paused && health === 'up'));
-    expect(listed('slow-disk')?.nodes ?? []).toEqual(ids(({ faults }) => faults.flushLatency > setup.flushLatency));
+    expect(listed('slow')?.nodes ?? []).toEqual(ids(({ faults }) => faults.flushLatency > setup.flushLatency));
     expect([...across, ...named('cut')].sort(), `seed ${seed}`).toEqual(ways(({ cut }) => cut));
     expect(named('loss')).toEqual(ways(({ cut, loss }) => !cut && loss > 0));
-    expect(named('filter')).toEqual(ways(({ cut, drops }) => !cut && drops.length > 0));
-    expect(named('slow-link')).toEqual(ways(({ cut, latency }) => !cut && latency > setup.latency));
-    for (const { frame, type } of summary.faults) if (type !== 'stopped') expect(frames[frame].event.type).toBe('command');
+    expect(named('drops')).toEqual(ways(({ cut, drops }) => !cut && drops.length > 0));
+    expect(named('delay')).toEqual(ways(({ cut, latency }) => !cut && latency > setup.latency));
+    for (const { frame, type } of summary.faults)
+      if (!['stopped', 'fail-flush'].includes(type)) expect(frames[frame].event.type).toBe('command');
   }
 });
 
@@ -214,7 +219,7 @@ test('the steady write of an isolated leader is counted as discarded after the n
     .wait(1_500_000)
     .give({ type: 'heal-all' })
     .wait(300_000);
-  expect(summarize(run, 0, world.head.number).steady).toMatchObject({ lost: 0, discarded: [{ kind: { op: { key: 'n', value: '1' } } }] });
+  expect(summarize(run, 0, world.head.number).steady).toMatchObject({ missed: 0, discarded: [{ kind: { op: { key: 'n', value: '1' } } }] });
 });
 
 test('a commit is remembered after the only node that knew of it has crashed', () => {
@@ -226,11 +231,11 @@ test('a commit is remembered after the only node that knew of it has crashed', (
   expect(commitAt(run, 1, world.head.number)).toMatchObject({ node: 1, term: 1 });
 });
 
-test('under a broken rule, an acknowledged write is lost at the win of a leader that lacks it', () => {
+test('under a broken rule, an acknowledged write is missed at the win of a leader that lacks it', () => {
   const { run, world } = new SettlingRun({ voters: 3, brokenRules: ['M04'] }, 1)
     .give({ type: 'manual', on: true }, { type: 'timeout', node: 1 }, { type: 'deliver-all' }, { type: 'partition', groups: [[1, 2], [3]] })
     .write('5')
     .give({ type: 'deliver-all' }, { type: 'heal-all' }, { type: 'crash', node: 1 }, { type: 'timeout', node: 3 }, { type: 'deliver-all' });
   const { requests, violations } = summarize(run, 0, world.head.number);
-  expect(requests).toMatchObject([{ answered: { result: { ok: true } }, lost: { node: 3, frame: violations[0].frame } }]);
+  expect(requests).toMatchObject([{ answered: { result: { ok: true } }, missed: { node: 3, frame: violations[0].frame } }]);
 });

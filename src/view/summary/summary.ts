@@ -1,12 +1,14 @@
 /** Summarizes a range of steps. Each frame is read once, and a summary never depends on frames after its range. */
 import type { Index } from '#raft';
 import { type ClusterSetup, type Frame, type FrameNumber, lastAtMost, nodeIn, nodeOf } from '#sim';
+import { mayDifferInFaults } from '../faults/node-faults.ts';
 import { type Commit, Commits } from './commits.ts';
 import { Elections } from './elections.ts';
 import type { Fault, Summary } from './facts.ts';
 import { Faults } from './faults.ts';
 import type { NodeChange } from './node-change.ts';
 import { Requests } from './requests.ts';
+import { Returns } from './returns.ts';
 
 export interface SummarizedRun {
   frame(number: FrameNumber): Frame;
@@ -19,11 +21,14 @@ class Chronicle {
   readonly commands: FrameNumber[] = [];
   readonly commits = new Commits();
   readonly elections = new Elections();
-  readonly requests = new Requests(this.commits);
+  readonly requests: Requests;
+  readonly returns: Returns;
   readonly faults: Faults;
 
   constructor(origin: Frame, setup: ClusterSetup) {
     this.frames = [origin];
+    this.requests = new Requests(this.commits, setup.clientRetries > 0);
+    this.returns = new Returns(this.commits, setup);
     this.faults = new Faults(setup);
     this.faults.add(origin);
     for (const node of origin.nodes) this.commits.add({ frame: origin, before: node, after: node });
@@ -43,8 +48,8 @@ class Chronicle {
       this.elections.add(change);
     }
     this.requests.add(previous, frame, change);
-    const changesNode = before?.faults !== after?.faults || before?.paused !== after?.paused || before?.health !== after?.health;
-    if (changesNode || frame.links !== previous.links) this.faults.add(frame);
+    this.returns.add(previous, frame);
+    if (mayDifferInFaults(before, after) || frame.links !== previous.links) this.faults.add(frame);
   }
 }
 
@@ -65,12 +70,12 @@ function chronicleOf(run: SummarizedRun, to: FrameNumber): Chronicle {
 
 /** Returns what happened after the step `from`, up to and including `to`. Both steps must exist. */
 export function summarize(run: SummarizedRun, from: FrameNumber, to: FrameNumber): Summary {
-  const { commands, elections, requests, faults } = chronicleOf(run, to);
+  const { commands, elections, requests, returns, faults } = chronicleOf(run, to);
   const last = run.frame(to);
   const first = run.frame(from).steady;
   const steady = last.steady && {
     acknowledged: last.steady.acknowledged - (first?.acknowledged ?? 0),
-    lost: last.steady.lost - (first?.lost ?? 0),
+    missed: last.steady.lost - (first?.lost ?? 0),
     discarded: requests.discardedSteadyWrites(from, last),
   };
   return {
@@ -80,6 +85,7 @@ export function summarize(run: SummarizedRun, from: FrameNumber, to: FrameNumber
     ...elections.between(from, to, Math.max(...last.nodes.map(({ term }) => term))),
     requests: requests.between(from, last),
     steady,
+    returns: returns.between(from, last),
     faults: faults.at(to),
     violations: last.violations,
   };

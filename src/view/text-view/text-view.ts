@@ -5,6 +5,7 @@
 
 import type { ClusterSetup, Frame, Upcoming, VirtualTime } from '#sim';
 import { leaderOf } from '#sim';
+import { type LinkFault, linkFaultsOf } from '../faults/link-faults.ts';
 import { namedType } from '../frame/looks.ts';
 import { opText, resultText } from '../log/request-text.ts';
 import { messageSentence } from '../network/inbox.ts';
@@ -147,17 +148,17 @@ function waysOf(
   setup: ClusterSetup,
   { screen, messageName, textView: { ways } }: Catalogue,
 ): readonly string[] {
-  const delayed = link.latency !== setup.latency || link.jitter !== setup.jitter;
-  return [
-    ...(link.cut ? [ways.cut] : []),
-    ...(link.hold ? [ways.hold] : []),
-    ...(delayed ? [ways.delay(screen.millis(link.latency), screen.millis(link.jitter))] : []),
-    ...(link.loss === setup.loss ? [] : [ways.loss(link.loss / 10)]),
-    ...(link.duplicate === setup.duplicate ? [] : [ways.duplicate(link.duplicate / 10)]),
-    ...(link.reorder && !setup.reorder ? [ways.reorder] : []),
-    ...(link.drops.length === 0 ? [] : [ways.drops(link.drops.map(messageName))]),
-    ...(link.holds.length === 0 ? [] : [ways.holds(link.holds.map(messageName))]),
-  ];
+  const words: Readonly<Record<LinkFault, string>> = {
+    cut: ways.cut,
+    hold: ways.hold,
+    delay: ways.delay(screen.millis(link.latency), screen.millis(link.jitter)),
+    loss: ways.loss(link.loss / 10),
+    duplicate: ways.duplicate(link.duplicate / 10),
+    reorder: ways.reorder,
+    drops: ways.drops(link.drops.map(messageName)),
+    holds: ways.holds(link.holds.map(messageName)),
+  };
+  return linkFaultsOf(link, setup).map((fault) => words[fault]);
 }
 
 function calls({ frame, text }: TextScene): readonly TextLine[] {

@@ -5,7 +5,7 @@ import { termSummary } from './term-summary.ts';
 
 test('a term tells who is in it, who leads, every vote, and its entries', () => {
   const { world, leader } = settledRun({ firstTimeouts: [150, 290, 290, 290, 290] });
-  const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, world.head.number);
+  const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, world.head.number, world.setup);
   const summary = termSummary(world.head, 1, index.tape);
   expect(summary).toMatchObject({ term: 1, nodes: [1, 2, 3, 4, 5], leader, entries: { from: 1, to: 1 } });
   expect(summary.votes).toEqual([1, 2, 3, 4, 5].map((from) => ({ from, to: leader })));

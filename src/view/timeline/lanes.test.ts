@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Frame } from '#sim';
+import { DEFAULT_SETUP, type Frame } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
 import { roleOf } from '../frame/looks.ts';
 import type { Lanes } from './lanes.ts';
@@ -7,7 +7,7 @@ import { addToLanes, emptyLanes, pieceAt, stackSpans } from './lanes.ts';
 
 function lanesOf(frames: readonly Frame[]): Lanes {
   const lanes = emptyLanes();
-  for (const [i, frame] of frames.entries()) addToLanes(lanes, frame, frames[i - 1]);
+  for (const [i, frame] of frames.entries()) addToLanes(lanes, frame, frames[i - 1], DEFAULT_SETUP);
   return lanes;
 }
 

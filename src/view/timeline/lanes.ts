@@ -3,8 +3,10 @@
  * waited for what. The timeline and the space-time diagram draw from it.
  */
 import type { NodeId, Term } from '#raft';
-import type { CallStatus, ClientCall, Frame, FrameNumber, NodeView } from '#sim';
-import { LIMITS, lastAtMost, TICK_PER_MILLE } from '#sim';
+import type { CallStatus, ClientCall, ClusterSetup, Frame, FrameNumber, NodeView } from '#sim';
+import { lastAtMost } from '#sim';
+import { linkFaultsOf } from '../faults/link-faults.ts';
+import { mayDifferInFaults, type NodeFault, nodeFaultsOf } from '../faults/node-faults.ts';
 import type { Role } from '../frame/looks.ts';
 import { roleOf } from '../frame/looks.ts';
 import { groupsOf } from '../network/partition.ts';
@@ -18,13 +20,10 @@ export interface RolePiece {
 }
 
 /**
- * `down`: crashed or stopped. `clock`: it goes wrong. `parted`: cut links divide the nodes; `cut`: links are cut, but all nodes still reach each other;
- * `filter`: links lose or hold messages by their type.
+ * The look of a fault. `parted`: cut links divide the nodes. `cut`: links are cut, but all nodes still reach each other.
+ * `filter`: any other fault of the network.
  */
-export type FaultType = NodeFault | 'parted' | 'cut' | 'filter';
-type NodeFault = (typeof NODE_FAULTS)[number];
-
-const NODE_FAULTS = ['down', 'frozen', 'disk', 'clock'] as const;
+export type FaultType = NodeFault['look'] | 'parted' | 'cut';
 
 export interface FaultSpan {
   readonly type: FaultType;
@@ -65,14 +64,14 @@ export function emptyLanes(): Lanes {
 }
 
 /** Adds a frame. `previous` is the one before; undefined for the first. */
-export function addToLanes(lanes: Lanes, frame: Frame, previous: Frame | undefined): void {
+export function addToLanes(lanes: Lanes, frame: Frame, previous: Frame | undefined, setup: ClusterSetup): void {
   for (const [i, node] of frame.nodes.entries()) {
     const before = previous?.nodes[i];
     if (before === node) continue;
     addRole(lanes, node, frame.number);
-    for (const type of NODE_FAULTS) setFault(lanes, type, node.id, frame.number, suffers(node, type));
+    if (mayDifferInFaults(before, node)) addNodeFaults(lanes, before, node, frame.number, setup);
   }
-  if (frame.links !== previous?.links) addLinks(lanes, frame);
+  if (frame.links !== previous?.links) addLinks(lanes, frame, setup);
   if (frame.calls !== previous?.calls) addCalls(lanes, frame);
   if (frame.steady?.stalledSince !== previous?.steady?.stalledSince) addOutage(lanes, frame);
 }
@@ -93,11 +92,10 @@ function addRole({ roles }: Lanes, node: NodeView, from: FrameNumber): void {
   if (last === undefined || last.role !== piece.role || last.term !== piece.term || last.paused !== piece.paused) pieces.push(piece);
 }
 
-function suffers({ health, incarnation, paused, faults }: NodeView, type: NodeFault): boolean {
-  if (type === 'down') return health !== 'up' && incarnation > 0;
-  if (type === 'frozen') return paused;
-  if (type === 'clock') return faults.tickPerMille !== TICK_PER_MILLE.asSetUp;
-  return faults.lying || faults.failNextFlush || faults.lost || faults.damaged || faults.capacity < LIMITS.diskBytes;
+function addNodeFaults(lanes: Lanes, before: NodeView | undefined, after: NodeView, frame: FrameNumber, setup: ClusterSetup): void {
+  const looksOf = (node: NodeView | undefined): readonly FaultType[] => (node ? nodeFaultsOf(node, setup).map(({ row }) => row.look) : []);
+  const looks = looksOf(after);
+  for (const look of new Set([...looksOf(before), ...looks])) setFault(lanes, look, after.id, frame, looks.includes(look));
 }
 
 const NO_GROUPS: FaultSpan['groups'] = [];
@@ -115,18 +113,14 @@ function sameGroups(a: FaultSpan['groups'], b: FaultSpan['groups']): boolean {
   return a.length === b.length && a.every((group, i) => group.join() === b[i]?.join());
 }
 
-function addLinks(lanes: Lanes, { number, nodes, links }: Frame): void {
+function addLinks(lanes: Lanes, { number, nodes, links }: Frame, setup: ClusterSetup): void {
   const groups = groupsOf(nodes.length, links);
   const parted = groups.length > 1;
   setFault(lanes, 'parted', 0, number, parted, parted ? groups : NO_GROUPS);
-  setFault(lanes, 'cut', 0, number, !parted && links.some((link) => link.cut));
-  setFault(
-    lanes,
-    'filter',
-    0,
-    number,
-    links.some(({ drops, holds }) => drops.length + holds.length > 0),
-  );
+  const faults = links.flatMap((link) => linkFaultsOf(link, setup));
+  const hasOtherFault = faults.some((fault) => fault !== 'cut');
+  setFault(lanes, 'cut', 0, number, !parted && faults.includes('cut'));
+  setFault(lanes, 'filter', 0, number, hasOtherFault);
 }
 
 function addCalls({ calls }: Lanes, frame: Frame): void {

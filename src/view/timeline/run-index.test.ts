@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Frame } from '#sim';
+import { DEFAULT_SETUP, type Frame } from '#sim';
 import { settledRun } from '#testkit/sim/run';
-import { extendRunIndex, isQuiet, placeAtMost } from './run-index.ts';
+import { extendRunIndex as extend, isQuiet, placeAtMost } from './run-index.ts';
+
+const extendRunIndex = (index, frameAt, head) => extend(index, frameAt, head, DEFAULT_SETUP);
 
 function reader(frames: readonly Frame[]): (number: number) => Frame {
   return (number) => frames[Math.min(number, frames.length - 1)] as Frame;

@@ -1,6 +1,6 @@
 /** What the event list and the timeline need to know of every frame, found once a frame and added to as the run grows. */
 
-import type { Frame, FrameNumber } from '#sim';
+import type { ClusterSetup, Frame, FrameNumber } from '#sim';
 import { LeaderGaps, lastAtMost, nodeOf, stillTrue } from '#sim';
 import type { Lanes } from './lanes.ts';
 import { addToLanes, emptyLanes } from './lanes.ts';
@@ -35,7 +35,12 @@ export function isQuiet(frame: Frame, previous: Frame): boolean {
  * The index up to frame `head`, or as far as there are frames (`frameAt` gives the nearest one when there is none). A run that was
  * cut and went another way is told by its frames: then the index is made anew. The same object when there is nothing to add.
  */
-export function extendRunIndex(index: RunIndex | undefined, frameAt: (number: FrameNumber) => Frame, head: FrameNumber): RunIndex {
+export function extendRunIndex(
+  index: RunIndex | undefined,
+  frameAt: (number: FrameNumber) => Frame,
+  head: FrameNumber,
+  setup: ClusterSetup,
+): RunIndex {
   const end = frameAt(head);
   const known = stillTrue(index, frameAt, end);
   if (known?.last === end) return known;
@@ -44,12 +49,12 @@ export function extendRunIndex(index: RunIndex | undefined, frameAt: (number: Fr
   let tape = known?.tape ?? extendTape([], last);
   const lanes = known?.lanes ?? emptyLanes();
   const gaps = known?.gaps ?? new LeaderGaps();
-  if (known === undefined) addToLanes(lanes, last, undefined);
+  if (known === undefined) addToLanes(lanes, last, undefined, setup);
   for (let number = last.number + 1; number <= end.number; number++) {
     const frame = frameAt(number);
     if (!isQuiet(frame, last)) told.push(number);
     tape = extendTape(tape, frame);
-    addToLanes(lanes, frame, last);
+    addToLanes(lanes, frame, last, setup);
     gaps.add(frame);
     last = frame;
   }

@@ -5,25 +5,31 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
+import { type MachineState, machineFaultsOf, needsDownNode } from '#view/faults';
 import { failureText } from '#view/step';
 import { DISK_VIEW } from '../about.ts';
 import { DISK_WORDS } from '../text/index.ts';
 import styles from './disk.module.css';
 
-export function Heading({ node: { id, faults, failure } }: { readonly node: NodeView }): ReactNode {
+export function Heading({ node }: { readonly node: NodeView }): ReactNode {
+  const { id, faults, failure } = node;
   const session = useSession();
   const text = useWords(DISK_WORDS);
   const words = text.diskView;
   const setup = useSetup();
   const storage = useSessionState(({ storage, cursor, head }) => (storage === 'indexeddb' && cursor < head ? 'past' : storage));
   const hasFailed = failure?.code === 'disk-full' || failure?.code === 'flush-failed';
-  const warnings = [
-    faults.lying && words.faults.lying,
-    faults.failNextFlush && words.faults.failing,
-    faults.capacity < setup.segmentBytes && words.faults.full,
-    faults.flushLatency > setup.flushLatency && words.faults.slow(text.screen.millis(faults.flushLatency)),
-  ];
-  const warning = hasFailed ? failureText(text, failure) : warnings.filter(Boolean).join(' · ');
+  const explained: Partial<Record<MachineState, string>> = {
+    lying: words.faults.lying,
+    'fail-flush': words.faults.failing,
+    full: words.faults.full,
+    slow: words.faults.slow(text.screen.millis(faults.flushLatency)),
+  };
+  // What was done to the files of a stopped node shows in the records themselves.
+  const warnings = machineFaultsOf(node, setup)
+    .filter(({ row }) => row.look === 'disk' && !needsDownNode(row))
+    .map(({ state }) => explained[state] ?? text.trouble.word[state]);
+  const warning = hasFailed ? failureText(text, failure) : warnings.toReversed().join(' · ');
   const openFaults = (): void => {
     session.pause();
     openTab(DISK_VIEW.id);

@@ -5,10 +5,10 @@ import { EtcdOnly } from '#ui/controls/etcd-only.tsx';
 import { useView } from '#ui/current-view.ts';
 import { CrashMenu, InForce, NodeFaults } from '#ui/kit/disk.ts';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
-import { FAULT_OFFERS } from '#view/inspector';
+import { FAULT_OFFERS, MACHINE_FAULTS } from '#view/faults';
 import { DiskView } from './disk-view.tsx';
 
-const DISK_FAULTS = FAULT_OFFERS.filter((offer) => offer !== 'clock' && offer !== 'muted');
+const DISK_FAULTS = FAULT_OFFERS.filter((offer) => MACHINE_FAULTS[offer].look === 'disk');
 
 /** Returns the node of the view, else the selected node, else the first. */
 function useDiskNode(): NodeView | undefined {

@@ -6,7 +6,7 @@ import { propertyStates } from './properties.ts';
 
 function play(id) {
   const { run, scenes, last } = presetRun(id, 'en');
-  const { lanes } = extendRunIndex(undefined, (number) => run.frame(number), last);
+  const { lanes } = extendRunIndex(undefined, (number) => run.frame(number), last, run.setup());
   const inState = (frame, wanted) =>
     propertyStates(run.frame(frame), run.frame(frame - 1)).flatMap(({ property, state }) => (state === wanted ? property : []));
   return { lanes, inState, frames: scenes.map(({ frame }) => frame) };

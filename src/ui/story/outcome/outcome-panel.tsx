@@ -20,7 +20,9 @@ export function OutcomePanel(): ReactNode {
   if (!canSkipToOutcome(session)) return <p className={styles.panel}>{text.summary.unavailable}</p>;
   const run = narratedRun(session);
   const stated = outcomeAt(run, number);
-  const outcome = describeOutcome(run, stated ?? { from: outcomeStart(run, number), to: number, state: undefined }, text, true);
+  const outcome = describeOutcome(run, stated ?? { from: outcomeStart(run, number), to: number, state: undefined }, text, {
+    isWhole: true,
+  });
   return (
     <div className={styles.panel}>
       {/* The narration has the headline of a stated outcome. */}

@@ -30,7 +30,7 @@ describe.each([{}, { algorithm: 'paper' }, { asyncStorageWrites: true }])('%o', 
     const run = writing(options);
     const { number } = run.world.head;
     const { head, frames } = run.give({ type: 'crash', node: leaderOf(run.world.head).id }).wait(1_000_000).world;
-    const { from, to } = extendRunIndex(undefined, run.run.frame, head.number).lanes.outages.at(-1);
+    const { from, to } = extendRunIndex(undefined, run.run.frame, head.number, run.run.setup()).lanes.outages.at(-1);
     expect([from <= number, to > number, frames[to].steady.acknowledged - frames[from].steady.acknowledged]).toEqual([true, true, 1]);
     expect(head.steady).toMatchObject({ lost: 0, stalledSince: undefined });
   });

@@ -6,7 +6,7 @@ import { randomRun } from '../../summary/random-run.testkit.ts';
 import { EN } from '../../text/en.ts';
 import { describeOutcome } from './describe.ts';
 
-const RUNS = 210;
+const RUNS = 238;
 const TIMED = { type: 'manual', on: false };
 const leads = ({ state, health, paused }) => state === 'StateLeader' && health === 'up' && !paused;
 

@@ -7,9 +7,10 @@ import { type Sentence, sentenceOf, withReferences } from '../../text/references
 import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
 import { headlineOf, MANY } from './headline.ts';
-import { electionsLine, faultsLine, leadersLine, RANKS, requestLines, safetyLine, type TaggedLine } from './history-lines.ts';
+import { electionsLine, faultsLine, leadersLine, RANKS, requestLines, returnsLine, safetyLine, type TaggedLine } from './history-lines.ts';
 import type { Outcome, SettledState } from './outcome.ts';
 import { type RemedyButton, remedyButton, remedyText } from './remedy.ts';
+import { keepsCommits } from './request-text.ts';
 import { stateParts } from './state-text.ts';
 
 export interface OutcomeLine {
@@ -37,12 +38,18 @@ export interface OutcomeText {
   readonly isHealthy: boolean;
 }
 
-/** `isWhole`: the outcome has its lines even if the steps have little history. */
+interface OutcomeOptions {
+  /** The outcome has its lines even if the steps have little history. */
+  readonly isWhole?: boolean;
+  /** The step after which campaigns are listed. By default, those before the first command count as the first election, and are left out. */
+  readonly electionsFrom?: FrameNumber;
+}
+
 export function describeOutcome(
   run: NarratedRun,
   { from, to, state }: Outcome,
   catalogue: Catalogue,
-  isWhole: boolean = false,
+  { isWhole = false, electionsFrom }: OutcomeOptions = {},
 ): OutcomeText {
   const text = withReferences(catalogue);
   const frame = run.frame(to);
@@ -56,8 +63,9 @@ export function describeOutcome(
   const lines = [
     safetyLine(summary, text),
     leadersLine(summary, text),
-    electionsLine(run, summary, text),
+    electionsLine(run, summary, electionsFrom ?? (summary.commands[0] ?? from + 1) - 1, text),
     ...requestLines(summary, frame, headline.request, (fate) => state !== undefined && isDoomed(fate, frame, run.setup()), text),
+    returnsLine(summary, text),
     faultsLine(summary, text),
     now === undefined ? undefined : ({ key: 'now', label: text.summary.label.now, text: now, step: to, rank: 'now' } as const),
   ];
@@ -82,9 +90,9 @@ function isUneventful({ commands, requests, leaders, failedTerms, steady }: Summ
 }
 
 /** True if the request can never commit. A client that retries, or a forwarded copy, could still cause another entry. */
-function isDoomed({ superseded, isAwaited }: RequestFate, { flights }: Frame, setup: ClusterSetup): boolean {
-  const isForwarded = flights.some(({ message, status }) => message.type === 'MsgProp' && status !== 'lost');
-  return superseded !== undefined && followsRaft(setup) && !isForwarded && !(isAwaited && setup.clientRetries > 0);
+function isDoomed({ superseded, isRetrying }: RequestFate, frame: Frame, setup: ClusterSetup): boolean {
+  const isForwarded = frame.flights.some(({ message, status }) => message.type === 'MsgProp' && status !== 'lost');
+  return superseded !== undefined && followsRaft(setup) && keepsCommits(frame) && !isForwarded && !isRetrying;
 }
 
 function leaderText(frame: Frame, { story, outcome }: Catalogue): string {

@@ -1,6 +1,6 @@
 /**
  * The headline of an outcome. It prefers the consequences of the latest command: a violation, then a request that was lost or cannot
- * finish, then a change of leader. If nothing changed, it says what survived.
+ * finish, then a change of leader. If nothing changed, it says what survived. After a repair, it says whether the node has caught up.
  */
 import { type CommandType, type Frame, type FrameNumber, leaderOf, type PropertyName } from '#sim';
 import { isRunning } from '../../network/channels.ts';
@@ -8,7 +8,8 @@ import { type Leadership, lastChangeOf, type RequestFate, type Summary } from '.
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { NarratedRun } from '../run.ts';
 import type { SettledState } from './outcome.ts';
-import { hasSucceeded, requestClause, requestName, statusOf } from './request-text.ts';
+import { hasSucceeded, requestClause, requestName, statusOf, steadyCount } from './request-text.ts';
+import { type ReturnClause, returnClauses } from './return-text.ts';
 
 /** These only move a run on, so their consequences count as those of the command before them. */
 const CONTINUATIONS: ReadonlySet<CommandType> = new Set(['deliver', 'deliver-all', 'release', 'drop', 'drop-all', 'manual'] as const);
@@ -57,8 +58,12 @@ export function headlineOf(run: NarratedRun, summary: Summary, state: SettledSta
 function violation({ summary, frame, text }: Scope): Headline | undefined {
   const first = summary.violations.find(({ property }) => HARMS.has(property)) ?? summary.violations[0];
   if (first === undefined) return undefined;
-  const request = summary.requests.find((fate) => statusOf(fate, frame) === 'lost' && fate.answered?.result.ok);
-  if (request !== undefined) return { text: text.summary.headline.acknowledgedLost(requestName(request, text)), request };
+  const words = text.summary.headline;
+  const acknowledged = summary.requests.filter(({ answered }) => answered?.result.ok);
+  const lost = acknowledged.find((fate) => statusOf(fate, frame) === 'lost');
+  if (lost !== undefined) return { text: words.acknowledgedLost(requestName(lost, text)), request: lost };
+  const missed = acknowledged.find((fate) => fate.missed !== undefined);
+  if (missed?.missed !== undefined) return { text: words.wonWithout(missed.missed.node, requestName(missed, text)), request: missed };
   return { text: text.story.sentence(text.story.headline.violation(first.property, text.screen.property[first.property])) };
 }
 
@@ -88,11 +93,23 @@ function changeOfLeader(scope: Scope): Headline | undefined {
   }
   const clause = newLeaderClause(scope, since);
   if (clause === undefined) return undefined;
+  const returned = returnClause(scope);
+  if (wins < MANY && returned !== undefined && returned.catchUp !== 'current') return { text: words.sentence([clause, returned.text]) };
   const request = summary.requests.findLast((fate) => fate.kind.type !== 'read' && hasSucceeded(statusOf(fate, frame)));
   const won = summary.leaders.at(-1)?.frame ?? 0;
-  if (wins >= MANY || request === undefined || request.kind.type !== 'write') return { text: words.sentence([clause]) };
+  if (wins >= MANY || request === undefined || !hasTakenEffect(request)) return { text: words.sentence([clause]) };
   const fate = (request.committed?.frame ?? 0) < won ? words.survives(requestName(request, text)) : requestClause(request, frame, text);
   return { text: words.sentence([clause, fate]), request };
+}
+
+/** Without its response, the result of a compare-and-swap is unknown. */
+function hasTakenEffect({ kind, answered }: RequestFate): boolean {
+  return kind.type === 'write' && (kind.op.type !== 'cas' || answered?.result.ok === true);
+}
+
+/** Speaks of the nodes that have returned, if the latest command has brought one back. */
+function returnClause({ summary, since, text }: Scope): ReturnClause | undefined {
+  return summary.returns.some(({ frame }) => frame === since) ? returnClauses(summary, text)[0] : undefined;
 }
 
 /** Names the leader that has won after the step `since` and still leads, or counts the leaders. */
@@ -114,7 +131,8 @@ function replacementClause({ summary, frame, text }: Scope): string | undefined 
   return current !== undefined && hasStaleLeader ? text.summary.headline.tookOver(current.node) : undefined;
 }
 
-function survival({ summary, state, frame, since, text }: Scope): Headline {
+function survival(scope: Scope): Headline {
+  const { summary, state, frame, since, text } = scope;
   const words = text.summary.headline;
   const leadership = currentLeadership(summary, frame);
   const request = summary.requests.findLast((fate) => lastChangeOf(fate) >= since);
@@ -124,12 +142,16 @@ function survival({ summary, state, frame, since, text }: Scope): Headline {
   const leader = ledThroughout ? words.ledThroughout(leadership.node) : words.stillLeads(leadership.node);
   if (request !== undefined)
     return { text: words.sentence([...(isServing ? [leader] : []), requestClause(request, frame, text)]), request };
-  const { acknowledged = 0, lost = 0 } = summary.steady ?? {};
-  if (acknowledged > 0) return { text: words.withWrites(leader, text.summary.steady(acknowledged, lost)) };
+  const returned = returnClause(scope);
+  if (returned !== undefined && returned.catchUp !== 'current') return { text: words.sentence([leader, returned.text]) };
+  if (summary.steady?.acknowledged) return { text: words.withWrites(leader, steadyCount(summary.steady, frame, text)) };
+  const winners = summary.leaders.filter((each) => each.frame >= since).map(({ node }) => node);
   const rivals = summary.campaigns
-    .filter((campaign) => campaign.frame >= since && campaign.node !== leadership.node)
+    .filter((campaign) => campaign.frame >= since && campaign.node !== leadership.node && !winners.includes(campaign.node))
     .map(({ node }) => node);
-  return { text: words.sentence([leader, ...(rivals.length > 0 && summary.commands.length > 0 ? [words.notElected(rivals)] : [])]) };
+  if (rivals.length > 0 && summary.commands.length > 0) return { text: words.sentence([leader, words.notElected(rivals)]) };
+  const isOwnNode = summary.returns.some(({ frame: step, cause }) => step === since && cause !== 'heal');
+  return { text: words.sentence([leader, ...(returned !== undefined && isOwnNode ? [returned.text] : [])]) };
 }
 
 function hasLeader({ nodes }: Frame): boolean {

@@ -1,5 +1,6 @@
 /** Words a summary as labelled lines. Repetition is counted. */
 import type { Frame, FrameNumber } from '#sim';
+import type { MachineState } from '../../faults/node-faults.ts';
 import { type Fault, type Leadership, lastChangeOf, type RequestFate, type Summary, type Way } from '../../summary/facts.ts';
 import { summarize } from '../../summary/summary.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
@@ -7,14 +8,32 @@ import { linkName } from '../command-label.ts';
 import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
 import { MANY } from './headline.ts';
-import { hasSucceeded, requestLabel, requestText, statusOf } from './request-text.ts';
+import { hasSucceeded, keepsCommits, requestLabel, requestText, statusOf, steadyCount } from './request-text.ts';
+import { returnClauses } from './return-text.ts';
 
 /** The lines in the order in which they get room, from the first to the last. */
 export const RANKS = ['safety', 'subject', 'leaders', 'failed', 'now', 'count', 'event', 'elections', 'request', 'faults', 'hint'] as const;
 
+/** The kinds of line, in the order in which a comparison lists them. */
+export const LINE_KINDS = [
+  'leaders',
+  'elections',
+  'leaderless',
+  'write',
+  'read',
+  'steady',
+  'request',
+  'returns',
+  'faults',
+  'now',
+  'safety',
+  'event',
+] as const;
+export type LineKind = (typeof LINE_KINDS)[number];
+
 export interface TaggedLine {
   /** Names what the line is about. That of a request holds the step of its command. */
-  readonly key: string;
+  readonly key: Exclude<LineKind, 'request'> | `request ${FrameNumber}`;
   readonly label: string;
   readonly text: string;
   /** The step to which the line leads. */
@@ -51,11 +70,10 @@ export function leadersLine({ leaders, from, to }: Summary, { summary: words }: 
   return { ...line, text: words.leaders.counted(first, later.length, nodes, last) };
 }
 
-/** The campaigns before the first command belong to the cluster's first election, and are left out. */
-export function electionsLine(run: NarratedRun, summary: Summary, text: Catalogue): TaggedLine | undefined {
+/** Lists the campaigns after the step `from`. */
+export function electionsLine(run: NarratedRun, summary: Summary, from: FrameNumber, text: Catalogue): TaggedLine | undefined {
   const words = text.summary.elections;
-  const [firstCommand] = summary.commands;
-  const { campaigns, failedTerms } = firstCommand === undefined ? summary : summarize(run, firstCommand - 1, summary.to);
+  const { campaigns, failedTerms } = from === summary.from ? summary : summarize(run, from, summary.to);
   if (campaigns.length === 0) return undefined;
   const step = Math.max(...campaigns.map(({ frame }) => frame));
   const each = campaigns.length < MANY ? campaigns.map(words.campaigned) : [words.several(campaigns)];
@@ -88,7 +106,7 @@ export function requestLines(
     return hasFailed(fate) || fate === requests.at(-1) ? 'failed' : 'request';
   };
   const listed = requests.filter(isListed).map((fate) => ({ ...requestLine(fate, frame, isDoomed(fate), text), rank: rankOf(fate) }));
-  return [...(isMany ? countLines(summary, frame, text) : []), ...steadyLine(summary, text), ...listed];
+  return [...(isMany ? countLines(summary, frame, text) : []), ...steadyLine(summary, frame, text), ...listed];
 }
 
 export function requestLine(fate: RequestFate, frame: Frame, isDoomed: boolean, text: Catalogue): Omit<TaggedLine, 'rank'> {
@@ -109,22 +127,32 @@ function countLines({ requests }: Summary, frame: Frame, { summary: words }: Cat
     const text =
       type === 'read'
         ? words.reads(all.length, acknowledged, count('stale'))
-        : words.writes(all.length, committed, acknowledged, count('lost'));
+        : words.writes(all.length, committed, acknowledged, count('lost'), keepsCommits(frame));
     const step = Math.max(...all.map(lastChangeOf));
     return all.length === 0 ? [] : { key: type, label: words.label[type], text, step, rank: 'count' };
   });
 }
 
-function steadyLine({ steady, to }: Summary, text: Catalogue): readonly TaggedLine[] {
+function steadyLine({ steady, to }: Summary, frame: Frame, text: Catalogue): readonly TaggedLine[] {
   if (steady === undefined) return [];
-  const { acknowledged, lost, discarded } = steady;
+  const { discarded } = steady;
   const words = text.summary;
   const counts = [
-    text.story.sentence(words.steady(acknowledged, lost)),
+    text.story.sentence(steadyCount(steady, frame, text)),
     discarded.length > 0 ? words.steadyDiscarded(discarded.length) : undefined,
   ];
   const step = discarded.at(-1)?.discarded?.frame ?? to;
   return [{ key: 'steady', label: words.label.write, text: sentences({ text }, ...counts) ?? '', step, rank: 'count' }];
+}
+
+export function returnsLine(summary: Summary, text: Catalogue): TaggedLine | undefined {
+  const words = text.summary;
+  const clauses = returnClauses(summary, text);
+  if (clauses.length === 0) return undefined;
+  const all = sentences({ text }, ...clauses.map((clause) => words.headline.sentence([clause.text]))) ?? '';
+  const step = Math.max(...summary.returns.map(({ frame }) => frame));
+  const isLatest = step === summary.commands.at(-1);
+  return { key: 'returns', label: words.label.returns, text: all, step, rank: isLatest ? 'failed' : 'request' };
 }
 
 export function faultsLine({ faults }: Summary, text: Catalogue): TaggedLine | undefined {
@@ -136,8 +164,12 @@ export function faultsLine({ faults }: Summary, text: Catalogue): TaggedLine | u
   return { key: 'faults', label: text.summary.label.faults, text: all, step, rank: isHidden ? 'count' : 'faults' };
 }
 
-function faultText(fault: Fault, { summary: { faults: words } }: Catalogue): string {
-  if ('nodes' in fault) return words.ofNodes[fault.type](fault.nodes);
+function faultText(fault: Fault, { summary: { faults: words }, trouble }: Catalogue): string {
+  if ('nodes' in fault) {
+    const { type, nodes } = fault;
+    const own: Partial<Record<typeof type, typeof words.ofNodes.down>> = words.ofNodes;
+    return own[type]?.(nodes) ?? words.onNodes(trouble.word[type as MachineState], nodes);
+  }
   if ('groups' in fault) return words.partition(fault.groups);
   const links = linksOf(fault.ways);
   return words.ofLinks[fault.type](links.length > MAX_LINKS ? words.manyLinks(links.length) : words.links(links));

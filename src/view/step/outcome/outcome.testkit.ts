@@ -49,6 +49,12 @@ export class SettlingRun {
     return outcomeAt(this.run, this.world.head.number);
   }
 
+  /** Returns the run so far as a scenario with its frames. */
+  played() {
+    const scenario = { version: 1, name: 'test', seed: this.#seed, cluster: this.world.setup, acts: [...this.#acts] };
+    return { scenario, frames: [...this.world.frames] };
+  }
+
   copy(): SettlingRun {
     const copy = new SettlingRun(this.world.setup, this.#seed);
     for (const { after, command } of this.#acts) {

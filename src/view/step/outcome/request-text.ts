@@ -1,26 +1,38 @@
 /** Words what became of a request. */
-import type { Frame } from '#sim';
+import { type Frame, hasMajority, leaderOf } from '#sim';
 import { commandText, shorten } from '../../log/cell-text.ts';
-import type { RequestFate } from '../../summary/facts.ts';
+import { configurationOf } from '../../network/reach.ts';
+import type { RequestFate, SteadyCount } from '../../summary/facts.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { MAX_WRITE_LETTERS, sentences } from '../context.ts';
 
-/** `open`: it has neither taken effect nor ended. `unconfirmed`: a write is committed, but its client has not been told. */
-export type RequestStatus = 'lost' | 'stale' | 'discarded' | 'refused' | 'unanswered' | 'open' | 'unconfirmed' | 'done';
+/**
+ * - `missed`: it is committed, but a later leader lacked it. `lost`: in addition, a copy is gone, and the present leader does not have it.
+ * - `mismatch`: a compare-and-swap is committed, and has changed nothing.
+ * - `open`: it has neither taken effect nor ended.
+ * - `unconfirmed`: a write is committed, but its client has not been told.
+ */
+export type RequestStatus =
+  'lost' | 'missed' | 'stale' | 'discarded' | 'refused' | 'mismatch' | 'unanswered' | 'open' | 'unconfirmed' | 'done';
 
 /** `frame` is the last step of the summary. */
-export function statusOf(fate: RequestFate, { violations }: Frame): RequestStatus {
+export function statusOf(fate: RequestFate, frame: Frame): RequestStatus {
   const { kind, answered, committed, refused } = fate;
-  if (fate.lost !== undefined) return 'lost';
+  if (fate.missed !== undefined) return isLost(fate, frame) ? 'lost' : 'missed';
   if (kind.type === 'read' && answered?.result.ok) {
-    const isStale = violations.some(({ property, frame }) => property === 'fresh-reads' && frame === answered.frame);
+    const isStale = frame.violations.some((each) => each.property === 'fresh-reads' && each.frame === answered.frame);
     return isStale ? 'stale' : 'done';
   }
   if (fate.completed !== undefined) return 'done';
+  if (answered?.result.ok === false && answered.result.reason === 'cas-mismatch') return 'mismatch';
   if (refused !== undefined || (answered?.result.ok === false && committed === undefined)) return 'refused';
   if (kind.type === 'read') return fate.isAwaited ? 'open' : 'unanswered';
   if (committed !== undefined) return fate.isAwaited || fate.abandoned !== undefined ? 'unconfirmed' : 'done';
-  return fate.discarded === undefined ? 'open' : 'discarded';
+  return fate.discarded === undefined || fate.isRetrying ? 'open' : 'discarded';
+}
+
+function isLost({ overwritten, discarded, holders }: RequestFate, frame: Frame): boolean {
+  return (overwritten ?? discarded) !== undefined && !holders.includes(leaderOf(frame)?.id ?? 0);
 }
 
 export function hasSucceeded(status: RequestStatus): boolean {
@@ -58,9 +70,8 @@ export function requestClause(fate: RequestFate, frame: Frame, text: Catalogue):
     if (answered?.result.ok) return words.returned(name, returnedValue(fate), status === 'stale');
     return status === 'refused' ? words.refused(name) : words.unanswered(name);
   }
-  if (answered?.result.ok === false && answered.result.reason === 'cas-mismatch') return words.mismatch(name);
-  if (status === 'done') return words.committed(name);
-  if (status === 'lost' || status === 'discarded' || status === 'refused' || status === 'unconfirmed') return words[status](name);
+  if (status === 'discarded' || status === 'refused' || status === 'mismatch' || status === 'unconfirmed') return words[status](name);
+  if (fate.committed !== undefined) return words.committed(name);
   return words.uncommitted(name);
 }
 
@@ -68,14 +79,17 @@ export function requestClause(fate: RequestFate, frame: Frame, text: Catalogue):
 export function requestText(fate: RequestFate, frame: Frame, isDoomed: boolean, text: Catalogue): string {
   const words = text.summary.fate;
   const status = statusOf(fate, frame);
-  const { kind, node, answered, committed, refused, lost } = fate;
+  const { kind, node, answered, committed, refused, missed } = fate;
   const join = (...parts: readonly (string | undefined)[]): string => sentences({ text }, ...parts) ?? '';
   if (status === 'refused')
     return words.refused(words.because[refused?.reason ?? 'other'](refused?.node ?? node), kind.type === 'transfer');
   if (kind.type === 'transfer') return status === 'done' ? words.transferred(kind.to) : words.transferOpen;
   if (kind.type === 'read')
     return answered ? words.returned(node, returnedValue(fate), status === 'stale') : join(words.askedAt(node), clientText(fate, text));
-  if (lost !== undefined) return words.lost(answered?.result.ok === true, lost.node, (fate.overwritten ?? fate.discarded) !== undefined);
+  if (missed !== undefined) {
+    const isAcknowledged = answered?.result.ok === true;
+    return status === 'lost' ? words.lost(isAcknowledged) : words.missed(isAcknowledged, missed.node);
+  }
   // The request was forwarded to the leader, or its client tried again there.
   const route = fate.appended !== undefined && fate.appended.node !== node ? words.askedAt(node) : undefined;
   if (committed !== undefined) {
@@ -85,11 +99,12 @@ export function requestText(fate: RequestFate, frame: Frame, isDoomed: boolean, 
   return join(route, uncommittedText(fate, frame, isDoomed, text), clientText(fate, text));
 }
 
-function uncommittedText(fate: RequestFate, { nodes }: Frame, isDoomed: boolean, text: Catalogue): string {
+function uncommittedText(fate: RequestFate, frame: Frame, isDoomed: boolean, text: Catalogue): string {
   const words = text.summary.fate;
-  if (fate.discarded !== undefined) return words.discarded;
-  if (fate.entry === undefined) return words.notAppended(fate.node);
-  return words.stored(fate.holders, 2 * fate.holders.length <= nodes.length, isDoomed);
+  if (fate.discarded !== undefined && !fate.isRetrying) return words.discarded;
+  if (fate.discarded !== undefined || fate.entry === undefined) return words.notAppended(fate.node);
+  const isMajority = hasMajority(configurationOf(frame), (id) => fate.holders.includes(id));
+  return words.stored(fate.holders, !isMajority, isDoomed);
 }
 
 function clientText({ isAwaited, abandoned, answered }: RequestFate, { summary }: Catalogue): string | undefined {
@@ -97,6 +112,16 @@ function clientText({ isAwaited, abandoned, answered }: RequestFate, { summary }
   if (answered?.result.ok) return summary.fate.wronglyAcknowledged;
   if (isAwaited) return summary.fate.waiting;
   return abandoned === undefined ? undefined : summary.fate.unanswered;
+}
+
+/** Returns true if no committed write can have been lost: no property is violated, and every disk has kept what it confirmed. */
+export function keepsCommits({ violations, nodes }: Frame): boolean {
+  return violations.length === 0 && !nodes.some(({ faults }) => faults.beyondModel);
+}
+
+/** A clause such as "12 writes acknowledged, none lost". */
+export function steadyCount({ acknowledged, missed }: SteadyCount, frame: Frame, { summary: words }: Catalogue): string {
+  return missed > 0 ? words.steadyMissed(acknowledged, missed) : words.steady(acknowledged, keepsCommits(frame));
 }
 
 function returnedValue({ answered }: RequestFate): string | null {

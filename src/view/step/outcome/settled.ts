@@ -7,6 +7,7 @@ import {
   type FrameNumber,
   followsRaft,
   hasUnsavedState,
+  isSteadyWrite,
   lastIndexOf,
   type NodeView,
   nodeOf,
@@ -18,16 +19,15 @@ import { isRunning } from '../../network/channels.ts';
 import { componentsOf } from '../../network/components.ts';
 import { mayElect } from '../../network/forecast.ts';
 import { keepsLeadership } from '../../network/stable-leader.ts';
+import { WRITES_UNDER_WAY } from '../../summary/returns.ts';
 import { commitAt } from '../../summary/summary.ts';
 import type { NarratedRun } from '../run.ts';
 import { failedElection, leaderlessOutcome } from './elections.ts';
 import { clusterOf, leaderOutcome } from './leaders.ts';
-import type { SettledState } from './outcome.ts';
+import { hasFlowingWrites, type SettledState } from './outcome.ts';
 
 /** Where the state does not prove that a run has settled, it must have stood still for this many of its longest election timeouts. */
 const QUIET_TIMEOUTS = 3;
-/** Under steady writes, a follower's commit index trails the leader's log by up to this many entries. */
-const WRITES_UNDER_WAY = 2;
 
 /** Returns what holds at a step at which the run has settled; otherwise undefined. */
 export function settledStateAt(run: NarratedRun, frame: Frame): SettledState | undefined {
@@ -48,13 +48,14 @@ function timedOutcome(run: NarratedRun, frame: Frame): SettledState | undefined 
   const setup = run.setup();
   const { nodes, number, event } = frame;
   const key = run.keyEvents().at(number);
+  if (isAtRest(frame)) return stateOutcome(run, frame);
   if (key === undefined && !run.keyEvents().isIdleRound(number)) return undefined;
-  if (!nodes.some(isRunning)) return event.type === 'command' ? stateOutcome(run, frame) : undefined;
+  if (!nodes.some(isRunning)) return event.type === 'boot' ? undefined : stateOutcome(run, frame);
   if (followsRaft(setup) && endsVoting(frame)) {
     const failed = failedElection(frame, setup);
     return failed && { ...failed, isInterim: true };
   }
-  if (hasSlowWork(frame, setup)) return undefined;
+  if (hasSlowWork(frame, setup) || willRetry(run, frame)) return undefined;
   if (leadersOf(frame).length > 0) {
     const isSettled = key === undefined && ((followsRaft(setup) && isStable(frame, setup)) || hasStoodStill(run, frame));
     return isSettled ? stateOutcome(run, frame) : undefined;
@@ -65,7 +66,8 @@ function timedOutcome(run: NarratedRun, frame: Frame): SettledState | undefined 
   return outcome.type !== 'no-leader' && (!mayElect(frame, setup) || hasStoodStill(run, frame)) ? outcome : undefined;
 }
 
-function stateOutcome(run: NarratedRun, frame: Frame): SettledState {
+/** Returns what holds at a step, without the analysis of a failed election. */
+export function stateOutcome(run: NarratedRun, frame: Frame): SettledState {
   const leaders = leadersOf(frame);
   if (leaders.length === 0) return leaderlessOutcome(frame, run.setup());
   return leaderOutcome(frame, run.setup(), leaders, ({ index, term }) => commitAt(run, index, frame.number)?.term === term);
@@ -89,6 +91,25 @@ function repeatsElection(run: NarratedRun, decision: FrameNumber): boolean {
   const { event } = run.frame(decision);
   const before = event.type === 'timer' ? nodeOf(run.frame(decision - 1).nodes, event.node) : undefined;
   return before !== undefined && (before.state === 'StateCandidate' || before.state === 'StatePreCandidate' || before.lead === 0);
+}
+
+/** True if a leader without followers has nothing left to do. It sends no heartbeats, so no later step could state the outcome. */
+function isAtRest({ nodes, flights, calls, steady }: Frame): boolean {
+  const isIdleLeader = (node: NodeView): boolean =>
+    node.state === 'StateLeader' &&
+    node.progress.every(({ id }) => id === node.id) &&
+    node.flushDue === 0 &&
+    node.applied === lastIndexOf(node.log);
+  if (flights.some(({ status }) => status === 'flying') || steady?.every || calls.some(({ status }) => status === 'pending')) return false;
+  const running = nodes.filter(isRunning);
+  return running.some(isIdleLeader) && running.every((node) => isIdleLeader(node) || !node.promotable);
+}
+
+/** True if a client that has no response will ask again. A steady client whose writes are being committed will not. */
+function willRetry(run: NarratedRun, frame: Frame): boolean {
+  const { clientRetries } = run.setup();
+  const isRoutine = (askedIn: FrameNumber): boolean => hasFlowingWrites(frame) && isSteadyWrite(run.frame(askedIn));
+  return frame.calls.some(({ status, attempts, askedIn }) => status === 'pending' && attempts <= clientRetries && !isRoutine(askedIn));
 }
 
 /** True if a delayed message or a slow disk write is yet to have its effect. */

@@ -2,9 +2,9 @@
 
 import type { EntryId, Index, NodeId, Term } from '#raft';
 import type { Filter, NodeView } from '#sim';
+import type { DamagePlace, MachineFault, MachineState } from '../../faults/node-faults.ts';
+import type { FaultBar } from '../../faults/offers.ts';
 import type { WriteFate } from '../../inspector/crash-loss.ts';
-import type { FaultBadge } from '../../inspector/fault-badges.ts';
-import type { DamagePlace, FaultBar, FaultOffer } from '../../inspector/faults.ts';
 import type { MessageNamer } from '../message-names.ts';
 import { ref } from './names.ts';
 import { nodes } from './reasons.ts';
@@ -115,7 +115,7 @@ const MENU_EN = {
     damage: 'Flipped bit',
     stale: 'Old backup',
     lose: 'Lost disk',
-  } satisfies Record<FaultOffer, string>,
+  } satisfies Record<MachineFault, string>,
   means: {
     clock: 'Its clock runs too slow or too fast. Raft’s safety does not depend on timing; lease-based reads do.',
     slow: 'Every fsync takes this long; votes and acknowledgements wait for it.',
@@ -126,7 +126,7 @@ const MENU_EN = {
     damage: 'One bit on the disk flips; it can be detected only at the next restart.',
     stale: 'The newest records are missing, as after restoring an old backup.',
     lose: 'All files are lost; this member can never rejoin.',
-  } satisfies Record<FaultOffer, string>,
+  } satisfies Record<MachineFault, string>,
   act: {
     clock: 'Set clock',
     slow: 'Slow down',
@@ -137,7 +137,7 @@ const MENU_EN = {
     damage: 'Flip a bit',
     stale: 'Restore the backup',
     lose: 'Destroy the disk',
-  } satisfies Record<FaultOffer, string>,
+  } satisfies Record<MachineFault, string>,
   bar: {
     'in-force': 'Already active.',
     'node-is-up': 'Crash the node first.',
@@ -162,9 +162,9 @@ const MENU_EN = {
 /** Active faults of a node: a word for the stage, a sentence for the panel. */
 const BADGES_EN = {
   means: {
-    'clock-slow': 'Its clock runs slower than the others, so its timeouts take longer.',
-    'clock-fast': 'Its clock runs faster than the others, so its timeouts are shorter.',
-    slow: 'Its fsyncs take longer than on the other nodes.',
+    'clock-slow': 'Its clock runs slow, so its timeouts take longer.',
+    'clock-fast': 'Its clock runs fast, so its timeouts are shorter.',
+    slow: 'Its fsyncs take longer than normal.',
     'fail-flush': 'Its next fsync returns an error, and the node will stop.',
     full: 'No space is left on its disk.',
     limited: 'The space on its disk is limited.',
@@ -172,8 +172,8 @@ const BADGES_EN = {
     muted: 'It does not learn whether its snapshots arrived.',
     damaged: 'A bit in its files has flipped.',
     lost: 'Its disk is lost.',
-    'beyond-model': 'Its disk lost synced writes, so violations are expected from now on.',
-  } satisfies Record<FaultBadge, string>,
+    'beyond-model': 'Its disk may have lost synced writes, so violations are expected from now on.',
+  } satisfies Record<MachineState, string>,
   heal: {
     'clock-slow': 'Correct the clock',
     'clock-fast': 'Correct the clock',
@@ -186,7 +186,7 @@ const BADGES_EN = {
     damaged: '',
     lost: '',
     'beyond-model': '',
-  } satisfies Record<FaultBadge, string>,
+  } satisfies Record<MachineState, string>,
 };
 
 /** A member whose disk is lost, and the one that takes its place. */

@@ -1,7 +1,7 @@
 /** English: labels on the ring of nodes, and the legend's rows for its signs. */
 
 import type { Index, NodeId } from '#raft';
-import type { LinkSign } from '../../network/link-signs.ts';
+import type { LinkSign } from '../../faults/link-faults.ts';
 
 function voterLabels(name: string) {
   return {

@@ -18,7 +18,7 @@ const NUMBERS = ['', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eig
 
 const BROKEN: Partial<Record<PropertyName, string>> = {
   'election-safety': 'Two leaders in one term',
-  'leader-completeness': 'A committed entry is lost',
+  'leader-completeness': 'A leader lacks a committed entry',
   'committed-kept': 'A committed entry is overwritten',
   'state-machine-safety': 'Nodes have applied different entries',
   'one-vote': 'A node has voted twice in one term',

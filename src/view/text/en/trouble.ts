@@ -1,6 +1,6 @@
 /** English: the short labels for faults and failures that the first page can show, beside a node and in the top bar. */
 import type { NodeView } from '#sim';
-import type { FaultBadge } from '../../inspector/fault-badges.ts';
+import type { MachineState } from '../../faults/node-faults.ts';
 
 export const TROUBLE_EN = {
   record: (record: number, offset: number) => `record ${record} corrupt at byte ${offset}`,
@@ -29,6 +29,6 @@ export const TROUBLE_EN = {
     damaged: 'bit flipped',
     lost: 'disk lost',
     'beyond-model': 'outside the fault model',
-  } satisfies Record<FaultBadge, string>,
+  } satisfies Record<MachineState, string>,
   chip: (text: string, expected: boolean) => (expected ? `${text} (expected)` : text),
 };

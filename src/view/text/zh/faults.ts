@@ -140,9 +140,9 @@ const MENU: Faults['menu'] = {
 
 const BADGES: Faults['badge'] = {
   means: {
-    'clock-slow': '它的时钟比其他节点慢，因此超时时间更长。',
-    'clock-fast': '它的时钟比其他节点快，因此超时时间更短。',
-    slow: '它的 fsync 比其他节点慢。',
+    'clock-slow': '它的时钟偏慢，因此超时时间更长。',
+    'clock-fast': '它的时钟偏快，因此超时时间更短。',
+    slow: '它的 fsync 比正常情况慢。',
     'fail-flush': '它的下一次 fsync 会返回错误，节点将停止。',
     full: '它的磁盘空间已耗尽。',
     limited: '它的磁盘空间受限。',
@@ -150,7 +150,7 @@ const BADGES: Faults['badge'] = {
     muted: '它无法得知快照是否送达。',
     damaged: '它的文件中有一个比特翻转。',
     lost: '它的磁盘已丢失。',
-    'beyond-model': '它的磁盘丢失了已刷盘的写入，此后违反安全性质是预期结果。',
+    'beyond-model': '它的磁盘可能丢失了已刷盘的写入，此后违反安全性质是预期结果。',
   },
   heal: {
     'clock-slow': '校准时钟',

@@ -12,7 +12,7 @@ const nodes = (ids: readonly NodeId[]): string => (ids.length > 3 ? `${ids.lengt
 
 const BROKEN: Partial<Record<PropertyName, string>> = {
   'election-safety': '同一任期出现两个领导者',
-  'leader-completeness': '已提交的条目丢失',
+  'leader-completeness': '领导者缺少已提交的条目',
   'committed-kept': '已提交的条目被覆盖',
   'state-machine-safety': '节点应用了不同的条目',
   'one-vote': '一个节点在同一任期投了两次票',

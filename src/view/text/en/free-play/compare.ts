@@ -97,12 +97,14 @@ export const COMPARE_EN = {
   commands: 'Commands',
   absent: {
     safety: 'No violation.',
-    elections: 'No further campaign.',
     faults: 'None in effect.',
     request: 'Not given in this run.',
     steady: 'No steady writes.',
   },
-  leaderless: { label: 'No leader', total: (micros: VirtualTime): string => `For ${duration(micros)} in total, counted from the start.` },
+  leaderless: {
+    label: 'No leader',
+    total: (micros: VirtualTime): string => `For ${duration(micros)} since the start. A leader that cannot commit still counts as one.`,
+  },
   noDifference: 'No difference in this run.',
   sameOutcome: 'The steps differ, but the outcomes show no difference in this run.',
   sameRule: 'Both runs have the changed rule.',

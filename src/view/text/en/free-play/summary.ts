@@ -1,6 +1,7 @@
 /** English: the history in an outcome: leaders, elections, requests and faults. */
 import type { ConfChangeSingle, NodeId, Term } from '#raft';
 import type { FrameNumber, VirtualTime } from '#sim';
+import type { LinkFault } from '../../../faults/link-faults.ts';
 import type { Leadership, LeadershipEnd, LostCampaigns } from '../../../summary/facts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { ref } from '../names.ts';
@@ -12,7 +13,7 @@ const times = (count: number): string => ['once', 'twice'][count - 1] ?? `${coun
 export const duration = (micros: VirtualTime): string =>
   micros < 1_000_000 ? `${Math.round(micros / 1_000)} ms` : `${Math.round(micros / 100_000) / 10} s`;
 /** A user's key keeps its case. */
-const opening = (clause: string): string => clause.replace(/^(?:the|node) /, (word) => `${word.charAt(0).toUpperCase()}${word.slice(1)}`);
+const opening = (clause: string): string => clause.replace(/^(?:the|nodes?) /, (word) => `${word.charAt(0).toUpperCase()}${word.slice(1)}`);
 const termsText = (terms: readonly Term[]): string => (terms.length === 1 ? `term ${terms[0]}` : `terms ${list(terms)}`);
 const valueText = (value: string | null, isStale: boolean): string => {
   if (value === null) return isStale ? 'a stale “not found”' : '“not found”';
@@ -38,7 +39,7 @@ const ENDS: Readonly<Record<LeadershipEnd['cause'], (end: LeadershipEnd) => stri
 
 const DENIALS = {
   'outdated-log': 'denied for an outdated log',
-  'has-leader': 'ignored by nodes that have a leader',
+  'has-leader': 'others had a leader',
   'already-voted': 'others had already voted',
 };
 
@@ -53,6 +54,7 @@ export const SUMMARY_EN = {
     elections: 'Elections',
     write: 'Writes',
     read: 'Reads',
+    returns: 'Catch-up',
     faults: 'Faults',
     now: 'Now',
     event: 'Last event',
@@ -78,6 +80,7 @@ export const SUMMARY_EN = {
     sentence: (clauses: readonly string[]): string => `${opening(clauses.join(', and '))}.`,
     withWrites: (leader: string, writes: string): string => `${opening(leader)}: ${writes}.`,
     acknowledgedLost: (write: string): string => `An acknowledged write is lost: ${write}.`,
+    wonWithout: (node: NodeId, write: string): string => `${ref.Node(node)} won without the acknowledged ${write.replace(/^the /, '')}.`,
     noLeaderAfter: (failures: number): string => `No leader after ${failures} failed elections.`,
     manyLeaders: (count: number, micros: VirtualTime): string => `${count} new leaders in ${duration(micros)}`,
     elected: (node: NodeId, term: Term): string => `${ref.Node(node)} has won term ${term}`,
@@ -93,7 +96,6 @@ export const SUMMARY_EN = {
     unconfirmed: (name: string): string => `${name} is committed, but not acknowledged`,
     uncommitted: (name: string): string => `${name} is not committed`,
     discarded: (name: string): string => `${name} was discarded`,
-    lost: (name: string): string => `${name} is lost`,
     refused: (name: string): string => `${name} was refused`,
     mismatch: (name: string): string => `${name} failed its comparison`,
     unanswered: (name: string): string => `${name} has no answer`,
@@ -104,13 +106,20 @@ export const SUMMARY_EN = {
       failed: (name: string): string => `${name} failed`,
     },
   },
+  catchUp: {
+    current: (ids: readonly NodeId[]): string => `${some(ids)} had missed no committed entry`,
+    entries: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} caught up by entries`,
+    snapshot: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} caught up by a snapshot`,
+    behind: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} not caught up`,
+  },
   fate: {
     committed: (node: NodeId): string => `Committed by ${ref.node(node)}.`,
     acknowledged: (node: NodeId): string => `Committed by ${ref.node(node)}, and acknowledged.`,
     wronglyAcknowledged: 'Yet the client got ok.',
     mismatch: (node: NodeId): string => `Committed by ${ref.node(node)}, but the comparison failed.`,
-    lost: (isAcknowledged: boolean, leader: NodeId, isOverwritten: boolean): string =>
-      `${isAcknowledged ? 'Acknowledged' : 'Committed'}, ${isOverwritten ? 'then overwritten' : `but ${ref.node(leader)} won without it`}.`,
+    lost: (isAcknowledged: boolean): string => `${isAcknowledged ? 'Acknowledged' : 'Committed'}, then lost.`,
+    missed: (isAcknowledged: boolean, leader: NodeId): string =>
+      `${isAcknowledged ? 'Acknowledged' : 'Committed'}, but ${ref.node(leader)} won without it.`,
     discarded: 'Never committed, and now discarded.',
     notAppended: (node: NodeId): string => `Sent to ${ref.node(node)}, but in no log.`,
     stored: (ids: readonly NodeId[], isMinority: boolean, isDoomed: boolean): string => {
@@ -141,6 +150,7 @@ export const SUMMARY_EN = {
       'already-leader': (node: NodeId): string => `${ref.node(node)} was the leader already`,
       aborted: (node: NodeId): string => `${ref.node(node)} cancelled the transfer`,
       'other-winner': (node: NodeId): string => `${ref.node(node)} won instead`,
+      'own-election': (node: NodeId): string => `${ref.node(node)} won an election without the handover`,
     },
   },
   leaders: {
@@ -172,11 +182,14 @@ export const SUMMARY_EN = {
   },
   violated: (properties: readonly string[], isExpected: boolean): string =>
     `Violated: ${list(properties)}.${isExpected ? ' Raft does not promise that here.' : ''}`,
-  steady: (acknowledged: number, lost: number): string =>
-    `${plural(acknowledged, 'write')} acknowledged, ${lost === 0 ? 'none' : lost} lost`,
+  steady: (acknowledged: number, isSafe: boolean): string => `${plural(acknowledged, 'write')} acknowledged${isSafe ? ', none lost' : ''}`,
+  steadyMissed: (acknowledged: number, missed: number): string =>
+    `${plural(acknowledged, 'write')} acknowledged, and a later leader lacked ${missed}`,
   steadyDiscarded: (count: number): string => `${plural(count, 'unacknowledged write')} discarded.`,
-  writes: (count: number, committed: number, acknowledged: number, lost: number): string =>
-    `Of ${count}, ${committed} committed, ${acknowledged} acknowledged, ${lost === 0 ? 'none' : lost} lost.`,
+  writes: (count: number, committed: number, acknowledged: number, lost: number, isSafe: boolean): string => {
+    const loss = lost > 0 || isSafe ? `, ${lost || 'none'} lost` : '';
+    return `Of ${count}, ${committed} committed, ${acknowledged} acknowledged${loss}.`;
+  },
   reads: (count: number, answered: number, stale: number): string =>
     `Of ${count}, ${answered} answered${stale === 0 ? '' : `, ${stale} stale`}.`,
   faults: {
@@ -186,20 +199,22 @@ export const SUMMARY_EN = {
       down: (ids: readonly NodeId[]): string => `${capitalized(ids)} ${verb(ids, 'is', 'are')} down.`,
       stopped: (ids: readonly NodeId[]): string => `${capitalized(ids)} ${verb(ids, 'has', 'have')} stopped.`,
       paused: (ids: readonly NodeId[]): string => `${capitalized(ids)} ${verb(ids, 'is', 'are')} paused.`,
-      'slow-disk': (ids: readonly NodeId[]): string => `Slow disk on ${some(ids)}.`,
-      'faulty-disk': (ids: readonly NodeId[]): string => `Faulty disk on ${some(ids)}.`,
-      clock: (ids: readonly NodeId[]): string => `Drifting clock on ${some(ids)}.`,
+      'beyond-model': (ids: readonly NodeId[]): string => `${capitalized(ids)} ${verb(ids, 'is', 'are')} outside the fault model.`,
     },
+    /** `word` is the label that the ring shows for a fault. */
+    onNodes: (word: string, ids: readonly NodeId[]): string => `${word.charAt(0).toUpperCase()}${word.slice(1)} on ${some(ids)}.`,
     links: (links: readonly string[]): string => (links.length === 0 ? 'every link' : list(links)),
     manyLinks: (count: number): string => `${count} links`,
     ofLinks: {
       cut: (links: string): string => `Cut: ${links}.`,
       loss: (links: string): string => `Message loss on ${links}.`,
-      filter: (links: string): string => `Some kinds of messages are dropped on ${links}.`,
+      drops: (links: string): string => `Some kinds of messages are dropped on ${links}.`,
+      holds: (links: string): string => `Some kinds of messages are held on ${links}.`,
       hold: (links: string): string => `Messages are held on ${links}.`,
-      'slow-link': (links: string): string => `High latency on ${links}.`,
-      duplicates: (links: string): string => `Duplicates on ${links}.`,
-    },
+      delay: (links: string): string => `High latency on ${links}.`,
+      duplicate: (links: string): string => `Duplicates on ${links}.`,
+      reorder: (links: string): string => `Messages can be reordered on ${links}.`,
+    } satisfies Record<LinkFault, unknown>,
   },
   allLines: (hidden: number): string => (hidden > 0 ? `${hidden} more` : 'More'),
   allLinesHint: 'Show the whole outcome in the panel',

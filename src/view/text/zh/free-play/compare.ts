@@ -85,12 +85,11 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   commands: '命令',
   absent: {
     safety: '无违规。',
-    elections: '没有别的竞选。',
     faults: '目前没有。',
     request: '此运行中未发出。',
     steady: '没有持续写入。',
   },
-  leaderless: { label: '无领导者', total: (micros) => `从开始算起，共 ${duration(micros)}。` },
+  leaderless: { label: '无领导者', total: (micros) => `从开始算起，共 ${duration(micros)}。无法提交的领导者也算领导者。` },
   noDifference: '本次运行中没有差异。',
   sameOutcome: '步骤有所不同，但本次运行的结果没有差异。',
   sameRule: '两次运行都使用更改后的规则。',

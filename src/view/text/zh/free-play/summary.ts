@@ -35,7 +35,7 @@ const ENDS: Readonly<Record<LeadershipEnd['cause'], (end: LeadershipEnd) => stri
   other: () => '退位',
 };
 
-const DENIALS = { 'outdated-log': '因日志过旧被拒绝', 'has-leader': '被已有领导者的节点忽略', 'already-voted': '其他节点已投过票' };
+const DENIALS = { 'outdated-log': '因日志过旧被拒绝', 'has-leader': '其他节点已有领导者', 'already-voted': '其他节点已投过票' };
 
 const leadership = ({ node, term, end }: Leadership): string =>
   `${ref.node(node)}（任期 ${term}${end === undefined ? '' : `，${ENDS[end.cause](end)}`}）`;
@@ -48,6 +48,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     elections: '选举',
     write: '写入',
     read: '读取',
+    returns: '追赶',
     faults: '故障',
     now: '现在',
     event: '最后的事件',
@@ -73,6 +74,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     sentence: (clauses) => `${clauses.join('，')}。`,
     withWrites: (leader, writes) => `${leader}：${writes}。`,
     acknowledgedLost: (write) => `已确认的写入丢失了：${write}。`,
+    wonWithout: (node, write) => tight(`${ref.node(node)} 缺少已确认的 ${write}，却当选了。`),
     noLeaderAfter: (failures) => `${failures} 次选举失败，仍没有领导者。`,
     manyLeaders: (count, micros) => `${duration(micros)} 内换了 ${count} 任领导者`,
     elected: (node, term) => `${ref.node(node)} 赢得了任期 ${term}`,
@@ -88,20 +90,25 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     unconfirmed: clause('已提交，但未得到确认'),
     uncommitted: clause('未提交'),
     discarded: clause('已被丢弃'),
-    lost: clause('丢失了'),
     refused: clause('被拒绝'),
     mismatch: clause('的比较未通过'),
     unanswered: clause('没有得到响应'),
     returned: (name, value, isStale) => `${name}返回了${valueText(value, isStale)}`,
     transfer: { done: clause('成功了'), open: clause('尚未完成'), failed: clause('失败了') },
   },
+  catchUp: {
+    current: (ids) => tight(`${some(ids)} 没有错过任何已提交的条目`),
+    entries: (ids) => tight(`${some(ids)} 已通过条目追上`),
+    snapshot: (ids) => tight(`${some(ids)} 已通过快照追上`),
+    behind: (ids) => tight(`${some(ids)} 尚未追上`),
+  },
   fate: {
     committed: (node) => `由${ref.node(node)} 提交。`,
     acknowledged: (node) => `由${ref.node(node)} 提交，并已确认。`,
     wronglyAcknowledged: '但客户端收到了 ok。',
     mismatch: (node) => `由${ref.node(node)} 提交，但比较未通过。`,
-    lost: (isAcknowledged, leader, isOverwritten) =>
-      `${isAcknowledged ? '已确认' : '已提交'}，${isOverwritten ? '随后被覆盖' : `但没有它的${ref.node(leader)} 当选了`}。`,
+    lost: (isAcknowledged) => `${isAcknowledged ? '已确认' : '已提交'}，随后丢失。`,
+    missed: (isAcknowledged, leader) => `${isAcknowledged ? '已确认' : '已提交'}，但没有它的${ref.node(leader)} 当选了。`,
     discarded: '从未提交，现已被丢弃。',
     notAppended: (node) => `已发给${ref.node(node)}，但不在任何日志中。`,
     stored: (ids, isMinority, isDoomed) => {
@@ -131,6 +138,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
       'already-leader': (node) => `${ref.node(node)} 当时已是领导者`,
       aborted: (node) => `${ref.node(node)} 放弃了它`,
       'other-winner': (node) => `当选的是${ref.node(node)}`,
+      'own-election': (node) => `${ref.node(node)} 未经移交就赢得了选举`,
     },
   },
   leaders: {
@@ -155,10 +163,13 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     failedTerms: (terms) => (terms.length > 3 ? `有 ${terms.length} 个任期没有领导者。` : `任期 ${terms.join('、')} 没有领导者。`),
   },
   violated: (properties, isExpected) => `已违反：${properties.join('、')}。${isExpected ? 'Raft 在这种情况下不作此保证。' : ''}`,
-  steady: (acknowledged, lost) => `${acknowledged} 次写入得到确认，${lost === 0 ? '无一丢失' : `丢失 ${lost} 次`}`,
+  steady: (acknowledged, isSafe) => `${acknowledged} 次写入得到确认${isSafe ? '，无一丢失' : ''}`,
+  steadyMissed: (acknowledged, missed) => `${acknowledged} 次写入得到确认，后来的领导者缺少其中 ${missed} 次`,
   steadyDiscarded: (count) => `${count} 次未确认的写入被丢弃。`,
-  writes: (count, committed, acknowledged, lost) =>
-    `共 ${count} 次：${committed} 次已提交，${acknowledged} 次已确认，${lost === 0 ? '无一丢失' : `丢失 ${lost} 次`}。`,
+  writes: (count, committed, acknowledged, lost, isSafe) => {
+    const none = isSafe ? '，无一丢失' : '';
+    return `共 ${count} 次：${committed} 次已提交，${acknowledged} 次已确认${lost > 0 ? `，丢失 ${lost} 次` : none}。`;
+  },
   reads: (count, answered, stale) => `共 ${count} 次：${answered} 次得到响应${stale === 0 ? '' : `，${stale} 次过期`}。`,
   faults: {
     partition: (groups) => `分区 ${groups.map((group) => idRanges(group).join('、')).join(' | ')}。`,
@@ -166,19 +177,20 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
       down: (ids) => tight(`${some(ids)} 已宕机。`),
       stopped: (ids) => tight(`${some(ids)} 已停止。`),
       paused: (ids) => tight(`${some(ids)} 已暂停。`),
-      'slow-disk': (ids) => tight(`${some(ids)} 的磁盘缓慢。`),
-      'faulty-disk': (ids) => tight(`${some(ids)} 的磁盘有故障。`),
-      clock: (ids) => tight(`${some(ids)} 的时钟有偏差。`),
+      'beyond-model': (ids) => tight(`${some(ids)} 已超出故障模型。`),
     },
+    onNodes: (word, ids) => `${some(ids)}：${word}。`,
     links: (links) => (links.length === 0 ? '所有链路' : links.join('、')),
     manyLinks: (count) => `${count} 条链路`,
     ofLinks: {
       cut: (links) => `已切断：${links}。`,
       loss: (links) => `消息丢失：${links}。`,
-      filter: (links) => `部分类型的消息被丢弃：${links}。`,
+      drops: (links) => `部分类型的消息被丢弃：${links}。`,
+      holds: (links) => `部分类型的消息被扣留：${links}。`,
       hold: (links) => `消息被扣留：${links}。`,
-      'slow-link': (links) => `高延迟：${links}。`,
-      duplicates: (links) => `消息重复：${links}。`,
+      delay: (links) => `高延迟：${links}。`,
+      duplicate: (links) => `消息重复：${links}。`,
+      reorder: (links) => `消息可能乱序：${links}。`,
     },
   },
   allLines: (hidden) => (hidden > 0 ? `还有 ${hidden} 行` : '更多'),

@@ -1,0 +1,255 @@
+/** The checks of sentences about requests, as rows of the catalogue's keys, a pattern, and a test of the evidence and the captured words. */
+import { entriesOf } from '#sim';
+import { commandText, shorten } from '../../src/view/log/cell-text.ts';
+import { MAX_WRITE_LETTERS } from '../../src/view/step/context.ts';
+import { EN } from '../../src/view/text/en.ts';
+import { isSame, leads, requestIn } from './evidence.testkit.ts';
+import { exactlyNodes, NAME, NODE, NODES, NUMBER } from './patterns.testkit.ts';
+
+const isOk = (run, request) => run.callOf(request)?.result?.ok === true;
+const isCommitted = (run, request) => run.commitsOf(request).length > 0;
+const isMismatch = (run, request) => run.callOf(request)?.result?.reason === 'cas-mismatch';
+const hasNoAnswer = (run, request) => run.callOf(request)?.result === undefined;
+const isCommittedBy = (run, request, id) => run.commitsOf(request).some(({ node }) => node === +id);
+/** Two requests for one membership change cannot be told apart in a log. */
+const hasTwin = (run, request) => request.call === undefined && run.requests.filter(({ label }) => label === request.label).length > 1;
+const isUncommitted = (run, request) => hasTwin(run, request) || !isCommitted(run, request);
+const isInNoLog = (run, request) => hasTwin(run, request) || run.holdersOf(request).length === 0;
+const isInMessage = (run, request) =>
+  run.last.flights.some(
+    ({ status, message }) =>
+      status !== 'lost' && message.type === 'MsgApp' && message.entries.some((entry) => run.isEntryOf(request, entry)),
+  );
+
+const isDiscarded = (run, request) =>
+  hasTwin(run, request) ||
+  (isUncommitted(run, request) && isInNoLog(run, request) && !isInMessage(run, request) && !run.willRetry(request));
+
+function isRefused(run, request) {
+  const isCancelled = request.kind.type === 'change' && run.factsOf('ConfCancelled').length > 0;
+  return isCancelled || hasTwin(run, request) || (!isOk(run, request) && !run.wasEverStored(request) && !run.willRetry(request));
+}
+
+const isHandedOver = (run, { step, kind }) =>
+  run.campaigns.some((each) => each.node === kind.to && each.step >= step && each.startedBy && run.hasWon(each.node, each.term));
+const hasLaterTransfer = (run, { step, label }) => run.requests.some((each) => each.label === label && each.step !== step);
+const isNotHandedOver = (run, request) => hasLaterTransfer(run, request) || !isHandedOver(run, request);
+
+function returns(run, request, text) {
+  const { http, violations } = run.frames[request.step];
+  const result = run.callOf(request)?.result ?? (http?.frame === request.step ? { ok: true, value: http.value ?? null } : undefined);
+  const value = text.replace(/^(a stale|the stale value) /, '');
+  const isStale = [...violations, ...run.last.violations].some(({ property }) => property === 'fresh-reads');
+  return (
+    result?.ok &&
+    value === (result.value === null ? '“not found”' : shorten(result.value, MAX_WRITE_LETTERS)) &&
+    (value === text || isStale)
+  );
+}
+
+/** Returns the entries of the last frame's logs that the words name. */
+export function entriesNamed({ last }, name) {
+  const isNamed = (entry) => {
+    const op = requestIn(entry)?.op;
+    return name.toLowerCase() === `entry ${entry.index}` || (op !== undefined && commandText(EN, op, MAX_WRITE_LETTERS) === name);
+  };
+  return last.nodes.flatMap(({ log }) => entriesOf(log)).filter(isNamed);
+}
+
+export const isEntryCommitted = (run, entry) => run.commits.some((each) => each.byLeader && isSame(each.entry, entry));
+
+/** Makes a check of the request that the first captured words name. */
+const named =
+  (passes) =>
+  (run, name, ...words) =>
+    run.requests.some((request) => request.name.toLowerCase().endsWith(name.toLowerCase()) && passes(run, request, ...words));
+
+/** Makes a check of the request to which the line belongs. */
+const own =
+  (passes) =>
+  (run, ...words) =>
+    run.subjects.some((request) => passes(run, request, ...words));
+
+const hasFact = (run, { step }, id, ...types) =>
+  run.factsOf(...types).some((each) => each.step >= step && (id === undefined || each.node === +id));
+const wasAt = (run, { step }, id, passes) => run.frames.slice(step).some(({ nodes }) => passes(nodes[id - 1]));
+const ignoresChange = (run, _, reason) => run.factsOf('ConfChangeIgnored').some(({ fact }) => fact.reason.type === reason);
+const winsLater = (run, { step }, id) => run.leaders.some(({ node, won }) => node === +id && won >= step);
+
+/** The reasons after "Refused:" and "Failed:". */
+const REASONS = [
+  ['not-running', `${NODE} was not running`, (_, request, id) => request.node === +id && /^node-is-(down|paused)$/.test(request.note)],
+  ['no-leader', `${NODE} knew no leader`, (run, request, id) => wasAt(run, request, id, ({ lead }) => lead === 0)],
+  ['not-leader', `${NODE} was not the leader`, (run, request, id) => wasAt(run, request, id, (node) => !leads(node))],
+  ['transferring', `${NODE} was transferring its leadership`, (run, request, id) => hasFact(run, request, id, 'ProposalDroppedInTransfer')],
+  ['over-limit', `${NODE} had too many uncommitted bytes`, (run, request, id) => hasFact(run, request, id, 'ProposalOverLimit')],
+  ['other', `${NODE} did not take it`, () => true],
+  ['change-pending', 'an earlier change was pending', (run, request) => ignoresChange(run, request, 'pending')],
+  ['still-joint', 'the configuration was still joint', (run, request) => ignoresChange(run, request, 'still-joint')],
+  ['not-joint', 'the configuration was not joint', (run, request) => ignoresChange(run, request, 'not-joint')],
+  ['new-leader', `${NODE} had committed nothing in its term`, (run, request) => ignoresChange(run, request, 'new-leader')],
+  ['impossible', 'the change is impossible, so it was cancelled', (run, request) => hasFact(run, request, undefined, 'ConfCancelled')],
+  ['learner', 'a learner cannot lead', (run, request) => hasFact(run, request, undefined, 'TransferToLearnerIgnored')],
+  ['already-leader', `${NODE} was the leader already`, (run, request, id) => request.kind.to === +id && wasAt(run, request, id, leads)],
+  [
+    'aborted',
+    `${NODE} cancelled the transfer`,
+    (run, request, id) => wasAt(run, request, id, (node) => node.leadTransferee === request.kind.to),
+  ],
+  ['other-winner', `${NODE} won instead`, (run, request, id) => request.kind.to !== +id && winsLater(run, request, id)],
+  [
+    'own-election',
+    `${NODE} won an election without the handover`,
+    (run, request, id) => request.kind.to === +id && winsLater(run, request, id),
+  ],
+].map(([key, pattern, passes]) => [
+  `summary.fate.refused summary.fate.because.${key}`,
+  `(?:refused|failed): ${pattern}`,
+  own((run, request, id) => (request.kind.type === 'transfer' ? isNotHandedOver : isRefused)(run, request) && passes(run, request, id)),
+]);
+
+/** The requests of one kind that the range can count. Those before it count only if their fate has changed. */
+function counts(run, type, total, ...tallies) {
+  const all = run.requests.filter(({ kind }) => kind.type === type);
+  const isExact = all.every(({ step }) => step > run.from);
+  const agrees = (count, passes) => (isExact ? all.filter(passes).length === +count : all.filter(passes).length >= +count);
+  return agrees(total, () => true) && tallies.every(([count, passes]) => agrees(count, passes));
+}
+
+const steadyCalls = (run) => [...run.calls.values()].filter(({ askedIn }) => run.frames[askedIn].event.by === 'client');
+function isSteadyCount(run, count) {
+  const earlier = run.frames[run.from].steady?.acknowledged ?? 0;
+  return steadyCalls(run).filter(({ result }) => result?.ok).length - earlier === +count;
+}
+const steadyRequests = (run) => steadyCalls(run).map(({ call, askedIn, op }) => ({ call, step: askedIn, kind: { type: 'write', op } }));
+
+const TRANSFER = String.raw`(the transfer to node \d+)`;
+
+export const REQUEST_CHECKS = [
+  [
+    'summary.headline.acknowledgedLost',
+    `an acknowledged write is lost: ${NAME}`,
+    named((run, each) => isOk(run, each) && run.isLost(each)),
+  ],
+  [
+    'summary.headline.wonWithout',
+    `${NODE} won without the acknowledged (.+)`,
+    (run, id, name) => named((_, each) => isOk(run, each) && run.wonWithout(+id, each))(run, name),
+  ],
+  [
+    'summary.headline.survives',
+    `${NAME} survives`,
+    named((run, each) => {
+      const [commit] = run.commitsOf(each);
+      const isKept =
+        run.holdersOf(each).includes(run.leading[0].id) || run.leading[0].log.snapshot.index >= (commit?.entry ?? commit?.fact)?.index;
+      return commit !== undefined && isKept && (each.kind.op.type !== 'cas' || isOk(run, each));
+    }),
+  ],
+  ['summary.clause.committed', `${NAME} is committed`, named((run, each) => isCommitted(run, each) && !isMismatch(run, each))],
+  [
+    'summary.clause.unconfirmed',
+    `${NAME} is committed, but not acknowledged`,
+    named((run, each) => isCommitted(run, each) && hasNoAnswer(run, each)),
+  ],
+  [
+    'summary.clause.uncommitted outcome.uncommitted',
+    `${NAME} is not committed`,
+    (run, name) => named(isUncommitted)(run, name) || entriesNamed(run, name).some((entry) => !isEntryCommitted(run, entry)),
+  ],
+  ['summary.clause.discarded', `${NAME} was discarded`, named(isDiscarded)],
+  ['summary.clause.refused', `${NAME} was refused`, named(isRefused)],
+  ['summary.clause.mismatch', `${NAME} failed its comparison`, named(isMismatch)],
+  ['summary.clause.unanswered', `${NAME} has no answer`, named(hasNoAnswer)],
+  ['summary.clause.returned', '(the read of .*?) returned (.*)', named(returns)],
+  ['summary.clause.transfer.done', `${TRANSFER} succeeded`, named(isHandedOver)],
+  ['summary.clause.transfer.open summary.clause.transfer.failed', `${TRANSFER} (?:has not finished|failed)`, named(isNotHandedOver)],
+
+  ['summary.fate.committed', `committed by ${NODE}`, own(isCommittedBy)],
+  [
+    'summary.fate.acknowledged',
+    `committed by ${NODE}, and acknowledged`,
+    own((run, each, id) => isCommittedBy(run, each, id) && isOk(run, each)),
+  ],
+  [
+    'summary.fate.mismatch',
+    `committed by ${NODE}, but the comparison failed`,
+    own((run, each, id) => isCommittedBy(run, each, id) && isMismatch(run, each)),
+  ],
+  ['summary.fate.wronglyAcknowledged', 'yet the client got ok', own(isOk)],
+  [
+    'summary.fate.lost',
+    '(acknowledged|committed), then lost',
+    own((run, each, word) => run.isLost(each) && /^a/i.test(word) === isOk(run, each)),
+  ],
+  [
+    'summary.fate.missed',
+    `(acknowledged|committed), but ${NODE} won without it`,
+    own((run, each, word, id) => run.wonWithout(+id, each) && /^a/i.test(word) === isOk(run, each)),
+  ],
+  ['summary.fate.discarded', 'never committed, and now discarded', own(isDiscarded)],
+  [
+    'summary.fate.notAppended',
+    `sent to ${NODE}, but in no log`,
+    own((run, each, id) => each.node === +id && isInNoLog(run, each) && isUncommitted(run, each)),
+  ],
+  [
+    'summary.fate.stored',
+    `(?:only in a message|(?:only )?on ${NODES}), (not committed|and can never commit)`,
+    own((run, each, ids, verdict) => {
+      const holders = run.holdersOf(each);
+      const isPlaced =
+        ids === undefined ? holders.length === 0 && isInMessage(run, each) : exactlyNodes(run, ids, ({ id }) => holders.includes(id));
+      return (
+        (hasTwin(run, each) || isPlaced) &&
+        isUncommitted(run, each) &&
+        (verdict === 'not committed' || (run.allowsForecast && !run.willRetry(each)))
+      );
+    }),
+  ],
+  ['summary.fate.waiting', 'the client still waits', own((run, each) => run.callOf(each)?.status === 'pending')],
+  ['summary.fate.unanswered', 'the client got no answer', own((run, each) => run.callOf(each)?.status === 'unknown')],
+  ['summary.fate.askedAt', `sent to ${NODE}`, own((_, each, id) => each.node === +id)],
+  [
+    'summary.fate.returned',
+    `sent to ${NODE}, and returned (.*)`,
+    own((run, each, id, value) => each.node === +id && returns(run, each, value)),
+  ],
+  ['summary.fate.transferred', `${NODE} became the leader`, own((run, each, id) => each.kind.to === +id && isHandedOver(run, each))],
+  ['summary.fate.transferOpen', 'not finished', own(isNotHandedOver)],
+  ...REASONS,
+
+  [
+    'summary.writes',
+    String.raw`of ${NUMBER}, ${NUMBER} committed, ${NUMBER} acknowledged(?:, (none|\d+) lost)?`,
+    (run, total, committed, acknowledged, lost) =>
+      counts(run, 'write', total, [committed, (each) => isCommitted(run, each)], [acknowledged, (each) => isOk(run, each)]) &&
+      (lost === 'none' ? run.keepsCommits() : run.requests.filter((each) => run.isLost(each)).length >= (lost ?? 0)),
+  ],
+  [
+    'summary.reads',
+    `of ${NUMBER}, ${NUMBER} answered(?:, ${NUMBER} stale)?`,
+    (run, total, answered, stale = 0) =>
+      counts(run, 'read', total, [answered, (each) => isOk(run, each) || run.frames[each.step].http?.frame === each.step]) &&
+      run.last.violations.filter(({ property }) => property === 'fresh-reads').length >= stale,
+  ],
+  [
+    'summary.steady',
+    `${NUMBER} writes? acknowledged(, none lost)?`,
+    (run, count, isSafe) => isSteadyCount(run, count) && (!isSafe || run.keepsCommits()),
+  ],
+  [
+    'summary.steadyMissed',
+    `${NUMBER} writes? acknowledged, and a later leader lacked ${NUMBER}`,
+    (run, count, missed) =>
+      isSteadyCount(run, count) &&
+      steadyRequests(run).filter((each) => run.last.nodes.some(({ id }) => run.wonWithout(id, each))).length >= +missed,
+  ],
+  [
+    'summary.steadyDiscarded',
+    `${NUMBER} unacknowledged writes? discarded`,
+    (run, count) => steadyRequests(run).filter((each) => !isOk(run, each) && isDiscarded(run, each)).length >= +count,
+  ],
+  ['compare.absent.request', 'not given in this run', (run) => run.subjects.length < run.linesWithLabel],
+  ['compare.absent.steady', 'no steady writes', (run) => steadyCalls(run).length === 0],
+];

@@ -1,0 +1,3 @@
+import { checkScenarios } from './scenarios.testkit.ts';
+
+checkScenarios(0);
