@@ -80,6 +80,7 @@ test('the tables give every limit of a run, a text and a file', () => {
     'Characters in a QR code': constantIn('src/ui/share/qr.tsx', 'QR_LIMIT'),
     'Steps in a video': constantIn('src/features/export/ui/film.ts', 'FILM_STEPS'),
     'Key events in an exported space-time diagram': constantIn('src/view/space-time/drawing.ts', 'EXPORT_LIMIT'),
+    'Characters in Mermaid text that needs no warning': constantIn('src/view/space-time/mermaid.ts', 'MERMAID_LIMIT'),
   });
 });
 

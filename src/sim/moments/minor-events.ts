@@ -64,7 +64,10 @@ function rejectsStaleRequest({ event, facts }: Frame, node: NodeView): boolean {
 }
 
 function answersClient(previous: Frame, { calls }: Frame): boolean {
-  return calls !== previous.calls && calls.some((call) => call.status === 'answered' && !previous.calls.includes(call));
+  if (calls === previous.calls) return false;
+  const wasAnswered = (id: number): boolean => previous.calls.some(({ call, status }) => call === id && status === 'answered');
+  // The same object is the same answer, but an equal answer can be another object.
+  return calls.some((each) => each.status === 'answered' && !previous.calls.includes(each) && !wasAnswered(each.call));
 }
 
 /** True at each phase of a read: it is forwarded, a follower confirms the leader, the leader counts that, and the read index returns. */

@@ -1,13 +1,10 @@
-/** The head of each lane: its node as it is at the current step. It has the actions of a node on the ring. */
+/** The head of each lane: its node's number. It stands where time begins, so it shows no state. It has the actions of a node on the ring. */
 import { memo, type ReactNode } from 'react';
 import type { NodeId } from '#raft';
 import { word } from '#view/drawing';
-import { roleOf } from '#view/frame';
-import { fitted, type LaneState, type Layout, laneCentre, laneName, stateText } from '#view/space-time';
+import { fitted, type Layout, laneCentre, laneName } from '#view/space-time';
 import { Shapes } from '../picture/shapes.tsx';
-import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
-import { NodeShape } from '../stage/node/node-shape.tsx';
-import { useLesson } from '../state/open-lesson.ts';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './space-time.module.css';
 
 interface LaneHeadsProps {
@@ -19,9 +16,7 @@ interface LaneHeadsProps {
 
 export function LaneHeads({ layout, zoom, extent }: LaneHeadsProps): ReactNode {
   const { grid, diagram, text } = layout;
-  const { nodes } = useFrame();
   const { own, shared } = diagram.lanes;
-  const hidesTerms = useLesson().hidden.includes('terms');
   const hasNames = diagram.setup.logs !== undefined && !grid.isDown;
   const [width, height] = grid.isDown ? [grid.size, extent] : [extent, grid.size];
   const at = (across: number, along: number): string =>
@@ -38,24 +33,11 @@ export function LaneHeads({ layout, zoom, extent }: LaneHeadsProps): ReactNode {
       aria-label={text.spaceTime.lanes}
     >
       {grid.client !== undefined && <g transform={at(grid.client, extent / 2)}>{name(text.screen.client.title)}</g>}
-      {own.map((id, lane) => {
-        const node = nodes[id - 1];
-        return (
-          <g key={id} transform={at(laneCentre(grid, lane), 18)}>
-            {node && (
-              <Head
-                id={id}
-                role={node.hasExited ? 'stopped' : roleOf(node)}
-                term={hidesTerms ? 0 : node.term}
-                isPaused={node.paused}
-                name={hasNames ? laneName(diagram, lane, text) : undefined}
-                radius={grid.isDown ? 11 : Math.min(12, grid.pitch / 2 - 3)}
-                room={grid.isDown ? grid.pitch - 28 : extent - (hasNames ? 34 : 32)}
-              />
-            )}
-          </g>
-        );
-      })}
+      {own.map((id, lane) => (
+        <g key={id} transform={at(laneCentre(grid, lane), hasNames ? 18 : extent / 2)}>
+          <Head id={id} name={hasNames ? fitted([laneName(diagram, lane, text)], extent - 34) : ''} />
+        </g>
+      ))}
       {shared.length > 0 && (
         <g transform={at(laneCentre(grid, own.length), extent / 2)}>
           <title>{text.spaceTime.sharedBy(shared.join(', '))}</title>
@@ -66,20 +48,16 @@ export function LaneHeads({ layout, zoom, extent }: LaneHeadsProps): ReactNode {
   );
 }
 
-interface HeadProps extends LaneState {
+interface HeadProps {
   readonly id: NodeId;
-  /** The name of a real log's member. Other heads show the term. */
-  readonly name: string | undefined;
-  readonly radius: number;
-  /** The width for the name or the term. */
-  readonly room: number;
+  /** The name of a real log's member, or empty. */
+  readonly name: string;
 }
 
-const Head = memo(function Head({ id, role, term, isPaused, name, radius, room }: HeadProps): ReactNode {
+const Head = memo(function Head({ id, name }: HeadProps): ReactNode {
   const session = useSession();
   const text = useText();
   const isSelected = useSessionState(({ selection }) => selection?.type === 'node' && selection.node === id);
-  const beside = fitted([name ?? (term === 0 ? '' : text.spaceTime.term(term))], room);
   const select = (): void => session.select({ type: 'node', node: id });
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of a picture.
@@ -88,24 +66,15 @@ const Head = memo(function Head({ id, role, term, isPaused, name, radius, room }
       role="button"
       tabIndex={0}
       aria-pressed={isSelected}
-      aria-label={text.spaceTime.lane(id, stateText({ role, term, isPaused }, text))}
+      aria-label={text.spaceTime.lane(id)}
       data-mark="lane"
       data-node={id}
       onClick={select}
       onKeyDown={({ key }) => key === 'Enter' && select()}
     >
-      <rect x={-radius - 4} y={-radius - 3} width={2 * radius + 8} height={2 * radius + 6} rx={6} />
-      <NodeShape role={role} radius={radius} paused={isPaused} />
-      <Shapes
-        shapes={[
-          word(0, 4.4, `${id}`, role === 'leader' ? 'role-leader-ink' : 'ink', {
-            font: 'text',
-            bold: true,
-            rim: role === 'down' ? 'surface' : undefined,
-          }),
-          word(radius + 4, 4.3, beside, 'ink-muted', { font: 'text', anchor: 'start' }),
-        ]}
-      />
+      <rect x={-14} y={-12} width={28} height={24} rx={6} />
+      <Shapes shapes={[word(0, 4.4, `${id}`, 'ink', { font: 'text', bold: true })]} />
+      {name !== '' && <Shapes shapes={[word(16, 4.3, name, 'ink-muted', { font: 'text', anchor: 'start' })]} />}
     </g>
   );
 });

@@ -26,6 +26,8 @@ export const EXPORT_LIMIT = 1_500;
 
 const DEFAULT_WIDTH = 1_200;
 const ROW_GAP = 16;
+/** The part of several rows that a diagram fills. The rest lets each row end at a good place. */
+const ROW_FILL = 0.88;
 const KEY = { row: 34, gap: 18, indent: 6 } as const;
 
 /** Draws the steps `from` to `to` of a run, with the names of the lanes and a key. It reads no later frame. */
@@ -73,18 +75,25 @@ function laneNames(diagram: Diagram, grid: Grid, text: Catalogue): { readonly sh
   };
 }
 
-/** Several rows have room to spare, so their columns are wider. */
+/** A diagram that needs several rows is spaced to fill the fewest that can hold it. */
 function fitRows(diagram: Diagram, grid: Grid, text: Catalogue, axis: Spacing['axis'], room: number): Layout {
-  const layout = layOut(diagram, grid, text, fitSpacing(diagram, grid, text, axis, room));
-  return layout.length <= room || axis === 'time' ? layout : layOut(diagram, grid, text, { axis, density: 'natural', stretch: 1.15 });
+  const layoutIn = (length: number): Layout => layOut(diagram, grid, text, fitSpacing(diagram, grid, text, axis, length));
+  const layout = layoutIn(room);
+  return layout.length <= room || axis === 'time' ? layout : layoutIn(Math.floor(rowCount(layout, room) * room * ROW_FILL));
 }
 
-/** A row ends after a scene or a band if one is near its end, and otherwise where it cuts the fewest marks and arrows. */
+function rowCount({ length }: Layout, room: number): number {
+  return length <= room ? 1 : Math.ceil(length / (room * ROW_FILL));
+}
+
+/** The rows are about equally long. Each ends where it cuts the fewest marks, names and arrows. */
 function rowsOf(layout: Layout, room: number): readonly (readonly [number, number])[] {
   const rows: (readonly [number, number])[] = [];
   let start = 0;
-  while (layout.length - start > room) {
-    const end = bestCut(layout, start + room * 0.7, start + room);
+  for (let left = rowCount(layout, room); left > 1; left -= 1) {
+    const share = (layout.length - start) / left;
+    const slack = Math.min(room - share, room * (1 - ROW_FILL));
+    const end = bestCut(layout, start + share - slack, start + share + slack);
     rows.push([start, end]);
     start = end;
   }
@@ -93,14 +102,17 @@ function rowsOf(layout: Layout, room: number): readonly (readonly [number, numbe
 
 function bestCut(layout: Layout, from: number, to: number): number {
   const { events, bands, arrows, labels } = pictureOf(layout, [from - 200, to + 200]);
-  const words = labels.flatMap((shape) => (shape.type === 'word' && shape.anchor === 'middle' ? shape : []));
+  const words = labels.flatMap((shape) => (shape.type === 'word' && shape.anchor !== 'end' ? shape : []));
   const obstacles = [
     ...[...events, ...bands, ...arrows.filter(({ ticket }) => ticket.length > 0)].map(({ box }) => ({
       left: box.x,
       right: box.x + box.width,
       cost: 100,
     })),
-    ...words.map(({ x, word }) => ({ left: x - widthOf(word) / 2, right: x + widthOf(word) / 2, cost: 20 })),
+    ...words.map(({ x, word, anchor }) => {
+      const left = anchor === 'start' ? x : x - widthOf(word) / 2;
+      return { left, right: left + widthOf(word) + (anchor === 'start' ? 3 : 0), cost: 20 };
+    }),
     ...arrows.map(({ line }) => ({ left: line[0].x, right: line[1].x, cost: 1 })),
   ];
   let best = { cut: to, cost: Number.POSITIVE_INFINITY };

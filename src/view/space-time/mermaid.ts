@@ -9,19 +9,18 @@ import { diagramOf } from './model/build.ts';
 import type { Arrow, Diagram, DiagramEvent, Item } from './model/diagram.ts';
 
 const MAX_ENTRIES = 3;
-const MAX_LETTERS = 24;
 const UNLIMITED = Number.POSITIVE_INFINITY;
+/** Mermaid's default `maxTextSize`. It refuses to draw a longer text. */
+const MERMAID_LIMIT = 50_000;
 
 export function mermaidText(run: NarratedRun, from: FrameNumber, to: FrameNumber, text: Catalogue): string {
-  const diagram = diagramOf(run, from, to, text, { limit: UNLIMITED, maxLanes: UNLIMITED });
+  const diagram = diagramOf(run, from, to, text, { limit: UNLIMITED, maxLanes: UNLIMITED, hasWholeText: true });
   const { lanes, items, arrows } = diagram;
   const history = historyAt(run, to);
   const linesOf = (arrow: Arrow, head: string, fate: readonly string[]): readonly string[] =>
     arrow.flights.map(({ message }) => {
       const entries =
-        message.type === 'MsgApp'
-          ? message.entries.slice(0, MAX_ENTRIES).map((entry) => entryLabel(text, entry, history, MAX_LETTERS))
-          : [];
+        message.type === 'MsgApp' ? message.entries.slice(0, MAX_ENTRIES).map((entry) => entryLabel(text, entry, history, UNLIMITED)) : [];
       const term = message.term > 0 ? [text.screen.term(message.term)] : [];
       const words = [messageName(arrow, text), ...term, ...entries, ...(message.entries.length > MAX_ENTRIES ? ['…'] : []), ...fate];
       const line = messageShape(message.type) === 'reply' ? '--' : '-';
@@ -42,6 +41,11 @@ export function mermaidText(run: NarratedRun, from: FrameNumber, to: FrameNumber
     ...open,
   ];
   return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}
+
+/** Returns a warning if the result of `mermaidText` is too long for Mermaid. */
+export function mermaidWarning({ length }: string, text: Catalogue): string | undefined {
+  return length > MERMAID_LIMIT ? text.exports.text.mermaidTooLong(length, MERMAID_LIMIT) : undefined;
 }
 
 function notesOf({ lanes }: Diagram, item: Item, text: Catalogue): readonly string[] {

@@ -5,7 +5,19 @@ import { SettlingRun } from '../step/outcome/outcome.testkit.ts';
 import { presetRun } from '../step/presets.testkit.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
-import { diagramLines, diagramOf, fitOf, followEnd, gridOf, gridShape, layOut, mermaidText, spaceTimeDrawing } from './index.ts';
+import {
+  diagramLines,
+  diagramOf,
+  fitOf,
+  followEnd,
+  gridOf,
+  gridShape,
+  layOut,
+  mermaidText,
+  mermaidWarning,
+  pictureOf,
+  spaceTimeDrawing,
+} from './index.ts';
 
 const linesOf = (run, to, options = {}) => diagramLines(diagramOf(run, 0, to, EN, options), EN).join('\n');
 const bandsOf = ({ items }) => items.filter(({ type }) => type === 'band');
@@ -159,6 +171,61 @@ test('markup in a value stays text in Mermaid', () => {
   const text = mermaidText(run, 0, world.head.number, EN);
   expect(text).toContain('put x=#60;b#62;#59;#35;#37;#37;↵');
   expect(text).not.toMatch(/<b>|%/);
+});
+
+test('Mermaid has whole keys and values, although the screen has shortened them before', () => {
+  const value = 'a-value-of-more-than-twenty-four-letters';
+  const settling = elected();
+  const node = settling.world.head.nodes.find(({ state }) => state === 'StateLeader').id;
+  const request = (op) => settling.give({ type: 'request', node, op }).wait(100_000);
+  request({ type: 'put', key: 'end', value });
+  const { run, world } = request({ type: 'get', key: 'end' });
+  expect(linesOf(run, world.head.number)).toContain('put e…=');
+  const text = mermaidText(run, 0, world.head.number, EN);
+  for (const words of [`: put end=${value}\n`, `(end=${value})`, `term 1, end=${value}\n`, `: end = ${value}\n`])
+    expect(text).toContain(words);
+  expect(text).not.toContain('…');
+});
+
+test('a text that Mermaid would refuse gets a warning with the limit', () => {
+  expect(mermaidWarning('a'.repeat(50_000), EN)).toBeUndefined();
+  expect(mermaidWarning('a'.repeat(50_001), EN)).toMatch(/50,001 characters.*at most 50,000/);
+});
+
+function pictureIn(id, isDown, across, along) {
+  const { run, last } = presetRun(id);
+  const diagram = diagramOf(run, 0, last, EN);
+  const shape = gridShape(diagram, 'order', isDown);
+  const { zoom, spacing } = fitOf(diagram, EN, shape, 'order', { along, across, names: 58 }, true);
+  return pictureOf(layOut(diagram, gridOf({ ...shape, room: across / zoom }), EN, spacing));
+}
+
+test.each([
+  ['above', false, 470, { x: 0, y: -1 }],
+  ['above', false, 300, { x: 0, y: -1 }],
+  ['before', false, 200, { x: -1, y: 0 }],
+  ['above', true, 380, { x: 0, y: -1 }],
+])('an overwritten entry stands %s its replacement (downwards: %s, %i px)', (_place, isDown, across, direction) => {
+  const { events } = pictureIn('paper-figure-8', isDown, across, 1_080);
+  const { shapes } = events.find(({ subject }) => subject.node === 2 && subject.note?.text === 'overwritten');
+  // A command's letters differ in their place within a cell, but not by half a cell.
+  const side = (axis) => {
+    const [old, replacement] = ['x=2', 'x=3'].map((label) => shapes.find(({ word }) => word === label)[axis]);
+    return Math.abs(old - replacement) < 10 ? 0 : Math.sign(old - replacement);
+  };
+  expect({ x: side('x'), y: side('y') }).toEqual(direction);
+});
+
+test.each([220, 470])('the names of faults and scenes are whole in a box of %i px', (across) => {
+  const names = pictureIn('answers-lost', false, across, 1_080).labels.filter(({ ink, anchor }) => ink === 'accent' || anchor === 'end');
+  expect(names.map(({ word }) => word).join(' ')).toMatch(/^[^…]*has no message filter[^…]*$/);
+});
+
+test.each([500, 800, 1_200])('the rows of an image of %i px are all more than half full', (width) => {
+  const rows = spaceTimeDrawing(presetRun('figure-8').run, 0, 140, EN, { width }).layers.flatMap(({ window }) => window?.width ?? []);
+  expect(rows.length).toBeGreaterThan(1);
+  expect(Math.min(...rows)).toBeGreaterThan(width / 2);
+  expect(Math.max(...rows)).toBeLessThan(width);
 });
 
 test('a crash that loses an entry in memory names the copy, and the restart is named at its own step', () => {

@@ -1,7 +1,7 @@
 /** Seeded runs with faults, manual mode and requests: the diagram never says anything untrue. The frames are the oracle. */
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
-import { entryAt, roleOf } from '#sim';
+import { entryAt, nodeIn, roleOf } from '#sim';
 import { messageShape } from '../frame/looks.ts';
 import { narratedRun } from '../step/stories.testkit.ts';
 import { randomRun } from '../summary/random-run.testkit.ts';
@@ -15,7 +15,10 @@ import { pictureOf } from './picture/picture.ts';
 const FIRST_SEED = 100 * (Number(process.env.FLOTILLA_SEED ?? 1) - 1) + 1;
 const DETAILS = ['story', 'story', 'messages', 'all'] as const;
 
-/** Each run gives its whole story, and a random range with random detail. Every tenth has a shared lane. */
+/**
+ * Each run gives its whole story, and a random range with random detail. Every tenth has a shared lane.
+ * In every fourth, no two frames share an object, so equal states are not identical.
+ */
 const CASES = Array.from({ length: 42 }, (_, i) => FIRST_SEED + i).flatMap((seed) => {
   const { run, world } = randomRun(seed, seed % 10 === 1 ? { voters: 11 } : {});
   const random = new Random(seed, 2);
@@ -24,10 +27,12 @@ const CASES = Array.from({ length: 42 }, (_, i) => FIRST_SEED + i).flatMap((seed
     { from: 0, to: world.head.number, detail: 'story' },
     { from: random.below(last), to: last, detail: DETAILS[random.below(DETAILS.length)] },
   ];
+  const frames = seed % 4 === 3 ? world.frames.map((frame) => structuredClone(frame)) : world.frames;
+  const shown = frames === world.frames ? run : narratedRun(run.setup(), frames);
   return ranges.map(({ from, to, detail }) => {
     const options = { detail, showsLastRound: seed % 3 === 0 };
-    const diagram = diagramOf(run, from, to, EN, options);
-    return { name: `seed ${seed}, ${from} to ${to}, ${detail}`, run, frames: world.frames, from, to, options, diagram };
+    const diagram = diagramOf(shown, from, to, EN, options);
+    return { name: `seed ${seed}, ${from} to ${to}, ${detail}`, run, frames, from, to, options, diagram };
   });
 });
 
@@ -142,6 +147,21 @@ test('the lanes have the real roles, terms and entries, and miss no leader', () 
     }
     for (const id of diagram.lanes.own) expect(states[id - 1].role, name).toBe(roleOf(frames[to].nodes[id - 1]));
   }
+});
+
+test('a snapshot is marked only on the node that took or installed it', () => {
+  let count = 0;
+  for (const { name, diagram, frames } of CASES) {
+    for (const { step, node } of diagram.items.filter(({ marks }) => marks?.some(({ type }) => type === 'snapshot'))) {
+      expect(node, name).toBe(nodeIn(frames[step]));
+      count += 1;
+    }
+  }
+  expect(count).toBeGreaterThan(0);
+});
+
+test('a diagram is the same whether or not equal states are the same objects', () => {
+  for (const { name, run, from, to, options, diagram } of CASES) expect(diagramOf(run, from, to, EN, options), name).toEqual(diagram);
 });
 
 test('a diagram is the same whether or not the run has gone on', () => {

@@ -6,7 +6,7 @@ import { save, savedText } from '#ui/kit/files.ts';
 import { diagramRun } from '#ui/kit/pictures.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { BYTE_ORDER_MARK, callsCsv, fileStem, framesCsv, shivizLog } from '#view/export';
-import { mermaidText } from '#view/space-time';
+import { mermaidText, mermaidWarning } from '#view/space-time';
 import styles from './export.module.css';
 import { RangeFields } from './range-fields.tsx';
 
@@ -19,12 +19,14 @@ export function TextSection() {
   const [from, setFrom] = useState(0);
   const [to, setTo] = useState(head);
   const [said, setSaid] = useState('');
+  const [warning, setWarning] = useState<string>();
   const range = { from: Math.min(from, to, head), to: Math.min(Math.max(from, to), head) };
   const frameAt = (number: FrameNumber) => session.frame(number);
   const give = (ending: string, content: string, type = 'text/plain') => {
     const called = words.name(fileStem(name), range.from, range.to, ending);
     save(called, content, type);
     setSaid(savedText(file, called));
+    setWarning(ending === 'mmd' ? mermaidWarning(content, text) : undefined);
   };
   const mermaid = () => give('mmd', mermaidText(diagramRun(session), range.from, range.to, text));
   return (
@@ -38,8 +40,8 @@ export function TextSection() {
         <Button onClick={() => give('steps.csv', BYTE_ORDER_MARK + framesCsv(frameAt, range), 'text/csv')}>{words.frames}</Button>
         <Button onClick={() => give('calls.csv', BYTE_ORDER_MARK + callsCsv(frameAt, range), 'text/csv')}>{words.calls}</Button>
       </div>
-      <p className={styles.said} role="status">
-        {said}
+      <p className={styles.said} role="status" data-bad={warning !== undefined}>
+        {warning === undefined ? said : text.screen.sentences([said, warning])}
       </p>
     </section>
   );

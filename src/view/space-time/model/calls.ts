@@ -4,16 +4,13 @@ import { type Frame, type FrameNumber, isSteadyWrite, nodeIn } from '#sim';
 import { commandText, shorten } from '../../log/cell-text.ts';
 import { requestLabel, statusOf } from '../../step/outcome/request-text.ts';
 import type { RequestFate } from '../../summary/facts.ts';
-import type { Context } from './context.ts';
+import { type Context, maxLetters } from './context.ts';
 import type { Call, Detail, Tone } from './diagram.ts';
 
 export interface CallAtNode {
   readonly node: NodeId;
   readonly call: Call;
 }
-
-const MAX_LETTERS = 12;
-const MAX_LINE_LETTERS = 18;
 
 /** Returns the user's requests and their results by step. */
 export function ownCalls(context: Context): ReadonlyMap<FrameNumber, readonly CallAtNode[]> {
@@ -34,10 +31,12 @@ function requestLines(context: Context, fate: RequestFate): readonly string[] {
   return kind.type === 'write' || kind.type === 'read' ? [kind.op.type, nameOf(context, fate)] : [nameOf(context, fate)];
 }
 
-function nameOf({ text }: Context, fate: RequestFate): string {
+function nameOf(context: Context, fate: RequestFate): string {
+  const { text } = context;
   if (!('op' in fate.kind)) return requestLabel(fate, text);
   const { op } = fate.kind;
-  return 'value' in op ? commandText(text, { ...op, type: 'put' }, MAX_LETTERS) : shorten(op.key, MAX_LETTERS);
+  const letters = maxLetters(context, 'command');
+  return 'value' in op ? commandText(text, { ...op, type: 'put' }, letters) : shorten(op.key, letters);
 }
 
 interface Result {
@@ -47,7 +46,8 @@ interface Result {
   readonly tone: Tone;
 }
 
-function resultOf({ run, text, to }: Context, fate: RequestFate): Result | undefined {
+function resultOf(context: Context, fate: RequestFate): Result | undefined {
+  const { run, text, to } = context;
   const { answered, abandoned, refused, kind } = fate;
   const words = text.marks.request;
   const response = (step: FrameNumber, word: string, tone: Tone): Result => ({ step, type: 'response', word, tone });
@@ -55,7 +55,7 @@ function resultOf({ run, text, to }: Context, fate: RequestFate): Result | undef
     return response(answered.frame, answered.result.reason === 'cas-mismatch' ? words.failed : text.spaceTime.refused, 'bad');
   if (answered?.result.ok && kind.type === 'read') {
     const { value } = answered.result;
-    const found = value === null ? words.notFound : `= ${shorten(value, MAX_LETTERS)}`;
+    const found = value === null ? words.notFound : `= ${shorten(value, maxLetters(context, 'command'))}`;
     return statusOf(fate, run.frame(to)) === 'stale'
       ? response(answered.frame, words.stale(found), 'bad')
       : response(answered.frame, found, 'good');
@@ -67,24 +67,29 @@ function resultOf({ run, text, to }: Context, fate: RequestFate): Result | undef
 }
 
 /** Returns what the summary does not list: retries, etcd's terminals, and in a detailed step the steady client. */
-export function otherCalls({ run, text }: Context, frame: Frame, detail: Detail): readonly CallAtNode[] {
+export function otherCalls(context: Context, frame: Frame, detail: Detail): readonly CallAtNode[] {
+  const { run, text } = context;
   const { event, facts, calls, number } = frame;
   const output = facts.find((fact) => fact.type === 'Printed');
   // Nearly every step is of this kind.
   if (detail === 'story' && output === undefined && event.type !== 'command' && event.type !== 'retry') return [];
   const node = nodeIn(frame);
+  const letters = maxLetters(context, 'command');
+  const lineLetters = maxLetters(context, 'line');
   const found: Call[] = [];
   const request = (...lines: readonly string[]): number => found.push({ type: 'request', lines, tone: 'plain' });
   if (event.type === 'command' && event.command.type === 'run' && event.note === undefined)
-    request(shorten(event.command.line.replace(/^etcdctl\s+/, ''), MAX_LINE_LETTERS));
+    request(shorten(event.command.line.replace(/^etcdctl\s+/, ''), lineLetters));
   const retried = event.type === 'retry' ? calls.find(({ call }) => call === event.call) : undefined;
-  if (retried !== undefined) request(text.marks.request.retry('').trim(), commandText(text, retried.op, MAX_LETTERS));
+  if (retried !== undefined) request(text.marks.request.retry('').trim(), commandText(text, retried.op, letters));
   if (output !== undefined)
-    found.push({ type: 'response', lines: [shorten(output.text.trim(), MAX_LINE_LETTERS)], tone: output.isError ? 'bad' : 'good' });
+    found.push({ type: 'response', lines: [shorten(output.text.trim(), lineLetters)], tone: output.isError ? 'bad' : 'good' });
   const earlier = run.frame(number - 1).calls;
   if (detail !== 'story' && frame.steady !== undefined && calls !== earlier) {
-    for (const { op, askedIn, result } of calls.filter((call) => !earlier.includes(call) && isSteadyWrite(run.frame(call.askedIn)))) {
-      const name = commandText(text, op, MAX_LETTERS);
+    const answered = new Set(earlier.filter(({ result }) => result?.ok).map(({ call }) => call));
+    for (const { call, op, askedIn, result } of calls) {
+      if (answered.has(call) || !isSteadyWrite(run.frame(askedIn))) continue;
+      const name = commandText(text, op, letters);
       if (askedIn === number) request(op.type, name);
       if (result?.ok) found.push({ type: 'response', lines: [name, text.marks.request.ok], tone: 'good' });
     }

@@ -29,6 +29,13 @@ export function hides({ options }: Context, concept: 'terms' | 'votes' | 'commit
   return options.hidden?.includes(concept) === true;
 }
 
+/** The letters of a command with its key and value, and of a line in etcd's terminal. */
+const MAX_LETTERS = { command: 12, line: 18 } as const;
+
+export function maxLetters({ options }: Context, kind: keyof typeof MAX_LETTERS): number {
+  return options.hasWholeText ? Number.POSITIVE_INFINITY : MAX_LETTERS[kind];
+}
+
 export function stateOf(context: Context, node: NodeView): LaneState {
   return {
     role: node.hasExited ? 'stopped' : roleOf(node),

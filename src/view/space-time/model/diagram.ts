@@ -5,7 +5,7 @@
  * - `items` are in the order of their steps, and none is later than `to`.
  * - An arrow's source stands before its end.
  */
-import type { NodeId, Term } from '#raft';
+import type { Index, NodeId, Term } from '#raft';
 import type { ClusterSetup, Flight, Frame, FrameNumber, Role, VirtualTime } from '#sim';
 import type { EntryCell } from '../../log/entry-cell.ts';
 
@@ -30,6 +30,8 @@ export interface DiagramOptions {
   readonly limit?: number;
   /** Above this number of nodes, most of them share one lane. */
   readonly maxLanes?: number;
+  /** Keys, values and command lines are not shortened. */
+  readonly hasWholeText?: boolean;
 }
 
 export interface AtStep {
@@ -46,14 +48,22 @@ export interface LaneState {
 
 export type Tone = 'good' | 'bad' | 'plain' | 'alarm';
 
-/** `says` is the mark in words. A word that answers a request has the short form `answer`. */
-export type Mark = { readonly says: string } & (
-  | { readonly type: 'cell'; readonly cell: EntryCell }
-  | { readonly type: 'word'; readonly text: string; readonly tone: Tone; readonly answer?: string }
-  | { readonly type: 'snapshot'; readonly text: string }
-  | { readonly type: 'commit'; readonly term: Term }
-  | { readonly type: 'crash' | 'disk' }
-);
+interface MarkBase {
+  /** The mark in words. */
+  readonly says: string;
+  /** It stands for entries that the event's other entries, or its snapshot, replace. */
+  readonly isOverwritten?: boolean;
+}
+
+/** A word that answers a request has the short form `answer`. */
+export type Mark = MarkBase &
+  (
+    | { readonly type: 'cell'; readonly cell: EntryCell; readonly index: Index }
+    | { readonly type: 'word'; readonly text: string; readonly tone: Tone; readonly answer?: string }
+    | { readonly type: 'snapshot'; readonly text: string }
+    | { readonly type: 'commit'; readonly term: Term }
+    | { readonly type: 'crash' | 'disk' }
+  );
 
 /** The client's part of an event. With `silence`, the client stops waiting. */
 export interface Call {

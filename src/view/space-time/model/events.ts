@@ -5,13 +5,14 @@ import { messageLabel } from '../../frame/message-label.ts';
 import type { NodeChange } from '../../summary/node-change.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { type Context, hasSlowDisk, hides, stateOf } from './context.ts';
-import { atStep, type Detail, type DiagramEvent, type LaneState, type Mark, type Tone } from './diagram.ts';
+import { atStep, type Detail, type DiagramEvent, hasContent, type LaneState, type Mark, type Tone } from './diagram.ts';
 import { logMarks, nextWrites } from './log-marks.ts';
 import type { Traffic } from './traffic.ts';
 
 interface Known {
   readonly detail: Detail;
   readonly hidden: readonly string[] | undefined;
+  readonly hasWholeText: boolean | undefined;
   readonly retries: History['retries'];
   readonly text: Catalogue;
   /** The events hold in diagrams that end at this step or later. */
@@ -27,18 +28,18 @@ const MAX_KNOWN = 10_000;
 export function eventsOf(context: Context, frame: Frame, detail: Detail): readonly DiagramEvent[] {
   const { traffic, text, options, history, to } = context;
   const all = KNOWN.get(traffic) ?? new Map<FrameNumber, Known>();
-  const { hidden } = options;
+  const { hidden, hasWholeText } = options;
   const { retries } = history;
   const known = all.get(frame.number);
-  const hasSameOptions = known?.detail === detail && known.hidden === hidden && known.retries === retries && known.text === text;
-  if (hasSameOptions && known.since <= to) return known.events;
+  const hasSameOptions = known?.detail === detail && known.hidden === hidden && known.hasWholeText === hasWholeText;
+  if (hasSameOptions && known.retries === retries && known.text === text && known.since <= to) return known.events;
   const events = findEvents(context, frame, detail);
   // An open question hides an answer only at the last step, and an entry in memory may yet be stored.
   const isFinal =
     frame.number < to && !events.some(({ marks }) => marks.some((mark) => mark.type === 'cell' && mark.cell.state === 'in-memory'));
   const lastWrite = nextWrites(context, nodeIn(frame), frame.number).at(-1) ?? frame.number + 1;
   if (all.size >= MAX_KNOWN) all.clear();
-  if (isFinal) KNOWN.set(traffic, all.set(frame.number, { detail, hidden, retries, text, since: lastWrite, events }));
+  if (isFinal) KNOWN.set(traffic, all.set(frame.number, { detail, hidden, hasWholeText, retries, text, since: lastWrite, events }));
   return events;
 }
 
@@ -60,7 +61,9 @@ function findEvents(context: Context, frame: Frame, detail: Detail): readonly Di
       ...(after.id === own ? violationMarks(context, frame, previous) : []),
     ];
     const note = log.note ?? noteOf(context, change, state);
-    events.push({ type: 'event', ...atStep(frame), node: after.id, state, marks, note });
+    const event: DiagramEvent = { type: 'event', ...atStep(frame), node: after.id, state, marks, note };
+    // Another node can be a new object with the same state.
+    if (after.id === own || hasContent(event)) events.push(event);
   }
   return events;
 }

@@ -1,18 +1,17 @@
 /** The marks for what a step does to a node's log: entries that are stored, lost or committed, snapshots and configurations. */
 import type { Entry, Index, NodeId } from '#raft';
-import { entryAt, type FrameNumber, lastIndexOf, type NodeView } from '#sim';
+import { entryAt, type FrameNumber, lastIndexOf, type NodeView, nodeIn } from '#sim';
 import { entryLabel, memberWordings } from '../../log/contents.ts';
 import type { EntryCell } from '../../log/entry-cell.ts';
 import { entryGlyph } from '../../log/rows.ts';
 import { hasEntry, isLeader, type NodeChange } from '../../summary/node-change.ts';
 import { commitAt } from '../../summary/summary.ts';
-import { type Context, hasSlowDisk, hides } from './context.ts';
+import { type Context, hasSlowDisk, hides, maxLetters } from './context.ts';
 import type { Detail, DiagramEvent, Mark } from './diagram.ts';
 import { positionOf } from './selection.ts';
 
-/** The cells of one kind at an event, and the letters of a command. */
+/** The cells of one kind at an event. */
 const MAX_CELLS = 4;
-const MAX_LETTERS = 12;
 
 export function logMarks(context: Context, change: NodeChange, detail: Detail): Pick<DiagramEvent, 'marks' | 'note'> {
   const { before, after } = change;
@@ -34,7 +33,7 @@ export function logMarks(context: Context, change: NodeChange, detail: Detail): 
     ...cellMarks(context, committed, () => 'committed'),
     ...snapshots,
     ...cellMarks(context, fresh, addedState),
-    ...cellMarks(context, lost, () => 'lost'),
+    ...cellMarks(context, lost, () => 'lost').map((mark) => ({ ...mark, isOverwritten: isRunning })),
     ...(learnsCommit && fresh.length + snapshots.length === 0 ? commitMarks(context, after) : []),
     ...configurationMarks(context, change),
   ];
@@ -89,11 +88,11 @@ function cellMarks(context: Context, all: readonly Entry[], stateOf: (entry: Ent
   const commands = entries.length > MAX_CELLS ? entries.filter((entry) => entryGlyph(entry) !== 'empty') : entries;
   const shown = commands.length > MAX_CELLS ? commands.slice(1 - MAX_CELLS) : commands;
   const cells = (shown.length === 0 ? entries.slice(-1) : shown).map((entry): Mark => {
-    const label = entryLabel(text, entry, history, MAX_LETTERS);
+    const label = entryLabel(text, entry, history, maxLetters(context, 'command'));
     const state = stateOf(entry);
     const name = hides(context, 'terms') ? label : text.marks.lostEntry(entry.index, entry.term, label);
     const term = hides(context, 'terms') ? undefined : entry.term;
-    return { type: 'cell', cell: { term, label, state }, says: text.spaceTime.says.entry[state](name) };
+    return { type: 'cell', cell: { term, label, state }, index: entry.index, says: text.spaceTime.says.entry[state](name) };
   });
   const omitted = entries.length - cells.length;
   if (omitted === 0) return cells;
@@ -105,7 +104,9 @@ function commitMarks(context: Context, { commit, log }: NodeView): readonly Mark
   return [{ type: 'commit', term, says: context.text.spaceTime.says.learnsCommit(commit) }];
 }
 
-function snapshotMarks({ text }: Context, { frame }: NodeChange): readonly Mark[] {
+/** A frame's facts belong to the node of its event. */
+function snapshotMarks({ text }: Context, { frame, after }: NodeChange): readonly Mark[] {
+  if (after.id !== nodeIn(frame)) return [];
   const { says, snapshot } = text.spaceTime;
   return frame.facts.flatMap((fact): readonly Mark[] => {
     if (fact.type !== 'SnapshotTaken' && fact.type !== 'SnapshotInstalled') return [];

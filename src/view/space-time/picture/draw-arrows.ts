@@ -31,7 +31,7 @@ function drawArrow(canvas: Canvas, arrow: Arrow): ArrowSprite {
   const target = laneOf(diagram.lanes, message.to);
   const direction = Math.sign(target - laneOf(diagram.lanes, message.from));
   const edgeOf = (event: DiagramEvent, side: number): Point => {
-    const radius = (canvas.radii.get(event) ?? BAND / 2) + 0.5;
+    const radius = (canvas.radii.get(event)?.[side < 0 ? 0 : 1] ?? BAND / 2) + 0.5;
     return pointAt(grid, positionOf(canvas, event), laneCentre(grid, laneOf(diagram.lanes, event.node)) + side * radius);
   };
   const from = edgeOf(arrow.from, direction);

@@ -3,10 +3,10 @@ import { rectangle, roundedRectangle } from '../../drawing/drawing.ts';
 import { filled, type Shape, stroke } from '../../drawing/shapes.ts';
 import type { Band, Groups, Item, Lanes } from '../model/diagram.ts';
 import { type Canvas, isNear, positionOf, type Span, type Sprite } from './canvas.ts';
-import { boxAround, boxBetween, FOOTER, fitted, LINE, label, laneCentre, laneExtent, linePath, pointAt, widthOf } from './grid.ts';
+import { boxAround, boxBetween, fitted, LINE, label, laneCentre, laneExtent, linePath, pointAt, widthOf } from './grid.ts';
 import { FOLD, TIME_MARGIN } from './layout.ts';
 import { wallShape } from './looks.ts';
-import { sceneLines } from './sizes.ts';
+import { commandLines, widest, wrapped } from './sizes.ts';
 
 function itemsOf<Type extends Item['type']>({ diagram }: Canvas, type: Type): readonly Extract<Item, { type: Type }>[] {
   return diagram.items.filter((item): item is Extract<Item, { type: Type }> => item.type === type);
@@ -41,7 +41,7 @@ export function drawScenes(canvas: Canvas): readonly Shape[] {
     if (grid.isDown) addRow(canvas, end, [scene.name], true);
     else if (spacing.axis === 'order' && grid.headingLines > 0) {
       const room = Math.min(end, window[1]) - start - 3;
-      const lines = grid.headingLines === 1 ? [scene.name] : sceneLines(scene.name, room);
+      const lines = grid.headingLines === 1 ? [scene.name] : wrapped(scene.name, room);
       labels.push(
         ...lines.map((line, row) =>
           label({ x: start + room, y: 2 + (row + 0.5) * LINE }, fitted([line], room), 'ink', { anchor: 'end', bold: true }),
@@ -67,12 +67,21 @@ export function drawCommands(canvas: Canvas): readonly Shape[] {
     if (!isNear(canvas, start)) return [];
     const room = Math.min(starts[position + 2] ?? canvas.length, window[1]) - start - 5;
     if (grid.isDown) addRow(canvas, start, wordings, false);
-    else if (start >= window[0])
-      labels.push(label({ x: start + 3, y: grid.size - FOOTER / 2 }, fitted(wordings, room), 'accent', { anchor: 'start', bold: true }));
+    else if (start >= window[0]) labels.push(...commandLabels(canvas, start + 3, wordings, room));
     const near = grid.isDown ? 0 : laneCentre(grid, -0.4);
     return stroke(lineAcross(canvas, start, [near, grid.size - 2]), 'accent', 1, { dash: '2 3', opacity: 0.7 });
   });
   return [...partitions, ...lines];
+}
+
+/** Writes the longest wording that fits the footer, or else cuts the shortest. */
+function commandLabels({ grid }: Canvas, x: number, wordings: readonly string[], room: number): readonly Shape[] {
+  const choices = wordings.map((wording) => commandLines(wording, room, grid));
+  const lines = choices.find((each) => widest(each) <= room) ?? choices.at(-1) ?? [];
+  const top = laneExtent(grid)[1] + 2.5;
+  return lines.map((line, row) =>
+    label({ x, y: top + (row + 0.5) * LINE }, fitted([line], room), 'accent', { anchor: 'start', bold: true }),
+  );
 }
 
 /**

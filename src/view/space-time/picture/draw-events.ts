@@ -2,11 +2,12 @@
 import type { Box } from '../../drawing/drawing.ts';
 import { type Shape, stroke } from '../../drawing/shapes.ts';
 import { type Call, type DiagramEvent, hasContent, laneOf, type Mark } from '../model/diagram.ts';
+import { arrange, reachOf, stacksOverwritten } from './arrangement.ts';
 import { type Canvas, isNear, positionOf, type Sprite } from './canvas.ts';
-import { BAND, boxAround, boxBetween, centreOf, fitted, LINE, label, laneCentre, linePath, pointAt, widthOf } from './grid.ts';
+import { BAND, boxAround, boxBetween, centreOf, fitted, type Grid, LINE, label, laneCentre, linePath, pointAt, widthOf } from './grid.ts';
 import { arrowShapes, markShapes, smallMarkShapes, TONE_INKS } from './looks.ts';
 import { cachedShapes } from './shape-cache.ts';
-import { acrossOf, alongOf, callLines, callShift, callSize, MARK_GAP, markSize, marksOf } from './sizes.ts';
+import { acrossOf, alongOf, callLines, callShift, callSize, marksOf } from './sizes.ts';
 
 /** The extent of a mark that has shrunk, and about the largest of any. */
 const SMALL_MARK = 10;
@@ -14,8 +15,10 @@ const MAX_MARK = 110;
 const CLIENT_ARROW = { ink: 'ink-muted', width: 1.2, opacity: 1 } as const;
 
 export function drawEvents(canvas: Canvas): readonly Sprite<DiagramEvent>[] {
-  const isInView = (event: DiagramEvent): boolean =>
-    isNear(canvas, positionOf(canvas, event), positionOf(canvas, event) + Math.max(0, event.marks.length - 1) * MAX_MARK);
+  const isInView = (event: DiagramEvent): boolean => {
+    const reach = Math.max(0, event.marks.length - 1) * MAX_MARK;
+    return isNear(canvas, positionOf(canvas, event) - reach, positionOf(canvas, event) + reach);
+  };
   const events = canvas.diagram.items.filter((item): item is DiagramEvent => item.type === 'event' && hasContent(item) && isInView(item));
   return events.map((event, position) => {
     const next = canvas.spacing.axis === 'time' ? nextMarkAfter(canvas, events, position) : Number.POSITIVE_INFINITY;
@@ -30,7 +33,7 @@ function nextMarkAfter(canvas: Canvas, events: readonly DiagramEvent[], position
   return next === undefined ? canvas.length : positionOf(canvas, next) - SMALL_MARK / 2;
 }
 
-/** The first mark is centred on the event, and the others follow it. They shrink if they would reach `limit`, or an earlier mark. */
+/** In true time, the marks shrink if they would reach `limit`, or an earlier mark. */
 function drawMarks(canvas: Canvas, event: DiagramEvent, limit: number): Sprite<DiagramEvent> {
   const { grid, diagram } = canvas;
   const lane = laneOf(diagram.lanes, event.node);
@@ -39,33 +42,30 @@ function drawMarks(canvas: Canvas, event: DiagramEvent, limit: number): Sprite<D
   const marks = marksOf(event, grid, canvas.spacing.axis === 'order' ? canvas.spacing.density : 'tightest').map((mark) =>
     withinLane(canvas, mark),
   );
-  const sizes = marks.map((mark) => markSize(mark, grid));
   const [first] = marks;
-  const [size] = sizes;
   const centre = pointAt(grid, along, across);
-  if (first === undefined || size === undefined)
+  if (first === undefined)
     return { subject: event, shapes: [], box: boxBetween(grid, [along - 1, along + BAND], [across - BAND / 2, across + BAND / 2]) };
-  const start = along - alongOf(size, grid) / 2;
-  const end = sizes.reduce((sum, each) => sum + alongOf(each, grid) + MARK_GAP, start - MARK_GAP);
+  const arranged = arrange(marks, grid);
+  const [start, end] = [along + arranged.start, along + arranged.end];
   const covered = canvas.covered[lane] ?? [];
   if (canvas.spacing.axis === 'time' && (end > limit || start < (covered.at(-1)?.[1] ?? 0))) {
     covered.push([along - SMALL_MARK / 2, along + SMALL_MARK / 2]);
     return { subject: event, shapes: smallMarkShapes(first, centre), box: boxAround(centre, SMALL_MARK, BAND) };
   }
-  let edge = start;
-  const shapes = marks.flatMap((mark, position) => {
-    const { width, height } = sizes[position] ?? size;
-    const extent = alongOf({ width, height }, grid);
-    edge += extent + MARK_GAP;
-    if (isAnsweredEntry(event, mark)) canvas.answered.set(event, edge - MARK_GAP - extent / 2);
-    const place = boxAround(pointAt(grid, edge - MARK_GAP - extent / 2, across), width, height);
+  const shapes = arranged.marks.flatMap((placed) => {
+    const { mark, width, height } = placed;
+    if (isAnsweredEntry(event, mark)) canvas.answered.set(event, along + placed.along);
+    const place = boxAround(pointAt(grid, along + placed.along, across + placed.across), width, height);
     return cachedShapes(mark, [place.x, place.y, width, height], () => markShapes(mark, place));
   });
-  const radius = Math.max(...sizes.map((each) => acrossOf(each, grid))) / 2;
-  const box = boxBetween(grid, [start, end], [across - radius, across + radius]);
+  const [near, far] = reachOf(arranged.marks, grid);
+  const box = boxBetween(grid, [start, end], [across - near, across + far]);
+  const centred = arranged.marks.filter((placed) => Math.abs(placed.along) < 1);
+  const [nearRadius, farRadius] = reachOf(centred, grid);
   covered.push([start, end]);
   canvas.space.take(box);
-  canvas.radii.set(event, Math.max(BAND, acrossOf(size, grid)) / 2);
+  canvas.radii.set(event, [Math.max(BAND / 2, nearRadius), Math.max(BAND / 2, farRadius)]);
   return { subject: event, shapes, box };
 }
 
@@ -109,7 +109,7 @@ function drawCall(canvas: Canvas, event: DiagramEvent, call: Call, client: numbe
   }
   if (call.type === 'silence') return [];
   const atClient = pointAt(grid, along, client + acrossOf(size, grid) / 2 + 1);
-  const edge = laneCentre(grid, laneOf(diagram.lanes, event.node)) - (canvas.radii.get(event) ?? BAND / 2) - 1;
+  const edge = laneCentre(grid, laneOf(diagram.lanes, event.node)) - (canvas.radii.get(event)?.[0] ?? BAND / 2) - 1;
   const atNode = pointAt(grid, canvas.answered.get(event) ?? along, edge);
   space.take({ x: atClient.x - 1, y: atClient.y - 1, width: atNode.x - atClient.x + 2, height: atNode.y - atClient.y + 2 });
   const isReply = call.type === 'response';
@@ -130,21 +130,32 @@ export function drawNotes(canvas: Canvas, events: readonly Sprite<DiagramEvent>[
     const { note } = subject;
     if (note === undefined || (note.tone !== 'plain') !== isUrgent) continue;
     const words = note.text;
-    const places = placesAround(box, widthOf(words), note.tone === 'bad', grid.isDown);
+    const places = placesAround(box, widthOf(words), namedMarks(subject, grid), grid.isDown);
     const place = space.claim(places, isUrgent ? Number.POSITIVE_INFINITY : 0);
     const centre = place && centreOf(place);
     if (centre !== undefined) labels.push(label(centre, words, TONE_INKS[note.tone], { bold: note.tone !== 'plain', rim: 'surface' }));
   }
 }
 
-/** The lost entries are an event's last marks, so their note begins near its end. */
-function placesAround(box: Box, width: number, isAboutLast: boolean, isDown: boolean): readonly Box[] {
+/** The marks of an event that its note is about. */
+type NamedMarks = 'all' | 'first' | 'last' | 'upper';
+
+function namedMarks({ marks, note }: DiagramEvent, grid: Grid): NamedMarks {
+  if (note?.tone !== 'bad') return 'all';
+  if (!marks.some(({ isOverwritten }) => isOverwritten)) return 'last';
+  return stacksOverwritten(grid) ? 'upper' : 'first';
+}
+
+function placesAround(box: Box, width: number, named: NamedMarks, isDown: boolean): readonly Box[] {
   const height = LINE - 1;
   const centre = box.x + box.width / 2;
   const right = box.x + box.width;
+  const bottom = box.y + box.height;
+  const at = (lefts: readonly number[], y: number): readonly Box[] => lefts.map((x) => ({ x, y, width, height }));
+  const beside = at([right + 2, box.x - width - 2], named === 'first' || named === 'upper' ? box.y + 2 : bottom - height - 2);
+  if (isDown) return beside;
+  if (named === 'upper') return [...beside.slice(0, 1), ...at([centre - width / 2], box.y - height - 1), ...beside.slice(1)];
   // A note that ends before its marks' centre would seem to name the earlier marks.
-  const lefts = isAboutLast ? [right - 30, right - width] : [centre - width / 2, centre + 4];
-  const beside = [box.x + box.width + 2, box.x - width - 2].map((x) => ({ x, y: box.y + box.height - height - 2, width, height }));
-  const around = [box.y - height - 1, box.y + box.height + 1].flatMap((y) => lefts.map((x) => ({ x, y, width, height })));
-  return isDown ? beside : around;
+  const lefts = { all: [centre - width / 2, centre + 4], first: [box.x + 30 - width, box.x], last: [right - 30, right - width] }[named];
+  return [...at(lefts, box.y - height - 1), ...at(lefts, bottom + 1)];
 }

@@ -30,6 +30,8 @@ export interface Grid {
   readonly client: number | undefined;
   /** The lines of the heading's row, where time runs to the right. */
   readonly headingLines: number;
+  /** The lines of the row under the lanes that names the commands. */
+  readonly footerLines: number;
   /** Cells and the client's words have two lines. */
   readonly isRoomy: boolean;
   readonly cellHeight: number;
@@ -39,10 +41,12 @@ export const FONT = 12;
 export const LINE = 13;
 /** The thickness of a lane. */
 export const BAND = 16;
-/** The row under the lanes that names the commands. */
-export const FOOTER = 18;
+/** The height of a cell with one line. */
+export const LOW_CELL = BAND + 1;
+/** The height of a footer with one line. */
+const FOOTER = 18;
 
-const PITCH = { min: 25, roomy: 42, comfortable: 48, max: 80, minDown: 54, maxDown: 130 } as const;
+const PITCH = { min: 25, roomy: 42, comfortable: 48, generous: 60, max: 80, minDown: 54, maxDown: 130 } as const;
 
 export function gridOf({ isDown, room, lanes, hasClient, heading }: GridOptions): Grid {
   if (isDown) {
@@ -50,19 +54,36 @@ export function gridOf({ isDown, room, lanes, hasClient, heading }: GridOptions)
     const pitch = clamp(room / columns, PITCH.minDown, PITCH.maxDown);
     const client = hasClient ? pitch / 2 : undefined;
     const first = pitch * (hasClient ? 1.5 : 0.5);
-    return { isDown, lanes, size: pitch * columns, pitch, first, client, headingLines: 0, isRoomy: true, cellHeight: CELL.twoLines };
+    return {
+      isDown,
+      lanes,
+      size: pitch * columns,
+      pitch,
+      first,
+      client,
+      headingLines: 0,
+      footerLines: 0,
+      isRoomy: true,
+      cellHeight: CELL.twoLines,
+    };
   }
   const isRoomy = room >= roomFor(PITCH.roomy, { lanes, hasClient, heading });
   const clientRow = hasClient ? rowOf(isRoomy ? 2 : 1) : 0;
   const hasSpareLine = room >= lanes * (PITCH.min + 6) + clientRow + FOOTER + rowOf(1);
   const lines = { scenes: isRoomy ? 2 : Number(hasSpareLine), axis: 1, none: 0 }[heading];
   const top = rowOf(lines) + clientRow;
-  const pitch = clamp(Math.floor((room - top - FOOTER) / lanes), PITCH.min, PITCH.max);
+  const footerLines = room >= top + lanes * PITCH.generous + footerOf(2) ? 2 : 1;
+  const pitch = clamp(Math.floor((room - top - footerOf(footerLines)) / lanes), PITCH.min, PITCH.max);
   const client = hasClient ? rowOf(lines) + clientRow / 2 : undefined;
   // Notes stand above a lane, so the first lane needs more room than the last.
   const first = top + Math.round(isRoomy ? Math.min(pitch * 0.62, pitch - CELL.twoLines / 2 - 1) : pitch / 2);
-  const cellHeight = isRoomy ? CELL.twoLines : BAND + 1;
-  return { isDown, lanes, size: top + lanes * pitch + FOOTER, pitch, first, client, headingLines: lines, isRoomy, cellHeight };
+  const cellHeight = isRoomy ? CELL.twoLines : LOW_CELL;
+  const size = top + lanes * pitch + footerOf(footerLines);
+  return { isDown, lanes, size, pitch, first, client, headingLines: lines, footerLines, isRoomy, cellHeight };
+}
+
+function footerOf(lines: number): number {
+  return FOOTER + (lines - 1) * LINE;
 }
 
 /** Returns the room across in which nothing is cramped. */
@@ -89,7 +110,7 @@ export function laneCentre({ first, pitch }: Grid, lane: number): number {
 
 /** Returns where the lanes begin and end across, with the client's. */
 export function laneExtent(grid: Grid): readonly [number, number] {
-  return grid.isDown ? [0, grid.size] : [rowOf(grid.headingLines), grid.size - FOOTER];
+  return grid.isDown ? [0, grid.size] : [rowOf(grid.headingLines), grid.size - footerOf(grid.footerLines)];
 }
 
 export function pointAt({ isDown }: Pick<Grid, 'isDown'>, along: number, across: number): Point {

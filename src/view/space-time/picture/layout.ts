@@ -9,20 +9,22 @@ import { paceOf } from '#sim';
 import { messageLabel } from '../../frame/message-label.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { type Arrow, type Diagram, type DiagramEvent, type Divider, type Item, type Loss, laneOf } from '../model/diagram.ts';
+import { arrange } from './arrangement.ts';
 import { BAND, clamp, fitted, type Grid, LINE, widthOf } from './grid.ts';
 import {
   alongOf,
   callShift,
   callSize,
+  commandLines,
   DENSITIES,
   type Density,
   lossLane,
   lossWords,
   MARK_GAP,
-  markSize,
   marksOf,
   reservedFor,
-  sceneLines,
+  widest,
+  wrapped,
 } from './sizes.ts';
 
 export type Spacing =
@@ -57,7 +59,7 @@ const START = 4;
 /** The least distance from an arrow's source to its end, and between two ends on one lane. */
 const SLOPE = { natural: 19, tight: 15, tightest: 12 } as const;
 const STEP = { natural: 7, tight: 5, tightest: 3 } as const;
-/** The most room that is kept for the name of a command or a scene. */
+/** The most room that the tightest diagram keeps for the name of a command or a scene. */
 const MAX_NAME = { divider: 112, scene: 120 } as const;
 const MAX_TICKETS_WIDTH = 250;
 
@@ -154,7 +156,7 @@ class Columns {
         return this.#placeRow(FOLD, this.#edge());
       default: {
         if (isDown) return this.#placeRow(LINE + 8, this.#edge());
-        const name = headingLines < 2 ? 0 : Math.min(MAX_NAME.scene, Math.max(...sceneLines(item.name, 0).map(widthOf))) + 5;
+        const name = headingLines < 2 ? 0 : this.#roomFor(wrapped(item.name, 0), MAX_NAME.scene) + 5;
         this.#cursor = Math.max(this.#cursor, this.#sceneStart + name);
         this.#sceneStart = this.#placeRow(0, this.#density === 'natural' ? this.#edge() : this.#laneEdge());
         return this.#sceneStart;
@@ -164,27 +166,32 @@ class Columns {
 
   #placeEvent(event: DiagramEvent): number {
     const grid = this.#grid;
-    const lane = this.#lanes[laneOf(this.#diagram.lanes, event.node)] as LaneEdges;
-    const sizes = marksOf(event, grid, this.#density).map((mark) => alongOf(markSize(mark, grid), grid) + MARK_GAP);
-    const half = (sizes[0] ?? 0) / 2;
+    const row = laneOf(this.#diagram.lanes, event.node);
+    const lane = this.#lanes[row] as LaneEdges;
+    const { marks, start, end } = arrange(marksOf(event, grid, this.#density), grid);
+    const lead = marks.length === 0 ? 0 : MARK_GAP / 2 - start;
+    // Marks above the lane share their row with their note, and with lost messages.
+    const isStacked = marks.some(({ across }) => across < 0);
     const callHalf = event.call === undefined ? 0 : alongOf(callSize(event.call, grid), grid) / 2 + 2;
     const shift = event.call === undefined ? 0 : callShift(event.call, grid);
     // The client's arrow passes the lanes before this one, and must not seem to end at their marks.
-    const passed = event.call === undefined || event.call.type === 'silence' ? [] : this.#lanes.slice(0, this.#lanes.indexOf(lane));
-    const takesLane = sizes.length > 0 || event.state !== undefined || grid.isDown;
+    const passed = event.call === undefined || event.call.type === 'silence' ? [] : this.#lanes.slice(0, row);
+    const takesLane = marks.length > 0 || event.state !== undefined || grid.isDown;
     const step = STEP[this.#density];
     const position = Math.max(
       this.#cursor,
-      this.#barrier + Math.max(half, grid.isDown ? callHalf : 0, 3),
+      this.#barrier + Math.max(lead, grid.isDown ? callHalf : 0, 3),
       this.#afterCauses(event),
       passed.reduce((edge, { mark }) => Math.max(edge, mark + 2), 0),
-      lane.event + Math.max(step, half),
-      (takesLane ? Math.max(lane.mark, lane.name) : lane.mark) + Math.max(half, event.state === undefined ? 2 : 5),
+      lane.event + Math.max(step, lead),
+      (takesLane ? Math.max(lane.mark, lane.name) : lane.mark) + Math.max(lead, event.state === undefined ? 2 : 5),
+      isStacked ? (this.#rows.get(row - 0.5) ?? 0) + lead : 0,
       event.call === undefined ? 0 : (this.#rows.get('client') ?? 0) + callHalf - shift,
     );
     lane.event = position;
     for (const other of passed) other.mark = position + 2;
-    if (sizes.length > 0) lane.mark = sizes.reduce((sum, size) => sum + size, position - half);
+    if (marks.length > 0) lane.mark = position + end + MARK_GAP / 2;
+    if (isStacked) this.#rows.set(row - 0.5, lane.mark + (this.#density === 'tightest' ? 0 : widthOf(event.note?.text ?? '') + 2));
     if (event.state !== undefined) lane.name = Math.max(position, lane.mark) + reservedFor(event.state, this.#text, grid, this.#density);
     if (event.call !== undefined) this.#rows.set('client', position + shift + callHalf);
     this.#cursor = position;
@@ -218,9 +225,15 @@ class Columns {
 
   #placeDivider({ wordings }: Divider): number {
     const position = Math.max(this.#cursor + STEP[this.#density], this.#rows.get('footer') ?? 0);
-    this.#rows.set('footer', position + Math.min(MAX_NAME.divider, widthOf(wordings.at(-1) ?? '')) + 8);
+    const lines = commandLines(wordings.at(-1) ?? '', MAX_NAME.divider, this.#grid);
+    this.#rows.set('footer', position + this.#roomFor(lines, MAX_NAME.divider) + 8);
     this.#cursor = position + STEP[this.#density];
     return position;
+  }
+
+  /** A name is cut only where the diagram would not fit otherwise. */
+  #roomFor(lines: readonly string[], max: number): number {
+    return this.#density === 'tightest' ? Math.min(max, widest(lines)) : widest(lines);
   }
 
   /** Places something that lies across all lanes, and returns its centre. */

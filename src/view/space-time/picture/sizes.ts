@@ -75,7 +75,7 @@ export function callLines({ lines }: Call, grid: Grid): readonly string[] {
 
 export function callSize(call: Call, grid: Grid): Size {
   const lines = callLines(call, grid);
-  return { width: Math.max(...lines.map(widthOf)) + 2, height: lines.length * LINE };
+  return { width: widest(lines) + 2, height: lines.length * LINE };
 }
 
 /** Returns the words on a lane in that state, from the longest to the shortest. `before` is the state that it follows. */
@@ -113,11 +113,19 @@ export function lossWords({ flights }: Arrow, text: Catalogue): string {
   return text.spaceTime.lostTo(idRanges(receivers, 4).join(' '));
 }
 
-/** Returns the name of a scene in one line if that fits, or else in two that are about equally long. */
-export function sceneLines(name: string, room: number): readonly string[] {
+export function widest(lines: readonly string[]): number {
+  return Math.max(...lines.map(widthOf));
+}
+
+/** Returns the name of a command in the lines of the footer. The groups of a partition stay on one line. */
+export function commandLines(name: string, room: number, { footerLines }: Grid): readonly string[] {
+  return footerLines < 2 || name.includes('|') ? [name] : wrapped(name, room);
+}
+
+/** Returns a name in one line if that fits, or else in two that are about equally long. */
+export function wrapped(name: string, room: number): readonly string[] {
   if (widthOf(name) <= room) return [name];
   const parts = name.split(/(?<=[ \p{Script=Han}])(?![，。：）])/u);
   const splits = parts.map((_, count) => [parts.slice(0, count).join('').trim(), parts.slice(count).join('')]);
-  const widest = (lines: readonly string[]): number => Math.max(...lines.map(widthOf));
   return splits.reduce((best, lines) => (widest(lines) < widest(best) ? lines : best)).filter((line) => line !== '');
 }

@@ -170,6 +170,7 @@ export const EXPORT_EN = {
   },
   problem: PROBLEMS,
   bareTime: 'A time without a unit means microseconds. Write the unit, as in 50ms or 50us.',
+  versusNoCommand: 'The command to leave out does not exist, so there is no comparison.',
   legacyChange: 'Only the first change is proposed, without joint consensus: a v1 entry holds no more. Remove “v1” to propose all of it.',
   refusal: {
     least: (option: string, least: string) => `The minimum for “${option}” is ${least}.`,
@@ -207,6 +208,8 @@ export const EXPORT_EN = {
   text: {
     about: 'Export these steps for other tools.',
     mermaid: 'Mermaid sequence diagram',
+    mermaidTooLong: (length: number, limit: number) =>
+      `It has ${whole(length)} characters, and by default Mermaid draws at most ${whole(limit)}. Choose fewer steps, or raise its maxTextSize.`,
     shiviz: 'ShiViz log',
     frames: 'Table of steps (CSV)',
     calls: 'Table of calls (CSV)',

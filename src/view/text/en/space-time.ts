@@ -17,7 +17,7 @@ export const SPACE_TIME_EN = {
   waitingHint: (message: string) => `${message}. Right-click to deliver or drop it`,
   tick: ms,
   term: (term: Term) => `t${term}`,
-  lane: (node: NodeId, state: string) => `Lane of node ${node}, ${state}`,
+  lane: (node: NodeId) => `Lane of node ${node}`,
   others: (count: number) => `${count} more`,
   sharedBy: (nodes: string) => `Nodes ${nodes} share this lane`,
   lostTo: (nodes: string) => `to ${nodes}`,

@@ -162,6 +162,7 @@ export const EXPORT_ZH: Exports = {
   },
   problem: PROBLEMS,
   bareTime: '没有单位的时间表示微秒。请写明单位，例如 50ms 或 50us。',
+  versusNoCommand: '要去掉的命令不存在，因此无法比较。',
   legacyChange: '只提议了第一项变更，且不使用联合共识：v1 条目只能容纳这些。去掉“v1”即可提议全部内容。',
   refusal: {
     least: (option, least) => `“${option}”的最小值是 ${least}。`,
@@ -203,6 +204,8 @@ export const EXPORT_ZH: Exports = {
   text: {
     about: '将这些步骤导出为其他工具的格式。',
     mermaid: 'Mermaid 时序图',
+    mermaidTooLong: (length, limit) =>
+      `它有 ${whole(length)} 个字符，而 Mermaid 默认最多绘制 ${whole(limit)} 个。请减少步骤，或调大它的 maxTextSize。`,
     shiviz: 'ShiViz 日志',
     frames: '步骤表（CSV）',
     calls: '调用表（CSV）',

@@ -18,7 +18,7 @@ export const SPACE_TIME_ZH: Words<typeof SPACE_TIME_EN> = {
   waitingHint: (message) => `${message}。右键可投递或丢弃`,
   tick: short,
   term: (term) => `t${term}`,
-  lane: (node, state) => `节点 ${node} 的泳道，${state}`,
+  lane: (node) => `节点 ${node} 的泳道`,
   others: (count) => `另 ${count} 个`,
   sharedBy: (nodes) => `节点 ${nodes} 共用此泳道`,
   lostTo: (nodes) => `发往 ${nodes}`,
