@@ -63,7 +63,7 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
     lines.push(`${at(from)} ${member} saw no leader, ${to === null ? 'to the end of its log' : `until ${at(to)}`}`);
   }
   for (const event of report.events) {
-    if (['stepped-down', 'transfer', 'outage', 'alarm', 'disarmed'].includes(event.type))
+    if (['stepped-down', 'transfer', 'outage', 'alarm', 'disarmed', 'learner-added', 'promoted'].includes(event.type))
       lines.push(`${clock(event.at)} ${eventText(TEXT, event)}`);
   }
   for (const { member, gone, range, how, back } of summary.restarts)
@@ -96,7 +96,7 @@ export function jsonOf(report: Report, summary: Summary) {
     end: { ...report.end, since: timeOf(report.end.since), text: endText(TEXT, report, clockOf(report)) },
     ...summary,
     findings: report.findings.map((finding) => {
-      const { code, certainty, members, from, range, to, wouldTell, proof, isOver, explained } = finding;
+      const { code, certainty, members, from, onset, range, to, wouldTell, proof, isOver, explained } = finding;
       const { says, links, advice = null } = findingText(TEXT, finding, clockOf(report));
       const evidence = proof.map(({ file, line }) => ({ file: report.files[file], line }));
       return {
@@ -105,6 +105,7 @@ export function jsonOf(report: Report, summary: Summary) {
         members,
         from: lineTime(from),
         ...boundsOf(range),
+        ...(onset !== undefined && { onset: isoTime(onset) }),
         to: timeOf(to),
         text: says,
         advice,

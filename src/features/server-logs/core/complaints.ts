@@ -47,6 +47,9 @@ const SIDE_EFFECTS: readonly (readonly [SideEffect, RegExp])[] = [
   ['alarm', /^failed to apply request .*(?:no space|corrupt cluster)$/],
 ];
 
+/** Advice about the configuration, which a start with etcd's defaults logs as a warning. */
+const START_ADVICE = /Running http and grpc server on single port|it isn't recommended to use default name/;
+
 export class Complaints {
   readonly #groups = new Map<string, Complaint>();
   readonly #sizes: Record<Level, number> = { warning: 0, error: 0, fatal: 0 };
@@ -80,6 +83,7 @@ export class Complaints {
   add(line: OpenLine, level: Level, at: Micros, number: number): boolean {
     const signed = timeTaken(line);
     const took = Math.abs(signed);
+    if (took === 0 && START_ADVICE.test(line.title)) return false;
     const group = signed < 0 ? SLOW_READ : signed > 0 ? SLOW_WRITE : this.groupOf(line, level);
     const tally = this.#tallies.get(group);
     if (tally === undefined) {

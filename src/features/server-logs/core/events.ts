@@ -1,6 +1,7 @@
 /** The sequence of events in a report. */
 import { type Finding, livesOf, rangeAt } from './diagnose/finding.ts';
 import { type Fact, type Place, placeOf } from './facts.ts';
+import { learnersOf } from './learners.ts';
 import { type Ending, isStart, type TimeRange } from './lives.ts';
 import type { Member } from './members.ts';
 import { type ObservedRun, written } from './run.ts';
@@ -18,11 +19,11 @@ export type ReportedEvent =
   | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
   | (Happened & { readonly type: 'no-leader' | 'saw-no-leader'; readonly lasted: Micros | undefined })
   | (Happened & { readonly type: 'ended'; readonly how: Ending })
-  | (Happened & { readonly type: 'started' })
+  | (Happened & { readonly type: 'started' | 'learner-added' | 'promoted' })
   /** `isCutOff`: it had not heard from a majority. */
   | (Happened & { readonly type: 'stepped-down'; readonly isCutOff: boolean })
   | (Happened & { readonly type: 'transfer'; readonly to: string })
-  /** The time is an estimate: the leader and the others notice a partition only after an election timeout. */
+  /** The time is an estimate: the leader and the others notice a partition or a pause only after an election timeout. */
   | (Happened & { readonly type: 'outage'; readonly lasted: Micros })
   | (Happened & { readonly type: 'alarm' | 'disarmed'; readonly alarm: Alarm });
 
@@ -53,8 +54,25 @@ export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readon
   const outages = findings.flatMap(({ outage, members: [leader] }): readonly ReportedEvent[] =>
     outage && leader ? [{ type: 'outage', ...happened(outage.from, leader), lasted: outage.to - outage.from }] : [],
   );
-  const all = [...processes, ...outages, ...transfersOf(run), ...stepDownsOf(run), ...lost, ...alone, ...elected, ...alarmsOf(run)];
+  const all = [
+    ...processes,
+    ...outages,
+    ...transfersOf(run),
+    ...stepDownsOf(run),
+    ...lost,
+    ...alone,
+    ...elected,
+    ...alarmsOf(run),
+    ...learnerEvents(run),
+  ];
   return all.sort((a, b) => a.at - b.at).slice(0, MOST_EVENTS);
+}
+
+function learnerEvents(run: ObservedRun): readonly ReportedEvent[] {
+  return learnersOf(run).flatMap(({ member, addition, promotion }): readonly ReportedEvent[] => [
+    { type: 'learner-added', ...happened(addition.at, member, addition) },
+    ...(promotion === undefined ? [] : [{ type: 'promoted', ...happened(promotion.at, member, promotion) } as const]),
+  ]);
 }
 
 /** A leader's change to follower while its process runs. */

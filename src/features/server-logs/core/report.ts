@@ -160,15 +160,15 @@ export function reportOf(
   };
 }
 
-function partitionOf({ code, from, to, members, others = [], span, outage }: Finding, end: Micros): readonly Partition[] {
+function partitionOf({ code, from, onset = from, to, members, others = [], span }: Finding, end: Micros): readonly Partition[] {
   const [first, second] = members.map(({ label }) => label);
   if (first === undefined) return [];
-  if (code === 'member-cut-off') return [{ members: members.map(({ label }) => label), from, to: to ?? end, peer: undefined }];
-  if (code === 'link-cut') return [{ members: [first], from, to: to ?? end, peer: second }];
+  if (code === 'member-cut-off') return [{ members: members.map(({ label }) => label), from: onset, to: to ?? end, peer: undefined }];
+  if (code === 'link-cut') return [{ members: [first], from: onset, to: to ?? end, peer: second }];
   if (code !== 'leader-cut-off') return [];
   // The others may have elected a new leader before the old one noticed.
   const side = [first, ...others.map(({ label }) => label)];
-  return [{ members: side, from: outage?.from ?? Math.min(from, to ?? from), to: span === undefined ? end : from + span, peer: undefined }];
+  return [{ members: side, from: Math.min(onset, to ?? onset), to: span === undefined ? end : from + span, peer: undefined }];
 }
 
 /** Each line once. */

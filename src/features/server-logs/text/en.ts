@@ -68,6 +68,7 @@ export const SERVER_LOGS_EN = {
     unknown: 'an unknown time',
     between: (from: string, to: string) => `a time between ${from} and ${to}`,
     notBefore: (from: string) => `${from} or later`,
+    notAfter: (to: string) => `about ${to} or earlier`,
     atLeast: (length: string) => `at least ${length}`,
     inexact: (time: string) => `No line gives the time; it was at ${time}.`,
   },
@@ -165,11 +166,13 @@ export const SERVER_LOGS_EN = {
     leaderLost: 'The cluster lost its leader.',
     replaced: (who: string) => `${who} was replaced as leader.`,
     started: (who: string) => `${who} started.`,
+    'learner-added': (who: string) => `${who} was added as a learner.`,
+    promoted: (who: string) => `${who} was promoted to a voter.`,
     steppedDown: (who: string, isCutOff: boolean) =>
       `${who} stepped down as leader${isCutOff ? ': it had not heard from a majority' : ''}.`,
     transfer: (who: string, to: string) => `${who} was asked to transfer its leadership to ${to}.`,
     outage: (who: string, lasted: string) =>
-      `By about this time, the leader ${who} was cut off from the majority. No write could commit for about ${lasted} or longer.`,
+      `By about this time, the leader ${who} had lost contact with the majority. No write could commit for about ${lasted} or longer.`,
     alarm: {
       CORRUPT: (who: string) => `${who} reported that members have different data (CORRUPT).`,
       NOSPACE: (who: string) => `${who} reported that the database has reached its quota (NOSPACE).`,

@@ -44,7 +44,7 @@ function Screen({ session, report, observed, at }: ScreenProps): ReactNode {
   const now = observed.begin + useStore(session.store, ({ cursor }) => session.frame(cursor).time);
   useMomentInRoute(session, observed, at);
   const title = main && (
-    <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.from} line={main.proof[0]} report={report} />
+    <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.onset ?? main.from} line={main.proof[0]} report={report} />
   );
   return (
     <RecordingScreen

@@ -144,7 +144,7 @@ function Finding({ finding, report, isMain = false }: FindingProps) {
     <>
       {isMain && (
         <p className={styles.main}>
-          <WithMoments text={says} at={finding.from} line={finding.proof[0]} report={report} />
+          <WithMoments text={says} at={finding.onset ?? finding.from} line={finding.proof[0]} report={report} />
         </p>
       )}
       {steps.length === 1 && <p className={styles.advice}>{withCommands(steps[0] ?? '')}</p>}

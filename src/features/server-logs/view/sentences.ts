@@ -101,8 +101,8 @@ export interface FindingText {
 
 /** `page`: the address of the page that has the exercise. */
 export function findingText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>, clock: Clock, page = LOCAL_PAGE): FindingText {
-  const { code, from, range, to, members, count = 0, outage, wouldTell, explained = 0 } = finding;
-  const { certainty: words, repair, and, sentences } = text.serverLogs;
+  const { code, from, onset, range, to, members, count = 0, outage, wouldTell, explained = 0 } = finding;
+  const { certainty: words, repair, time, and, sentences } = text.serverLogs;
   const wording = text.serverLogs.findings[code];
   const values = {
     ...finding,
@@ -110,8 +110,10 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     first: members[0] ?? '',
     second: members[1] ?? '',
     isAll: members.length === finding.count,
-    at: timeText(text, clock, from, range),
-    lasted: durationText(text, from, range, to),
+    at: onset === undefined ? timeText(text, clock, from, range) : time.notAfter(clock(onset)),
+    until: to === undefined ? '' : clock(to),
+    hasOnset: onset !== undefined,
+    lasted: durationText(text, from, onset === undefined ? range : { from: onset, to: onset }, to),
     span: lengthText(text, finding.span),
     timeout: lengthText(text, finding.timeout),
     outage: lengthText(text, outage && outage.to - outage.from),
@@ -175,7 +177,9 @@ function plainEventText(text: IncidentText, event: ReportedEvent): string {
     case 'disarmed':
       return words.disarmed(event.alarm);
     case 'started':
-      return words.started(event.member);
+    case 'learner-added':
+    case 'promoted':
+      return words[event.type](event.member);
     case 'ended':
       return words.ended[event.how](event.member);
   }

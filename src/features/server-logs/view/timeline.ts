@@ -43,7 +43,8 @@ const TICK_WITH_DAY = 104;
 export function timelineDrawing(report: Report, width: number): TimelineDrawing {
   const { leading, members, findings, partitions } = report;
   const [main] = findings;
-  const about = main === undefined ? [] : [main.from, main.to ?? main.from].map((at) => Math.min(Math.max(at, report.from), report.to));
+  const about =
+    main === undefined ? [] : [main.onset ?? main.from, main.to ?? main.from].map((at) => Math.min(Math.max(at, report.from), report.to));
   const alarms = report.events.flatMap((event) => (event.type === 'alarm' ? [event] : []));
   const turns = [...about, ...alarms.map(({ at }) => at), ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
   const axis = axisOf(report, turns, width);

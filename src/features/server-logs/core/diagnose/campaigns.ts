@@ -16,6 +16,7 @@ import {
   leaderAt,
   linkTroubles,
   listed,
+  silenceBefore,
   votersAt,
 } from './finding.ts';
 
@@ -101,7 +102,8 @@ export function campaignsInVain(run: ObservedRun, found: readonly Finding[], isH
   const refusals = refusalsOf(run, first.member);
   const proof = [...ends, ...first.row.slice(0, MOST_PROOF).flatMap((campaign) => [...refusals(campaign).values()])];
   const count = rows.filter(({ member }) => member === first.member).length;
-  return { from: first.from, to: first.to, members, count, isLikely: first.isLikely, proof };
+  const onset = silenceBefore(run, first.member, first.from);
+  return { from: first.from, onset, to: first.to, members, count, isLikely: first.isLikely, proof };
 }
 
 /** A lost connection is logged within this time. */

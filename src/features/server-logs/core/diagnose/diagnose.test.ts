@@ -120,7 +120,7 @@ test('a leader that stood still, was replaced, and was then killed: its pause en
     'm3.log': [...(HEALTHY['m3.log'] ?? []), ...elected(11.5, C, B, 3), lost(20, C, A), zap(50, 'apply request took too long')],
   });
   const [killed] = diagnose(runOf(files(...started(40, 'm1', A, 2))));
-  expect([killed?.code, Math.round((killed?.span ?? 0) / SECOND)]).toEqual(['leader-stalled', 8]);
+  expect([killed?.code, Math.round((killed?.span ?? 0) / SECOND)]).toEqual(['leader-stalled', 9]);
   // Its heartbeats were late, and it was replaced for that.
   const woken = files(late, zap(15, `${A} became follower at term 3`), follows(15, A, C, 3));
   const stays = {

@@ -25,6 +25,8 @@ export const diskStalled: Diagnosis = (run) => {
   const first = (isFew ? culprit : undefined) ?? facts[0];
   return {
     from: first === undefined ? 0 : first.at - (isFew ? first.took : 0),
+    // A slow write is logged when it ends.
+    onset: first === undefined || isFew ? undefined : first.at - first.took,
     to: linesOf(facts).until,
     members: listed(member),
     count,

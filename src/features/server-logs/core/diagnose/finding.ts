@@ -11,8 +11,11 @@ import type { DIAGNOSES } from './index.ts';
 
 export type Code = keyof typeof DIAGNOSES;
 
-/** What was done to the members. `readded`: removed, and added again with a new id. */
-export type Change = 'removed' | 'added' | 'replaced' | 'readded' | 'several';
+/**
+ * The kind of a membership change. `readded`: removed, and added again with a new id. `learner`: added as a learner. `promoted`: added as
+ * a learner, and then promoted. `voter`: it became a voter, and the logs do not show its addition.
+ */
+export type Change = 'removed' | 'added' | 'learner' | 'promoted' | 'voter' | 'replaced' | 'readded' | 'several';
 
 /**
  * Why a member does not start, or which requests were slow. `empty`: the member found no data, although the cluster knows it.
@@ -35,6 +38,8 @@ export interface Finding {
   readonly code: Code;
   readonly certainty: Certainty;
   readonly from: Micros;
+  /** Present if `from` is only when the fault was noticed. It had begun by about this time. */
+  readonly onset?: Micros | undefined;
   /** Present if `from` is only a bound. */
   readonly range?: TimeRange | undefined;
   /** Undefined: one moment, or to the end of the logs. */
@@ -114,6 +119,12 @@ export function votersAt({ voters, members }: ObservedRun, at: Micros): readonly
 
 export function livesOf({ members, lives }: ObservedRun, member: Member): readonly Life[] {
   return lives[members.all.indexOf(member)] ?? [];
+}
+
+/** Returns the time by which a member had lost contact, if a timeout noticed that at `noticed`. */
+export function silenceBefore(run: ObservedRun, member: Member, noticed: Micros): Micros {
+  const started = latestAt(livesOf(run, member), noticed, ({ from }) => from)?.from ?? Number.NEGATIVE_INFINITY;
+  return Math.max(started, noticed - run.electionTimeout);
 }
 
 /** Returns the range of possible times if a process's end, for which no line gives a time, was placed at `at`. */

@@ -3,7 +3,7 @@ import { UNTIMED } from '../facts.ts';
 import { largest } from '../lists.ts';
 import { DATABASE_DAMAGE, DISK_FAILURE, WAL_DAMAGE } from '../read/values.ts';
 import type { ObservedRun } from '../run.ts';
-import { SECOND } from '../time.ts';
+import { DAY, SECOND } from '../time.ts';
 import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
 import { dataInconsistent } from './data-inconsistent.ts';
@@ -85,7 +85,10 @@ function isAtEnd({ members }: ObservedRun, { from, to }: Pick<Finding, 'from' | 
   return isLong && to === undefined && from > end - 2 * SECOND;
 }
 
-function completed(run: ObservedRun, code: Code, { isLikely, ...finding }: Diagnosed): Finding {
+/** The times of a lab count from the beginning of its test. */
+const isLab = ({ end }: ObservedRun): boolean => end < DAY;
+
+function completed(run: ObservedRun, code: Code, { isLikely, onset, ...finding }: Diagnosed): Finding {
   const { from, members, proof } = finding;
   const [first] = members;
   // Why a process ended is in its own log.
@@ -98,6 +101,8 @@ function completed(run: ObservedRun, code: Code, { isLikely, ...finding }: Diagn
     code,
     certainty: isLikely ? 'likely' : 'shown',
     ...finding,
+    // The election timeout of a lab is unknown.
+    ...(onset !== undefined && !isLab(run) && { onset }),
     ...(range && { range }),
     ...(wouldTell.length > 0 && { wouldTell }),
     ...(isLast && { isHarmless: true }),
@@ -118,6 +123,6 @@ export function diagnose(run: ObservedRun): readonly Finding[] {
     CODES.indexOf(isHarmless === true && code !== 'slow-requests' ? 'overloaded' : code);
   findings.sort((a, b) => Number(lasting.has(b)) - Number(lasting.has(a)) || rankOf(a) - rankOf(b));
   // The test of a lab does one thing after the other, and that is the order to read them in.
-  const isLab = run.members.all.some(({ facts }) => facts.some(({ type }) => type === 'network'));
-  return isLab ? findings.sort((a, b) => (a.code === 'voted-twice' ? -1 : a.from - b.from)) : findings;
+  const hasTestFaults = run.members.all.some(({ facts }) => facts.some(({ type }) => type === 'network'));
+  return hasTestFaults ? findings.sort((a, b) => (a.code === 'voted-twice' ? -1 : a.from - b.from)) : findings;
 }

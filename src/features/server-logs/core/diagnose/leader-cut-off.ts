@@ -16,6 +16,7 @@ import {
   linkTroubles,
   listed,
   nextVoteRequest,
+  silenceBefore,
   stoodStill,
   votersAt,
 } from './finding.ts';
@@ -44,9 +45,11 @@ export const leaderCutOff: Diagnosis = (run, earlier) => {
     const healed = member.facts.find((each) => each.at > fact.at && each.type === 'follows' && each.leader !== undefined)?.at;
     const span = healed === undefined ? undefined : healed - fact.at;
     // The leader steps down, and the others vote, only after an election timeout of silence.
-    const outage =
-      next && isReplaced && fact.type === 'no-quorum' ? { from: Math.min(fact.at, next.at) - timeout, to: next.at } : undefined;
-    return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), others, span, outage, isLikely: !isReplaced, proof }];
+    const noticed = next && isReplaced ? Math.min(fact.at, next.at) : fact.at;
+    const onset = fact.type === 'no-quorum' ? silenceBefore(run, member, noticed) : undefined;
+    const outage = next && isReplaced && onset !== undefined ? { from: onset, to: next.at } : undefined;
+    const members = listed(member, next?.winner);
+    return [{ from: fact.at, onset, to: next?.at, members, others, span, outage, isLikely: !isReplaced, proof }];
   });
   const [first] = [...found, ...knownByOthers(run, earlier)];
   return first && { ...first, count: Math.max(1, found.length), detail: first.proof[0]?.type === 'network' ? 'test' : undefined };
@@ -65,8 +68,9 @@ function knownByOthers(run: ObservedRun, earlier: readonly Finding[]): readonly 
     const next = to === undefined ? undefined : leaderAt(run, to);
     if (to === undefined || next === undefined || next === old || old.files.length > 0 || endOfLeader(run, span) !== undefined) return [];
     const asked = isLossExplained(run, earlier, span) ? undefined : nextVoteRequest(run, old, to);
+    const onset = silenceBefore(run, old, from);
     return asked === undefined || ![asked.at, asked.at - 3 * run.electionTimeout].some((at) => leaderAt(run, at) === next)
       ? []
-      : [{ from, to, members: [old, next], span: asked.at - from, isLikely: true, proof: [asked, ...span.proof] }];
+      : [{ from, onset, to, members: [old, next], span: asked.at - from, isLikely: true, proof: [asked, ...span.proof] }];
   });
 }

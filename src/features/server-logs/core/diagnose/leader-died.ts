@@ -3,7 +3,7 @@
 import type { Life } from '../lives.ts';
 import type { Member } from '../members.ts';
 import { written } from '../run.ts';
-import { type Diagnosis, endOfLeader, isEndShown, leaderAt, listed, livesOf } from './finding.ts';
+import { campaignedFor, type Diagnosis, endOfLeader, isEndShown, leaderAt, listed, livesOf, silenceBefore } from './finding.ts';
 
 export const leaderDied: Diagnosis = (run, found) => {
   const deaths = run.losses.flatMap((span) => {
@@ -51,8 +51,10 @@ const unreachable: Diagnosis = (run) => {
     if (member === undefined || leader === undefined || leader.files.length > 0 || followed.get(member) !== leader) continue;
     const campaign = member.facts.find(({ type }) => type === 'campaign');
     if (campaign === undefined || run.elections.some(({ at }) => at > fact.at)) continue;
-    if (fact.why === 'refused' || fact.why === 'unreachable')
-      return { from: fact.at, members: [leader], isLikely: true, proof: [fact, campaign] };
+    if (fact.why !== 'refused' && fact.why !== 'unreachable') continue;
+    const since = Math.max(campaign.at, fact.at - campaignedFor(member, fact.at));
+    const onset = since < fact.at ? silenceBefore(run, member, since) : fact.at;
+    return { from: fact.at, onset, members: [leader], isLikely: true, proof: [fact, campaign] };
   }
   return undefined;
 };

@@ -22,6 +22,7 @@ import {
   livesOf,
   longCampaign,
   nextVoteRequest,
+  silenceBefore,
 } from './finding.ts';
 
 /** What else takes a leadership away from a living process. */
@@ -39,7 +40,9 @@ export const leaderStalled: Diagnosis = (run, found) => {
     if (endOfLeader(run, span) !== undefined) return [];
     if (!hasLogAt(run, leader, span.from)) return isLossExplained(run, found, span) ? [] : unheard(run, span);
     // The heir's log may be missing: others had followed it before the old leader woke up.
-    const from = Math.min(span.from, successionOf(run, span)?.at ?? span.from);
+    const succession = successionOf(run, span)?.at ?? Number.POSITIVE_INFINITY;
+    const from = Math.min(span.from, succession);
+    const onset = silenceBefore(run, leader, from);
     const near = between(leader.facts, from - 2 * timeout, (to ?? from) + 2 * timeout, ({ at }) => at);
     if (near.some(({ type }) => ELSE.has(type))) return [];
     const deposed = factsOf({ facts: near }, 'higher-term').find(({ message }) => message.endsWith('Resp'));
@@ -56,14 +59,16 @@ export const leaderStalled: Diagnosis = (run, found) => {
     const isLate = by === undefined ? isAway || late !== undefined : deposed !== undefined && !isLongAway(run, deposed);
     if (!isLate) return [];
     // At least: it may have been silent before without any reason.
-    const stood = next === undefined || next - from < NOTICED ? late?.late : next - from;
+    const stood = next === undefined || next - from < NOTICED ? late?.late : next - (isSilent ? onset : from);
     // A log that ends before the others gave up shows nothing.
     if (!covers(leader, Number.POSITIVE_INFINITY, from) && ended === undefined) return unheard(run, span);
     const heir = to === undefined ? undefined : leaderAt(run, to);
     return [
       {
         from,
+        onset,
         to,
+        outage: to === undefined || span.isUnknown ? undefined : { from: onset, to: Math.min(to, succession) },
         members: listed(leader, heir === leader ? undefined : heir),
         span: stood,
         isLikely: !isPauseShown(run, leader, from),
@@ -146,7 +151,8 @@ function unheard(run: ObservedRun, span: Leaderless): readonly Diagnosed[] {
     written(run, 'higher-term').some(({ fact }) => isOn(fact) && fact.term > (fact.ownTerm ?? fact.term) + 2) ||
     largest(terms) > (terms[0] ?? 0) + 2;
   if (hasAsked || isPlanned || isRemoved || isDeposed || isInflated || !(hasTimedOut || isSilent)) return [];
-  return [{ from, to, members: [leader, heir], isLikely: true, wouldTell: [leader], proof: span.proof }];
+  const onset = silenceBefore(run, leader, from);
+  return [{ from, onset, to, members: [leader, heir], isLikely: true, wouldTell: [leader], proof: span.proof }];
 }
 
 /** A majority stood still with it, so nobody could take its place: the others asked in vain until it sent its heartbeats, much too late. */

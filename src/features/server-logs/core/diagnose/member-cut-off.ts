@@ -9,7 +9,8 @@ const withoutNetwork: Diagnosis = (run) => {
   const all = written(run, 'link-failed').filter(({ fact }) => fact.why === 'no-network');
   const member = all[0]?.member;
   const proof = all.flatMap((each) => (each.member === member ? each.fact : []));
-  return member && { from: proof[0]?.at ?? 0, to: proof.at(-1)?.at, members: [member], count: 1, isLikely: true, proof };
+  const from = proof[0]?.at ?? 0;
+  return member && { from, onset: from, to: proof.at(-1)?.at, members: [member], count: 1, isLikely: true, proof };
 };
 
 export const linkCut: Diagnosis = (run, found) => campaignsInVain(run, found, true) ?? unheardMember(true)(run, found);

@@ -18,6 +18,7 @@ import {
   leaderAt,
   livesOf,
   pendingVoters,
+  silenceBefore,
   stoodStill,
   votersAt,
 } from './finding.ts';
@@ -50,7 +51,8 @@ function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
     if (2 * running > voters.length || 2 * running <= voters.length - pending.size) continue;
     const proof = [...pending.values(), fact];
     const [members, isLikely] = [[...pending.keys()], fact.type !== 'no-quorum'];
-    yield { from: fact.at, to: nextLeaderAt(run, fact.at), members, count: voters.length, how: 'added', isLikely, proof };
+    const onset = Math.max(fact.at - run.electionTimeout, ...[...pending.values()].map(({ at }) => at));
+    yield { from: fact.at, onset, to: nextLeaderAt(run, fact.at), members, count: voters.length, how: 'added', isLikely, proof };
   }
 }
 
@@ -120,6 +122,7 @@ function* leaderStoodStill(run: ObservedRun): Generator<Diagnosed> {
     );
     yield {
       from,
+      onset: silenceBefore(run, leader, from),
       to,
       members: voters.filter((voter) => voter === leader || gone.includes(voter)),
       count: voters.length,
@@ -139,6 +142,7 @@ function* majorityStoodStill(run: ObservedRun): Generator<Diagnosed> {
     const woken = still.flatMap(({ moments }) => firstFrom(moments, fact.at, (moment) => moment) ?? []);
     yield {
       from: fact.at,
+      onset: fact.at - run.electionTimeout,
       to: nextLeaderAt(run, fact.at),
       members: away,
       count: voters.length,

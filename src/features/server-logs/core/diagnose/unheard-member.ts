@@ -3,7 +3,7 @@ import type { Fact } from '../facts.ts';
 import { between, groupsBy } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
-import { MINUTE, type Micros } from '../time.ts';
+import { MINUTE, type Micros, SECOND } from '../time.ts';
 import {
   type Code,
   type Diagnosed,
@@ -16,12 +16,15 @@ import {
   lateHeartbeatNear,
   leaderAt,
   listed,
+  silenceBefore,
   votersAt,
 } from './finding.ts';
 
 const LEADER_FAULTS = new Set<Code>(['disk-stalled', 'leader-stalled', 'leader-cut-off', 'leader-died']);
 /** Vote requests that show more than one missed heartbeat. */
 const REPEATED = 3;
+/** A stream times out 5 s after its last message, and an idle one carries three messages in that time. */
+const MIN_STREAM_SILENCE = 3 * SECOND;
 
 /** `isHeard`: some of the others, but not all, went on hearing it. */
 export const unheardMember =
@@ -38,14 +41,15 @@ export const unheardMember =
     if (clue === undefined || clue.isOneLink !== isHeard) return undefined;
     const together = timeouts.filter(({ from }) => from - clue.from < MINUTE && from < (clue.to ?? Number.POSITIVE_INFINITY));
     if (!isHeard && together.length > 1) return severalUnreachable(run, together);
-    const { member, from, to, proof, witnesses } = clue;
+    const { member, from, onset, to, proof, witnesses } = clue;
     const members = isHeard ? listed(member, leaderAt(run, from)) : [member];
-    return { from, to, members, others: witnesses, count: 1, isLikely: true, wouldTell: [member], proof };
+    return { from, onset, to, members, others: witnesses, count: 1, isLikely: true, wouldTell: [member], proof };
   };
 
 interface Clue {
   readonly member: Member;
   readonly from: Micros;
+  readonly onset: Micros;
   readonly to: Micros | undefined;
   /** Only its link to the leader failed. */
   readonly isOneLink: boolean;
@@ -61,7 +65,8 @@ function severalUnreachable(run: ObservedRun, clues: readonly Clue[]): Diagnosed
   const ends = clues.flatMap(({ to }) => (to !== undefined && to > from ? to : []));
   const to = ends.length === 0 ? undefined : Math.min(...ends);
   const proof = clues.flatMap((clue) => clue.proof).sort((a, b) => a.at - b.at);
-  const finding = { from, to, count: 1, isLikely: true, wouldTell: peers, proof };
+  const onset = Math.max(...clues.map((clue) => clue.onset));
+  const finding = { from, onset, to, count: 1, isLikely: true, wouldTell: peers, proof };
   const isAlone = witnesses.length === 1 && votersAt(run, from).every((voter) => peers.includes(voter) || witnesses.includes(voter));
   return isAlone ? { ...finding, members: witnesses, others: peers, detail: 'alone' } : { ...finding, members: peers, others: witnesses };
 }
@@ -86,7 +91,8 @@ function timedOut(run: ObservedRun): readonly Clue[] {
     const others = votersAt(run, from).filter((voter) => voter !== member && hasLogAt(run, voter, from) && isAlive(run, voter, from));
     const isOneLink = witnesses.length === 1 && witnesses[0] === leader && others.length > 1;
     const to = written(run, 'link-made').find(({ fact }) => fact.at > from && run.members.of(fact.peer) === member)?.fact.at;
-    return [{ member, from, to, isOneLink, witnesses, proof: own.map(({ fact }) => fact) }];
+    const onset = own[0]?.fact.type === 'link-lost' && own[0].fact.why === 'silence' ? from - MIN_STREAM_SILENCE : from;
+    return [{ member, from, onset, to, isOneLink, witnesses, proof: own.map(({ fact }) => fact) }];
   });
 }
 
@@ -113,6 +119,7 @@ function ignoredRequests(run: ObservedRun): readonly Clue[] {
     const isOneLink = spread.length > 0;
     const last = repeated.facts.at(-1)?.at ?? from;
     const begin = isOneLink ? from : from - repeated.facts.length * timeout;
-    return [{ member, from: begin, to: last, isOneLink, witnesses: listed(...byWitness.keys()), proof: repeated.facts }];
+    const onset = isOneLink ? silenceBefore(run, member, from) : begin;
+    return [{ member, from: begin, onset, to: last, isOneLink, witnesses: listed(...byWitness.keys()), proof: repeated.facts }];
   });
 }

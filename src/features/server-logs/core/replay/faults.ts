@@ -81,7 +81,7 @@ function follows(run: ObservedRun, member: Member, leader: Member, at: Micros): 
 }
 
 /** What a diagnosis says was wrong. */
-function faultsBehind(cast: Cast, { code, from, to, members, span, isHarmless }: Finding): readonly Fault[] {
+function faultsBehind(cast: Cast, { code, from, onset = from, to, members, span, isHarmless }: Finding): readonly Fault[] {
   const { numbers, timeout } = cast;
   if (isHarmless === true) return [];
   const [first, second] = members;
@@ -104,7 +104,7 @@ function faultsBehind(cast: Cast, { code, from, to, members, span, isHarmless }:
     case 'half-open-link':
       return period('cut', members, from, to, (verb) => others.map((member) => `${verb} ${node} -> ${numbers.get(member)}`));
     case 'leader-stalled':
-      return period('pause', [first], begin, Math.max(end, from + (span ?? 0)), (verb) => [`${verb} ${node}`]);
+      return period('pause', [first], begin, Math.max(end, onset + (span ?? 0)), (verb) => [`${verb} ${node}`]);
     case 'disk-stalled': {
       const slow = [`flush-latency ${node} ${Math.round((span ?? SECOND) / MILLISECOND)}ms`, `put load = 1 at ${node}`];
       const fast = [`flush-latency ${node} 2ms`];

@@ -13,6 +13,9 @@ export interface Told extends Pick<ReportedFinding, 'how' | 'isHarmless' | 'prob
   readonly isAll: boolean;
   readonly isLikely: boolean;
   readonly at: string;
+  /** `at` is earlier than the moment at which the fault was noticed. */
+  readonly hasOnset: boolean;
+  readonly until: string;
   readonly lasted: string;
   readonly span: string;
   readonly outage: string;
@@ -44,6 +47,7 @@ function lostContact(who: string, { second, others, detail }: Pick<Told, 'second
 
 /** Behind the first one of several. */
 const times = (count: number) => (count > 1 ? ` The leader was lost this way ${count} times.` : '');
+const noWrites = (outage: string): string => (outage === '' ? '' : ` No write could commit for about ${outage} or longer.`);
 const whyItEnded = ({ reason, wouldTell }: Told) =>
   wouldTell !== ''
     ? 'Look for out-of-memory kills and restarts of the host.'
@@ -183,12 +187,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'Check `etcdctl alarm list`, and compare the size in `etcdctl endpoint status` with --quota-backend-bytes.',
   },
   'quorum-lost': {
-    says: ({ who, at, lasted, count, isAll, others, how }) =>
+    says: ({ who, at, lasted, count, isAll, others, how, hasOnset }) =>
       how === 'added'
-        ? `No leader and no writes from ${at}${after(', for ', lasted)}: adding ${who} raised the majority to ${Math.floor(count / 2) + 1} of ${count}, and ${who} had not joined.`
+        ? `No writes from ${at}${after(', for ', lasted)}: adding ${who} raised the majority to ${Math.floor(count / 2) + 1} of ${count}, and ${who} had not joined.`
         : others !== ''
           ? `Too few members were running: ${others} saw no leader from ${at}${after(', for ', lasted)}, and ${who} did not respond. If the fault is in the network instead, the others may have a leader.`
-          : `No leader and no writes from ${at}${after(', for ', lasted)}: ${isAll ? `${count === 1 ? `the only member, ${who},` : `all ${count} members`} went down` : `of ${count} members, ${who} did not respond`}.`,
+          : `${hasOnset ? 'No writes' : 'No leader and no writes'} from ${at}${after(', for ', lasted)}: ${isAll ? `${count === 1 ? `the only member, ${who},` : `all ${count} members`} went down` : `of ${count} members, ${who} did not respond`}.`,
     // Processes that stood still have a length.
     advice: ({ span, who, how }) =>
       span === ''
@@ -204,12 +208,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         : 'Give etcd a dedicated disk.',
   },
   'leader-stalled': {
-    says: ({ first, second, at, span, count, wouldTell, detail, timeout }) =>
+    says: ({ first, second, at, span, count, wouldTell, detail, timeout, outage }) =>
       detail === 'timers'
         ? `${first} lost the leadership ${occurrences(count)} from ${at}: its heartbeat interval is ${span}, but another member’s election timeout is ${timeout}.`
         : wouldTell !== '' && second !== ''
           ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it. These lines cannot tell a pause from a slow disk or a network fault.${times(count)}`
-          : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${times(count)}`,
+          : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${noWrites(outage)}${times(count)}`,
     advice: ({ first, wouldTell, detail }) =>
       detail === 'timers'
         ? 'Compare --heartbeat-interval and --election-timeout: all members need the same values.'
@@ -219,7 +223,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'leader-cut-off': {
     says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
-      `The leader ${first} ${detail === 'test' ? 'was disconnected by the test' : 'could not reach a majority and stepped down'} at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
+      `The leader ${first} ${detail === 'test' ? 'was disconnected by the test at' : 'could not reach a majority from'} ${at}${after('; the new leader is ', second)}.${noWrites(outage)}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
     advice: ({ first, others, detail }) =>
       detail === 'test'
         ? 'The test does this on purpose.'
@@ -265,10 +269,13 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
   'leadership-transferred': { says: ({ first, second, at }) => `Planned leadership transfer from ${first} to ${second} at ${at}.` },
   'membership-changed': {
-    says: ({ who, first, second, at, how }) =>
+    says: ({ who, first, second, at, until, how }) =>
       ({
         removed: `${subject(who, 'A member')} ${was(second)} removed from the cluster at ${at}.`,
         added: `${who} ${was(second)} added to the cluster at ${at}.`,
+        learner: `${who} was added to the cluster as a learner at ${at}.`,
+        promoted: `${who} was added to the cluster as a learner at ${at}, and promoted to a voter at ${until}.`,
+        voter: `${who} became a voter at ${at}.`,
         replaced: `${first} was replaced by ${second}, from ${at}.`,
         readded: `${who} was removed from the cluster at ${at} and added again as a new member.`,
         several: `Membership changed from ${at}${after(': ', who)}.`,

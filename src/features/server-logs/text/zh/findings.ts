@@ -4,6 +4,7 @@ import { FULL, type Said, TOO_LARGE, type Told } from '../en/findings.ts';
 
 export const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
 const times = (count: number) => (count > 1 ? `以这种方式失去领导者共 ${count} 次。` : '');
+const noWrites = (outage: string): string => after('约有 ', outage, ' 或更长时间无法提交写入。');
 const whyItEnded = ({ reason, wouldTell }: Told) =>
   wouldTell !== ''
     ? '检查是否因内存不足被终止，或主机重启。'
@@ -118,12 +119,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '查看 `etcdctl alarm list`，并将 `etcdctl endpoint status` 中的大小与 --quota-backend-bytes 比较。',
   },
   'quorum-lost': {
-    says: ({ who, at, lasted, count, isAll, others, how }) =>
+    says: ({ who, at, lasted, count, isAll, others, how, hasOnset }) =>
       how === 'added'
-        ? `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：添加 ${who} 后，多数派需要 ${count} 个成员中的 ${Math.floor(count / 2) + 1} 个，而 ${who} 尚未加入。`
+        ? `自 ${at} 起无法写入${after('，持续 ', lasted)}：添加 ${who} 后，多数派需要 ${count} 个成员中的 ${Math.floor(count / 2) + 1} 个，而 ${who} 尚未加入。`
         : others !== ''
           ? `运行中的成员太少：${others} 自 ${at} 起没有看到领导者${after('，持续 ', lasted)}，${who} 没有响应。如果故障出在网络，其他成员可能仍有领导者。`
-          : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${isAll ? `${count === 1 ? `唯一的成员 ${who} ` : `全部 ${count} 个成员`}停止了运行` : `${count} 个成员中，${who} 没有响应`}。`,
+          : `自 ${at} 起${hasOnset ? '' : '没有领导者，也'}无法写入${after('，持续 ', lasted)}：${isAll ? `${count === 1 ? `唯一的成员 ${who} ` : `全部 ${count} 个成员`}停止了运行` : `${count} 个成员中，${who} 没有响应`}。`,
     advice: (told) =>
       told.span === ''
         ? `检查 etcd 是否在 ${told.who} 上运行，以及能否通过其 peer URL 访问。\n${COMPARE}未运行的成员可能有其他成员缺少的已确认写入。`
@@ -135,12 +136,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: ({ isLikely }) => (isLikely ? '检查当时的磁盘延迟。机器停顿也可能造成单次写入缓慢。' : '为 etcd 配备专用磁盘。'),
   },
   'leader-stalled': {
-    says: ({ first, second, at, span, count, wouldTell, detail, timeout }) =>
+    says: ({ first, second, at, span, count, wouldTell, detail, timeout, outage }) =>
       detail === 'timers'
         ? `自 ${at} 起 ${first} 失去领导权 ${count} 次：它的心跳间隔为 ${span}，而另一个成员的选举超时为 ${timeout}。`
         : wouldTell !== '' && second !== ''
           ? `自 ${at} 起收不到领导者 ${first} 的消息，由 ${second} 接替。这些日志无法区分停顿、磁盘缓慢和网络故障。${times(count)}`
-          : `领导者 ${first} 在 ${at} 停顿${after('，至少 ', span)}${second === '' ? '。没有其他成员接替它。' : `，由 ${second} 接替。`}${times(count)}`,
+          : `领导者 ${first} 在 ${at} 停顿${after('，至少 ', span)}${second === '' ? '。没有其他成员接替它。' : `，由 ${second} 接替。`}${noWrites(outage)}${times(count)}`,
     advice: ({ first, wouldTell, detail }) =>
       detail === 'timers'
         ? '比较 --heartbeat-interval 和 --election-timeout：所有成员的值应当相同。'
@@ -150,7 +151,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'leader-cut-off': {
     says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
-      `领导者 ${first} ${detail === 'test' ? `在 ${at} 被测试断开` : `无法联系多数派，在 ${at} 退位`}${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${wouldTell !== '' && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
+      `领导者 ${first} ${detail === 'test' ? `在 ${at} 被测试断开` : `自 ${at} 起无法联系多数派`}${after('；新的领导者是 ', second)}。${noWrites(outage)}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${wouldTell !== '' && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
     advice: ({ first, others, detail }) =>
       detail === 'test' ? '这是测试有意为之。' : `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
   },
@@ -192,10 +193,13 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'planned-restart': { says: ({ who, at }) => `计划内的重启，自 ${at} 起：${who}。` },
   'leadership-transferred': { says: ({ first, second, at }) => `${at}，领导权按计划从 ${first} 转移给 ${second}。` },
   'membership-changed': {
-    says: ({ who, first, second, at, how }) =>
+    says: ({ who, first, second, at, until, how }) =>
       ({
         removed: `${who || '某个成员'} 在 ${at} 被移出集群。`,
         added: `${who} 在 ${at} 加入集群。`,
+        learner: `${who} 在 ${at} 作为学习者加入集群。`,
+        promoted: `${who} 在 ${at} 作为学习者加入集群，在 ${until} 被提升为投票成员。`,
+        voter: `${who} 在 ${at} 成为投票成员。`,
         replaced: `自 ${at} 起，${first} 被 ${second} 替换。`,
         readded: `${who} 在 ${at} 被移出集群，又作为新成员重新加入。`,
         several: `自 ${at} 起成员发生变更${after('：', who)}。`,
