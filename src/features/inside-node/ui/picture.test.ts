@@ -94,13 +94,22 @@ test.each([
   ['inside-write', 29, ['Propose', 'ConfChange', 'apply'], 'Client API: '],
   ['raftexample', 21, ['Propose', 'ConfChange', 'apply'], 'Client API: '],
   ['raftexample-curl', 21, ['proposeC', 'confChangeC', 'commitC'], '(httpKVAPI)'],
-  ['inside-start', 152, ['Propose', 'ConfChange', 'applyc'], '(mvcc)'],
+  ['inside-start', 152, ['Propose', 'applyc', 'propc'], '(mvcc)'],
 ])('a node of %s bears only its own program’s names', async (preset, step, channels, part) => {
   const { substepsAt } = await openInside(presetScenario(preset, undefined, WITH_PROGRAMS), step);
   const [{ scene, contents, lines }] = substepsAt(step);
   const names = channelArrows(scene().places, contents.program, contents.channels).map(({ name }) => name);
   expect(names.slice(0, 3)).toEqual(channels);
   expect(lines().join('\n')).toContain(part);
+});
+
+test('in the etcd server, a put is proposed from the API and does not pass the store', async () => {
+  const { substepsAt } = await openInside(presetScenario('etcd-put', undefined, WITH_PROGRAMS), 186);
+  const { scene, contents } = substepsAt(186).find((substep) => substep.contents.channels.includes('Propose'));
+  const { places, ways } = scene();
+  const { from } = channelArrows(places, contents.program, contents.channels).find(({ name }) => name === 'Propose');
+  expect(from.x).toBeLessThanOrEqual(places.stations.api.x + places.stations.api.width);
+  expect(ways).toEqual([]);
 });
 
 test.each([

@@ -49,10 +49,14 @@ export function channelArrows(places: Places, program: NodeProgram, used: readon
     anchor: 'end',
   };
   const left = store.x + (isStacked ? 3 : store.width * 0.25);
+  const fromApi = isStacked ? vertical(names.change, api.x + 5, bottomOf(api), loop.y) : diagonal;
+  const toStore = vertical(names.apply, store.x + (isStacked ? 72 : store.width * 0.65), loop.y, bottomOf(store));
+  // In the etcd server, a write reaches the store only after its commit. The API proposes it, as it does a change.
+  if (program === 'etcd') return [{ ...fromApi, name: used.includes(names.change) ? names.change : names.propose }, toStore, ...ofCore];
   return [
     used.includes('errorC') ? vertical('errorC', left, loop.y, bottomOf(store)) : vertical(names.propose, left, bottomOf(store), loop.y),
-    isStacked ? vertical(names.change, api.x + 5, bottomOf(api), loop.y) : diagonal,
-    vertical(names.apply, store.x + (isStacked ? 72 : store.width * 0.65), loop.y, bottomOf(store)),
+    fromApi,
+    toStore,
     ...ofCore,
   ];
 }

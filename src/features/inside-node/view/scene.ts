@@ -124,7 +124,7 @@ export function insideScene(looked: Looked): InsideScene | undefined {
     synced: now.durable,
     isUp,
     lit: step === undefined ? [] : stationsOf(step),
-    ways: step === undefined ? [] : waysOf(step, places, within(xOf(end)), lineOf),
+    ways: step === undefined ? [] : waysOf(step, places, within(xOf(end)), lineOf, now.server !== undefined),
     cells,
     snapshots: snapshotsOf(inner, snapshot, isUp, (index) => within(xOf(index + 1))).filter((each) => each.to > from),
     filledTo: within(xOf(end)),

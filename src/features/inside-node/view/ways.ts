@@ -69,12 +69,16 @@ export function stationsOf({ kind, flights, facts }: SmallStep): readonly Statio
   }
 }
 
-/** Returns the arrows of a substep, apart from the channels. `logEnd`: the right edge of the entries. `lineOf`: a message's connection. */
+/**
+ * Returns the arrows of a substep, apart from the channels. `logEnd`: the right edge of the entries. `lineOf`: a message's connection.
+ * `isServer`: the node is an etcd server, whose proposals do not pass the store.
+ */
 export function waysOf(
   step: SmallStep,
   places: Places,
   logEnd: number,
   lineOf: (message: Message) => readonly Point[] | undefined,
+  isServer: boolean,
 ): readonly Way[] {
   const { core, unstable } = places.stations;
   const { fromClient, toStore, toTransport } = fixedArrows(places);
@@ -97,7 +101,7 @@ export function waysOf(
     case 'call':
       return wires;
     case 'propose':
-      return [inside(toStore)];
+      return isServer ? [] : [inside(toStore)];
     case 'arrive':
     case 'report':
       return isCall(step.flights) ? wires : [...wires, inside(toTransport.toReversed())];

@@ -7,6 +7,7 @@ import type { Answer, Call, CallType } from '../api/calls.ts';
 import { ERRORS, type EtcdError, isError } from '../api/errors.ts';
 import { type Task, type Tasks, untilLate, waitFor } from '../server/task.ts';
 import type { WatchRequest, WatchResponse } from '../server/watches.ts';
+import { messageSize } from '../wire/entry.ts';
 import type { Client, Watching } from './client.ts';
 
 /** Where the members are. */
@@ -39,6 +40,20 @@ const ONCE: ReadonlySet<CallType> = new Set<CallType>([
   'memberPromote',
 ]);
 
+/** The default `MaxCallSendMsgSize` of etcd's client, in bytes. */
+const MAX_SENT = 2 * 1024 * 1024;
+
+/** The client passes on an error of gRPC itself with its status. */
+function withStatus({ code, text }: EtcdError): EtcdError {
+  return { code, text: `rpc error: code = ${code} desc = ${text}` };
+}
+
+function refuseToSend({ type, request }: Call): EtcdError | undefined {
+  const size = type === 'put' ? messageSize({ put: request }) : type === 'txn' ? messageSize({ txn: request }) : 0;
+  if (size <= MAX_SENT) return undefined;
+  return withStatus({ code: 'ResourceExhausted', text: `trying to send message larger than max (${size} vs. ${MAX_SENT})` });
+}
+
 /** Members answer clients on their peers' port too. Nobody here speaks TLS. Without a host it is this machine. */
 function connected(network: Network, endpoint: string): Client | undefined {
   const [, scheme = 'http', given = ''] = /^(?:(\w+):\/\/)?([^/]*)/.exec(endpoint.trim()) ?? [];
@@ -68,10 +83,13 @@ export class RemoteClient implements Client {
     for (;;) {
       const found = yield* waitFor(look, isLate);
       if (found === undefined) return DEADLINE_EXCEEDED;
+      const refused = refuseToSend(call as Call);
+      if (refused !== undefined) return refused;
       const { member, address } = found;
       const answer = yield* untilLate(member.call(call), isLate);
       if (answer === undefined) return DEADLINE_EXCEEDED;
       if (!isError(answer)) return answer;
+      if (answer.code === 'ResourceExhausted' && answer.text.startsWith('grpc: ')) return withStatus(answer);
       const isAgain = this.isTriedAgain(call.type, answer);
       if (isAgain || answer.code === 'Unavailable') this.tell(address, call.type, isAgain ? 'repeated' : 'given-up');
       if (!isAgain) return answer;

@@ -119,6 +119,8 @@ test.each([
   ['etcdutl snapshot restore n1.etcd/member/info/member --data-dir x', 'invalid database'],
   ['etcdutl snapshot restore backup.db --data-dir x --bump-revision 5', '--mark-compacted required'],
   [`etcdutl snapshot restore backup.db --name n2 --initial-advertise-peer-urls http://n2:2380 ${THREE}`, 'belongs on the machine n2'],
+  ['etcdutl snapshot restore backup.db --data-dir r --name x', `couldn't find local name "x" in the initial cluster configuration`],
+  ['etcdutl snapshot restore backup.db --data-dir r --wal-dir w', '--wal-dir is not simulated'],
   ['etcdutl defrag', 'etcdutl defrag is not simulated'],
   ['rm -rf n1.etcd', 'stop it first'],
   ['rm n1.etcd', 'Is a directory'],

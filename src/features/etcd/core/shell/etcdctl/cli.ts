@@ -6,7 +6,7 @@ import { RemoteClient } from '../../client/remote-client.ts';
 import { type Task, waitFor } from '../../server/task.ts';
 import type { Process } from '../world.ts';
 import type { CommandLine, Flag, Flags } from './flags.ts';
-import { bigintOf, numberProblem } from './flags.ts';
+import { bigintOf, numberProblem, UnknownFlag } from './flags.ts';
 
 /** etcdctl's exit codes. */
 export const EXIT = { error: 1, connection: 2, input: 3, feature: 4, interrupted: 5, args: 128 } as const;
@@ -42,6 +42,14 @@ export const GLOBAL_FLAGS: readonly Flag[] = [
   { name: 'discovery-srv-name', kind: 'text' },
   { name: 'help', short: 'h', kind: 'bool' },
 ];
+
+/** Global flags of etcdctl 3.6 that are not simulated. */
+export const OMITTED_GLOBAL_FLAGS: readonly string[] = ['max-request-bytes', 'max-recv-bytes'];
+
+/** Throws a clearer failure if `error` is about one of the `omitted` flags, which the real program knows. */
+export function refuseOmittedFlag(error: unknown, omitted: readonly string[]): void {
+  if (error instanceof UnknownFlag && omitted.includes(error.flag)) throw new Failure(EXIT.feature, `--${error.flag} is not simulated`);
+}
 
 const FORMATS = ['simple', 'json', 'fields', 'table', 'protobuf'] as const;
 export type Format = (typeof FORMATS)[number];

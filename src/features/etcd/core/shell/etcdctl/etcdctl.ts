@@ -4,7 +4,7 @@ import { FileError } from '../../host/files.ts';
 import { CLUSTER_VERSION, VERSION } from '../../server/config.ts';
 import type { Task } from '../../server/task.ts';
 import type { Process } from '../world.ts';
-import { Cli, EXIT, expectAnswer, Failure, GLOBAL_FLAGS } from './cli.ts';
+import { Cli, EXIT, expectAnswer, Failure, GLOBAL_FLAGS, OMITTED_GLOBAL_FLAGS, refuseOmittedFlag } from './cli.ts';
 import * as endpoints from './endpoints.ts';
 import { type CommandLine, type Flag, FlagProblem, problemWith, readFlags } from './flags.ts';
 import * as keys from './keys.ts';
@@ -18,6 +18,8 @@ import { WATCH_FLAGS, watch } from './watch.ts';
 export interface Command {
   readonly summary: string;
   readonly flags?: readonly Flag[];
+  /** The flags of the real command that are not simulated. */
+  readonly omittedFlags?: readonly string[];
   readonly run?: (cli: Cli) => Task<void>;
   readonly commands?: Commands;
 }
@@ -46,7 +48,7 @@ const UNSUPPORTED_FLAGS = [
 
 /** In the order in which etcdctl suggests them. */
 export const COMMANDS: Commands = {
-  get: { summary: 'Gets the key or a range of keys', flags: keys.GET_FLAGS, run: keys.get },
+  get: { summary: 'Gets the key or a range of keys', flags: keys.GET_FLAGS, omittedFlags: keys.OMITTED_GET_FLAGS, run: keys.get },
   put: { summary: 'Puts the given key into the store', flags: keys.PUT_FLAGS, run: keys.put },
   del: { summary: 'Removes the specified key or range of keys', flags: keys.DEL_FLAGS, run: keys.del },
   txn: { summary: 'Processes all the requests in one transaction', flags: TXN_FLAGS, run: txn },
@@ -132,6 +134,7 @@ function* runCommand(process: Process): Task<void> {
   try {
     line = readFlags(words, [...(command.flags ?? []), ...GLOBAL_FLAGS], environment(process));
   } catch (error) {
+    refuseOmittedFlag(error, [...(command.omittedFlags ?? []), ...OMITTED_GLOBAL_FLAGS]);
     usage(process, path, command);
     throw error;
   }

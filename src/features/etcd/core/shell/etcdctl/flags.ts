@@ -13,6 +13,15 @@ export interface Flag {
 
 export class FlagProblem extends Error {}
 
+export class UnknownFlag extends FlagProblem {
+  readonly flag: string;
+
+  constructor(flag: string) {
+    super(`unknown flag: --${flag}`);
+    this.flag = flag;
+  }
+}
+
 export class Flags {
   private readonly known: readonly Flag[];
   private readonly given: ReadonlyMap<string, string>;
@@ -95,7 +104,7 @@ interface Found {
 function longFlag(word: string, known: readonly Flag[]): Found {
   const [, name, value] = /^--([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
   const flag = known.find((each) => each.name === name);
-  if (flag === undefined) throw new FlagProblem(`unknown flag: --${name}`);
+  if (flag === undefined) throw new UnknownFlag(name ?? '');
   return { flag, shown: `--${name}`, value };
 }
 

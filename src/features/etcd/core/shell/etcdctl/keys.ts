@@ -26,6 +26,8 @@ export const GET_FLAGS: readonly Flag[] = [
   { name: 'print-value-only', kind: 'bool' },
 ];
 
+export const OMITTED_GET_FLAGS: readonly string[] = ['min-mod-rev', 'max-mod-rev', 'min-create-rev', 'max-create-rev'];
+
 export const PUT_FLAGS: readonly Flag[] = [
   { name: 'lease', kind: 'text', fallback: '0' },
   { name: 'prev-kv', kind: 'bool' },

@@ -5,9 +5,9 @@ import type { Task } from '../../server/task.ts';
 import { COMPARE } from '../../wire/requests.ts';
 import { make } from '../../wire/schema.ts';
 import { print, quoted, TXN } from './answers.ts';
-import { type Cli, EXIT, expectAnswer, Failure } from './cli.ts';
+import { type Cli, EXIT, expectAnswer, Failure, refuseOmittedFlag } from './cli.ts';
 import { bigintOf, type Flag, FlagProblem, numberProblem, readFlags } from './flags.ts';
-import { DEL_FLAGS, deleteRequest, GET_FLAGS, getRequest, PUT_FLAGS, putRequest } from './keys.ts';
+import { DEL_FLAGS, deleteRequest, GET_FLAGS, getRequest, OMITTED_GET_FLAGS, PUT_FLAGS, putRequest } from './keys.ts';
 import { printUsage } from './usage.ts';
 
 export const TXN_FLAGS: readonly Flag[] = [{ name: 'interactive', short: 'i', kind: 'bool' }];
@@ -95,6 +95,7 @@ function operationOf(cli: Cli, line: string): RequestOp {
     return name === 'put' ? { put: putRequest(args, flags, undefined) } : { deleteRange: deleteRequest(args, flags) };
   } catch (error) {
     if (!(error instanceof FlagProblem)) throw error;
+    if (name === 'get') refuseOmittedFlag(error, OMITTED_GET_FLAGS);
     printUsage(cli.process.stdout, name, flagsOf);
     throw new Failure(EXIT.input, `invalid txn request: ${line}`);
   }

@@ -7,9 +7,9 @@ import type { EtcdHost } from '../../host/host.ts';
 import { decodeBackup } from '../../replica/backup.ts';
 import { CLUSTER_VERSION, VERSION } from '../../server/config.ts';
 import { field } from '../etcdctl/answers.ts';
-import { Cli, EXIT, Failure } from '../etcdctl/cli.ts';
+import { Cli, EXIT, Failure, refuseOmittedFlag } from '../etcdctl/cli.ts';
 import { printRows, sizeText } from '../etcdctl/endpoints.ts';
-import { type Flag, FlagProblem, readFlags } from '../etcdctl/flags.ts';
+import { type CommandLine, type Flag, FlagProblem, readFlags } from '../etcdctl/flags.ts';
 import { UsageError } from '../options.ts';
 import type { Process } from '../world.ts';
 import { bootstrapOf, identityOf } from './etcd-flags.ts';
@@ -22,6 +22,7 @@ export const RESTORE_FLAGS: readonly Flag[] = [
   { name: 'mark-compacted', kind: 'bool' },
   { name: 'skip-hash-check', kind: 'bool' },
 ];
+const OMITTED_FLAGS: readonly string[] = ['wal-dir', 'initial-memory-map-size'];
 const GLOBAL_FLAGS: readonly Flag[] = [
   { name: 'write-out', short: 'w', kind: 'text', fallback: 'simple' },
   { name: 'help', short: 'h', kind: 'bool' },
@@ -35,13 +36,22 @@ const USAGE = [
 
 export function etcdutl(process: Process, host: EtcdHost): number {
   try {
-    run(new Cli(process, readFlags(process.args, [...RESTORE_FLAGS, ...GLOBAL_FLAGS])), host);
+    run(new Cli(process, commandLineOf(process)), host);
     return 0;
   } catch (error) {
     const isKnown = [Failure, FlagProblem, StartError, FileError, UsageError].some((kind) => error instanceof kind);
     if (!isKnown || !(error instanceof Error)) throw error;
     process.stderr.writeLine(bytesOfText(`Error: ${error.message}`));
     return error instanceof Failure ? error.exit : EXIT.error;
+  }
+}
+
+function commandLineOf({ args }: Process): CommandLine {
+  try {
+    return readFlags(args, [...RESTORE_FLAGS, ...GLOBAL_FLAGS]);
+  } catch (error) {
+    refuseOmittedFlag(error, OMITTED_FLAGS);
+    throw error;
   }
 }
 
@@ -98,7 +108,9 @@ function restore(cli: Cli, host: EtcdHost, file: string): void {
   const identity = identityOf(given, launcher.settings);
   const { name, dataDir } = identity;
   const bootstrap = bootstrapOf(given, identity);
-  checkOwnEntry(identity, bootstrap.members);
+  // Unlike etcd, etcdutl does not derive the initial cluster from --name: its only member is always called "default".
+  const hasDefaultCluster = given.has('name') && !given.has('initial-cluster');
+  checkOwnEntry(identity, hasDefaultCluster ? [{ name: 'default', peerUrls: identity.peerUrls }] : bootstrap.members);
   const membership = found(config.id, name, bootstrap);
   if (files.kindOf(dataDir) !== undefined) throw new Failure(EXIT.error, `data-dir "${dataDir}" not empty or could not be read`);
   const { replica } = open(host, file);
