@@ -5,7 +5,7 @@ import type { Entry, Rejection, Submission } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
 import { choiceLabel, type Mark, OVER_BUDGET, pointsOf } from './marks.ts';
 import { compareText, type Merged, type MergeRules, mergeResults } from './merge.ts';
-import { isSameName } from './name-index.ts';
+import { areUnrelatedNames, isSameName } from './name-index.ts';
 import { type Attribution, type Clue, groupBy, type Rival, Roster, resultKey, strongestOf } from './roster.ts';
 import { isLate, type Submitter } from './submitter.ts';
 import type { ChangedQuestion } from './versions.ts';
@@ -37,8 +37,11 @@ export type Note = { readonly result: GradedResult } & (
   | { readonly kind: 'other-id'; readonly owner: string | undefined }
   /** The clues fit no single student. Nobody gets the score until the lecturer chooses. */
   | { readonly kind: 'other-name'; readonly clues: readonly Clue[] }
-  /** `assigned`: the lecturer chose the row. `by-name`: the typed id is nobody's, and the other clues fit only this row. */
-  | { readonly kind: 'assigned' | 'by-name'; readonly row: ListedStudent }
+  /**
+   * `assigned`: the lecturer chose the row. `by-name`: the typed id is nobody's, and the other clues fit only this row.
+   * `by-id`: only the typed id supports the row, and the typed name shares no word with the row's.
+   */
+  | { readonly kind: 'assigned' | 'by-name' | 'by-id'; readonly row: ListedStudent }
   | { readonly kind: 'over-budget'; readonly key: string }
 );
 
@@ -196,20 +199,20 @@ export class Gradebook {
 
   /** Fills `listed`, and returns the notes about results that do not fit the list. */
   #assignRows(roster: Roster, list: ClassList, assigned: Readonly<Record<string, string>>): readonly Note[] {
-    const chosen = this.#assignByIds(roster).map((note) => this.#applyChoice(note, assigned, list));
-    // A name alone gives way to the lecturer's choices.
+    const chosen = this.#assignByIds(roster, list).map((note) => this.#applyChoice(note, assigned, list));
+    // A name alone, or an id beside another name, gives way to the lecturer's choices.
     return chosen.flatMap((note): readonly Note[] => {
-      if (note.kind !== 'by-name') return [note];
+      if (note.kind !== 'by-name' && note.kind !== 'by-id') return [note];
       const { row, result } = note;
       if (this.listed.has(row)) return [{ result, kind: 'ambiguous-row' }];
       this.listed.set(row, result);
       const names = [result.name, result.submitter?.name ?? ''];
       const isExpected = list.idColumns.length === 0 && (result.name === '' || names.some((name) => isSameName(name, row.name)));
-      return isExpected ? [] : [note];
+      return note.kind === 'by-name' && isExpected ? [] : [note];
     });
   }
 
-  #assignByIds(roster: Roster): readonly Note[] {
+  #assignByIds(roster: Roster, { isAnonymous }: ClassList): readonly Note[] {
     const claims = groupBy([...this.#attributions.values()], ({ rows }) => (rows.length === 1 ? rows[0] : undefined));
     // A worksheet may have no column with the ids that students type. Then an unknown id is no disagreement.
     const hasTypedIds = 2 * this.results.filter(({ student }) => roster.withTypedId(student).length > 0).length >= this.results.length;
@@ -220,6 +223,8 @@ export class Gradebook {
       if (row === undefined) return [{ result, kind: 'not-listed' }];
       if (strongestOf(claims.get(row) ?? []) !== attribution) return [{ result, kind: 'ambiguous-row' }];
       if (basis === 'name') return [{ result, kind: 'by-name', row }];
+      const hasOnlyTypedId = basis === 'id' && clues.every(({ kind }) => kind === 'id');
+      if (hasOnlyTypedId && !isAnonymous && areUnrelatedNames(result.name, row.name)) return [{ result, kind: 'by-id', row }];
       this.listed.set(row, result);
       const owners = roster.withTypedId(result.student);
       return owners.includes(row) || (owners.length === 0 && !hasTypedIds)
@@ -237,7 +242,7 @@ export class Gradebook {
     const isSole = (): boolean => this.results.every((each) => each === result || resultKey({ student: each.student }) !== typedKey);
     const chosen = assigned[resultKey(result)] ?? (typedKey in assigned && isSole() ? assigned[typedKey] : undefined);
     const row = students.find((each) => each.id === chosen && !this.listed.has(each));
-    if (row === undefined) return kind === 'by-name' && chosen !== undefined ? { result, kind: 'not-listed' } : note;
+    if (row === undefined) return (kind === 'by-name' || kind === 'by-id') && chosen !== undefined ? { result, kind: 'not-listed' } : note;
     this.listed.set(row, result);
     return { result, kind: 'assigned', row };
   }

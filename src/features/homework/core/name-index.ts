@@ -32,6 +32,12 @@ export function isSameName(a: string, b: string): boolean {
   return a === b || spellingsOf(a).some((spelling) => spellingsOf(b).includes(spelling));
 }
 
+/** True if both names have words other than initials, and share none of them. */
+export function areUnrelatedNames(a: string, b: string): boolean {
+  const [ours, theirs] = [significantWordsOf(a), significantWordsOf(b)];
+  return ours.size > 0 && theirs.size > 0 && ![...ours].some((word) => theirs.has(word)) && !isSameName(a, b);
+}
+
 export type Students = readonly ListedStudent[];
 
 /** The students whose names are closest to a given name. */

@@ -222,10 +222,31 @@ test('in a class without mistakes, with namesakes and nicknames, every cell is f
       return [scheme(person, pathWith(person.id, mentions)), person.id, habits[at].name(person)[0]];
     });
     const book = grade(files, kind, { people: CLASS });
-    expect([...book.listed].map(([row, { student }]) => [personIn(row).id, student])).toEqual(CLASS.map(({ id }) => [id, id]));
-    expect(book.notes).toEqual([]);
+    expect([...book.listed].map(([row, { student }]) => [personIn(row).id, student]).sort()).toEqual(CLASS.map(({ id }) => [id, id]));
+    // Only a nickname without any word of the student's name is listed.
+    const isNickname = ({ result }) =>
+      !fullName(CLASS.find(({ id }) => id === result.student)).includes(result.name) && !result.name.includes(' ');
+    expect(book.notes.filter((note) => note.kind !== 'by-id' || !isNickname(note))).toEqual([]);
   });
   fc.assert(property, { numRuns: 200 });
+});
+
+test.each([
+  ['Liz Jones', ['by-id']],
+  ['Bob', ['by-id']],
+  ['Liz Berg', []],
+  ['A.', []],
+  ['', []],
+])('the name “%s” beside a typed id gets the notes %j', (name, kinds) => {
+  const book = grade([['r.json', '1004', name]], 'plain');
+  expect([filled(book), book.notes.map(({ kind }) => kind)]).toEqual([['1004'], kinds]);
+});
+
+test.each([
+  ['1005', ['1005']],
+  ['', []],
+])('the lecturer can move a score that rests on an id beside another name to “%s”', (id, ids) => {
+  expect(filled(grade([['r.json', '1004', 'Bob']], 'plain', { decisions: { assigned: { 'typed 1004': id } } }))).toEqual(ids);
 });
 
 test.each([

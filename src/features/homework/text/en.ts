@@ -271,6 +271,8 @@ export const HOMEWORK_EN = {
       `${suggestions.join(' ')} The typed id ${id} belongs to ${owners.join(' or ') || 'no student in the class list'}. The score is not filled in.`,
     byName: (id: string, student: string) =>
       `The typed id ${id} is not in the class list. The score goes to ${student}, whom the typed name or the file name identifies.`,
+    byId: (name: string, student: string) =>
+      `The score goes to ${student} on the typed id alone. The typed name “${name}” shares no word with that name.`,
     assignTo: 'Give the score to',
     nobody: 'No student',
     assigned: (student: string) => `You gave this score to ${student}.`,

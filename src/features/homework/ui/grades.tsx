@@ -206,7 +206,7 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
   );
 }
 
-const needsRow = ({ kind }: Note): boolean => ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'assigned'].includes(kind);
+const needsRow = ({ kind }: Note): boolean => ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'by-id', 'assigned'].includes(kind);
 
 /** Gives a result with a mistyped id to a student of the class list who has none. */
 function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: Note }): ReactNode {

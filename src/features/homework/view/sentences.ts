@@ -150,6 +150,8 @@ export function noteText({ notes: words }: HomeworkWords, note: Note): string {
       return disputeText(words, note);
     case 'by-name':
       return words.byName(student, words.who(note.row.name, note.row.id));
+    case 'by-id':
+      return words.byId(note.result.name, words.who(note.row.name, note.row.id));
     case 'not-listed':
       return words.notListed;
     case 'ambiguous-row':
