@@ -37,3 +37,8 @@ test('the existing fields of a comparison describe its first run', async () => {
   expect({ checks, hash, frames }).toEqual({ checks: alone.checks, hash: alone.hash, frames: alone.frames });
   expect(versus).toMatchObject({ change: 'without 1', differs: true, outcomes: [{ hasViolation: false }, { hasViolation: false }] });
 });
+
+test('a command that the comparison cannot leave out is one warning with its line', async () => {
+  const { out } = await flotilla(['scenario', folderWith({ 'a.raft': comparison('without 9') })]);
+  expect(out.match(/!.*/g)).toEqual([expect.stringMatching(/a\.raft:2 warning: The command to leave out does not exist/)]);
+});

@@ -112,6 +112,7 @@ export interface ScenarioFile {
   readonly experiment?: Experiment;
   /** The change of a comparison's second run; see `readVersus`. */
   readonly versus?: string;
+  readonly versusLine?: number;
   /** The lines of the options whose time has no unit. */
   readonly bareTimes?: readonly number[] | undefined;
   /** What stands in the library's list. */
@@ -233,7 +234,7 @@ class FileReader {
       recording === undefined
         ? { cluster, ...(experiment && { experiment }), ...(bareTimes && { bareTimes }) }
         : { cluster: withRecordedProgram(cluster, recording), recording };
-    const shown = { show, ...(view && { view }), ...(this.#versus && { versus: this.#versus.value }) };
+    const shown = { show, ...(view && { view }), ...(this.#versus && { versus: this.#versus.value, versusLine: this.#versus.number }) };
     return {
       ok: true,
       file: { name, seed, ...run, ...shown, steps: this.#steps, title, summary, chapter, course, zh: this.#zh },

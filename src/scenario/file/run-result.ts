@@ -71,8 +71,9 @@ export interface RunWarning {
   /**
    * `legacy-change`: a `conf-change … v1` has more than that entry type can hold. `bare-time`: an option's time has no unit.
    * `at-limit`: a command of manual mode stopped before it was complete.
+   * `versus-no-command` and `versus-many-nodes`: the run's commands rule out its comparison.
    */
-  readonly reason: CommandNote | 'legacy-change' | 'bare-time' | 'at-limit';
+  readonly reason: CommandNote | 'legacy-change' | 'bare-time' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes';
 }
 
 export interface Expectation {

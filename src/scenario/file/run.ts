@@ -30,6 +30,7 @@ import type { Cast, MessageRef } from './command.ts';
 import type { Definition } from './definitions.ts';
 import type { Claim } from './expect.ts';
 import { findMessage } from './find-message.ts';
+import { headerWarnings } from './header-warnings.ts';
 import { GoalWatch } from './lesson.ts';
 import { type NodeRef, writeTime } from './line.ts';
 import { labelName } from './logs-block.ts';
@@ -129,7 +130,6 @@ class FilePlayer implements Cast {
     this.#forgets = forgets;
     this.#file = file;
     this.#view = file.view;
-    for (const line of file.bareTimes ?? []) this.#warnings.push({ line, frame: 0, reason: 'bare-time' });
     this.#run = new LocalRun(file.cluster, file.seed, { program, forgets });
     for (const [at, { label }] of file.cluster.given?.entries() ?? []) if (label !== undefined) this.#names.set(labelName(label), at + 1);
   }
@@ -165,7 +165,8 @@ class FilePlayer implements Cast {
     const scenes = this.#steps.filter(({ inside }) => inside === undefined);
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
-    const [expectations, warnings, stepFrames] = [this.#expectations, this.#warnings, this.#stepFrames];
+    const warnings = [...headerWarnings(this.#file, trouble === undefined ? scenario : undefined), ...this.#warnings];
+    const [expectations, stepFrames] = [this.#expectations, this.#stepFrames];
     const measures = this.#file.experiment && this.#bindings.finish(this.#file.steps.slice(stepFrames.length), this.#present, this.#find);
     const { frames } = this.#run;
     return { scenario, expectations, warnings, beats, steps: this.#steps, stepFrames, start, trouble, frames, ...measures };

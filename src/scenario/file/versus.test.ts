@@ -38,6 +38,18 @@ test.each([
   expect(read(...lines).problems).toContainEqual(expect.objectContaining({ line: 2, code, found }));
 });
 
+test.each([
+  ['latency 20', 'crash 1', ['bare-time']],
+  ['preVote on; jitter: 5', 'crash 1', ['bare-time']],
+  ['latency 20ms', 'crash 1', []],
+  ['without 2', 'crash 1', ['versus-no-command']],
+  ['without 1', 'crash 1', []],
+  ['preVote on', 'add-machine', ['versus-many-nodes']],
+])('“%s” with the command “%s” has the warnings %j at its line', (versus, command, reasons) => {
+  const { file } = read(`versus: ${versus}`, 'cluster:', '  voters: 9', 'steps:', `  after 10ms: ${command}`);
+  expect(runScenarioFile(file).warnings).toEqual(reasons.map((reason) => ({ line: 2, frame: 0, reason })));
+});
+
 test('a printed file keeps a branch', async () => {
   const [first, branch] = [1, 2].map((node) => scenarioOf('steps:', `  after 10ms: crash ${node}`));
   const { file } = readScenarioFile(printScenarioFile({ scenario: first, versus: await branchVersus(branch) }));

@@ -11,7 +11,7 @@ import { deflate, INFLATED_LIMIT, inflate } from '../pack/deflate.ts';
 import { readJson } from '../pack/json.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
-import { readOptions, type Written } from './cluster.ts';
+import { isBareTime, readOptions, type Written } from './cluster.ts';
 import { optionsIn } from './experiment-block.ts';
 import { type FileProblem, FileTrouble, problemOf } from './problem.ts';
 
@@ -26,6 +26,7 @@ export type ReadVersus = { readonly ok: true; readonly versus: Versus } | { read
 
 type Setup = Pick<Scenario, 'seed' | 'cluster'>;
 
+const KEYWORD = /^(without|run)\b\s*(.*)$/is;
 const EXAMPLES = 'preVote on / without 2';
 
 /** Reads the text for a run. It never throws. */
@@ -47,13 +48,18 @@ export function readVersus(text: string, first: Scenario): ReadVersus {
 export function parseVersus(written: Written, first: Setup): Versus {
   const { value, at } = written;
   refuseLimit(first.cluster);
-  const [, word = '', rest = ''] = /^(without|run)\b\s*(.*)$/is.exec(value) ?? [];
+  const [, word = '', rest = ''] = KEYWORD.exec(value) ?? [];
   if (word === '') return readChangedOptions(written, first);
   const restAt = at + value.length - rest.length;
   if (word.toLowerCase() === 'run') return readBranch(rest, restAt, first);
   if (!/^\d{1,6}$/.test(rest) || Number(rest) < 1 || Number(rest) > LIMITS.acts)
     throw new FileTrouble('bad-number', restAt, `1-${LIMITS.acts}`);
   return { type: 'without', position: Number(rest) - 1 };
+}
+
+/** Whether a text that `parseVersus` accepts sets a time without a unit. */
+export function hasBareTime(text: string): boolean {
+  return !KEYWORD.test(text) && [...optionsIn({ text, number: 1, at: 1 })].some(([key, { value }]) => isBareTime(key, value));
 }
 
 function refuseLimit(cluster: ClusterSetup, acts: Scenario['acts'] = []): void {

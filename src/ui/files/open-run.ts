@@ -13,6 +13,7 @@ import {
   playScenarioFile,
   readScenarioFile,
   readTrace,
+  readVersus,
   type ScenarioFile,
   TRACE_LIMIT,
   verifyTrace,
@@ -100,11 +101,12 @@ export async function openScenarioFile(
     const step = file.show ?? frames.length - 1;
     // A preset is known by its id, which gives it its title and a short link.
     const name = PRESETS.some(({ id }) => id === file.name) ? file.name : file.title;
+    const versus = file.versus !== undefined && readVersus(file.versus, scenario).ok ? file.versus : undefined;
     // Without a step, a comparison opens at its first difference.
-    await openRun(session, { ...scenario, name }, file.versus === undefined ? step : file.show, beats, file.versus);
+    await openRun(session, { ...scenario, name }, versus === undefined ? step : file.show, beats, versus);
     // Scenes carry their own views.
     session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
-    say(text.screen.sentences([file.versus === undefined ? words.opened(step) : text.compare.opened, ...remarks]));
+    say(text.screen.sentences([versus === undefined ? words.opened(step) : text.compare.opened, ...remarks]));
   }
   return played;
 }

@@ -28,10 +28,12 @@ export function fileTroubleText(
 /** Says why a command had no effect, or only a part of it, or how an option was read. */
 export function fileWarningText(
   { events, exports, manual }: Catalogue,
-  { reason }: { readonly reason: CommandNote | 'legacy-change' | 'bare-time' | 'at-limit' },
+  { reason }: { readonly reason: CommandNote | 'legacy-change' | 'bare-time' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes' },
 ): string {
   if (reason === 'at-limit') return manual.atLimit(LIMITS.deliveries, LIMITS.timerEvents);
   if (reason === 'bare-time') return exports.bareTime;
+  if (reason === 'versus-no-command') return exports.versusNoCommand;
+  if (reason === 'versus-many-nodes') return exports.problem['not-comparable']('many-nodes');
   return reason === 'legacy-change' ? exports.legacyChange : events.note[reason];
 }
 
