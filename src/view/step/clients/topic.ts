@@ -1,5 +1,6 @@
 /** Clients: their timeouts, retries and responses. */
 
+import type { ClientCall } from '#sim';
 import { opText, resultText } from '../../log/request-text.ts';
 import { answeredCalls, type Clauses, type Context, factOf, say, withOutcomes } from '../context.ts';
 import { proposalResult } from '../replication/proposal.ts';
@@ -19,11 +20,20 @@ export const CLIENTS: Topic = {
     const proposal = context.frame.event.type === 'retry' ? proposalResult(context)?.result : undefined;
     return withOutcomes(context, clauses, proposal, responseText(context, clauses), repeatedText(context));
   },
-  subject: ({ frame: { calls }, previous }) =>
-    calls === previous?.calls ? undefined : { requests: calls.filter((call) => !previous?.calls.includes(call)).map(({ call }) => call) },
+  subject: ({ frame: { calls }, previous }) => {
+    const requests = calls === previous?.calls ? [] : changedCalls(calls, previous?.calls ?? []);
+    return requests.length === 0 ? undefined : { requests };
+  },
   marks: (context) => [...requestMarks(context), ...valueMarks(context), ...duplicateMarks(context)],
   summaries: { retry: ({ headline, first }) => headline.retry(first.node), 'gave-up': ({ headline }) => headline.gaveUp },
 };
+
+/** Frames from a worker hold copies, so equal calls need not be the same object. */
+function changedCalls(calls: readonly ClientCall[], earlier: readonly ClientCall[]): readonly number[] {
+  const isUnchanged = ({ call, status, attempts }: ClientCall): boolean =>
+    earlier.some((each) => each.call === call && each.status === status && each.attempts === attempts);
+  return calls.filter((call) => !isUnchanged(call)).map(({ call }) => call);
+}
 
 /** The response to a read is left out if it is the headline already. */
 function responseText(context: Context, { result }: Clauses): string | undefined {
