@@ -1,5 +1,6 @@
 /** The search for a counterexample. It continues while another panel shows, and ends when a run other than its example opens. */
 
+import { currentRoute } from '#page/route.ts';
 import type { Scenario } from '#scenario';
 import {
   type ExploreOrder,
@@ -46,6 +47,7 @@ const search = runState<Searching>(
 
 export const useSearching = search.useValue;
 
+/** The example opens by itself only if the user is still on the same screen. */
 export function beginSearch(
   session: Session,
   text: Catalogue,
@@ -54,11 +56,12 @@ export function beginSearch(
 ): void {
   search.get(session).stop();
   search.set(session, { running: true, order, report: undefined, example: undefined });
+  const { screen } = currentRoute();
   const stop = startSearch(order, (report) => {
     if (report.type === 'searching' || report.type === 'minimising') return search.set(session, { report });
     const example = report.type === 'found' ? exampleOf(text, order, report) : undefined;
     search.set(session, { running: false, report, example });
-    if (example !== undefined) onFound(example);
+    if (example !== undefined && currentRoute().screen === screen) onFound(example);
   });
   search.set(session, { stop });
 }
@@ -67,11 +70,12 @@ export function beginSearch(
 export function beginExploring(session: Session, text: Catalogue, order: ExploreOrder): void {
   search.get(session).stop();
   search.set(session, { running: true, order, report: undefined, example: undefined });
+  const { screen } = currentRoute();
   const stop = startExploring(order, (report) => {
     if (report.type === 'exploring') return search.set(session, { report });
     const example = report.type === 'reached' ? reachedExample(text, report.found) : undefined;
     search.set(session, { running: false, report, example });
-    if (example !== undefined) openExample(session, example);
+    if (example !== undefined && currentRoute().screen === screen) openExample(session, example);
   });
   search.set(session, { stop });
 }

@@ -167,15 +167,24 @@ export function hallScene(session: Session): HallScene | undefined {
 
 export const onHall = store.subscribe;
 
-/** Waits while a lesson is being opened, so that no key press is lost. `run` is undefined on a slide, and if the lesson has an error. */
-function opened(): Promise<State> {
+function isTextSlide(): boolean {
   const place = deckPlaceOf(currentRoute());
-  if (place !== undefined && place.deck.parts[place.position]?.type !== 'lesson') return Promise.resolve({ run: undefined, at: 0 });
+  return place !== undefined && place.deck.parts[place.position]?.type !== 'lesson';
+}
+
+/** `run` is undefined on a slide, and if the lesson has an error. */
+function shownLesson(): State {
+  return isTextSlide() ? { run: undefined, at: 0 } : store.getState();
+}
+
+/** Waits while a lesson is being opened, so that no key press is lost. */
+function ready(): Promise<void> {
+  if (isTextSlide()) return Promise.resolve();
   return new Promise((resolve) => {
     const look = (state: State): void => {
       if (state.run === undefined && state.failure === undefined) return;
       stop();
-      resolve(state);
+      resolve();
     };
     const stop = store.subscribe(look);
     look(store.getState());
@@ -190,7 +199,7 @@ function turnPart(direction: -1 | 1): void {
 
 /** Plays to the next stop; who is still on the way sees at once where it ends; after the last comes the next lesson. */
 async function next(session: Session): Promise<void> {
-  const { run, at } = await opened();
+  const { run, at } = shownLesson();
   if (run === undefined) return turnPart(1);
   const here = restAt(run, at);
   if (isOwn(session, run) && session.store.getState().cursor < here) return session.runTo(here);
@@ -201,19 +210,19 @@ async function next(session: Session): Promise<void> {
 }
 
 async function previous(session: Session): Promise<void> {
-  const { run, at } = await opened();
+  const { run, at } = shownLesson();
   if (run !== undefined && at > 0) await returnTo(session, run, at - 1);
   else turnPart(-1);
 }
 
 async function first(session: Session): Promise<void> {
-  const { run } = await opened();
+  const { run } = shownLesson();
   if (run === undefined) deckPlaceOf(currentRoute())?.deck.open(0);
   else await returnTo(session, run, 0);
 }
 
 async function last(session: Session): Promise<void> {
-  const { run } = await opened();
+  const { run } = shownLesson();
   const deck = deckPlaceOf(currentRoute())?.deck;
   if (run === undefined) deck?.open(deck.parts.length - 1, true);
   else await returnTo(session, run, presentedStops(run).length - 1);
@@ -221,13 +230,13 @@ async function last(session: Session): Promise<void> {
 
 /** Once more what led to this stop. */
 async function reset(session: Session): Promise<void> {
-  const { run, at } = await opened();
+  const { run, at } = shownLesson();
   if (run === undefined) return;
   await openLessonRun(session, run, restAt(run, at - 1));
   await playToStop(session, run, restAt(run, at));
 }
 
-export const STOPS: Road = { next, previous, first, last, reset };
+export const STOPS: Road = { ready, next, previous, first, last, reset };
 
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
   if (!isOwn(session, run)) await openLessonRun(session, run, restAt(run, at - 1));

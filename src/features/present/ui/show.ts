@@ -7,6 +7,8 @@ import { beatAt } from '#view/time';
 
 /** What a presentation goes through: the beats of a run, or a lesson. */
 export interface Road {
+  /** Resolves when the scenes are known. Await it before each move. */
+  readonly ready: (session: Session) => Promise<unknown>;
   readonly next: (session: Session) => Promise<void>;
   readonly previous: (session: Session) => Promise<void>;
   readonly first: (session: Session) => Promise<void>;
@@ -46,7 +48,6 @@ async function runToScene(session: Session, frame: FrameNumber): Promise<void> {
 }
 
 async function next(session: Session): Promise<void> {
-  await beatsKnown(session);
   const { beats, until } = roadNow(session);
   const scene = beats.find(({ frame }) => frame > session.store.getState().cursor);
   if (scene !== undefined) await runToScene(session, scene.frame);
@@ -55,7 +56,6 @@ async function next(session: Session): Promise<void> {
 }
 
 async function previous(session: Session): Promise<void> {
-  await beatsKnown(session);
   const { cursor } = session.store.getState();
   const { beats, until } = roadNow(session);
   if (session.stopEvents().stopBefore(cursor) > until) await session.stepToKeyEvent(-1);
@@ -63,13 +63,11 @@ async function previous(session: Session): Promise<void> {
 }
 
 async function first(session: Session): Promise<void> {
-  await beatsKnown(session);
   await session.runTo(beatsOf(session)[0]?.frame ?? 0);
 }
 
 /** Goes to the last scene; in a run without scenes, to the latest step. */
 async function last(session: Session): Promise<void> {
-  await beatsKnown(session);
   await runToScene(session, beatsOf(session).at(-1)?.frame ?? session.store.getState().head);
 }
 
@@ -77,4 +75,4 @@ function reset(session: Session, start: FrameNumber): Promise<void> {
   return session.runTo(start);
 }
 
-export const BEATS: Road = { next, previous, first, last, reset };
+export const BEATS: Road = { ready: beatsKnown, next, previous, first, last, reset };

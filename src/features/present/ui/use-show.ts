@@ -8,10 +8,8 @@ import { walkInside } from '#ui/kit/ring.ts';
 import { pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
+import { type KeyAction, KeyQueue } from './key-queue.ts';
 import type { Road } from './show.ts';
-
-/** Milliseconds between two changes of the whole screen, at least: fewer than three a second. What is wished sooner waits, and is not lost. */
-const CALM = 340;
 
 export interface Show {
   readonly dark: boolean;
@@ -47,29 +45,28 @@ export function useShow(road: Road): Show {
     return () => document.removeEventListener('fullscreenchange', closeOverlays);
   }, []);
   const beat = useSceneStart(session, page);
+  const [keys] = useState(() => new KeyQueue());
+  useEffect(() => () => keys.discard(), [keys]);
   const acts = useMemo(() => {
-    let wishes = Promise.resolve();
-    let changed = 0;
-    const calmly = (act: () => Promise<void> | void) => () => {
-      wishes = wishes.then(async () => {
-        await new Promise((resolve) => setTimeout(resolve, changed + CALM - performance.now()));
-        changed = performance.now();
-        await act();
-      });
-    };
-    const toBeat = (move: () => Promise<void> | void) =>
-      calmly(async () => {
+    const toBeat = (move: KeyAction) => () =>
+      keys.add(async (isWanted) => {
         setOver((now) => ({ ...now, ...NOTHING }));
-        await move();
+        await move(isWanted);
+        if (!isWanted()) return;
         if (freePlayStart(session) === undefined) closeSidePanel();
         setPage((old) => old + 1);
       });
-    const unlessFree = (scripted: () => Promise<void>, free: () => Promise<void>) =>
-      toBeat(async () => {
+    const onRoad = async (move: () => Promise<void>, isWanted: () => boolean): Promise<void> => {
+      await road.ready(session);
+      if (isWanted()) await move();
+    };
+    const unlessFree = (scripted: () => Promise<void>, free: KeyAction) =>
+      toBeat(async (isWanted) => {
         await session.idle();
-        await (freePlayStart(session) === undefined ? scripted() : free());
+        if (isWanted()) await (freePlayStart(session) === undefined ? onRoad(scripted, isWanted) : free(isWanted));
       });
-    const onOriginal = (move: () => Promise<void>) => unlessFree(move, () => session.backToSlide().then(move));
+    const onOriginal = (move: () => Promise<void>) =>
+      unlessFree(move, (isWanted) => session.backToSlide().then(() => onRoad(move, isWanted)));
     return {
       next: unlessFree(
         () => road.next(session),
@@ -97,10 +94,10 @@ export function useShow(road: Road): Show {
       },
       turn: (what: Overlay) => {
         const change = () => setOver((now) => ({ ...now, [what]: !now[what] }));
-        return what === 'dark' || what === 'contrast' ? calmly(change)() : change();
+        return what === 'dark' || what === 'contrast' ? keys.add(change) : change();
       },
     };
-  }, [session, road, beat]);
+  }, [session, road, beat, keys]);
   return { ...over, page, ...acts, closeOverlays: () => setOver((now) => ({ ...now, ...NOTHING })) };
 }
 
