@@ -231,6 +231,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   openScenario = this.#refuse;
   openAsChange = this.#refuse;
   setVersus = this.#refuse;
+  amendVersus = this.#refuse;
   openProgram = this.#refuse;
   portableScenario = (): Scenario => this.#scenario;
   takeCopy = this.#refuse;

@@ -96,7 +96,8 @@ export class Session extends RunQueries {
       publish: () => this.#publish(),
     });
     const publish = (): void => this.#publish();
-    this.parts = { run: this.run, player: this.#player, queue: this.#queue, scheduler: edges.breath, loadProgram, publish };
+    const { breath: scheduler } = edges;
+    this.parts = { run: this.run, player: this.#player, history: this.#history, queue: this.#queue, scheduler, loadProgram, publish };
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
@@ -208,6 +209,7 @@ export class Session extends RunQueries {
   async tryAct(command: Command, ...others: readonly Command[]): Promise<boolean> {
     let isGiven = false;
     await this.#change(async () => {
+      await this.#player.partner?.update();
       const cursor = this.#player.cursor();
       const context = { run: this.run, player: this.#player, history: this.#history, store: this.store, publish: () => this.#publish() };
       isGiven = await giveCommands(context, [command, ...others]);
@@ -252,7 +254,11 @@ export class Session extends RunQueries {
   }
 
   undo(): Promise<void> {
-    return this.#change(() => this.#history.undo());
+    return this.#change(async () => {
+      // A compared branch must have the latest command before its revision is stored.
+      await this.#player.partner?.update();
+      await this.#history.undo();
+    });
   }
 
   redo(): Promise<void> {
@@ -304,9 +310,14 @@ export class Session extends RunQueries {
     return this.#opener.openAsChange(run, step, versus);
   }
 
-  /** Sets what the second run of a comparison changes. Null ends the comparison. */
-  setVersus(versus: string | null): void {
-    this.#history.compare(versus);
+  /** Sets what the second run of a comparison changes. Null ends the comparison. Undo goes back. */
+  setVersus(versus: string | null): Promise<void> {
+    return this.#queue.enqueue(() => this.store.batch(() => this.#history.compare(versus)));
+  }
+
+  /** Like `setVersus`, but at once and without an undo step. It is for a change that follows from another. */
+  amendVersus(versus: string | null): void {
+    this.#history.amendVersus(versus);
     this.#publish();
   }
 

@@ -1,8 +1,9 @@
-/** A branch is not derived from the first run, so each new command is added to it, and Undo must find the branch as it was. */
+/** A branch is not derived from the first run, so each new command is added to it. */
 import { branchVersus, type Scenario, type Transfer, transferToBranch, type Versus } from '#scenario';
 import type { FrameNumber, Pair, VirtualTime } from '#sim';
 import type { SessionParts } from '../playback/session-parts.ts';
 import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
+import { update } from '../state/store.ts';
 import type { AnySession } from './second-session.ts';
 
 /** The comparison before the first run changed. */
@@ -15,33 +16,22 @@ interface Previous {
   readonly delay: VirtualTime;
 }
 
-export class BranchFollower {
-  /** The `versus` that went with each version of the first run. Undo returns to the very same scenario object. */
-  #texts = new WeakMap<Scenario, string>();
-
-  /** Call it when the user chooses another comparison. */
-  forget(): void {
-    this.#texts = new WeakMap();
-  }
-
-  /** Updates the session's `versus` after its run has changed, and returns what became of the new commands. */
-  async follow(session: AnySession, { run }: SessionParts, previous: Previous): Promise<Transfer | undefined> {
-    const { versus, text, source, shown, delay } = previous;
-    if (versus.type !== 'branch' || session.store.getState().versus !== text) {
-      this.forget();
-      return undefined;
-    }
-    this.#texts.set(source, text);
-    const scenario = run.scenario();
-    const known = this.#texts.get(scenario);
-    if (known !== undefined) return void session.setVersus(known);
-    const kept = actsUpTo(scenario, lastCommonFrame(source, scenario)).length;
-    // Any other change, such as the undo of an older command, leaves the branch as it is.
-    if (scenario.acts[kept]?.after !== shown[0]) return undefined;
-    const place = { branch: versus.scenario, after: shown[1], delay };
-    const { program } = run.world().engine;
-    const transfer = await run.inSlices(transferToBranch(run.played(), scenario.acts.length - kept, place, { program }));
-    if (transfer !== undefined) session.setVersus(await branchVersus(transfer.scenario));
-    return transfer;
-  }
+/** Updates the session's `versus` after its run has changed, and returns what became of the new commands. */
+export async function addCommandsToBranch(session: AnySession, { run }: SessionParts, previous: Previous): Promise<Transfer | undefined> {
+  const { versus, text, source, shown, delay } = previous;
+  if (versus.type !== 'branch' || session.store.getState().versus !== text) return undefined;
+  const scenario = run.scenario();
+  const kept = actsUpTo(scenario, lastCommonFrame(source, scenario)).length;
+  // Any other change, such as a fork, leaves the branch as it is.
+  if (scenario.acts[kept]?.after !== shown[0]) return undefined;
+  const branch = versus.scenario;
+  const place = { branch, after: shown[1], delay };
+  const { program } = run.world().engine;
+  const transfer = await run.inSlices(transferToBranch(run.played(), scenario.acts.length - kept, place, { program }));
+  if (transfer === undefined) return undefined;
+  session.amendVersus(await branchVersus(transfer.scenario));
+  // The commands that both runs had are already counted.
+  const replaced = branch.acts.length - actsUpTo(branch, Math.max(shown[1], lastCommonFrame(source, branch))).length;
+  update(session.store, { replacedCommands: session.store.getState().replacedCommands + replaced });
+  return transfer;
 }

@@ -4,16 +4,19 @@
  *
  * Invariants:
  * - All work that waits runs in the first session's queue, so it keeps its order among commands and steps.
- * - The second run follows the playhead only while it was made from the first run's present scenario and `versus`.
+ * - The second run follows the playhead only while it was made from the first run's present world, scenario and `versus`.
+ * - Only the user's choice of a comparison is an undo step. What follows from a command or a problem amends the current one.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { assert } from '#raft';
 import { type FileProblem, type ReadVersus, readVersus, type Scenario, type Transfer, type Versus, withSameMessage } from '#scenario';
 import { Alignment, type Command, type Difference, type FrameNumber, firstDifference, mapPair, type Pair, paceOf, type Side } from '#sim';
+import type { RunPosition } from '../playback/partner.ts';
 import type { SessionParts } from '../playback/session-parts.ts';
 import type { RegionRun } from '../run/region-run.ts';
+import type { SimulatedRun } from '../run/simulated-run.ts';
 import { enterRun, notify, update } from '../state/store.ts';
-import { BranchFollower } from './branch-follower.ts';
+import { addCommandsToBranch } from './branch-follower.ts';
 import { makeSecondRun } from './make-second-run.ts';
 import { type AnySession, createSecondSession } from './second-session.ts';
 import { SharedPlayhead } from './shared-playhead.ts';
@@ -37,6 +40,8 @@ export interface ComparedRuns {
 interface Current extends ComparedRuns {
   readonly text: string;
   readonly source: Scenario;
+  /** The first run's world, which every rebuild replaces. */
+  readonly sourceWorld: SimulatedRun;
   readonly runId: number;
   readonly playhead: SharedPlayhead;
   readonly findOutcome: OutcomeFinder;
@@ -52,7 +57,6 @@ export class Comparison {
   readonly #first: SessionParts;
   readonly #secondRun: RegionRun;
   readonly #options: ComparisonOptions;
-  readonly #branches = new BranchFollower();
   #current: Current | undefined;
   #isUpdateQueued = false;
 
@@ -75,15 +79,14 @@ export class Comparison {
   /** Starts a comparison, or changes it, and shows its first difference. */
   async open(versus: string): Promise<void> {
     this.sessions[0].pause();
-    this.sessions[0].setVersus(versus);
-    await this.showDifference();
+    await Promise.all([this.sessions[0].setVersus(versus), this.showDifference()]);
   }
 
   /** Ends the comparison, and keeps the other run as an ordinary one. */
   async close(side: Side): Promise<void> {
     const [first, second] = this.sessions;
     await first.idle();
-    if (side === 1) first.setVersus(null);
+    if (side === 1) await first.setVersus(null);
     else await first.openAsChange(second.scenario(), second.store.getState().cursor, null);
   }
 
@@ -127,7 +130,9 @@ export class Comparison {
   #fresh(): Current | undefined {
     const current = this.#current;
     const { versus, runId } = this.sessions[0].store.getState();
-    return current?.text === versus && current.runId === runId && current.source === this.#first.run.scenario() ? current : undefined;
+    const { run } = this.#first;
+    if (current?.text !== versus || current.runId !== runId) return undefined;
+    return current.source === run.scenario() && current.sourceWorld === run.world() ? current : undefined;
   }
 
   #onChange(): void {
@@ -153,7 +158,7 @@ export class Comparison {
     try {
       while (this.sessions[0].store.getState().versus !== null && this.#fresh() === undefined) await this.#make();
     } catch (error) {
-      this.sessions[0].setVersus(null);
+      this.sessions[0].amendVersus(null);
       throw error;
     } finally {
       this.#isUpdateQueued = false;
@@ -162,22 +167,25 @@ export class Comparison {
 
   async #make(): Promise<void> {
     const [first, second] = this.sessions;
-    const { run } = this.#first;
+    const { run, player, history } = this.#first;
     run.setBusy();
     const previous = this.#current;
-    const continued = previous && (await this.#branches.follow(first, this.#first, { ...previous, ...previous.playhead.lastPosition() }));
-    if (previous === undefined) this.#branches.forget();
+    const restored = history.takeRestoredPositions();
+    // A restored revision has its own `versus`, which already fits its run.
+    const changed = restored === undefined ? previous : undefined;
+    const continued = changed && (await addCommandsToBranch(first, this.#first, { ...changed, ...changed.playhead.lastPosition() }));
     const { versus: text, versusStep, runId, isAtStart } = first.store.getState();
     if (text === null) return;
     const source = run.scenario();
-    const read = (previous?.text === text && omissionProblem(previous, source)) || readVersus(text, source);
-    const made = read.ok ? await makeSecondRun(this.#first, this.#secondRun, read.versus) : undefined;
+    const read = (changed?.text === text && omissionProblem(changed, source)) || readVersus(text, source);
+    const made = read.ok ? await makeSecondRun(this.#first, this.#secondRun, read.versus, restored?.[1].head ?? 0) : undefined;
     if (first.store.getState().versus !== text) return;
     if (!read.ok || made === undefined) {
-      first.setVersus(null);
+      first.amendVersus(null);
       if (!read.ok) this.#options.onProblem(read.problem);
       return;
     }
+    if (read.versus.type === 'branch') history.keepBranch(read.versus.scenario);
     const { world, anchors, firstCommands, transfer = continued } = made;
     const { store } = second;
     store.batch(() => {
@@ -190,22 +198,36 @@ export class Comparison {
       const hasEnded = mapPair([run, this.#secondRun], (each) => () => each.isAtLimit() || !Number.isFinite(each.horizon()));
       const findOutcome = this.#options.outcomeFinder(this.sessions, alignment, hasEnded);
       const runs = { versus: read.versus, alignment, transfer };
-      this.#current = { ...runs, text, source, runId, playhead, findOutcome, firstCommands, difference: { searched: -1 } };
-      playhead.follow();
+      const inputs = { text, source, sourceWorld: run.world(), runId };
+      this.#current = { ...runs, ...inputs, playhead, findOutcome, firstCommands, difference: { searched: -1 } };
+      const isAtRestored = restored?.[0].cursor === player.cursor() && !first.store.getState().playing;
+      if (isAtRestored) playhead.show(mapPair(restored, ({ cursor }) => cursor));
+      else playhead.follow();
     });
-    if (previous === undefined) await this.#begin(this.#current as Current, versusStep, isAtStart);
+    if (previous === undefined) this.#sharePlayhead();
+    if (previous === undefined && restored === undefined) await this.#begin(this.#current as Current, versusStep, isAtStart);
     this.store.setState({ runs: this.#current });
+  }
+
+  #sharePlayhead(): void {
+    const { player } = this.#first;
+    player.partner = {
+      step: (direction, to) => this.#move((now) => this.#adjacent(now, direction, to), true),
+      pace: (wanted, isCalm, seconds) => this.#fresh()?.playhead.pace(wanted, isCalm, seconds) ?? player.now(),
+      follow: () => this.#fresh()?.playhead.follow(),
+      position: () => this.#secondPosition(),
+      update: () => this.#update(),
+    };
+  }
+
+  #secondPosition(): RunPosition | undefined {
+    return this.#fresh() && { cursor: this.sessions[1].store.getState().cursor, head: this.#secondRun.head() };
   }
 
   /** Shows the place that a link names. Without one, a comparison opens at its first difference. */
   async #begin(current: Current, versusStep: FrameNumber | null, isAtStart: boolean): Promise<void> {
     const { playhead, alignment } = current;
     const { player } = this.#first;
-    player.partner = {
-      step: (direction, to) => this.#move((now) => this.#adjacent(now, direction, to), true),
-      pace: (wanted, isCalm, seconds) => this.#fresh()?.playhead.pace(wanted, isCalm, seconds) ?? player.now(),
-      follow: () => this.#fresh()?.playhead.follow(),
-    };
     if (isAtStart) return playhead.show(await this.#differenceOrOutcome(current));
     if (versusStep === null) return;
     const cursor = player.cursor();

@@ -117,3 +117,16 @@ test('a fork leaves out what was done after the step shown: the old future stays
   await session.undo();
   expect(shown(session)).toEqual(old);
 });
+
+test('a command counts the later commands that it replaces, for as long as Undo would restore them', async () => {
+  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const later = session.scenario().acts.filter(({ after }) => after >= 40).length;
+  const crash = (node: number) => () => session.act({ type: 'crash', node });
+  const counts: number[] = [];
+  for (const step of [crash(1), crash(2), () => session.undo(), () => session.undo(), () => session.redo(), () => session.reseed(1)]) {
+    await step();
+    counts.push(session.store.getState().replacedCommands);
+  }
+  expect(later).toBeGreaterThan(0);
+  expect(counts).toEqual([later, 0, later, 0, later, 0]);
+});

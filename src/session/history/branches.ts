@@ -30,7 +30,7 @@ export function branchesOf(revisions: Revisions, current: Revision): readonly Br
 }
 
 /** Whoever plays `end` comes by everything of `revision`. */
-function isOnTheWay(revision: Revision, end: Revision): boolean {
+export function isOnTheWay(revision: Revision, end: Revision): boolean {
   return Math.min(lastCommonFrame(revision.scenario, end.scenario), end.head) >= revision.head;
 }
 

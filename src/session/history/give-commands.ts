@@ -4,7 +4,7 @@ import type { Player } from '../playback/player.ts';
 import { refusalOf } from '../run/act-limits.ts';
 import { actsUpTo } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
-import { type SessionStore, stop } from '../state/store.ts';
+import { type SessionStore, stop, update } from '../state/store.ts';
 import type { History } from './history.ts';
 
 export interface CommandContext {
@@ -29,10 +29,12 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
     return false;
   }
   const before = history.current();
+  const acts = actsUpTo(before.scenario, before.cursor);
   const at = Math.floor(player.now());
   if (!player.isAtHead() || run.world().engine.program?.isRemote === true) run.setBusy();
   const publishFirst = (): void => {
     history.recordChange(before);
+    update(store, { replacedCommands: before.scenario.acts.length - acts.length });
     publish();
   };
   if (player.isAtHead()) {
@@ -41,7 +43,7 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
     return true;
   }
   // The commands go to the rebuilt run before it is shown, so the page never sees the future cut off without them.
-  const world = await run.make({ ...before.scenario, acts: actsUpTo(before.scenario, before.cursor) }, before.cursor, 'discard');
+  const world = await run.make({ ...before.scenario, acts }, before.cursor, 'discard');
   if (world === undefined) return false;
   for (const command of commands) await world.act(command, at);
   run.take(world, publishFirst);

@@ -1,18 +1,25 @@
 /** Undo, redo, fork and branches. Methods that change the run must be called from a task in the session's queue. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Decoded, LinkContent, Scenario } from '#scenario';
+import { type Decoded, framesOfActs, type LinkContent, type Scenario } from '#scenario';
+import type { RunPosition } from '../playback/partner.ts';
 import type { Player } from '../playback/player.ts';
 import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
-import { type Branch, branchesOf } from './branches.ts';
-import { NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, undo } from './revisions.ts';
+import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
+import { LOST_KEPT, NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, undo } from './revisions.ts';
 
+/**
+ * Invariants:
+ * - Undo and redo restore a whole revision: the run, its comparison and the positions of both runs.
+ * - `#restored` is set only from an undo or redo until the comparison has taken its positions, or the next undo step is recorded.
+ */
 export class History {
   readonly #run: LiveRun;
   readonly #player: Player;
   readonly #store: StoreApi<SessionState>;
   #revisions: Revisions = NO_REVISIONS;
+  #restored: Revision | undefined;
   /** The cached result of `branches()`, with its inputs. */
   #branches: { readonly of: Revisions; readonly scenario: Scenario; readonly list: readonly Branch[] } | undefined;
 
@@ -24,7 +31,7 @@ export class History {
 
   /** Returns the current scenario and position. */
   current(): Revision {
-    const { runId, bookmarks, original, versus } = this.#store.getState();
+    const { runId, bookmarks, original, versus, replacedCommands } = this.#store.getState();
     return {
       runId,
       scenario: this.#run.scenario(),
@@ -34,12 +41,16 @@ export class History {
       bookmarks,
       original,
       versus,
+      second: this.#player.partner?.position() ?? this.#restored?.second,
+      replacedCommands,
     };
   }
 
   /** Records `before` as the revision that the next undo returns to. */
   record(before: Revision): void {
     this.#revisions = record(this.#revisions, before);
+    this.#restored = undefined;
+    update(this.#store, { replacedCommands: 0 });
   }
 
   /** Like `record`, for a change of the run that was open in `before`. Call it after the change. On a slide, it keeps the original. */
@@ -48,11 +59,26 @@ export class History {
     this.#keepOriginal(before);
   }
 
-  /** Starts, changes or ends a comparison. That is no undo step, but it is a change of a slide. */
+  /** Starts, changes or ends a comparison, as one undo step. */
   compare(versus: string | null): void {
     const before = this.current();
+    if (versus === before.versus) return;
+    this.record(before);
+    this.amendVersus(versus);
+  }
+
+  /** Changes the comparison within the current undo step. On a slide, it keeps the original. */
+  amendVersus(versus: string | null): void {
+    const before = this.current();
+    this.#restored = undefined;
     update(this.#store, { versus, versusStep: null });
     this.#keepOriginal(before);
+  }
+
+  takeRestoredPositions(): readonly [RunPosition, RunPosition] | undefined {
+    const restored = this.#restored;
+    this.#restored = undefined;
+    return restored?.second && [restored, restored.second];
   }
 
   /** `before` is the state that has just been changed. */
@@ -67,6 +93,18 @@ export class History {
   /** Keeps a revision as a branch without making it an undo step. */
   addBranch(branch: Revision): void {
     this.#revisions = { ...this.#revisions, lost: [...this.#revisions.lost, branch] };
+  }
+
+  /** Keeps a compared branch, which a link can bring, so that it outlasts its comparison. It replaces its own shorter versions. */
+  keepBranch(scenario: Scenario): void {
+    const current = this.current();
+    if (isSameRun(scenario, current.scenario)) return;
+    const head = Math.max(framesOfActs(scenario), lastCommonFrame(scenario, current.scenario) + 1);
+    const branch = { ...current, scenario, head, cursor: head, now: 0 };
+    const { past, future, lost } = this.#revisions;
+    if ([...past, ...future, ...lost].some((known) => isOnTheWay(branch, known))) return;
+    const others = lost.filter((known) => !isOnTheWay(known, branch));
+    this.#revisions = { past, future, lost: [...others, branch].slice(-LOST_KEPT) };
   }
 
   canUndo(): boolean {
@@ -85,10 +123,11 @@ export class History {
     return this.#travel(redo(this.#revisions, this.current()));
   }
 
-  /** Shows another future as it was left; this one becomes a branch, and undo comes back to it. */
+  /** Shows another future as it was left; this one becomes a branch, and undo comes back to it. An open comparison stays. */
   switchTo({ revision }: Branch): Promise<void> {
     const current = this.current();
-    const step = { target: { ...revision, runId: current.runId }, revisions: record(this.#revisions, current) };
+    const target = { ...revision, runId: current.runId, versus: current.versus, second: undefined, replacedCommands: 0 };
+    const step = { target, revisions: record(this.#revisions, current) };
     return this.#travel(step, () => this.#keepOriginal(current));
   }
 
@@ -118,6 +157,8 @@ export class History {
    * Links that could not be decoded are skipped.
    */
   restore(branches: readonly Decoded<LinkContent>[]): void {
+    this.#restored = undefined;
+    update(this.#store, { replacedCommands: 0 });
     const current = this.current();
     const lost = branches.toReversed().flatMap((link): readonly Revision[] => {
       if (!link.ok) return [];
@@ -130,19 +171,15 @@ export class History {
 
   async #travel(step: ReturnType<typeof undo>, onArrival?: () => void): Promise<void> {
     if (step === undefined) return;
-    const { runId, scenario, head, cursor, now, bookmarks, original, versus } = step.target;
+    const { runId, scenario, head, cursor, now, bookmarks, original, versus, replacedCommands } = step.target;
     const isOtherRun = lastCommonFrame(scenario, this.#run.scenario()) < 0;
+    // A notice describes the revision that is being left.
+    update(this.#store, { notice: null });
     await this.#rebuild(scenario, head, () => {
       this.#revisions = step.revisions;
-      const before = this.#store.getState();
-      update(this.#store, { original, ...(isOtherRun && { bookmarks }) });
-      if (runId !== before.runId) {
-        update(this.#store, { versus, versusStep: null });
-        enterRun(this.#store, runId);
-      } else if (before.versus !== versus) {
-        // The comparison stays as it is while commands are undone.
-        this.#keepOriginal({ ...step.target, original: original ?? before.original });
-      }
+      this.#restored = step.target;
+      update(this.#store, { original, versus, versusStep: null, replacedCommands, ...(isOtherRun && { bookmarks }) });
+      if (runId !== this.#store.getState().runId) enterRun(this.#store, runId);
       onArrival?.();
       this.#player.show(cursor, now);
     });

@@ -1,6 +1,7 @@
 /** Undo, redo and branches: the scenarios that a person had before, as values. */
 import type { Bookmark, Scenario } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
+import type { RunPosition } from '../playback/partner.ts';
 import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
 import type { OriginalSlide } from '../state/store.ts';
 
@@ -15,6 +16,9 @@ export interface Revision {
   readonly bookmarks: readonly Bookmark[];
   readonly original: OriginalSlide | null;
   readonly versus: string | null;
+  /** The position of a comparison's second run; undefined if that run had not been made. */
+  readonly second: RunPosition | undefined;
+  readonly replacedCommands: number;
 }
 
 export interface Revisions {
@@ -32,7 +36,7 @@ export const NO_REVISIONS: Revisions = { past: [], future: [], lost: [] };
 const REVISIONS_KEPT = 200;
 
 /** More branches than that nobody tells apart. */
-const LOST_KEPT = 20;
+export const LOST_KEPT = 20;
 
 /** Something new is done at `current`: what was undone before cannot be redone any more, but stays as a branch. */
 export function record(revisions: Revisions, current: Revision): Revisions {
@@ -47,14 +51,15 @@ export function record(revisions: Revisions, current: Revision): Revisions {
 /** Returns the undo steps of a changed slide, oldest first: the original, and the run before each further command of the user. */
 export function revisionsOfSlide(original: OriginalSlide, current: Revision): readonly Revision[] {
   const { scenario } = current;
-  const at = (step: FrameNumber): Revision => ({ ...current, head: step, cursor: step, now: 0 });
+  const at = (step: FrameNumber): Revision => ({ ...current, head: step, cursor: step, now: 0, second: undefined });
   const common = lastCommonFrame(original.scenario, scenario);
   const kept = common < 0 ? scenario.acts.length : actsUpTo(scenario, common).length;
   const later = scenario.acts.slice(kept + 1).map(({ after }, position) => ({
     ...at(after),
     scenario: { ...scenario, acts: scenario.acts.slice(0, kept + 1 + position) },
   }));
-  const first = { ...at(original.step), scenario: original.scenario, bookmarks: original.bookmarks, original: null };
+  const { step, bookmarks, versus = null } = original;
+  const first = { ...at(step), scenario: original.scenario, bookmarks, versus, original: null };
   return [first, ...later.slice(1 - REVISIONS_KEPT)];
 }
 

@@ -1,5 +1,11 @@
 /** A second run that shares the playhead. */
-import type { VirtualTime } from '#sim';
+import type { FrameNumber, VirtualTime } from '#sim';
+
+/** The frame that a run shows, and its last frame. */
+export interface RunPosition {
+  readonly cursor: FrameNumber;
+  readonly head: FrameNumber;
+}
 
 export interface Partner {
   /** Steps both runs to the adjacent stop of either, or to the adjacent event. */
@@ -11,4 +17,8 @@ export interface Partner {
   pace(wanted: VirtualTime, isCalm: boolean, seconds: number): VirtualTime;
   /** Brings the second run to the playhead. It is called in every animation frame of playback. */
   follow(): void;
+  /** Returns the second run's position; undefined while that run is out of date. */
+  position(): RunPosition | undefined;
+  /** Makes the second run again if it is out of date. Call it from the task queue. */
+  update(): Promise<void>;
 }

@@ -94,6 +94,8 @@ export interface SessionState {
   readonly isAtStart: boolean;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
+  /** How many later commands the latest command has replaced. The next undo restores them; any other undo step resets the count. */
+  readonly replacedCommands: number;
   readonly name: string;
   readonly seed: number;
   /** Commands recorded so far. */
@@ -148,6 +150,7 @@ export function createSessionStore(): SessionStore {
     isAtStart: false,
     canUndo: false,
     canRedo: false,
+    replacedCommands: 0,
     name: '',
     seed: 0,
     acts: 0,

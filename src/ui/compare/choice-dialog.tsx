@@ -138,7 +138,7 @@ function StopButton({ onClose }: { readonly onClose: () => void }): ReactNode {
   const session = useSession();
   const stop = (): void => {
     onClose();
-    session.setVersus(null);
+    void session.setVersus(null);
   };
   return <Button onClick={stop}>{useText().compare.stop}</Button>;
 }

@@ -10,7 +10,7 @@ export function ComparisonLoader(): null {
   const isAllowed = useAllowsComparison();
   useEffect(() => {
     const end = (code: string, detail: string): void => {
-      session.setVersus(null);
+      session.amendVersus(null);
       session.store.setState({ notice: { code, detail } });
     };
     if (isAllowed) comparisonFor(session, text).catch(() => end('not-fetched', ''));

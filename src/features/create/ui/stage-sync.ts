@@ -112,7 +112,7 @@ export class StageLink {
 
   #showVersus({ versus }: Outline): void {
     this.#seenVersus = versus ?? null;
-    if (this.#session.store.getState().versus !== this.#seenVersus) this.#session.setVersus(this.#seenVersus);
+    if (this.#session.store.getState().versus !== this.#seenVersus) this.#session.amendVersus(this.#seenVersus);
   }
 
   async #show(outline: Outline, frame?: FrameNumber): Promise<void> {
