@@ -5,11 +5,13 @@ import { transferSentences } from '#view/step';
 import { useView } from '../current-view.ts';
 import { SessionContext, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
+import { useLesson } from '../state/open-lesson.ts';
 import { useStep } from '../state/step.ts';
 import { Sentence } from '../story/sentence.tsx';
 import { useNarration } from '../story/use-narration.ts';
 import { useSidePanel } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
+import { ReplacedNotice, useHasReplacedCommands } from '../text/replaced-notice.tsx';
 import { ComparedOutcomes } from './compared-outcomes.tsx';
 import { type SidePosition, usePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';
@@ -34,6 +36,9 @@ export function ComparedWords({ open, sides = SIDES, isSlide = false }: Compared
   const showsTitles = (useView().name === 'space-time' || isBesidePanel) && sides.length > 1;
   const note = open.transfer === undefined ? '' : text.screen.sentences(transferSentences(text, open.transfer));
   const place = difference && (difference.isAfterFirstCommand ? words.differenceAfterCommand : words.firstDifference);
+  const { open: lesson } = useLesson();
+  // Present and lessons have their own places for the notice.
+  const hasNotice = useHasReplacedCommands() && !isSlide && lesson === null;
   return (
     <section
       className={styles.words}
@@ -41,7 +46,9 @@ export function ComparedWords({ open, sides = SIDES, isSlide = false }: Compared
       data-slide={isSlide}
       data-sides={sides.length}
       data-part="compared-words"
+      data-notice={hasNotice}
     >
+      {hasNotice && <ReplacedNotice className={styles.notice} />}
       {outcome === undefined ? (
         sides.map((side) => (
           <SessionContext key={side} value={open.comparison.sessions[side]}>

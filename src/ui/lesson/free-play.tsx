@@ -5,6 +5,7 @@ import { useSession } from '../session-context.tsx';
 import { WithRing } from '../stage/with-ring.tsx';
 import { useComparison } from '../state/comparison.ts';
 import { Strip } from '../story/strip.tsx';
+import { ReplacedNotice } from '../text/replaced-notice.tsx';
 import { Transport } from '../timeline/transport.tsx';
 import styles from './lesson.module.css';
 
@@ -19,7 +20,10 @@ export function FreePlay(): ReactNode {
   return (
     <div className={styles.freePlay}>
       <WithRing>{!isCompared && <Strip isDetailed={false} />}</WithRing>
-      <BackToSlideButton />
+      <div className={styles.wayBack}>
+        <BackToSlideButton />
+        <ReplacedNotice />
+      </div>
       <Transport />
     </div>
   );

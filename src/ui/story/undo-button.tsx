@@ -6,6 +6,7 @@ import { actionContext } from '../actions/context.ts';
 import { TIME_ACTIONS } from '../actions/time-actions.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { runState } from '../state/run-state.ts';
+import { useHasReplacedCommands } from '../text/replaced-notice.tsx';
 import styles from './story.module.css';
 
 /** The commands with which the run was opened. Opening a run can be undone too, but is no action on the cluster. */
@@ -20,7 +21,9 @@ export function UndoButton(): ReactNode {
     return acts.length !== original?.length || JSON.stringify(acts.at(-1)) !== JSON.stringify(original.at(-1));
   });
   const isOffered = useSessionState(({ canUndo }) => canUndo && hasActed && isEnabled(TIME_ACTIONS.undo, actionContext(session)));
-  if (!isOffered) return null;
+  // The notice has its own Undo.
+  const hasNotice = useHasReplacedCommands();
+  if (!isOffered || hasNotice) return null;
   return (
     <button
       type="button"

@@ -9,6 +9,7 @@ import { useIsNarrow } from '../state/layout.ts';
 import { challengeRule, type OpenLesson, setChallengeRule, useLesson } from '../state/open-lesson.ts';
 import { useScenes } from '../state/scene.ts';
 import { Strip } from '../story/strip.tsx';
+import { ReplacedNotice, useHasReplacedCommands } from '../text/replaced-notice.tsx';
 import styles from './caption.module.css';
 
 const Lesson = lazy(async () => (await import('../lesson/lesson.tsx')).Lesson);
@@ -26,13 +27,17 @@ export function Caption({ tells }: { readonly tells: 'story' | 'events' }): Reac
   const view = useView().name;
   const isNarrow = useIsNarrow();
   const isDetailed = tells === 'events';
+  // A lesson's free play has its own place for the notice.
+  const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
   return (
     <div
       className={styles.caption}
       data-yields={isEditingLogs && view === 'logs'}
       data-part="sentence"
-      data-grows={!isDetailed && (lesson !== null || isAtScene || isNarrow)}
+      data-grows={!isDetailed && (lesson !== null || isAtScene || (isNarrow && !hasNotice))}
+      data-notice={hasNotice}
     >
+      {hasNotice && <ReplacedNotice />}
       {isDetailed ? (
         <WithRing>
           <Strip isDetailed />

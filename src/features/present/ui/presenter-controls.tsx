@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon, type IconName } from '#ui/controls/icon.tsx';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
-import { BackToSlideButton, CommandBar, ModeSwitch, RunControls, useIsFreePlay } from '#ui/kit/free-play.ts';
+import { useBox } from '#ui/controls/use-box.ts';
+import { BackToSlideButton, CommandBar, ModeSwitch, ReplacedNotice, RunControls, useIsFreePlay } from '#ui/kit/free-play.ts';
 import { stopPresenting, toggleFullScreen, useFullScreenRefused } from '#ui/kit/screens.ts';
 import type { DeckPlace } from '#ui/kit/slides.ts';
 import { ViewSwitch } from '#ui/kit/stage.tsx';
@@ -11,6 +12,9 @@ import { useSessionState, useText } from '#ui/session-context.tsx';
 import { useHallScene } from './hall.ts';
 import styles from './present.module.css';
 import type { Show } from './use-show.ts';
+
+/** The pixels that Back to the slide and two lines of the notice need. */
+const NOTICE_WIDTH = 300;
 
 interface ToolsProps {
   readonly show: Show;
@@ -32,11 +36,13 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
   const scene = useHallScene();
   const isDeciding = scene?.isAsked === true && scene.isAtStop && scene.question?.decision !== undefined;
   const isRefused = useFullScreenRefused();
+  const [where, { width }] = useBox();
   const problem = blocked ? present.noPopup : isRefused ? present.noFullScreen : '';
   return (
     <div className={styles.bottom}>
-      <div className={styles.where}>
+      <div ref={where} className={styles.where}>
         {isFreePlay ? <BackToSlideButton /> : problem === '' && <PartName place={place} hasRun={hasRun} />}
+        {hasRun && <ReplacedNotice className={width < NOTICE_WIDTH ? styles.noticeAtWords : undefined} />}
         <p className={styles.hint} role="status">
           {isFreePlay && !blocked ? '' : problem}
         </p>

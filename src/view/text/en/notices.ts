@@ -124,11 +124,11 @@ export const NOTICES_EN = {
   },
   'no-storage': {
     text: () => 'The browser blocks site data, so the lab runs in memory.',
-    wayOn: 'Settings and course progress are not kept. To keep a run, copy its link under Share.',
+    wayOn: 'Settings, course progress and your work are not kept. To keep a run, copy its link under Share.',
   },
   'settings-not-kept': {
     text: () => 'The browser’s local storage is full or blocked.',
-    wayOn: 'Changes to settings and course progress last only until a reload.',
+    wayOn: 'Changes to settings, course progress and your work last only until a reload.',
   },
   'no-downloads': {
     text: () => 'The browser does not allow this page to save files.',
@@ -158,6 +158,18 @@ export const NOTICES_EN = {
   'slide-too-large': {
     text: (kibibytes) => `This run is too long for a slide, which holds at most ${kibibytes} KiB.`,
     wayOn: 'Nothing was stored. Keep its link or its trace instead.',
+  },
+  'slide-not-kept': {
+    text: () => 'The slide is not saved: the browser’s storage is full or blocked.',
+    wayOn: 'Teach lists it until you close or reload the page.',
+  },
+  'commands-replaced': {
+    text: (count: string) => `Replaced ${count} later ${count === '1' ? 'command' : 'commands'}.`,
+    wayOn: 'Undo',
+  },
+  'other-lesson-run': {
+    text: () => 'This run differs from the current version of its lesson.',
+    wayOn: '“Back to the slide” opens the lesson.',
   },
   'no-comparison': { text: (detail) => `The comparison cannot be shown. ${detail}`, wayOn: 'The first run is open by itself.' },
   'message-in-second-only': {

@@ -65,9 +65,12 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   'tab-diverged': { text: () => '另一个标签页仍然打开，因此本标签页使用自己的副本继续。', wayOn: '你在这里的操作不会影响另一个标签页。' },
   'no-storage': {
     text: () => '浏览器禁止了网站数据，因此实验室在内存中运行。',
-    wayOn: '设置和课程进度不会保留。要保留运行，请通过“分享”复制链接。',
+    wayOn: '设置、课程进度和你创建的内容不会保留。要保留运行，请通过“分享”复制链接。',
   },
-  'settings-not-kept': { text: () => '浏览器的本地存储已满或被禁用。', wayOn: '对设置和课程进度的更改只保留到重新加载为止。' },
+  'settings-not-kept': {
+    text: () => '浏览器的本地存储已满或被禁用。',
+    wayOn: '对设置、课程进度和你创建的内容的更改只保留到重新加载为止。',
+  },
   'no-downloads': { text: () => '浏览器不允许此页面保存文件。', wayOn: '要保留运行，请通过“分享”复制链接。' },
   'no-clipboard': { text: () => '浏览器不允许此页面使用剪贴板。', wayOn: '请从地址栏或“分享”中复制链接。' },
   'limit-loaded': { text: () => '此次运行加载的磁盘合计过大。', wayOn: '请撤销之前的加载，或加载更小的目录。' },
@@ -81,6 +84,9 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
     text: (kibibytes) => `此运行太长，幻灯片最多容纳 ${kibibytes} KiB。`,
     wayOn: '没有保存任何内容。请改为保留它的链接或轨迹。',
   },
+  'slide-not-kept': { text: () => '幻灯片未保存：浏览器的存储已满或被禁用。', wayOn: '在关闭或重新加载页面之前，它会列在“教学”中。' },
+  'commands-replaced': { text: (count) => `已替换 ${count} 条后续命令。`, wayOn: '撤销' },
+  'other-lesson-run': { text: () => '此次运行与其课程的当前版本不同。', wayOn: '点击“返回幻灯片”可打开课程。' },
   'no-comparison': { text: (detail) => `无法显示对比。${detail}`, wayOn: '已单独打开第一次运行。' },
   'message-in-second-only': {
     text: () => '只有第二次运行有这条消息，而命令会发给两次运行。',

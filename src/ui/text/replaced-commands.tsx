@@ -1,0 +1,29 @@
+/** Says how many later commands the latest command has replaced, and offers Undo. */
+import type { ReactNode } from 'react';
+import { runAction } from '../actions/action.ts';
+import { actionContext } from '../actions/context.ts';
+import { TIME_ACTIONS } from '../actions/time-actions.ts';
+import { TextButton } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
+import styles from './replaced-commands.module.css';
+
+export function ReplacedCommands({ className = '' }: { readonly className?: string | undefined }): ReactNode {
+  const session = useSession();
+  const { notices, screen } = useText();
+  const count = useSessionState(({ replacedCommands }) => replacedCommands);
+  const dismiss = (): void => session.store.setState({ replacedCommands: 0 });
+  return (
+    <div className={`${styles.notice} ${className}`} role="alert" data-part="replaced-commands" data-paper="no">
+      <span>
+        {notices['commands-replaced'].text(`${count}`)}{' '}
+        <TextButton data-low="" onClick={() => runAction(TIME_ACTIONS.undo, actionContext(session))}>
+          {notices['commands-replaced'].wayOn}
+        </TextButton>
+      </span>
+      <TextButton data-low="" aria-label={screen.dismiss} title={screen.dismiss} onClick={dismiss}>
+        <Icon name="close" size={14} />
+      </TextButton>
+    </div>
+  );
+}
