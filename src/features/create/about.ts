@@ -5,7 +5,7 @@ export const CREATE = {
   id: 'create',
   claimsText: /"format"\s*:\s*"flotilla-lecture"/,
   authored: async () => (await import('./ui/authored.ts')).authoredWork,
-  keepLesson: async (source) => ({ screen: 'create', parameters: { draft: (await import('./ui/open-draft.ts')).keepDraft(source) } }),
+  keepLesson: async (source) => (await import('./ui/open-draft.ts')).keepDraft(source),
   work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT, (await import('./ui/lecture/lecture.ts')).LECTURE],
   screens: [
     {

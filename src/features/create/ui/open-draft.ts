@@ -1,5 +1,5 @@
 /** Starts and opens drafts. A new text always becomes a new draft, so nothing that is opened can replace one. */
-import { currentRoute, navigate } from '#page/route.ts';
+import { currentRoute, type Destination, navigate } from '#page/route.ts';
 import { workStore } from '#page/work/store.ts';
 import { forgetLeftLesson } from '#ui/kit/lesson.ts';
 import { LECTURE } from './lecture/lecture.ts';
@@ -25,8 +25,10 @@ export function startDraft(source: string, showsRun = true): void {
   openDraft(drafts.start(source), showsRun);
 }
 
-/** Stores a draft without opening it, and returns its id. */
-export function keepDraft(source: string): string {
+/** Stores a draft without opening it, and returns its place. Returns undefined if the draft stays in the page as unsaved. */
+export function keepDraft(source: string): Destination | undefined {
+  const id = drafts.start(source);
+  if (!drafts.isSaved(id)) return undefined;
   runRequest.isPending = true;
-  return drafts.start(source);
+  return { screen: 'create', parameters: { draft: id } };
 }

@@ -9,10 +9,13 @@ import { type SlideText, slideSource } from './slide-source.ts';
 /** Resolves to the place where the slide can be edited. If it cannot be stored, a notice says why. */
 export async function keepAsSlide(session: Session, outcome: SlideText): Promise<Destination | undefined> {
   const source = await slideSource(currentRun(session), outcome);
-  if (source.length <= FILE_LIMIT)
-    return features()
-      .all.find(({ keepLesson }) => keepLesson)
-      ?.keepLesson?.(source);
-  session.store.setState({ notice: { code: 'slide-too-large', detail: `${FILE_LIMIT / 1_024}` } });
-  return undefined;
+  if (source.length > FILE_LIMIT) {
+    session.store.setState({ notice: { code: 'slide-too-large', detail: `${FILE_LIMIT / 1_024}` } });
+    return undefined;
+  }
+  const keeper = features().all.find(({ keepLesson }) => keepLesson);
+  const place = await keeper?.keepLesson?.(source);
+  if (place === undefined) session.store.setState({ notice: { code: 'slide-not-kept', detail: '' } });
+  else if (session.store.getState().notice?.code === 'slide-not-kept') session.dismissNotice();
+  return place;
 }
