@@ -1,5 +1,6 @@
 /**
  * Seeded random use of the built page, with real workers. The page must keep answering, throw nothing, and share the run that it shows.
+ * Where use begins in a comparison, Undo followed by Redo must also restore the same page.
  * FLOTILLA_SEED is the first seed; further seeds follow until E2E_RANDOM_MINUTES have passed. With 0 minutes, only that seed runs.
  */
 import { readdirSync } from 'node:fs';
@@ -29,6 +30,15 @@ const course = (kind: string): readonly string[] =>
 
 type Pick = <T>(list: readonly T[]) => T;
 
+const COMPARISONS = [
+  'leader-crash?versus=preVote+on',
+  'leader-crash?versus=without+1',
+  'calm-election?versus=voters+4',
+  'minority-partition?versus=checkQuorum+on',
+  'figure-8?versus=brokenRules',
+  'paper-figure-8?versus=change+commit-any-term',
+];
+
 /** The addresses at which use begins. Consecutive seeds take them in turn. */
 const STARTS: readonly ((pick: Pick) => string)[] = [
   (pick) => `?layout=${pick(['learn', 'learn', 'lab', 'debug'])}#${pick(PRESETS).id}`,
@@ -38,6 +48,7 @@ const STARTS: readonly ((pick: Pick) => string)[] = [
   (pick) => `#?screen=present&from=lecture&unit=${pick(['elections', 'safety', 'practice'])}&item=${pick([1, 2, 3, 4, 5, 6, 7])}`,
   (pick) => `?embed=1${pick(['', '&layout=learn', '&layout=lab'])}#${pick(PRESETS).id}`,
   () => '#teach',
+  (pick) => `?layout=${pick(['learn', 'learn', 'lab'])}#${pick(COMPARISONS)}`,
 ];
 
 const WINDOWS = [
@@ -76,6 +87,7 @@ async function openPage(context: BrowserContext, errors: string[]): Promise<Page
 interface Outcome {
   readonly failure?: string;
   readonly isLinkCompared?: boolean;
+  readonly comparedRedos?: number;
 }
 
 async function playSeed(browser: Browser, options: BrowserContextOptions, seed: number, shortcuts: readonly Shortcut[]): Promise<Outcome> {
@@ -89,7 +101,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
     return openPage(contexts.at(-1), errors);
   };
   const page = await freshPage();
-  const user = new RandomUser(page, seed, shortcuts);
+  const user = new RandomUser(page, seed, shortcuts, address.includes('versus='));
   const play = async (): Promise<boolean> => {
     // Back must not lead to the empty page with which the tab began.
     await page.evaluate((url) => void setTimeout(() => location.replace(url)), `${options.baseURL}${address}`);
@@ -112,7 +124,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
   ].join('\n');
   const hasFailed = errors.length > 0;
   for (const context of contexts) await context.close();
-  return hasFailed ? { failure } : { isLinkCompared: isLinkCompared === true };
+  return hasFailed ? { failure } : { isLinkCompared: isLinkCompared === true, comparedRedos: user.comparedRedos };
 }
 
 // Playwright would take a picture of every page that closes, and wait for one of a frozen page.
@@ -123,7 +135,7 @@ test('random use never freezes the page, throws an error or shares another run',
   const deadline = performance.now() + MINUTES * 60_000;
   const shortcuts = await readShortcuts(page);
   expect(shortcuts.map(({ label }) => label)).toEqual(
-    expect.arrayContaining([expect.stringMatching(/^Undo/), expect.stringMatching(/^Redo/)]),
+    expect.arrayContaining([/^Undo/, /^Redo/, /^Compare/].map((label) => expect.stringMatching(label))),
   );
   await page.goto('about:blank');
   const options = { baseURL, serviceWorkers: 'block', acceptDownloads: false } as const;
@@ -134,7 +146,10 @@ test('random use never freezes the page, throws an error or shares another run',
     outcomes.push(outcome);
   } while (performance.now() < deadline);
   const links = outcomes.filter(({ isLinkCompared }) => isLinkCompared).length;
-  console.log(`Seeds ${FIRST_SEED} to ${FIRST_SEED + outcomes.length - 1}; ${links} shared links compared.`);
+  const redos = outcomes.reduce((sum, { comparedRedos = 0 }) => sum + comparedRedos, 0);
+  console.log(
+    `Seeds ${FIRST_SEED} to ${FIRST_SEED + outcomes.length - 1}; ${links} shared links compared; ${redos} redos checked in comparisons.`,
+  );
   expect(outcomes.flatMap(({ failure }) => failure?.split('\n', 2).join(' ') ?? [])).toEqual([]);
 });
 

@@ -10,8 +10,8 @@ const PAUSE = /^(Pause|暂停)$/;
 /** Milliseconds. Only a failure waits so long. */
 const PATIENCE = { timeout: 120_000 };
 
-async function settledStep(page: Page): Promise<{ frame?: string; hash?: string }> {
-  return page.locator('[data-settled="true"]').evaluate(({ dataset: { frame, hash } }: HTMLElement) => ({ frame, hash }));
+async function settledStep(page: Page): Promise<{ frame?: string; hash?: string; second?: string }> {
+  return page.locator('[data-settled="true"]').evaluate(({ dataset: { frame, hash, second } }: HTMLElement) => ({ frame, hash, second }));
 }
 
 const button = (page: Page, name: RegExp) => page.getByRole('button', { name }).and(page.locator(':enabled')).first();

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright/test';
 import { Random } from '#raft';
 import { type Control, chooseControl, type Shortcut } from './controls.ts';
+import { canUndo, expectSamePageAfterRedo } from './undo-redo.ts';
 
 /** The keys that controls, lessons and a presenter's remote use, which Help does not list. */
 const BASIC_KEYS = [
@@ -44,21 +45,25 @@ function unlessNavigated(error: Error): undefined {
 
 export class RandomUser {
   readonly actions: string[] = [];
+  /** How often Undo and Redo were checked in a comparison. */
+  comparedRedos = 0;
   readonly #page: Page;
   readonly #seed: number;
   /** Each seed uses its own part of the shortcuts, and its own mix of actions: rare combinations are then common in some seeds. */
   readonly #choices: readonly (() => Promise<void>)[];
   #random: Random;
 
-  constructor(page: Page, seed: number, shortcuts: readonly Shortcut[]) {
+  /** `compares`: the user often chooses a comparison, and checks that Undo and Redo restore the page. */
+  constructor(page: Page, seed: number, shortcuts: readonly Shortcut[], compares: boolean) {
     this.#page = page;
     this.#seed = seed;
     this.#random = new Random(seed, 1);
     const favourites = shortcuts.filter(() => this.#random.below(3) === 0);
     const pressOneOf = (list: readonly Shortcut[]) => () => this.#press(this.#pick(this.#pick(list).keys));
     const labelled = (label: RegExp): readonly Shortcut[] => shortcuts.filter((each) => label.test(each.label));
+    const keyOf = (label: RegExp): string => labelled(label)[0]?.keys[0] ?? '';
     const weighted: readonly (readonly [number, () => Promise<void>])[] = [
-      [this.#pick([6, 20, 40]), () => this.#useControl()],
+      [this.#pick([6, 20, 40]), () => this.#operateControl()],
       [this.#pick([6, 20]), pressOneOf(favourites)],
       [4, pressOneOf(shortcuts.filter(({ keys }) => keys.length > 1))],
       [5, pressOneOf(labelled(/^Undo/))],
@@ -67,6 +72,8 @@ export class RandomUser {
       [2, () => this.#press(this.#pick(LETTERS))],
       [1, () => this.#navigate('reload')],
       [2, () => this.#navigate(this.#pick(['back', 'back', 'forward'] as const))],
+      [compares ? 8 : 0, () => this.#compare(keyOf(/^Compare/))],
+      [compares ? 16 : 0, () => this.#undoAndRedo(keyOf(/^Undo/), keyOf(/^Redo/))],
     ];
     this.#choices = weighted.flatMap(([weight, action]) => Array.from({ length: weight }, () => action));
   }
@@ -95,6 +102,24 @@ export class RandomUser {
     await this.#page.keyboard.press(key);
   }
 
+  async #compare(key: string): Promise<void> {
+    await this.#press(key);
+    await sleep(300);
+    this.#record(', ');
+    await this.#operateControl();
+  }
+
+  async #undoAndRedo(undoKey: string, redoKey: string): Promise<void> {
+    const page = this.#page;
+    // Keys can wait in Present, and a change of the run can begin with a download.
+    await sleep(400);
+    if (!(await canUndo(page))) return this.#record('find nothing to undo');
+    const waits = this.#pick([true, false]);
+    this.#record(`press ${undoKey} and ${waits ? 'then' : 'at once'} ${redoKey}`);
+    if ((await page.locator('main[data-compared]').count()) > 0) this.comparedRedos += 1;
+    await expectSamePageAfterRedo(page, undoKey, redoKey, waits);
+  }
+
   async #navigate(how: 'reload' | 'back' | 'forward'): Promise<void> {
     const page = this.#page;
     this.#record(how);
@@ -102,7 +127,7 @@ export class RandomUser {
     await page.locator('button, [data-settled]').first().waitFor({ state: 'attached' });
   }
 
-  async #useControl(): Promise<void> {
+  async #operateControl(): Promise<void> {
     const die = (): number => this.#random.below(1_000) / 1_000;
     const dice = { popup: die(), group: die(), member: die(), point: die() };
     const control = await this.#page.evaluate(chooseControl, dice).catch(unlessNavigated);

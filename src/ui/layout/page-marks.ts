@@ -1,6 +1,7 @@
 /** The attributes that end-to-end tests wait for: the step shown, and that nothing is pending. They change with every frame, so React does not render them. */
 import { type RefObject, useEffect, useRef } from 'react';
 import type { Session } from '#session';
+import { secondSessionOf } from '../state/comparison.ts';
 
 export function useStateAttributes(session: Session): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
@@ -10,19 +11,26 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
     if (element === null) return;
     let turn = 0;
     const mark = () => {
-      const { cursor, head, status, playing } = session.store.getState();
+      const { cursor, head, status, playing, canUndo } = session.store.getState();
       const now = ++turn;
       const marks = { frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16), settled: 'false' };
       for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
       if (playing || status !== 'ready') return;
       void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
-        if (now === turn) element.dataset.settled = 'true';
+        if (now === turn) Object.assign(element.dataset, { second: secondStepOf(session), canUndo, settled: 'true' });
       });
     };
     mark();
     return session.store.subscribe(mark);
   }, [session]);
   return root;
+}
+
+/** Returns the step and the hash that a comparison's second run shows; empty outside a comparison. */
+function secondStepOf(session: Session): string {
+  const second = secondSessionOf(session);
+  const frame = second?.frame(second.store.getState().cursor);
+  return frame === undefined ? '' : `${frame.number} ${frame.hash.toString(16)}`;
 }
 
 /** The module that plays the scenes. It is kept, because it is needed several times a step and each `import()` searches the document. */
