@@ -16,6 +16,8 @@ export interface Route extends RouteTarget {
   readonly data?: unknown;
   /** True if the user chose this screen; false if it came with a link or with a newly opened run. */
   readonly isChosen: boolean;
+  /** The run's part of the address from which this route was read; empty if it named no run. Undefined after `navigate`. */
+  readonly linkedRun?: string;
 }
 
 export interface Destination {
@@ -66,11 +68,11 @@ export class Router {
     const entry = history.current();
     const { run = '', ...target } = parseFragment(screens, entry.fragment);
     this.#run = run;
-    this.#route = { ...target, isChosen: wasChosen(entry) };
+    this.#route = { ...target, isChosen: wasChosen(entry), linkedRun: run };
     const { used, ...asked } = parsePageParameters(screens, search) ?? { ...target, used: [] };
     history.removeParameters(used);
     if (used.length > 0 && (target.screen === LAB.screen || target.screen === asked.screen)) {
-      this.#route = { screen: asked.screen, parameters: { ...asked.parameters, ...target.parameters }, isChosen: false };
+      this.#route = { screen: asked.screen, parameters: { ...asked.parameters, ...target.parameters }, isChosen: false, linkedRun: run };
       history.replace(this.#entry());
     }
     publish(this.#route);
@@ -144,7 +146,7 @@ export class Router {
   /** Follows Back, Forward or an edited fragment. */
   #follow(entry: HistoryEntry): void {
     const { run, ...target } = parseFragment(this.#screens, entry.fragment);
-    this.#route = { ...target, isChosen: wasChosen(entry) };
+    this.#route = { ...target, isChosen: wasChosen(entry), linkedRun: run ?? '' };
     this.#isEntryReserved = false;
     // An address without a run, such as `#?screen=code`, keeps the open one.
     if (run === '' && this.#run !== '') this.#history.replace(this.#entry());

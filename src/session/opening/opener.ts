@@ -340,6 +340,8 @@ export class Opener {
       },
       onOpen,
     });
+    // Otherwise a lesson's address would name the previous run for a moment, and Forward or a copy would open that.
+    if (!addsBrowserEntry && isOtherScenario) void keeper.ready().then(() => keeper.flush());
   }
 
   /**

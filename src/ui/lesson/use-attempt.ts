@@ -15,7 +15,7 @@ import {
 import { isSameRun, type Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
-import { type OpenLesson, setOtherRun } from '../state/open-lesson.ts';
+import { hasLinkedRun, type OpenLesson, setOtherRun } from '../state/open-lesson.ts';
 import { type OpenRun, openLessonRun } from './course-run.ts';
 import { isGradedChallenge } from './own-progress.ts';
 import { isBegun, reach } from './progress.ts';
@@ -53,6 +53,7 @@ export function useAttempt(run: OpenRun): Attempt {
   const scenario = useSessionState(() => session.scenario());
   const acts = useMemo(() => (isOpen ? attemptOf(run, scenario) : []), [isOpen, run, scenario]);
   const isOtherRun = acts === undefined;
+  const canUndo = useSessionState((state) => state.canUndo);
   useEffect(() => {
     setOtherRun(isOtherRun);
     return () => setOtherRun(false);
@@ -84,8 +85,8 @@ export function useAttempt(run: OpenRun): Attempt {
     progress: watch?.progress,
     outcome,
     loss: outcome.type === 'not-reached' ? losses.look(frameAt, cursor) : undefined,
-    undo: acts?.length === 0 ? undefined : () => void undo(session, run),
-    restart: () => void openLessonRun(session, { ...run, scenario: setupOf(run) }, start),
+    undo: (acts === undefined ? canUndo : acts.length > 0) ? () => void undo(session, run) : undefined,
+    restart: () => void restart(session, run),
   };
 }
 
@@ -99,11 +100,15 @@ function usePlayAfterCommand(count: number | undefined): void {
   useEffect(() => {
     const isNew = count !== undefined && count > (previous.current ?? count);
     previous.current = count;
-    if (!isNew) return;
+    if (!isNew) return undefined;
+    let isWanted = true;
     void session.idle().then(() => {
       const { cursor, playing, isStepping } = session.store.getState();
-      if (previous.current === count && !playing && !isStepping && session.frame(cursor).manual === undefined) session.play();
+      if (isWanted && !playing && !isStepping && session.frame(cursor).manual === undefined) session.play();
     });
+    return () => {
+      isWanted = false;
+    };
   }, [session, count]);
 }
 
@@ -117,14 +122,21 @@ async function undo(session: Session, run: OpenRun): Promise<void> {
   firstRuns.set(run.of, session.scenario());
 }
 
+async function restart(session: Session, run: OpenRun): Promise<void> {
+  await openLessonRun(session, { ...run, scenario: setupOf(run) }, run.start ?? 0);
+  if (!firstRuns.has(run.of)) firstRuns.set(run.of, session.scenario());
+}
+
 async function begin(session: Session, run: OpenRun): Promise<void> {
   const { of, start = 0 } = run;
   const attempt = attemptOf(run, session.scenario());
+  // The challenge says that such a run has another setup, and offers a new start.
+  if (attempt === undefined && hasLinkedRun(session, of, run.scenario)) return;
   const isLinkedStep = attempt !== undefined && of.hasStep === true;
   if (!firstRuns.has(of) && hasUnfinishedAttempt(session, run)) continued.add(of);
   const keepsMoves = of.resumes === true || firstRuns.has(of) || continued.has(of);
   const continues = isLinkedStep || (attempt !== undefined && attempt.length > 0 && keepsMoves);
-  if (!continues) await openLessonRun(session, { ...run, scenario: setupOf(run) }, start);
+  if (!continues) await restart(session, run);
   else if (!isLinkedStep && session.store.getState().cursor < start) await session.runTo(start);
   if (!firstRuns.has(of)) firstRuns.set(of, session.scenario());
 }

@@ -119,12 +119,16 @@ function useCommands(run: OpenRun, place: Place, isOpen: boolean, goOn: () => vo
   useSlide(hasScript ? restOf(steps, place) : undefined);
   const isChanged = useIsFreePlay();
   const [isFreePlay, setFreePlay] = useState(false);
+  const isFirstRun = useRef(true);
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once for each change of the run.
   useEffect(() => {
     if (!isOpen || !isReady) return;
+    // The run that came with an address can end with the wanted command, but the learner has not just given it.
+    const isNewCommand = !isFirstRun.current && !isFreePlay;
+    isFirstRun.current = false;
     if (isSameRun(scenario, played)) return setFreePlay(false);
     const wanted = wantedAct(run, place)?.command;
-    const isWanted = !isFreePlay && wanted !== undefined && JSON.stringify(played.acts.at(-1)?.command) === JSON.stringify(wanted);
+    const isWanted = isNewCommand && wanted !== undefined && JSON.stringify(played.acts.at(-1)?.command) === JSON.stringify(wanted);
     // The lesson's own run has the same command.
     if (isWanted) void session.undo().then(() => goOn());
     else if (freePlayStart(session) !== undefined) setFreePlay(true);

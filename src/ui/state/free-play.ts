@@ -4,7 +4,7 @@ import type { CourseRun, Scenario } from '#scenario';
 import { isSameRun, lastCommonFrame, type Session, type SessionState, type SlidePlace } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
-import type { OpenLesson } from './open-lesson.ts';
+import { hasLinkedRun, type OpenLesson } from './open-lesson.ts';
 
 function isFreePlay({ slidePlace, original }: SessionState): boolean {
   return slidePlace !== null && original !== null;
@@ -41,7 +41,7 @@ const begunLessons = new WeakSet<OpenLesson>();
 
 /**
  * Call it when a lesson is shown at the frame `step`. Returns true if the open run is its free play, which survives a reload and a change
- * to or from Present.
+ * to or from Present. So is any other run that came with the lesson's address; a notice then says that it differs.
  */
 export function continuesFreePlay(
   session: Session,
@@ -53,9 +53,13 @@ export function continuesFreePlay(
   begunLessons.add(lesson);
   if (!continues || !allowsFreePlay(lesson)) return false;
   const { original, versus } = session.store.getState();
-  const addsComparison = versus !== null && versus !== file.versus && isSameRun(script, session.scenario());
+  const isScript = isSameRun(script, session.scenario());
+  const addsComparison = isScript && versus !== null && versus !== file.versus;
   const isOwnOriginal = original !== null && isSameRun(original.scenario, script);
-  if (!isOwnOriginal && !addsComparison && !addsCommands(script, session.scenario())) return false;
+  if (!isOwnOriginal && !addsComparison && !addsCommands(script, session.scenario())) {
+    if (isScript || !hasLinkedRun(session, lesson, script)) return false;
+    session.store.setState({ notice: { code: 'other-lesson-run', detail: '' } });
+  }
   if (!isOwnOriginal || original.step !== step) session.setOriginal({ scenario: script, step, bookmarks: [], versus: file.versus });
   return true;
 }

@@ -8,7 +8,7 @@
 import { create } from 'zustand';
 import { currentUrl } from '#page/address.ts';
 import { currentRoute, LAB, navigate, onRouteChange, type Route, type RouteParameters } from '#page/route.ts';
-import type { CourseId, LinkedLesson } from '#scenario';
+import type { CourseId, LinkedLesson, Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { Command } from '#sim';
 import type { LessonHost } from '../lesson/lesson-host.ts';
@@ -149,6 +149,33 @@ function showsLesson({ screen, parameters }: Route): boolean {
   return (parameters.from ?? screen) === SCREEN;
 }
 
+/** Matches the address of a run that is not an unchanged preset. */
+const OWN_RUN = /^#(v1|kept)\/|[?&]run=/;
+
+/** The lesson whose address also held a run, until another lesson or screen opens. */
+let lessonWithRun: string | undefined;
+
+/** A hosted lesson keeps its name while its host opens it again. */
+function lessonNameOf(route: Route): string | undefined {
+  const { item, lesson } = route.parameters;
+  return item ?? lesson ?? (showsLesson(route) ? 'own' : undefined);
+}
+
+function noteLinkedRun(route: Route): void {
+  const name = lessonNameOf(route);
+  if (route.linkedRun !== undefined) lessonWithRun = showsLesson(route) && OWN_RUN.test(route.linkedRun) ? name : undefined;
+  else if (name !== lessonWithRun) lessonWithRun = undefined;
+}
+
+/**
+ * Returns true if the open run came with the lesson's address. The lesson must not replace it, even if `script` has changed since.
+ * A run of another name without commands is only what the page showed while the lesson was opening.
+ */
+export function hasLinkedRun(session: Session, lesson: OpenLesson, script: Scenario): boolean {
+  const { name, acts } = session.scenario();
+  return lesson.resumes === true && lessonWithRun !== undefined && (acts.length > 0 || name === script.name);
+}
+
 /** Derives the open lesson from the route and the session, and puts a user's own lesson into the run's link. */
 export function followLessonRoute(session: Session): void {
   const show = (open: OpenLesson | null): void => {
@@ -162,6 +189,7 @@ export function followLessonRoute(session: Session): void {
   };
   const followRoute = (route: Route): void => {
     if (route !== currentRoute()) return;
+    noteLinkedRun(route);
     const { host, from, ...parameters } = route.parameters;
     const given = route.data as OpenLesson | undefined;
     // After a reload or Back, only the host can open its lesson again.

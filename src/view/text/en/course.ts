@@ -120,7 +120,7 @@ export const COURSE_EN = {
         : `Solved with ${used} commands. It can be done with ${best}.`,
   refused: (command: string) => `“${command}” is not allowed in this challenge. Undo it or start again.`,
   lost: (reason: string) => `This attempt is lost. ${reason}`,
-  otherSetup: 'This run does not begin with the challenge’s setup. Undo or start again.',
+  otherSetup: 'This run does not begin with the challenge’s setup. Start again to play the challenge.',
   editCopy: 'Edit a copy',
   create: 'Create your own lesson',
   broken: 'This lesson cannot be played.',
