@@ -43,6 +43,14 @@ function unlessNavigated(error: Error): undefined {
   return undefined;
 }
 
+/** Milliseconds to wait for something that the open screen may not have. */
+const BRIEFLY = { timeout: 3_000 };
+
+function unlessTimedOut(error: Error): undefined {
+  if (error.name !== 'TimeoutError') throw error;
+  return undefined;
+}
+
 export class RandomUser {
   readonly actions: string[] = [];
   /** How often Undo and Redo were checked in a comparison. */
@@ -103,16 +111,37 @@ export class RandomUser {
   }
 
   async #compare(key: string): Promise<void> {
+    const page = this.#page;
+    await this.#closePopup();
     await this.#press(key);
-    await sleep(300);
+    const choices = page.locator('dialog[open] [data-group] button');
+    await choices.first().waitFor(BRIEFLY).catch(unlessTimedOut);
+    const names = await choices.allTextContents();
+    if (names.length === 0) return;
+    const position = this.#random.below(names.length);
+    this.#record(` and choose "${names[position].slice(0, 50)}"`);
+    await choices.nth(position).dispatchEvent('click');
+  }
+
+  async #closePopup(): Promise<void> {
+    if ((await this.#page.locator('dialog[open], :popover-open').count()) === 0) return;
+    await this.#press('Escape');
     this.#record(', ');
-    await this.#operateControl();
   }
 
   async #undoAndRedo(undoKey: string, redoKey: string): Promise<void> {
     const page = this.#page;
     // Keys can wait in Present, and a change of the run can begin with a download.
     await sleep(400);
+    await this.#closePopup();
+    await page
+      .getByRole('button', { name: /^(Pause|暂停)$/ })
+      .evaluateAll(([pause]) => (pause as HTMLElement | undefined)?.click())
+      .catch(unlessNavigated);
+    await page
+      .locator('[data-settled="false"]')
+      .waitFor({ ...BRIEFLY, state: 'detached' })
+      .catch(unlessTimedOut);
     if (!(await canUndo(page))) return this.#record('find nothing to undo');
     const waits = this.#pick([true, false]);
     this.#record(`press ${undoKey} and ${waits ? 'then' : 'at once'} ${redoKey}`);
