@@ -7,11 +7,11 @@ import { SessionContext, useSessionState, useText } from '../session-context.tsx
 import type { OpenComparison } from '../state/comparison.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { useStep } from '../state/step.ts';
+import { ReplacedNotice, useHasReplacedCommands } from '../story/replaced-notice.tsx';
 import { Sentence } from '../story/sentence.tsx';
 import { useNarration } from '../story/use-narration.ts';
 import { useSidePanel } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
-import { ReplacedNotice, useHasReplacedCommands } from '../text/replaced-notice.tsx';
 import { ComparedOutcomes } from './compared-outcomes.tsx';
 import { type SidePosition, usePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';

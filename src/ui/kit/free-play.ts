@@ -6,4 +6,4 @@ export { ModeSwitch } from '../free-play/manual-controls.tsx';
 export { RunControls } from '../free-play/run-controls.tsx';
 export { ShowLogsButton } from '../free-play/show-logs.tsx';
 export { continuesFreePlay, freePlayStart, useIsFreePlay, useSlide } from '../state/free-play.ts';
-export { ReplacedNotice } from '../text/replaced-notice.tsx';
+export { ReplacedNotice } from '../story/replaced-notice.tsx';

@@ -4,8 +4,8 @@ import { BackToSlideButton } from '../free-play/back-button.tsx';
 import { useSession } from '../session-context.tsx';
 import { WithRing } from '../stage/with-ring.tsx';
 import { useComparison } from '../state/comparison.ts';
+import { ReplacedNotice } from '../story/replaced-notice.tsx';
 import { Strip } from '../story/strip.tsx';
-import { ReplacedNotice } from '../text/replaced-notice.tsx';
 import { Transport } from '../timeline/transport.tsx';
 import styles from './lesson.module.css';
 

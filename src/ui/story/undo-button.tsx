@@ -6,7 +6,7 @@ import { actionContext } from '../actions/context.ts';
 import { TIME_ACTIONS } from '../actions/time-actions.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { runState } from '../state/run-state.ts';
-import { useHasReplacedCommands } from '../text/replaced-notice.tsx';
+import { useHasReplacedCommands } from './replaced-notice.tsx';
 import styles from './story.module.css';
 
 /** The commands with which the run was opened. Opening a run can be undone too, but is no action on the cluster. */

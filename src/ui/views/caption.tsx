@@ -8,8 +8,8 @@ import { WithRing } from '../stage/with-ring.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { challengeRule, type OpenLesson, setChallengeRule, useLesson } from '../state/open-lesson.ts';
 import { useScenes } from '../state/scene.ts';
+import { ReplacedNotice, useHasReplacedCommands } from '../story/replaced-notice.tsx';
 import { Strip } from '../story/strip.tsx';
-import { ReplacedNotice, useHasReplacedCommands } from '../text/replaced-notice.tsx';
 import styles from './caption.module.css';
 
 const Lesson = lazy(async () => (await import('../lesson/lesson.tsx')).Lesson);
