@@ -5,6 +5,7 @@ import { type ReadScenarioFile, readScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
 import { PRESETS } from '../presets/library.ts';
 import { WITH_PROGRAMS } from '../programs.testkit.ts';
+import { expectPinned } from '../run-pins.testkit.ts';
 import { COURSE } from './library.ts';
 
 const read = (text: string) => {
@@ -14,9 +15,11 @@ const read = (text: string) => {
 };
 
 describe('the course', () => {
-  test.each(COURSE.map(({ id, text }) => [id, text] as const))('%s is as it says', (id, text) => {
+  test.each(COURSE)('$id keeps its run, and is as it says', ({ kind, id, text }) => {
     const file = read(text);
-    const { trouble, expectations, steps, start } = runScenarioFile(file, WITH_PROGRAMS);
+    const run = runScenarioFile(file, WITH_PROGRAMS);
+    const { trouble, expectations, steps, start, frames } = run;
+    expectPinned(`${kind}/${id}`, run, frames.at(-1));
     expect(trouble).toBeUndefined();
     expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
     expect(file.name).toBe(id);

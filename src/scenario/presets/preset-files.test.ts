@@ -9,6 +9,7 @@ import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
 import { playedPreset } from '../played-preset.testkit.ts';
 import { WITH_PROGRAMS } from '../programs.testkit.ts';
+import { expectPinned, withSortedKeys } from '../run-pins.testkit.ts';
 import { PRESETS, presetScenario, presetWords } from './library.ts';
 import { fileOfRun } from './preset-file.ts';
 
@@ -97,18 +98,13 @@ function fileOf(id: string): ScenarioFile {
 
 function fingerprint(id: string, seed: number | undefined): string {
   const acts = presetScenario(id, seed, WITH_PROGRAMS)?.acts ?? expect.unreachable();
-  return createHash('sha256').update(JSON.stringify(acts, inOrder)).digest('hex').slice(0, 12);
+  return createHash('sha256').update(JSON.stringify(acts, withSortedKeys)).digest('hex').slice(0, 12);
 }
 
 /** A space where Chinese has none, or none where it has one. */
 const BADLY_SET =
   /[A-Za-z0-9]\p{Script=Han}|\p{Script=Han}[A-Za-z0-9]|\p{Script=Han}[,.;:?!()]| [，。；：？！）]|[，。；：？！（] |[.;?!]$/u;
 const numbersIn = (text: string) => (text.match(/\d+(\.\d+)*/g) ?? []).sort();
-
-function inOrder(_key: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
-}
 
 test('every preset has the name of its file, a title, a summary, and a place of its own in a chapter', () => {
   const files = PRESETS.map(({ id }) => fileOf(id));
@@ -146,6 +142,8 @@ test.each(PINNED)('%s does what it did, with its seed %i and with others', (id, 
 
 describe.each(PRESETS)('$id', ({ id, text, chapter }) => {
   const run = playedPreset(id);
+
+  test('keeps its run', () => expectPinned(`presets/${id}`, run, run.last));
 
   test('tells what it says, with comments and expectations', () => {
     expect(run.trouble).toBeUndefined();
