@@ -1,0 +1,38 @@
+/** Figure 8 refutes "on a majority, so every later leader has it". The entry must be stored on a majority in its own term. */
+import { expect, test } from 'vitest';
+import { unitSections } from './files.ts';
+import { courseSection } from './sections.ts';
+
+const FILES = import.meta.glob(['./sections/*.md', './*.md', '/src/**/*.raft'], { query: '?raw', import: 'default', eager: true });
+const LINES = Object.values(FILES).flatMap((text) => text.split('\n'));
+
+const WORDS = [
+  {
+    language: 'en',
+    majority: /majorit/i,
+    conclusion: /(?:later|future) leader|cannot be (?:lost|overwritten|forgotten)|(?:it|entry|term) is safe/i,
+    premise: /own term/,
+    step4: 'By step 4',
+  },
+  {
+    language: 'zh',
+    majority: /多数/,
+    conclusion: /(?:之后|未来)的?每个领导者|不会再?被?(?:丢失|替换|覆盖|遗忘)/,
+    premise: /自己的?任期/,
+    step4: '根据第 4 步',
+  },
+];
+
+test.each(WORDS)('in $language, a paragraph that infers safety from a majority names the entry’s own term', (words) => {
+  const inferences = LINES.filter((line) => words.majority.test(line) && words.conclusion.test(line));
+  expect(inferences.length).toBeGreaterThan(3);
+  expect(inferences.filter((line) => !words.premise.test(line))).toEqual([]);
+});
+
+test.each(WORDS)('in $language, the box, the slide and the summary have the commit rule', ({ language, premise, step4 }) => {
+  const { title, rule } = courseSection('leader-completeness', language);
+  const slide = unitSections('safety', language).find(({ head }) => head === `# ${title}`);
+  const [, , , completeness, safety] = courseSection('summary-argument', language).problem.split('\n');
+  for (const text of [rule, slide.text, completeness]) expect(text).toMatch(premise);
+  expect(safety).toContain(step4);
+});
