@@ -1,4 +1,4 @@
-/** Which keys go to the focused control, and what Esc closes: the same in the laboratory, a lesson and Present. */
+/** The laboratory, a lesson and Present use the rules that src/ui/keys/routing.test.ts checks, with a real focus. */
 import { lessonArea } from './support/authoring.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
@@ -92,14 +92,6 @@ test('in Present, Esc leaves a node that the presenter has entered, and Exit alw
   await page.locator('[data-menu="present"]').click();
   await cluster.button('Exit (Esc)').click();
   await expect(presentation(page)).toHaveCount(0);
-});
-
-test('in a round, Space unfolds the rules', async ({ page }) => {
-  await page.goto('./#?lesson=decide/voter-1');
-  await lessonArea(page).getByRole('button', { name: 'Start' }).click();
-  const rules = page.locator('details', { hasText: 'The rules of Figure 2' });
-  await rules.locator('summary').press('Space');
-  await expect(rules).toHaveAttribute('open');
 });
 
 test('in a lesson, an open menu takes the arrows, and Esc closes it before the lesson', async ({ page }) => {

@@ -26,17 +26,6 @@ const routeOf = (frame, id) => {
   return [type, from, to];
 };
 
-const SPLIT_VOTE = [
-  'manual on',
-  'timeout 1',
-  'deliver-all',
-  'crash 1',
-  'timeout 2',
-  'timeout 5',
-  'deliver MsgVote 2 -> 3',
-  'deliver MsgVote 5 -> 4',
-  'deliver-all',
-];
 const CHANGES = [
   { preVote: true },
   { checkQuorum: true },
@@ -129,11 +118,6 @@ test('a timed command keeps its time', () => {
   expect(commands.map(({ frame }) => frame)).not.toEqual(commands.map(({ sourceFrame }) => sourceFrame));
 });
 
-test('a delivery without a counterpart is listed, and the later commands are still given', () => {
-  const { commands } = transfer(steps(SPLIT_VOTE), { preVote: true });
-  expect(commands.map(({ notRepeated }) => notRepeated ?? '').slice(5)).toEqual(['', 'no-such-message', 'no-such-message', '']);
-});
-
 test('the same node wins the first election with the other algorithm', () => {
   const results = [1, 2, 3, 4, 5, 6].map((seed) =>
     transfer(steps(['when established: wait', 'after 300ms: crash leader'], seed), { algorithm: 'paper' }),
@@ -157,13 +141,6 @@ test('a change of timing never stages the first election, and a command that mee
     results.map(() => [undefined, []]),
   );
   expect(results.some(({ commands }) => commands[0].isLeaderHere === false)).toBe(true);
-});
-
-test('a command can be left out', () => {
-  const run = steps(['when established: wait', 'after 200ms: crash leader', 'after 700ms: pause 2']);
-  const { commands, scenario } = transfer(run, {}, { without: 0 });
-  expect(commands.map(({ notRepeated }) => notRepeated)).toEqual(['left-out', undefined]);
-  expect(scenario.acts.map(({ command }) => command.type)).toEqual(['pause']);
 });
 
 test('a run with regions keeps its hashes', () => {

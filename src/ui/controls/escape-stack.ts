@@ -19,14 +19,17 @@ let entries: readonly { readonly current: Entry }[] = [];
 export function useEscape(layer: EscapeLayer, close: () => void, isOpen: () => boolean = () => true): void {
   const entry = useRef<Entry>({ layer, close, isOpen });
   entry.current = { layer, close, isOpen };
-  useLayoutEffect(() => {
-    entries = [entry, ...entries];
-    window.addEventListener('keydown', closeTop);
-    return () => {
-      entries = entries.filter((other) => other !== entry);
-      if (entries.length === 0) window.removeEventListener('keydown', closeTop);
-    };
-  }, []);
+  useLayoutEffect(() => addEscapeEntry(entry), []);
+}
+
+/** Returns a function that removes the entry. */
+export function addEscapeEntry(entry: { readonly current: Entry }): () => void {
+  entries = [entry, ...entries];
+  window.addEventListener('keydown', closeTop);
+  return () => {
+    entries = entries.filter((other) => other !== entry);
+    if (entries.length === 0) window.removeEventListener('keydown', closeTop);
+  };
 }
 
 function closeTop(event: KeyboardEvent): void {

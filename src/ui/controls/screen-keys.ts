@@ -16,12 +16,20 @@ let screen: { readonly current: ScreenKeys } | undefined;
 export function useScreenKeys(effectOf: ScreenKeys['effectOf'], reserved: readonly string[] = []): void {
   const keys = useRef({ effectOf, reserved });
   keys.current = { effectOf, reserved };
-  useLayoutEffect(() => {
-    screen = keys;
-    return () => {
-      if (screen === keys) screen = undefined;
-    };
-  }, []);
+  useLayoutEffect(() => setScreenKeys(keys), []);
+}
+
+/** Returns a function that removes the keys, unless another screen has replaced them. */
+export function setScreenKeys(keys: { readonly current: ScreenKeys }): () => void {
+  screen = keys;
+  return () => {
+    if (screen === keys) screen = undefined;
+  };
+}
+
+/** Gives a key to the screen, or else to the shortcuts. Neither gets Esc, which belongs to the stack in escape-stack.ts. */
+export function routeKey(event: KeyboardEvent, pressShortcut: () => void): void {
+  if (event.key !== 'Escape' && !pressScreenKey(event)) pressShortcut();
 }
 
 /** True for the keys that the screen gets before a custom control: a click on the picture must not take the arrows from a presenter. */

@@ -4,14 +4,11 @@ import type { Session } from '#session';
 import { actionStatus, runAction, type Shortcut } from '../actions/action.ts';
 import { actionContext } from '../actions/context.ts';
 import { NODE_ACTIONS } from '../actions/node-actions.ts';
-import { type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
-import { belongsToControl } from '../controls/focused-control.ts';
+import { SHORTCUTS } from '../actions/shortcuts.ts';
 import { consume } from '../controls/screen-keys.ts';
-import { isTextField, typesWithAlt } from '../controls/text-field.ts';
 import { reportForbidden } from '../state/allowed-commands.ts';
 import { secondSessionOf } from '../state/comparison.ts';
-import { bound } from './bindings.ts';
-import { isSwitchedOff } from './single-keys.ts';
+import { digitOf, shortcutOf } from './shortcut-of.ts';
 
 export function press(event: KeyboardEvent, session: Session): void {
   const act = shortcutOf(event);
@@ -38,17 +35,4 @@ async function runShortcut(action: Shortcut, session: Session): Promise<void> {
   if (status === 'read-only') await session.fork();
   else if (status === 'forbidden') reportForbidden(session);
   else runAction(action, context);
-}
-
-/** The command that a key runs; undefined if it has none, or if the key belongs to a text field, a dialog or the focused control. */
-export function shortcutOf(event: KeyboardEvent): ActionId | undefined {
-  const { key, target } = event;
-  const found = bound(event) ?? (digitOf(event) === undefined ? undefined : { act: 'node' as const, chord: key });
-  if (found === undefined || event.defaultPrevented || isSwitchedOff(found.chord)) return undefined;
-  const isTaken = found.chord.startsWith('Alt ') ? isTextField(target) && typesWithAlt(key, navigator.platform) : belongsToControl(event);
-  return isTaken ? undefined : found.act;
-}
-
-function digitOf({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): number | undefined {
-  return /^[1-9]$/.test(key) && !altKey && !ctrlKey && !metaKey ? Number(key) : undefined;
 }

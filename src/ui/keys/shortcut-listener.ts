@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import { useEscape } from '../controls/escape-stack.ts';
 import { noteFocus } from '../controls/focused-control.ts';
 import { notePointedMark } from '../controls/pointed-mark.ts';
-import { goesToScreenFirst, pressScreenKey } from '../controls/screen-keys.ts';
+import { goesToScreenFirst, pressScreenKey, routeKey } from '../controls/screen-keys.ts';
 import { isTextField } from '../controls/text-field.ts';
 import { useSession } from '../session-context.tsx';
 import { dropDrawingTool, isDrawing } from '../stage/network/drawing-tool.ts';
@@ -27,9 +27,7 @@ export function useKeys(pressShortcut: (event: KeyboardEvent, session: Session) 
     const { signal } = listening;
     const beforeControls = { signal, capture: true };
     window.addEventListener('keydown', (event) => goesToScreenFirst(event) && pressScreenKey(event), beforeControls);
-    window.addEventListener('keydown', (event) => event.key === 'Escape' || pressScreenKey(event) || pressShortcut(event, session), {
-      signal,
-    });
+    window.addEventListener('keydown', (event) => routeKey(event, () => pressShortcut(event, session)), { signal });
     window.addEventListener('focusin', noteFocus, { signal });
     for (const type of ['pointerdown', 'keydown']) window.addEventListener(type, notePointedMark, beforeControls);
     return () => listening.abort();

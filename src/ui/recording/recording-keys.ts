@@ -2,7 +2,8 @@
 import type { Session } from '#session';
 import { SHORTCUTS } from '../actions/shortcuts.ts';
 import { bound } from '../keys/bindings.ts';
-import { press, shortcutOf } from '../keys/press.ts';
+import { press } from '../keys/press.ts';
+import { shortcutOf } from '../keys/shortcut-of.ts';
 
 export function pressInRecording(event: KeyboardEvent, session: Session): void {
   const id = bound(event)?.act;
