@@ -132,16 +132,8 @@ test('the open draft of c46ae4a2 comes back', async ({ page }) => {
   await expect(page.getByText('Saved in this browser')).toBeVisible();
 });
 
-test('the settings, the key bindings and the course progress of c46ae4a2 come back', async ({ page }) => {
+test('the course progress of c46ae4a2 comes back', async ({ page }) => {
   await reloadTab(page, { address: '#leader-crash?step=60', sessionStorage: {} });
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'debug');
-  await expect(page.getByRole('button', { name: /^MsgApp from node 3 to node 1/ }).first()).toBeVisible();
-  await new ClusterPage(page).menu('settings');
-  await page.getByRole('button', { name: 'Help', exact: true }).click();
-  await expect(page.getByRole('dialog').getByRole('checkbox')).not.toBeChecked();
-  await page.getByRole('button', { name: 'Change shortcuts' }).click();
-  await expect(page.getByRole('button', { name: 'Next term: Q' })).toBeVisible();
   await page.goto('./?lesson=lessons/02-election');
   await expect(region(page, 'Lesson')).toContainText('Does the candidate need every node’s vote?');
 });

@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fileOfTrial, fragmentParameters, presetScenario, runScenarioFile, summarize } from '#scenario';
+import { fileOfTrial, presetScenario, runScenarioFile, summarize } from '#scenario';
 import { leaderOf, NEW_CLUSTER } from '#sim';
 import { experimentOf } from '#testkit/scenario/experiment/experiment';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
@@ -23,21 +22,15 @@ import { EXPERIMENTS_EN } from './text/en.ts';
 import { EXPERIMENTS_ZH } from './text/zh.ts';
 import { FILE_PALETTE } from './view/marks.ts';
 import { plotOf, plotPicture } from './view/plot.ts';
-import { Report, resultCsv } from './view/report.ts';
+import { Report } from './view/report.ts';
 import { seriesBox, seriesLine } from './view/series.ts';
 
-const golden = (name) => readFileSync(new URL(`core/golden/${name}`, import.meta.url), 'utf8');
 const STYLE = { width: 900, height: 500, font: 14, palette: FILE_PALETTE, isLogarithmic: false };
 
 function reportOf(experiment, runs) {
   const open = openExperiment(experiment, runs);
   return new Report(open, experimentOf(open.source).result, 'en');
 }
-
-test('a link of version 1 gives the same numbers for ever', () => {
-  const { source } = experimentAt(Object.fromEntries(fragmentParameters(golden('link-v1.txt'))));
-  expect(resultCsv(experimentOf(source).result)).toBe(golden('link-v1.csv'));
-});
 
 test('a bad link names its problem', () => {
   const links = [{ file: 'v2/abc' }, { id: 'newer' }, { file: 'v1/' }, { file: 'v1/abcd' }, { id: 'pre-vote', runs: '0' }];

@@ -86,16 +86,7 @@ describe('a running program', () => {
 });
 
 describe('a recorded link of version 1', () => {
-  const [fragment = '', hash] = GOLDEN.trim().split('\n');
-
-  test('opens one step before its mistake, has its frames, and ends with a notice', async () => {
-    const { session } = await openDesk({ fragment });
-    expect(session.setup().code?.verdict).toMatchObject({ rule: 'commit-term', frame: session.store.getState().cursor + 1 });
-    await session.next();
-    await session.next();
-    const { head, notice } = session.store.getState();
-    expect([head, `${session.frame(head).hash}`, notice?.code]).toEqual([17, hash, 'recording-end']);
-  });
+  const [fragment = ''] = GOLDEN.trim().split('\n');
 
   test.each(['act', 'fork', 'reseed'] as const)('refuses to %s', async (change) => {
     const { session } = await openDesk({ fragment });

@@ -8,27 +8,6 @@ import { assignment, KINDS, LOGS_ITEM, openTab, resultOf } from './tab.testkit.t
 const GOLDEN = readFileSync(new URL('golden/work-v1.json', import.meta.url), 'utf8');
 const CLEAN = { ok: true, hasCopies: false, hasDropped: false, hasUnsaved: false };
 
-test('a file of version 1 restores every kind of work, and is written again unchanged', () => {
-  const storage = new FakeStorage({ 'flotilla/theme': 'dark' });
-  expect(restoreBackup(openTab(storage).store, KINDS, GOLDEN)).toMatchObject(CLEAN);
-  const { store, lessons, homework, programs } = openTab(storage);
-  expect(lessons.list().map(({ source }) => source)).toEqual([expect.stringContaining('Who leads?')]);
-  expect(homework.drafts().map(([, { title }]) => title)).toEqual(['Week 3', 'Week 2']);
-  const { key } = JSON.parse(GOLDEN).items.find((item) => item.key.includes('/set/'));
-  const fingerprint = key.split('/').at(-1);
-  expect([homework.handedOut(fingerprint).title, homework.lastResult(fingerprint).name]).toEqual(['Week 3', '张伟']);
-  expect(programs.read().sources.own).toContain('// 我的 Raft');
-  expect(writeBackup(store, KINDS)).toBe(GOLDEN);
-});
-
-test('a file of version 2 has the course progress, and is written again unchanged', () => {
-  const file = readFileSync(new URL('golden/work-v2.json', import.meta.url), 'utf8');
-  const { store } = openTab(new FakeStorage());
-  const { progress } = restoreBackup(store, KINDS, file);
-  expect(progress['voter-1']).toBe(3);
-  expect(writeBackup(store, KINDS, false, progress)).toBe(file);
-});
-
 function tabWith(text: string, storage = new FakeStorage()) {
   const tab = openTab(storage);
   tab.lessons.write('a', text);

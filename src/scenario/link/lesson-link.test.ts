@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { questionsOf, runLesson } from '../course/own-lesson.ts';
-import { judgeSolution } from '../course/solution.ts';
-import { decodeLink, encodeLink, type LinkContent } from './codec.ts';
-import { GOLDEN_LESSON, GOLDEN_SOLUTION } from './golden-lesson-links.testkit.ts';
+import { decodeLink, type LinkContent } from './codec.ts';
+import { GOLDEN_LESSON } from './golden-lesson-links.testkit.ts';
 import { encodeLessonLink } from './lesson-link.ts';
 
 const NO_PRESETS = () => undefined;
@@ -11,30 +9,6 @@ function opened(link: string): LinkContent {
   const decoded = decodeLink(link, NO_PRESETS);
   return decoded.ok ? decoded.value : expect.unreachable(decoded.problem.code);
 }
-
-function lessonIn({ lesson }: LinkContent) {
-  const played = runLesson(lesson?.source ?? '');
-  return played.ok ? played.run : expect.unreachable();
-}
-
-test('a released lesson link opens with its title, scenes, views and answers', () => {
-  const run = lessonIn(opened(GOLDEN_LESSON));
-  expect(run.scenario.name).toBe('Who leads? 谁当选');
-  expect(run.steps.map(({ name, view }) => [name, view?.name])).toEqual([
-    ['Start', undefined],
-    ['Elected', 'logs'],
-    ['', 'logs'],
-  ]);
-  const answers = questionsOf(run).map(({ choices }) => choices.find(({ isRight }) => isRight));
-  expect(answers).toMatchObject([{ node: 3 }, { text: '3' }]);
-});
-
-test('a released solution link keeps its goal, and the solution is checked again', async () => {
-  const content = opened(GOLDEN_SOLUTION);
-  expect(content.lesson?.isChallenge).toBe(true);
-  expect(judgeSolution(lessonIn(content), content.scenario, content.step)).toMatchObject({ type: 'solved', commands: 1 });
-  expect(opened(await encodeLink(content, NO_PRESETS))).toEqual(content);
-});
 
 test.each([
   `${GOLDEN_LESSON}).`,

@@ -15,10 +15,6 @@ const ASSIGNMENT = golden('assignment-v4.json');
 const sheet = await sheetOf(ASSIGNMENT);
 const entry = (document, of = sheet) => entryOf(of, { ok: true, source: document.student, document });
 
-test('a stored result for an assignment of version 4 keeps its full score', async () => {
-  expect(scoreOf((await entry(golden('result-for-v4.json'))).marks, sheet.tasks)).toBe(21);
-});
-
 test('only an assignment with decisions needs version 4', () => {
   const versions = [ASSIGNMENT, { ...SAMPLE, earlier: {} }, SAMPLE].map((each) => withVersion({ ...each, version: 2 }).version);
   expect(versions).toEqual([4, 3, 1]);

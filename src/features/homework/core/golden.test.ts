@@ -16,10 +16,6 @@ test('a result of version 1 belongs to its assignment and keeps its full score',
   expect([scoreOf(await marksOf(sheet, result), sheet.tasks), sheet.tasks.length]).toEqual([20, 20]);
 });
 
-test('links of version 1 hold the same documents', () => {
-  expect(documentsIn('links-v1.txt')).toEqual([...documentsIn('assignment-v1.json'), ...documentsIn('result-v1.json')]);
-});
-
 test('a result for an assignment of version 2 keeps its variants and its points', async () => {
   const [[assignment], [result]] = [documentsIn('assignment-v2.json'), documentsIn('result-for-v2.json')];
   const sheet = await sheetOf(assignment);

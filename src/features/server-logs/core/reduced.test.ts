@@ -5,9 +5,7 @@ import { Random } from '#raft';
 import { LEADER_KILLED } from './incident.testkit.ts';
 import { A, B, C, logsOf, zap } from './lines.testkit.ts';
 import { neutral } from './neutral.ts';
-import type { ReadLogs } from './reader.ts';
 import { logsFrom, reducedText } from './reduced.ts';
-import { reportOf } from './report.ts';
 import { observedRun, written } from './run.ts';
 
 const start = (at: number, name: string) =>
@@ -87,13 +85,6 @@ test('a text that is no such link is refused, whatever is in it', () => {
 });
 
 const golden = (version: number) => readFileSync(join(import.meta.dirname, `golden/link-v${version}.txt`), 'utf8').trim();
-
-test.each([1, 2, 3, 4])('a link of version %i still gives its report', (version) => {
-  const { findings, events } = reportOf(logsFrom(golden(version)) as ReadLogs);
-  const direct = reportOf(logsOf(LEADER_KILLED));
-  expect(findings).toMatchObject([{ code: 'leader-died', certainty: 'shown', members: ['m1', 'm3'] }]);
-  expect(events).toEqual(direct.events);
-});
 
 test('links are written in version 4', () => {
   expect(reducedText(logsOf(LEADER_KILLED))).toBe(golden(4));

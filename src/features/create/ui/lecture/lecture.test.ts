@@ -1,24 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FakeStorage } from '#page/storage.testkit.ts';
 import { restoreBackup } from '#page/work/backup.ts';
 import { WorkStore } from '#page/work/store.ts';
-import { fetchProgram } from '#programs';
-import { loadLessonOptions, runLesson } from '#scenario';
 import { LESSON_DRAFT, LessonDrafts } from '../lesson-drafts.ts';
-import { LECTURE, packLecture, readLectureFile, sourceOf, unpackLecture, writeLectureFile } from './lecture.ts';
+import { LECTURE, packLecture, readLectureFile, unpackLecture, writeLectureFile } from './lecture.ts';
 
 /** Never edit this payload: it must open in every later release. */
 const GOLDEN =
   'TY0xC8IwFIT_SnhzCxadsjs6OxiHkB42GF5CXrRK6X83QSpux913dws9kcVHJj10VHwJIE1n4K721FGyuQjpy0LlnVoSZ662H6t8DVVJfGTXAnFgm33U6uQZhqUgiTas1DyBVYAdkbVqGJShY4ArGA0ZprX7zacMQdkevqXeZSvTP-XqqWCjdoc-xBut1_UD';
-
-test('a link of version 1 opens, and each of its parts plays as a lesson', async () => {
-  const lecture = unpackLecture(GOLDEN);
-  expect([lecture.title, lecture.parts.map(({ type }) => type)]).toEqual(['Week 3', ['own', 'preset', 'course']]);
-  expect(unpackLecture(await packLecture(lecture))).toEqual(lecture);
-  for (const source of lecture.parts.map(sourceOf))
-    expect(runLesson(source, 'en', await loadLessonOptions(source, fetchProgram)).ok).toBe(true);
-});
 
 test('a refused link names its cause', async () => {
   const lecture = unpackLecture(GOLDEN);
@@ -35,12 +24,6 @@ test('a refused link names its cause', async () => {
     [own(4_000_000), 'characters'],
   ])
     expect(unpackLecture(await packLecture({ ...lecture, ...change }))).toBe(problem);
-});
-
-test('a file of version 2 opens whole, also as a link', async () => {
-  const golden = readFileSync(new URL('./golden/lecture-v2.json', import.meta.url), 'utf8');
-  const lecture = readLectureFile(golden);
-  expect(JSON.parse(writeLectureFile(unpackLecture(await packLecture(lecture))))).toEqual(JSON.parse(golden));
 });
 
 test.each([

@@ -1,0 +1,117 @@
+/** Progress in the course, its addresses, and key bindings. e2e/smoke/settings.spec.ts opens the settings that need a page. */
+import { afterEach, expect, vi } from 'vitest';
+import { drillSource, questionsOf, readRoundId, roundSource, runLesson, writeAction } from '#scenario';
+import { FakeStorage } from '#testkit/page/storage';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { keyOf, sensible } from '#ui/keys/bindings.ts';
+import { placeToContinue, statusOf } from '#ui/lesson/chapter-progress.ts';
+import { COURSE_CHAPTERS } from '#ui/lesson/chapters.ts';
+import { answerKept, forgetProgress, isBegun, masteredKinds, nextRound, stepReached } from '#ui/lesson/progress.ts';
+import { takePictures } from '#ui/lesson/unit/pictures.ts';
+import { storedProgress } from '#ui/state/stored-progress.ts';
+import { browserProfile, golden, testFormats } from './released.testkit.ts';
+
+const PROFILE = JSON.parse(golden('progress-1.3.0.json'));
+const PICTURES = JSON.parse(golden('pictures-1.3.0.json'));
+const CHAPTER_IDS = 'consensus elections replication repair restriction commit-rule persistence membership clients'.split(' ');
+
+function loadProgress({ localStorage }) {
+  vi.stubGlobal('localStorage', new FakeStorage(localStorage));
+  // Unlike `get`, an update reads the storage again.
+  storedProgress.update((progress) => progress);
+  return storedProgress.get();
+}
+
+afterEach(forgetProgress);
+
+function keysOf(source) {
+  const { run } = runLesson(source, 'en', WITH_PROGRAMS);
+  return questionsOf(run).map(({ decision }) => `${decision.kind}: ${writeAction(decision.key)}`);
+}
+
+testFormats([
+  {
+    format: 'course progress',
+    open() {
+      loadProgress(browserProfile('c46ae4a2'));
+      const lesson = { kind: 'lessons', id: '02-election' };
+      return { step: stepReached(lesson), answer: answerKept(lesson, 0) };
+    },
+    means: { step: 1, answer: 'right' },
+  },
+  {
+    format: 'course progress in chapters',
+    open() {
+      const progress = loadProgress(PROFILE);
+      const statuses = ['unit-majority', 'unit-election', 'unit-write'].map((id) => statusOf(progress, { kind: 'lessons', id }));
+      return { statuses, chapter: placeToContinue(progress).chapter.id };
+    },
+    means: { statuses: ['done', 'begun', 'new'], chapter: 'elections' },
+  },
+  {
+    format: 'course progress in topic rounds',
+    open() {
+      const progress = loadProgress(PROFILE);
+      const round = nextRound(progress, 'elections');
+      return { round: round.id, step: stepReached(round), answer: answerKept(round, 1), mastered: masteredKinds(progress, 'voter') };
+    },
+    means: { round: 'elections-2', step: 2, answer: 'right', mastered: ['grant'] },
+  },
+  {
+    format: 'begun challenges',
+    open() {
+      loadProgress(PROFILE);
+      return ['21-split-vote-by-hand', '22-commit-by-hand'].map((id) => isBegun({ kind: 'challenges', id }));
+    },
+    means: [true, false],
+  },
+  {
+    format: 'progress in a user’s lesson or challenge, version 1',
+    async open() {
+      vi.stubGlobal('sessionStorage', new FakeStorage(PROFILE.sessionStorage));
+      // The module reads the storage only once, so the query loads a new copy of it.
+      const { ownProgress } = await import('../../src/ui/lesson/own-progress.ts?released');
+      return ownProgress({ kind: 'challenges', id: 'own', source: 'challenge: 1\nscenario: Graded\n', resumes: true });
+    },
+    means: { own: 0 },
+  },
+  {
+    format: 'addresses of chapters',
+    open: () => COURSE_CHAPTERS.map(({ id }) => id),
+    means: expect.arrayContaining(CHAPTER_IDS),
+  },
+  {
+    format: 'address of a round',
+    open: () => keysOf(roundSource(1, 'en', WITH_PROGRAMS)),
+    means: [
+      'grant: yes follower 3 1 1 1 0 0 0',
+      'restart: no follower 3 1 0 1 0 0 0',
+      'deny-voted: no follower 3 1 0 1 0 0 0',
+      'grant-shorter: yes follower 6 3 0 3 0 1 2',
+      'grant: yes follower 7 1 1 2 0 0 0',
+      'deny-longer: no follower 8 0 2 3 0 0 0',
+      'deny-behind: no follower 10 0 4 5 0 0 0',
+      'deny-old-term: no follower 13 1 4 5 0 0 0',
+      'restart: no follower 14 3 0 5 0 0 0',
+      'deny-voted: no follower 14 3 0 5 0 0 0',
+    ],
+  },
+  {
+    format: 'address of a topic round',
+    open: () => keysOf(drillSource(readRoundId('commit-rule-1'), 'en', WITH_PROGRAMS)),
+    means: ['wait-for-own-term: no leader 4 3 2 3 0 3 4', 'wait-for-majority: no leader 4 3 2 4 0 4 5', 'commit: no leader 4 3 4 4 0 4 5'],
+  },
+  {
+    format: 'pictures in the text of a slide',
+    open: () => takePictures(PICTURES.map((name) => `![Caption](picture:${name})`).join('\n')),
+    means: { text: '', pictures: PICTURES.map((name) => ({ name, caption: 'Caption' })) },
+  },
+  {
+    format: 'key bindings',
+    open() {
+      const changed = sensible(JSON.parse(browserProfile('4f67b71').localStorage['flotilla/keys']));
+      return ['nextTerm', 'previousTerm', 'crash'].map((action) => keyOf(action, changed));
+    },
+    means: ['q', 'i', 'k'],
+  },
+]);

@@ -1,0 +1,25 @@
+import { grade } from './homework.testkit.ts';
+import { testFormats } from './released.testkit.ts';
+
+testFormats([
+  {
+    format: 'assignment, version 3, and result, version 2',
+    open: () => grade('assignment-v3', 'result-v2', ['6.1', '6.2', '6.3']),
+    means: { hasSameFingerprint: true, questions: 20, score: 10 },
+  },
+  {
+    format: 'assignment, version 3, with a result from before its correction',
+    open: () => grade('assignment-v3', 'result-v1', ['6.1', '6.2', '6.3']),
+    means: { hasSameFingerprint: false, questions: 20, score: 10 },
+  },
+  {
+    format: 'assignment, version 4',
+    open: () => grade('assignment-v4', 'result-for-v4'),
+    means: { hasSameFingerprint: true, questions: 21, score: 21 },
+  },
+  {
+    format: 'assignment, version 5',
+    open: () => grade('assignment-v5', 'result-for-v5'),
+    means: { hasSameFingerprint: true, questions: 7, score: 7 },
+  },
+]);
