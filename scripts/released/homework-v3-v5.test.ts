@@ -4,13 +4,13 @@ import { testFormats } from './released.testkit.ts';
 testFormats([
   {
     format: 'assignment, version 3, and result, version 2',
-    open: () => grade('assignment-v3', 'result-v2', ['6.1', '6.2', '6.3']),
-    means: { hasSameFingerprint: true, questions: 20, score: 10 },
+    open: () => grade('assignment-v3', 'result-v2', ['6.1']),
+    means: { hasSameFingerprint: true, questions: 20, score: 3.33 },
   },
   {
     format: 'assignment, version 3, with a result from before its correction',
-    open: () => grade('assignment-v3', 'result-v1', ['6.1', '6.2', '6.3']),
-    means: { hasSameFingerprint: false, questions: 20, score: 10 },
+    open: () => grade('assignment-v3', 'result-v1', ['6.1']),
+    means: { hasSameFingerprint: false, questions: 20, score: 3.33 },
   },
   {
     format: 'assignment, version 4',

@@ -8,8 +8,7 @@ import { scoreOf } from '#features/homework/core/marks.ts';
 import { sheetOf } from '#testkit/features/homework/core/homework';
 import { storedText } from './released.testkit.ts';
 
-export const documentsIn = (name) =>
-  readDocuments(storedText(`src/features/homework/core/golden/${name}`)).map(({ document }) => document);
+export const documentsIn = (name) => readDocuments(storedText(`src/features/homework/core/golden/${name}`)).map(({ document }) => document);
 
 /** Marks the questions with the given keys, or all of them. */
 export async function grade(assignmentName, resultName, keys) {
