@@ -4,15 +4,15 @@ import { logsFrom } from '#features/server-logs/core/reduced.ts';
 import { reportOf } from '#features/server-logs/core/report.ts';
 import { LEADER_KILLED } from '#testkit/features/server-logs/core/incident';
 import { logsOf } from '#testkit/features/server-logs/core/lines';
-import { storedText, testFormats } from './released.testkit.ts';
+import { storedText } from './released.testkit.ts';
 
 const MEANING = {
   findings: [expect.objectContaining({ code: 'leader-died', certainty: 'shown', members: ['m1', 'm3'] })],
   events: reportOf(logsOf(LEADER_KILLED)).events,
 };
 
-testFormats(
-  [1, 2, 3, 4].map((version) => ({
+export function logReportRow(version) {
+  return {
     format: `log report link, version ${version}`,
     open() {
       const payload = storedText(`src/features/server-logs/core/golden/link-v${version}.txt`).trim();
@@ -20,5 +20,5 @@ testFormats(
       return { findings, events };
     },
     means: MEANING,
-  })),
-);
+  };
+}
