@@ -55,6 +55,13 @@ export function problemsOfOutcome(run, outcome) {
   return [...problemsOfText(evidence, headline.text), ...ofLines, ...(isPremature ? ['Settled before a retry'] : [])];
 }
 
+/** A frame's hash leaves out the clients, the violations and the cluster's own message loss. */
+function identityOf(evidence) {
+  const { last, setup, requests } = evidence;
+  const clients = requests.map((request) => [evidence.callOf(request)?.status, evidence.willRetry(request)]);
+  return JSON.stringify([last.hash, clients, last.violations, setup.loss]);
+}
+
 /** Returns no problem if the run does not accept the change. */
 export async function problemsOfComparison(first, change) {
   const read = readVersus(change, first.scenario);
@@ -73,8 +80,7 @@ export async function problemsOfComparison(first, change) {
     });
     return [...problemsOfText(evidence, headlines[side].text), ...ofLines].map((problem) => `side ${side + 1}: ${problem}`);
   });
-  const [ours, theirs] = sides.map(({ last }) => `${last.hash} ${last.calls.map(({ status }) => status)}`);
-  const areIdentical = ours === theirs;
+  const areIdentical = identityOf(sides[0]) === identityOf(sides[1]);
   const inventsDifference = areIdentical && (differs || headlines[0].text !== headlines[1].text);
   return [...problems, ...(inventsDifference ? ['Identical runs differ'] : [])];
 }

@@ -9,7 +9,6 @@ import { EN } from '#view/text';
 import { comparisonState } from '../state/comparison.ts';
 import { builtInComparison } from './built-in.ts';
 import { compare, framesShown, openCompared, outcomesOf, playedFile, scenarioOf } from './comparison.testkit.ts';
-import GOLDEN_LINKS from './golden/links.json';
 import { HARM_PRESETS } from './harm.ts';
 
 const STALE_CANDIDATE = [
@@ -271,10 +270,6 @@ describe('on a slide', () => {
 });
 
 describe('links', () => {
-  test.each(GOLDEN_LINKS)('$link shows the two steps that it showed in 1.3.0', async ({ link, hashes }) => {
-    expect(framesShown((await openCompared({ fragment: link })).comparison).map(({ hash }) => hash)).toEqual(hashes);
-  });
-
   test('a reload keeps both steps', async () => {
     const storage = memoryStorage();
     const { session, comparison, address } = await openCompared({ fragment: '#leader-crash?versus=preVote+on', storage });

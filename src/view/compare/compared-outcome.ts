@@ -60,9 +60,15 @@ export function compareOutcomes(compared: ComparedRuns, frames: Pair<FrameNumber
   // Only Raft gets the analysis of a failed election, which must not count as a difference.
   const areAlike = followsRaft(runs[0].setup()) === followsRaft(runs[1].setup());
   const comparable = areAlike ? outcomes : mapPair(outcomes, (outcome, side) => withoutAnalysis(runs[side], outcome));
-  const result = setSideBySide(compared, comparable, statesDiffer(comparable), text);
-  const isAnalysed = SIDES.some((side) => comparable[side] !== outcomes[side]);
-  return { ...(result.differs && isAnalysed ? setSideBySide(compared, outcomes, statesDiffer(comparable), text) : result), steps };
+  const describe = (described: Pair<Outcome>): ComparedOutcome => ({
+    ...setSideBySide(compared, described, statesDiffer(comparable), text),
+    steps,
+  });
+  const result = describe(comparable);
+  if (result.differs) return SIDES.some((side) => comparable[side] !== outcomes[side]) ? describe(outcomes) : result;
+  // Equal outcomes get equal headlines, even if only one run is known to have settled.
+  const isOneSettled = (comparable[0].state === undefined) !== (comparable[1].state === undefined);
+  return isOneSettled ? describe(mapPair(outcomes, (outcome) => ({ ...outcome, state: undefined }))) : result;
 }
 
 function setSideBySide(

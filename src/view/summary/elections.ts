@@ -97,7 +97,11 @@ export class Elections {
     const leaders = this.#leaderships
       .filter(({ frame, end }) => frame <= to && (end === undefined || end.frame > from))
       .map((leadership) => ({ ...leadership, end: this.#endAt(leadership, to) }));
-    const lost = this.#campaigns.filter(({ frame, endedAt, isWon }) => frame <= to && endedAt > from && !(isWon && endedAt <= to));
+    // A node that crashes before it has saved its term can campaign in that term again.
+    const hasWonTerm = ({ node, term, isPreVote }: Campaign): boolean => !isPreVote && knownAt(this.#wins.get(term), to)?.node === node;
+    const lost = this.#campaigns.filter(
+      (campaign) => campaign.frame <= to && campaign.endedAt > from && !(campaign.isWon && campaign.endedAt <= to) && !hasWonTerm(campaign),
+    );
     const byNode = new Map<NodeId, Campaign[]>();
     const failedTerms = new Set<Term>();
     for (const campaign of lost) {
