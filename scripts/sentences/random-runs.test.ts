@@ -1,11 +1,11 @@
 /** The sentences about seeded random runs with every fault, client retries, compare-and-swap and transfers. */
 import { expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
 import { outcomeAt } from '#view/step';
 import { randomRun } from '../../src/view/summary/random-run.testkit.ts';
 import { problemsOfComparison, problemsOfOutcome } from './verify.testkit.ts';
 
-const IS_WHOLE = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
-const seeds = (count) => Array.from({ length: IS_WHOLE ? 10 * count : count }, (_, seed) => seed);
+const seeds = (count) => Array.from({ length: sampleSize(10 * count, count) }, (_, seed) => seed);
 
 const CORE_RULES = ['M01', 'M04', 'M06', 'M07', 'M13'];
 const PAPER_RULES = ['vote-for-any-log', 'commit-any-term', 'vote-twice', 'always-truncate', 'check-index-only'];

@@ -1,6 +1,7 @@
 /** The sentences about the built-in scenarios, under each change that Compare offers. A whole campaign takes all, and any other run a sample. */
 import { expect, test } from 'vitest';
 import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { hasOutcomes } from '#view/step';
 import { EN } from '#view/text';
@@ -8,7 +9,7 @@ import { choicesFor } from '../../src/ui/compare/choices.ts';
 import { problemsOfComparison } from './verify.testkit.ts';
 
 /** One change in so many is tried. */
-const SAMPLE = process.env.FLOTILLA_WHOLE_CAMPAIGNS === undefined ? 53 : 1;
+const SAMPLE = sampleSize(1, 53);
 const SEED = Number(process.env.FLOTILLA_SEED);
 
 const FILES = PRESETS.map(({ id, text }) => [id, readScenarioFile(text).file]).filter(
