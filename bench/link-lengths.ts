@@ -1,12 +1,14 @@
 /** Measures the lengths of links to presets and to five-minute sessions. */
 
 import { fetchProgram } from '#programs';
-import { presetLinkLengths, sessionLinkLengths } from '#scenario';
-import { type Figure, figure } from './benchmark.ts';
+import { type LinkLengths, presetLinkLengths, sessionLinkLengths } from '#scenario';
+import { type Context, type Figure, figure } from './benchmark.ts';
 
-export async function benchmark(): Promise<readonly Figure[]> {
+export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {
   const { named, packed } = await presetLinkLengths({ program: await fetchProgram() });
-  const kinds = { 'preset by name': named, 'preset written out': packed, 'five-minute session': await sessionLinkLengths() };
+  // The sessions have no smaller size, and link-length.test.ts plays them.
+  const sessions = isSmoke ? undefined : { 'five-minute session': await sessionLinkLengths() };
+  const kinds: Record<string, LinkLengths> = { 'preset by name': named, 'preset written out': packed, ...sessions };
   return Object.entries(kinds).flatMap(([kind, { median, largest }]) => [
     figure(`${kind}: median`, median, 'chars'),
     figure(`${kind}: longest`, largest, 'chars'),

@@ -34,12 +34,11 @@ const WITH_PROGRAMS = { program: await fetchProgram() };
 
 /** `seed`: of the first link. */
 export async function measureLinks(links: number, seed = 1): Promise<LinksCost> {
-  const presets = PRESETS.flatMap(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) ?? []);
   let most: LinkCost = { touched: 0, kept: 0, millis: 0 };
   let opened = 0;
   const beyond: string[] = [];
   for (let number = seed; number < seed + links; number++) {
-    const link = await linkOf(number, presets);
+    const link = await linkOf(number);
     const read = decodeLink(link, (id, presetSeed) => presetScenario(id, presetSeed, WITH_PROGRAMS));
     if (!read.ok) continue;
     opened += 1;
@@ -86,9 +85,10 @@ function theMost(a: LinkCost, b: LinkCost): LinkCost {
 }
 
 /** In turn runs by chance, some of them of many groups on shared nodes, and runs of ours; each with a cluster at its ends. */
-function linkOf(seed: number, presets: readonly Scenario[]): Promise<string> {
+function linkOf(seed: number): Promise<string> {
   const chance = new Random(seed, 0x11e);
-  const scenario = seed % 3 === 0 ? (presets[chance.below(presets.length)] ?? randomScenario(seed)) : randomScenario(seed);
+  const preset = seed % 3 === 0 ? PRESETS[chance.below(PRESETS.length)] : undefined;
+  const scenario = (preset && presetScenario(preset.id, undefined, WITH_PROGRAMS)) ?? randomScenario(seed);
   const ends = atItsEnds(scenario.cluster, chance);
   const cluster = seed % 6 === 1 ? onRegions(ends, chance) : ends;
   const acts = scenario.acts.map((act) => (chance.below(5) === 0 ? { ...act, command: rareCommand(chance, cluster) } : act));

@@ -5,7 +5,7 @@ import { EN } from '#view/text';
 import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 const STOPS = 200;
-const REPETITIONS = 9;
+const ROUNDS = 9;
 
 const RUNS: Readonly<Record<string, readonly Command[]>> = {
   'steady writes': [{ type: 'write-every', micros: 50_000 }],
@@ -27,16 +27,16 @@ function play(setup: ClusterSetup, commands: readonly Command[], events: number)
   return [run, events];
 }
 
-/** Returns the milliseconds of one call of `describe`, as the median over the repetitions. */
-function costOf([run, end]: readonly [NarratedRun, number], describe: (run: NarratedRun, step: number) => unknown): number {
+/** Returns the milliseconds of one call of `describe`, as the median over the rounds. */
+function costOf([run, end]: readonly [NarratedRun, number], describe: (run: NarratedRun, step: number) => unknown, rounds: number): number {
   const stops = [run.keyEvents().stopBefore(end)];
   while (stops.length < STOPS) stops.unshift(run.keyEvents().stopBefore(stops[0] as number));
-  const times = Array.from({ length: REPETITIONS }, () => {
+  const times = Array.from({ length: rounds }, () => {
     const start = cpuMillis();
     for (const stop of stops) describe(run, stop);
     return (cpuMillis() - start) / STOPS;
   });
-  return times.sort((a, b) => a - b)[REPETITIONS >> 1] as number;
+  return times.sort((a, b) => a - b)[rounds >> 1] as number;
 }
 
 export function benchmark({ isSmoke }: Context): readonly Figure[] {
@@ -47,7 +47,7 @@ export function benchmark({ isSmoke }: Context): readonly Figure[] {
     const [short, long] = [play(NEW_CLUSTER, commands, events), play(NEW_CLUSTER, commands, 10 * events)];
     return Object.entries({ 'a step': step, 'a summary of the whole run': summary }).flatMap(([what, describe]) => {
       // The first measurement only warms up.
-      const [, before = 0, after = 0] = [short, short, long].map((run) => costOf(run, describe));
+      const [, before = 0, after = 0] = [short, short, long].map((run) => costOf(run, describe, isSmoke ? 1 : ROUNDS));
       return [
         figure(`${name}: ${what} at the end of the long run`, after, 'ms'),
         figure(`${name}: ${what} at ten times the length`, after / (before || 1), '×'),
