@@ -105,7 +105,7 @@ test('--help says how it is used; no file and a wrong option are a sentence, and
     complaints: expect.stringMatching(/^There is no file to play\.\n\nnpm run scenario/),
     code: 2,
   });
-  const wrong = spawned('--links', 'x.raft');
+  const wrong = await scenario('--links', 'x.raft');
   expect(wrong).toMatchObject({ out: '', complaints: expect.stringMatching(/^Unknown option '--links'/), code: 2 });
   expect(wrong.complaints).not.toMatch(/^\s+at /m);
 });

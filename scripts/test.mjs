@@ -8,7 +8,6 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { ensureBrowser, tryBrowser } from './testing/find-browser.mjs';
 import { measureMachine } from './testing/machine.mjs';
 import { LIMIT, SLOW_TESTS, unlistedSlowFiles, updateSlowTests } from './testing/slow-tests.mjs';
 import { STAGES, selectStages } from './testing/stages.mjs';
@@ -116,6 +115,8 @@ function run(stage) {
 /** Finds or installs a browser and starts it once. Returns the error message if that fails. */
 async function prepareBrowser(options) {
   try {
+    // Playwright takes a second to load, so only a run that needs a browser imports it.
+    const { ensureBrowser, tryBrowser } = await import('./testing/find-browser.mjs');
     ensureBrowser({ mayInstall: !options['no-install'] });
     await tryBrowser();
     return undefined;

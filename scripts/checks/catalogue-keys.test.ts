@@ -6,15 +6,17 @@ import { pathsOf, unsaid, unsaidUnder } from './catalogue-keys.ts';
 /** The English words of the features. */
 const OF_FEATURES = import.meta.glob<Readonly<Record<string, unknown>>>('../../src/features/*/text/en.ts', { eager: true });
 
+const unsaidOf = unsaidUnder(process.cwd());
+
 test('every text of the catalogue is said somewhere', () => {
-  expect(unsaidUnder(process.cwd(), EN)).toEqual([]);
+  expect(unsaidOf(EN)).toEqual([]);
 });
 
 /** Only those that the page opens say their texts there; the others are said by a command so far. */
 const ON_THE_PAGE = Object.keys(import.meta.glob('../../src/features/*/about.ts')).map((file) => file.replace('about.ts', 'text/en.ts'));
 
 test.each(Object.entries(OF_FEATURES).filter(([file]) => ON_THE_PAGE.includes(file)))('every text of %s is said somewhere', (_, words) => {
-  expect(unsaidUnder(process.cwd(), Object.assign({}, ...Object.values(words)))).toEqual([]);
+  expect(unsaidOf(Object.assign({}, ...Object.values(words)))).toEqual([]);
 });
 
 const CATALOGUE = { panel: { title: 'A', rows: { left: 'B', right: () => 'C' } }, notices: { 'link.cut-off': { text: 'D' } } };

@@ -28,8 +28,11 @@ function wordsOf(source: string): Said {
 
 /** The texts that no source says. `sources`: all but the catalogues themselves. */
 export function unsaid(paths: readonly (readonly string[])[], sources: readonly string[]): readonly string[] {
-  const files = sources.map(wordsOf);
-  return paths.filter((path) => !files.some((file) => says(file, path))).map((path) => path.join('.'));
+  return unsaidIn(sources.map(wordsOf), paths);
+}
+
+function unsaidIn(files: readonly Said[], paths: readonly (readonly string[])[]): readonly string[] {
+  return paths.filter((path) => !isSaid(files, path)).map((path) => path.join('.'));
 }
 
 /** Tables with a line for each code of another floor: the code must stand there, be it put together of two words (`link.cut-off`). */
@@ -38,9 +41,14 @@ const BY_CODE = ['notices', 'presets', 'events.droppedBecause'];
 /** What the sentences of a run are called where they are told. */
 const ALSO: Readonly<Record<string, string>> = { events: 't' };
 
-function says({ words, lookedInto }: Said, path: readonly string[]): boolean {
+function isSaid(files: readonly Said[], path: readonly string[]): boolean {
   const table = BY_CODE.find((each) => path.join('.').startsWith(`${each}.`))?.split('.').length;
-  if (table !== undefined) return words.has(path[table]?.split('.').at(-1) ?? '');
+  if (table === undefined) return files.some((file) => says(file, path));
+  const code = path[table]?.split('.').at(-1) ?? '';
+  return files.some(({ words }) => words.has(code));
+}
+
+function says({ words, lookedInto }: Said, path: readonly string[]): boolean {
   return path.every((key, place) => {
     const above = path[place - 1];
     // The first keys are handed from file to file under other names; the last two tell.
@@ -49,12 +57,11 @@ function says({ words, lookedInto }: Said, path: readonly string[]): boolean {
   });
 }
 
-export function unsaidUnder(root: string, catalogue: unknown): readonly string[] {
+/** Reads the sources under `root` once, and returns a function that lists the texts of a catalogue that they do not say. */
+export function unsaidUnder(root: string): (catalogue: unknown) => readonly string[] {
   const files = filesUnder(join(root, 'src'), /\.tsx?$/).filter(
     (path) => !/\.test\.ts|testkit|[\\/]text[\\/](?:en|zh)(?:[\\/][\w-]+)?\.ts$/.test(path),
   );
-  return unsaid(
-    pathsOf(catalogue),
-    files.map((path) => readFileSync(path, 'utf8')),
-  );
+  const said = files.map((path) => wordsOf(readFileSync(path, 'utf8')));
+  return (catalogue) => unsaidIn(said, pathsOf(catalogue));
 }
