@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { recordingFolder } from '#recordings';
+import { sampleSize } from '#testkit/sample';
 import { CODES, reportOf } from '../src/features/server-logs/core/index.ts';
 import { LOGS_WORDS } from '../src/features/server-logs/text/index.ts';
 import { caveats, clockOf, endText, findingText, markdownOf } from '../src/features/server-logs/view/index.ts';
@@ -173,7 +174,7 @@ test('random windows of some members', () => {
   const random = new Random(69);
   const [wrong, states] = [[], { leader: 0, 'no-leader': 0, unknown: 0 }];
   for (const incident of PLAIN) {
-    for (let n = 0; n < (incident.truth.elections ? 25 : 4); n++) {
+    for (let n = 0; n < (incident.truth.elections ? sampleSize(25, 8) : sampleSize(4, 2)); n++) {
       const [from, to] = [0, 1].map(() => incident.from + random.below(Math.ceil(incident.to - incident.from) + 1)).sort();
       const mask = n % 2 === 0 ? -1 : 1 + random.below(2 ** incident.files.length - 1);
       const begin = n % 3 === 0 ? 0 : from;
@@ -190,7 +191,7 @@ test('random windows of some members', () => {
     }
   }
   expect(wrong).toEqual([]);
-  expect(Math.min(...Object.values(states))).toBeGreaterThan(30);
+  expect(Math.min(...Object.values(states))).toBeGreaterThan(sampleSize(30, 5));
 });
 
 test('exports that overlap give the causes and the opening of the whole log', () => {

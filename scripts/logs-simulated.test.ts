@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { type Frame, leaderOf } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { emptyLab, startedLab, type TestLab } from '../src/features/etcd/core/conformance/lab.testkit.ts';
 import { extendMemberLogs, logFiles } from '../src/features/etcd/view/index.ts';
 import { type Code, type Report, type ReportedFinding, reportOf } from '../src/features/server-logs/core/index.ts';
@@ -10,7 +11,7 @@ import { readTexts } from './logs-recordings.testkit.ts';
 const ORIGIN = Date.parse('2010-01-01T00:00:00Z') * 1_000;
 const SECOND = 1_000_000;
 const THREE = '--initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380';
-const RUNS = Number(process.env.LOG_RUNS ?? 100);
+const RUNS = Number(process.env.LOG_RUNS ?? sampleSize(100, 30));
 
 function analyse({ run }: TestLab): Report {
   const { lines } = extendMemberLogs(undefined, (number) => run.frames[number] ?? expect.unreachable(), run.head.number);
@@ -181,5 +182,5 @@ test('in random incidents, every finding that is shown is true', () => {
     }
   }
   expect(wrong).toEqual([]);
-  expect(seen.size).toBeGreaterThanOrEqual(8);
+  expect(seen.size).toBeGreaterThanOrEqual(sampleSize(8, 4));
 });

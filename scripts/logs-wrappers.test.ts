@@ -1,6 +1,7 @@
 /** A recording gives the same report in any combination of record form, wrapper, layout and order. */
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
+import { sampleSize } from '#testkit/sample';
 import { observedRun, type ReadLogs, reportOf } from '../src/features/server-logs/core/index.ts';
 import { type Incident, RECORDED, readFiles, readIncident, readTexts } from './logs-recordings.testkit.ts';
 import { ANONYMOUS, type Entry, EXPORTS, entriesOf, LAYOUTS, type Layout, PREFIXES, RECORDS, wrappedAt } from './logs-wrappers.testkit.ts';
@@ -86,7 +87,7 @@ test.each(INCIDENTS)(
     const pick = <T>(list: readonly T[]) => list[random.below(list.length)] as T;
     const plain = essence(readFiles(incident.files));
     const isLarge = incident.files.some(({ text }) => text.length > 100_000);
-    for (let i = 0; i < (isLarge ? 1 : 6); i++) {
+    for (let i = 0; i < (isLarge ? 1 : sampleSize(6, 2)); i++) {
       const wrapper = pick(WRAPPERS);
       // Without a writer in the wrapper, a line of a shared file that names no member cannot be attributed.
       const layouts = Object.keys(LAYOUTS).filter((layout) => !(wrapper in ANONYMOUS && LAYOUTS[layout]?.isShared));

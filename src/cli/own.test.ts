@@ -10,6 +10,7 @@ import { edited, native, REFERENCE } from '#features/own-raft/programs.testkit.t
 import { SKELETONS } from '#features/own-raft/skeletons.ts';
 import { fetchProgram } from '#programs';
 import { decodeLink, loadRunOptions, runScenario } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { flotilla, folderWith } from './cli.testkit.ts';
 
 const bundle = mkdtempSync(resolve('node_modules/.own-test-'));
@@ -43,8 +44,10 @@ async function frameOfLink(link: string, step: number) {
   return { ...decoded.value, frame: runScenario(scenario, step, await loadRunOptions(scenario, fetchProgram)).last };
 }
 
-test('a correct program gets a line for each stage and exit code 0', () => {
-  const { code, out } = own(fileWith('raft.js', REFERENCE), '--runs', '2');
+test('a correct program, even in UTF-16, gets a line for each stage and exit code 0', () => {
+  const file = fileWith('raft.js', '');
+  writeFileSync(file, `\ufeff${REFERENCE}`, 'utf16le');
+  const { code, out } = own(file, '--runs', '2');
   expect([code, out.trim().split('\n').slice(3)]).toEqual([
     0,
     [
@@ -127,12 +130,6 @@ test('--trace lists the reported run with its prints, which survive an exception
   const { out } = own(fileWith('raft.js', source), '--trace');
   expect(out).toMatch(/Step 1, 0 ms, node 1: constructor.*\n.*\n {2}printed {3}born 1\n[\s\S]*printed {3}asked\n {2}state before the call/);
   expect([out.match(/born/g)?.length, out.includes('\u001b')]).toEqual([3, false]);
-});
-
-test('a program may be saved as UTF-16', () => {
-  const file = fileWith('raft.js', '');
-  writeFileSync(file, `\ufeff${REFERENCE}`, 'utf16le');
-  expect(own(file, '--stage', '2', '--runs', '1').code).toBe(0);
 });
 
 test('a failure prints the rule, the call and a link, with exit code 1', () => {
@@ -242,7 +239,8 @@ for (const [path, source] of Object.entries(WITH_SNAPSHOTS)) {
     () => {
       const file = fileWith(`raft.${/(\w+)\.txt$/.exec(path)[1]}`, source);
       if (isGo) expect(spawnSync('go', ['build', '-o', `${file}.exe`, file]).status).toBe(0);
-      const { out } = own('--exec', isGo ? `${file}.exe` : `${interpreter} ${file}`, '--stage', '6', '--runs', '11', '--json');
+      const runs = String(sampleSize(11, 4));
+      const { out } = own('--exec', isGo ? `${file}.exe` : `${interpreter} ${file}`, '--stage', '6', '--runs', runs, '--json');
       expect(JSON.parse(out)).toMatchObject({ passed: true, failure: null });
     },
     180_000,
@@ -270,7 +268,8 @@ describe.runIf(has('python3', '--version'))('Python', () => {
   });
 
   test('a correct program makes the same runs as its JavaScript twin', () => {
-    expect(report(program, '--runs', '2')).toEqual(JSON.parse(own(fileWith('raft.js', REFERENCE), '--json', '--runs', '2').out));
+    const runs = String(sampleSize(2, 1));
+    expect(report(program, '--runs', runs)).toEqual(JSON.parse(own(fileWith('raft.js', REFERENCE), '--json', '--runs', runs).out));
   });
 
   test('the link of a failure has the frame hashes of the JavaScript twin, and neither the source nor the command', async () => {

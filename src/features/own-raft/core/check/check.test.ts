@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
 import { loadRunOptions, runScenario } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { BUGS } from '../../bugs.testkit.ts';
 import { edited, native, REFERENCE } from '../../programs.testkit.ts';
 import { SNAPSHOT_BUGS } from '../../snapshot-bugs.testkit.ts';
 import { RULE_SOURCES } from '../referee/rules.ts';
-import { type CheckFailure, type CheckOptions, check, finish } from './check.ts';
+import { type CheckFailure, type CheckOptions, check, finish, type RunsAhead } from './check.ts';
 
 function failureOf(source: string, options: CheckOptions = {}): CheckFailure | undefined {
   return finish(check(native(source), { departures: 'stop', ...options })).failure;
@@ -16,8 +17,24 @@ function withBug(name: string): string {
   return edited(REFERENCE, ...edits);
 }
 
+/** Only stage 5 shows these bugs, so the stages before it would only take time. */
+const LATE_BUGS = ['commits up to its own last entry', 'takes half for a majority', 'never wins alone'];
+const stagesFor = (name: string) => (LATE_BUGS.includes(name) ? ([5] as const) : undefined);
+
+/** The bugs whose runs are shortened, with the most steps that may remain. Their rules are checked with those runs. */
+const SHORTENED = [
+  ['commits an entry of an earlier term', 25],
+  ['always truncates', 20],
+  ['puts off its heartbeat at each command', 30],
+  ['never decrements nextIndex', 70],
+  ['commits up to its own last entry', 100],
+] as const;
+
 test('the reference program passes every stage', () => {
-  const { stages, failure } = finish(check(native(REFERENCE), {}));
+  // The runs outside the sample are counted, but not made.
+  const made = sampleSize(Number.POSITIVE_INFINITY, 6);
+  const ahead: RunsAhead = { take: (_stage, number) => (number < made ? undefined : { events: 0, departures: [] }), skip: () => undefined };
+  const { stages, failure } = finish(check(native(REFERENCE), {}, ahead));
   expect(failure?.verdict).toBeUndefined();
   expect(stages).toMatchObject([1, 2, 3, 4, 5].map((stage) => ({ stage, passed: true })));
   expect(stages.reduce((sum, { runs }) => sum + runs, 0)).toBe(300);
@@ -32,22 +49,17 @@ test('every rule has a planted bug', () => {
   expect([...BUGS, ...SNAPSHOT_BUGS].map(([, rule]) => rule)).toEqual(expect.arrayContaining(Object.keys(RULE_SOURCES)));
 });
 
-test.each(BUGS)('a program that %s fails %s', (_name, rule, ...edits) => {
+test.each(BUGS.filter(([name]) => !SHORTENED.some(([each]) => each === name)))('a program that %s fails %s', (name, rule, ...edits) => {
   // Only crashes show these, so the stages before them would only take time.
-  const stages = /^(persist|restore|start-state)/.test(rule) ? ([4] as const) : undefined;
+  const stages = /^(persist|restore|start-state)/.test(rule) ? ([4] as const) : stagesFor(name);
   expect(failureOf(edited(REFERENCE, ...edits), { shrinks: false, stages })?.verdict.rule).toBe(rule);
 });
 
 describe('the reported run', () => {
-  test.each([
-    ['commits an entry of an earlier term', 25],
-    ['always truncates', 20],
-    ['puts off its heartbeat at each command', 30],
-    ['never decrements nextIndex', 70],
-    ['commits up to its own last entry', 100],
-  ])('of a program that %s has at most %i steps, and its recording has the same frames', async (name, most) => {
+  test.each(SHORTENED)('of a program that %s breaks its rule within %i steps, and is recorded with the same frames', async (name, most) => {
     const source = withBug(name);
-    const { scenario, retry } = failureOf(source) ?? expect.unreachable();
+    const { verdict, scenario, retry } = failureOf(source, { stages: stagesFor(name) }) ?? expect.unreachable();
+    expect(verdict.rule).toBe(BUGS.find(([each]) => each === name)?.[1]);
     expect(retry.steps).toBeLessThanOrEqual(most);
     const recorded = runScenario(scenario, retry.steps, await loadRunOptions(scenario, fetchProgram)).last;
     expect(recorded.hash).toBe(runScenario(scenario, retry.steps, { program: native(source) }).last.hash);

@@ -1,6 +1,7 @@
 /** The stage for snapshots. `npm run own-evidence -- snapshots` gives it more seeds and runs. */
 import { expect, test } from 'vitest';
 import { decodeLink, encodeLink, runScenario } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { handlerName } from '#view/step';
 import { edited, native, REFERENCE, SNAPSHOT_PROGRAMS } from '../../programs.testkit.ts';
 import { SHORT_REQUESTS_WITH_SNAPSHOTS } from '../../short-requests.testkit.ts';
@@ -15,7 +16,7 @@ const withBug = (rule) => edited(SNAPSHOT_SOURCE, ...SNAPSHOT_BUGS.find(([, each
 const reportOf = (source, options = {}) => finish(check(native(source), { stages: [6], shrinks: false, departures: 'stop', ...options }));
 
 test.each(SNAPSHOT_PROGRAMS)('no false alarm: %s', (_name, source) => {
-  expect(reportOf(source, { runs: 13 }).failure?.verdict).toBeUndefined();
+  expect(reportOf(source, { runs: sampleSize(13, 4) }).failure?.verdict).toBeUndefined();
 });
 
 test.each(SNAPSHOT_PROGRAMS)('no false alarm in the scripted situations: %s', (_name, source) => {

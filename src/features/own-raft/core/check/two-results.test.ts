@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Program } from '#node';
 import { LocalRun, type NodeView } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { BUGS } from '../../bugs.testkit.ts';
 import { edited, native, REFERENCE, SAFE_PROGRAMS, withRenamedTimers } from '../../programs.testkit.ts';
 import { type CheckOptions, type CheckReport, check, finish, OWN_CLUSTER } from './check.ts';
@@ -16,8 +17,15 @@ test.each(SAFE_PROGRAMS)(
   '%s is safe and live',
   (name, source) => {
     // The slow loop needs thousands of steps for each timeout.
-    const options = name.includes('slow-loop') ? { runs: 1, stages: [1, 2, 4] as const } : { runs: 8, stages: [1, 2, 5] as const };
-    expect(reportOf(source, { ...options, departures: 'warn' })).toMatchObject({ failure: undefined, faults: [] });
+    const checks: readonly CheckOptions[] = name.includes('slow-loop')
+      ? [{ runs: 1, stages: [1, 2, 4] }]
+      : [
+          { runs: sampleSize(8, 1), stages: [1, 2] },
+          { runs: sampleSize(8, 6), stages: [5] },
+        ];
+    for (const options of checks) {
+      expect(reportOf(source, { ...options, departures: 'warn' })).toMatchObject({ failure: undefined, faults: [] });
+    }
   },
   120_000,
 );

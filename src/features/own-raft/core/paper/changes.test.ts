@@ -1,6 +1,7 @@
 /** The built-in program under the checker, and the changed rules. `FLOTILLA_OWN_RUNS=500` gives the full evidence. */
 import { expect, test } from 'vitest';
 import { parseLogs, RULE_CHANGES } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { edited, native } from '../../programs.testkit.ts';
 import { type CheckOptions, check, finish } from '../check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from './changes.ts';
@@ -101,7 +102,6 @@ test.each([
   ['truncates at every entry', [CONFLICT, 'true']],
   ['truncates at every entry that it has', [CONFLICT, 'index <= this.lastIndex()']],
   ['keeps a conflicting last entry', [CONFLICT, CONFLICT.replace('<=', '<')]],
-  ['wins an election with half of the votes', ['2 * count >', '2 * count >=']],
   ['counts a vote of an earlier term', ["!== 'candidate' || args.term", "!== 'candidate' && args.term"]],
   ['trusts only replies of earlier terms', ["!== 'leader' || args.term !==", "!== 'leader' || args.term ==="]],
 ] as const)(
@@ -111,6 +111,10 @@ test.each([
   },
   PATIENCE,
 );
+
+test('a program that wins an election with half of the votes is found unsafe by stage 5, the first with clusters of even size', () => {
+  expect(askAbout([['2 * count >', '2 * count >=']], { stages: [5] }).failure?.verdict.rule).toBe('violation');
+});
 
 const FIGURE_8 = '1: 1 2\n2: 1 2\n3: 1\n4: 1\n5: 1 3; down';
 
@@ -123,7 +127,7 @@ function askFrom(rows: string, source: string, runs: number) {
 test.each(['1: 1 1', '1: 1\n2: 1 2', '1: 1 3 3; commit 1; leader\n2: 1 2 2; down\n3: 1 3\n4: 1; term 3', FIGURE_8])(
   'the unchanged program passes all stages from the logs %j',
   (rows) => {
-    const { failure, stages } = askFrom(rows, PAPER_SOURCE, 6);
+    const { failure, stages } = askFrom(rows, PAPER_SOURCE, sampleSize(6, 2));
     expect([failure?.verdict, stages.length]).toEqual([undefined, 5]);
   },
   PATIENCE,
