@@ -24,9 +24,10 @@ function momentsOf(id: string) {
   const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
   const moments = new Moments(scenario.cluster);
   for (const [before, frame] of frames.slice(1).map((frame, i) => [frames[i] as Frame, frame] as const)) moments.add(before, frame);
+  const run = narratedRun(DEFAULT_SETUP, frames);
   return moments.all().map((moment) => ({
     type: moment.type,
-    told: (text: Catalogue) => momentHeadline(narratedRun(DEFAULT_SETUP, frames), moment, frames.length - 1, text),
+    told: (text: Catalogue) => momentHeadline(run, moment, frames.length - 1, text),
   }));
 }
 
@@ -46,10 +47,11 @@ test('a table is named in its headline, not quoted by its border', () => {
 
 test.each(PRESETS.map(({ id }) => id))('%s: every headline is short, in both languages', (id) => {
   for (const { told } of momentsOf(id)) {
-    expect(told(EN)).not.toMatch(/undefined|NaN/);
-    expect(told(EN).split(/\s+/).length, told(EN)).toBeLessThanOrEqual(MOST_WORDS);
-    expect(told(ZH)).not.toMatch(/undefined|NaN/);
-    expect(told(ZH).match(/\p{Script=Han}/gu)?.length, told(ZH)).toBeLessThanOrEqual(MOST_HAN);
+    const [english, chinese] = [told(EN), told(ZH)];
+    expect(english).not.toMatch(/undefined|NaN/);
+    expect(english.split(/\s+/).length, english).toBeLessThanOrEqual(MOST_WORDS);
+    expect(chinese).not.toMatch(/undefined|NaN/);
+    expect(chinese.match(/\p{Script=Han}/gu)?.length, chinese).toBeLessThanOrEqual(MOST_HAN);
   }
 });
 

@@ -58,9 +58,10 @@ test('a printed series is reproducible and has no variant twice', () => {
     const source = seriesOf({ question: 'electable', nodes: 3 }, series);
     return Array.from({ length: 20 }, () => JSON.stringify(source.next().value.logs));
   };
-  expect(new Set(first(5)).size).toBe(20);
-  expect(first(5)).toEqual(first(5));
-  expect(first(6)).not.toEqual(first(5));
+  const printed = first(5);
+  expect(new Set(printed).size).toBe(20);
+  expect(first(5)).toEqual(printed);
+  expect(first(6)).not.toEqual(printed);
 });
 
 test.each(QUESTION_SIZES)('about a third of the entries on a majority of %i nodes are open, in logs that can occur', (nodes) => {
