@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClientOp } from '#node';
-import { PRESETS, presetScenario, randomScenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, randomScenario } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { isLinearizable } from './brute-force.testkit.ts';
@@ -93,7 +94,8 @@ test('what clients saw in every preset is linearizable, patched or not, unless a
   for (const { id } of PRESETS) {
     const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
     if (scenario === undefined || scenario.cluster.brokenRules.length > 0) continue;
-    const run = playedOnce(scenario, 1_500);
+    // A sample ends within the frames that other tests have already played.
+    const run = playedOnce(scenario, sampleSize(1_500, Math.min(1_500, framesOfActs(scenario) + 300)));
     const { nodes, violations } = run.frames.at(-1) ?? expect.unreachable();
     if (nodes.some((node) => node.faults.beyondModel) || violations.some(({ expected }) => expected)) continue;
     const history = new History();

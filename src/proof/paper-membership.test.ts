@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readScenarioFile, runScenarioFile } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { chaosRun } from './chaos.ts';
 import { STRATEGIES } from './swarm.ts';
 
@@ -76,9 +77,16 @@ test.each(['algorithm: paper', 'etcd: on', 'regions: a on 1 2 3'])('it is refuse
 });
 
 test('random runs with faults are safe and live', () => {
-  const runs = Array.from({ length: 170 }, (_, number) =>
-    chaosRun(number + 1, { strategy: STRATEGIES[number % STRATEGIES.length], membership: 'paper' }),
-  );
-  expect(runs.filter(({ failure }) => failure !== undefined).map(({ seed }) => seed)).toEqual([]);
-  expect(runs.filter(({ scenario }) => scenario.acts.some(({ command }) => command.type === 'conf-change')).length).toBeGreaterThan(30);
+  const floor = sampleSize(30, 9);
+  const failed: number[] = [];
+  let withChanges = 0;
+  for (let number = 0; number < 170; number++) {
+    // A sample continues until enough of its runs have changed the members.
+    if (number >= sampleSize(170, 50) && withChanges > floor) break;
+    const run = chaosRun(number + 1, { strategy: STRATEGIES[number % STRATEGIES.length], membership: 'paper' });
+    if (run.failure !== undefined) failed.push(run.seed);
+    if (run.scenario.acts.some(({ command }) => command.type === 'conf-change')) withChanges += 1;
+  }
+  expect(failed).toEqual([]);
+  expect(withChanges).toBeGreaterThan(floor);
 });

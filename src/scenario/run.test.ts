@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
 import { framesOfActs } from './frames-of-acts.ts';
 import { playedOnce } from './played.testkit.ts';
 import { runScenario } from './run.ts';
@@ -7,8 +8,8 @@ import { fromCompact, toCompact } from './schema.ts';
 
 const FRAMES = 700;
 
-test('200 random scenarios give the same hash at every frame twice, and keep the properties: machines stop only because of their disks', () => {
-  for (let seed = 0; seed < 200; seed++) {
+test('random scenarios give the same hash at every frame twice, and keep the properties: machines stop only because of their disks', () => {
+  for (let seed = 0; seed < sampleSize(200, 40); seed++) {
     const scenario = randomScenario(seed);
     const first = playedOnce(scenario, FRAMES);
     const second = runScenario(randomScenario(seed), FRAMES);

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeLink, framesOfActs, presetScenario, runScenario } from '#scenario';
 import type { Command } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { type Desk, openDesk, testRoom } from './session.testkit.ts';
 import type { Session } from './session.ts';
 
@@ -101,7 +102,7 @@ test('whatever a person does, one thing after another or all at once, the screen
       await expectTrue(desk.session);
       desk.session.dispose();
     }),
-    { numRuns: 150 },
+    { numRuns: sampleSize(150, 60) },
   );
 });
 
@@ -169,6 +170,6 @@ test('undoing everything comes back to the beginning, redoing everything to the 
         expect(headHash()).toBe(hash);
       }
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(60, 15) },
   );
 });

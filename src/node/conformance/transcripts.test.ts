@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '#raft';
 import { EXTERNAL_VARIABLE, externalFolders, recordingFolder, type Transcript, transcriptsIn } from '#recordings';
+import { sampleOf } from '#testkit/sample';
 import { parseTranscript } from './file.ts';
 import type { TranscriptOptions } from './transcripts.ts';
 import { answerTranscript, checkTranscript } from './transcripts.ts';
@@ -25,11 +26,9 @@ describe('recorded transcripts', () => defineConformanceTests([...GENERATED, ...
 describe.skipIf(OFFICIAL.length === 0)(`etcd's own transcripts (${EXTERNAL_VARIABLE})`, () => defineConformanceTests(OFFICIAL));
 
 function defineConformanceTests(all: readonly Transcript[]): void {
-  test.each([
+  test.each<[string, TranscriptOptions]>([
     ['the longest', { random: (n: number) => n - 1 }],
-    ['random (seed 1)', seeded(1)],
-    ['random (seed 2)', seeded(2)],
-    ['random (seed 3)', seeded(3)],
+    ...sampleOf([1, 2, 3], 3).map((seed): [string, TranscriptOptions] => [`random (seed ${seed})`, seeded(seed)]),
   ])('every transcript is answered letter for letter with %s election timeouts', (_, options) => {
     const failures = all.map(({ name, text }) => ({ name, failure: checkTranscript(text, options) }));
     expect(failures.filter(({ failure }) => failure !== undefined)).toEqual([]);

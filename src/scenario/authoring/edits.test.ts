@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
 import { COURSE } from '../course/library.ts';
 import { questionsOf, runLesson } from '../course/own-lesson.ts';
 import { lessonPlayed } from '../course/played.testkit.ts';
@@ -137,7 +138,7 @@ test('any text that an author types comes back as it was typed', () => {
     );
     expect([outline(source).title, cardsOf(outline(source))]).toMatchObject([b, [cardWith(a, b)]]);
   });
-  fc.assert(property, { numRuns: 300 });
+  fc.assert(property, { numRuns: sampleSize(300, 100) });
 });
 
 test('no sequence of edits changes the run or the answer to a question', () => {
@@ -160,7 +161,7 @@ test('no sequence of edits changes the run or the answer to a question', () => {
       if (kind !== 'remove') expect(after.length).toBe(before.size + (kind === 'ask' && count > 0 ? 1 : 0));
     }
   });
-  fc.assert(property, { numRuns: 30 });
+  fc.assert(property, { numRuns: sampleSize(30, 10) });
 });
 
 describe('a copy of a built-in file', () => {

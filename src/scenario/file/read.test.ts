@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { BOOKMARKS_KEPT } from '../bookmark.ts';
 import { playedOnce } from '../played.testkit.ts';
 import { PRESETS, presetScenario } from '../presets/library.ts';
@@ -47,9 +48,9 @@ test.each(PRESETS.map(({ id }) => id))('%s, written as a file, is the same run',
   comesBack(presetScenario(id, undefined, WITH_PROGRAMS) as Scenario);
 });
 
-// Two hundred; a few at a time, since a machine may be busy with something else.
-test.each([0, 50, 100, 150])('fifty scenarios by chance after seed %i, written as files, are the same runs', (seeds) => {
-  for (let seed = seeds + 1; seed <= seeds + 50; seed++) comesBack(settledOnly(randomScenario(seed)));
+// Up to two hundred; a few at a time, since a machine may be busy with something else.
+test.each([0, 50, 100, 150])('random scenarios after seed %i, written as files, are the same runs', (seeds) => {
+  for (let seed = seeds + 1; seed <= seeds + sampleSize(50, 8); seed++) comesBack(settledOnly(randomScenario(seed)));
 });
 
 /** Acts that a quiet world never comes to are no part of a run: a session cannot record them. */
@@ -355,7 +356,7 @@ test('a file with a piece cut out, doubled or put in is read, or has problems, a
       const rest = whole.slice(twice ? Math.max(0, at - length) : at + length);
       expect(typeof readScenarioFile(whole.slice(0, at) + put + rest).ok).toBe('boolean');
     }),
-    { numRuns: 3_000 },
+    { numRuns: sampleSize(3_000, 600) },
   );
   expect(Object.keys(Object.prototype)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /**
- * 20,000 mutated links and scenario files, the same ones each time: whatever comes in, out comes a scenario within the limits or a
+ * Up to 20,000 mutated links and scenario files, the same ones each time: whatever comes in, out comes a scenario within the limits or a
  * problem that people can be told.
  */
 
@@ -8,6 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 import { deflateRawSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { Random } from '#raft';
+import { sampleSize } from '#testkit/sample';
 import { processorMillis } from '#testkit/sim/processor-time';
 import { readScenarioFile } from '../file/read.ts';
 import { PRESETS, presetScenario } from '../presets/library.ts';
@@ -20,6 +21,9 @@ import { decodeLink, encodeLink } from './codec.ts';
 import { changedSince, mutated, pick, roots, withAnotherValue } from './hostile.testkit.ts';
 
 const EACH = 2_500;
+/** For the mutations whose expected endings are common: the number of inputs, and the count that each ending must exceed. */
+const SAMPLE = sampleSize(EACH, 500);
+const SAMPLE_FLOOR = sampleSize(20, 4);
 /** Milliseconds of one input. Only what is slow again and again counts: the machine has other things to do, too. */
 const SLOW = 100;
 const AGAIN = 5;
@@ -82,12 +86,12 @@ async function readLink(fragment: string): Promise<'opened' | 'refused'> {
   return 'opened';
 }
 
-/** How `EACH` inputs end; all that may be is that they are opened or refused. */
-async function endings(seed: number, make: (random: Random) => string): Promise<Record<'opened' | 'refused', number>> {
+/** How the inputs end; all that may be is that they are opened or refused. */
+async function endings(seed: number, make: (random: Random) => string, inputs = EACH): Promise<Record<'opened' | 'refused', number>> {
   const random = new Random(seed);
   const before = roots();
   const counts = { opened: 0, refused: 0 };
-  for (let i = 0; i < EACH; i += 1) counts[await readLink(make(random))] += 1;
+  for (let i = 0; i < inputs; i += 1) counts[await readLink(make(random))] += 1;
   expect(changedSince(before)).toEqual([]);
   return counts;
 }
@@ -101,11 +105,11 @@ test('links whose letters were changed', async () => {
 });
 
 test('links whose compressed bytes were changed', async () => {
-  const counts = await endings(2, (random) => {
+  const make = (random: Random) => {
     const bytes = deflateRawSync(JSON.stringify(toCompact(pick(SCENARIOS, random))));
     return `#v1/${Buffer.from(mutated(bytes.toString('latin1'), random), 'latin1').toString('base64url')}`;
-  });
-  expect(counts.refused).toBeGreaterThan(20);
+  };
+  expect((await endings(2, make, SAMPLE)).refused).toBeGreaterThan(SAMPLE_FLOOR);
 });
 
 test('links whose text was changed before it was compressed', async () => {
@@ -114,8 +118,9 @@ test('links whose text was changed before it was compressed', async () => {
 });
 
 test('links in which a value is another', async () => {
-  const counts = await endings(4, (random) => packed(JSON.stringify(withAnotherValue(toCompact(pick(SCENARIOS, random)), random))));
-  expect(Math.min(counts.opened, counts.refused)).toBeGreaterThan(20);
+  const make = (random: Random) => packed(JSON.stringify(withAnotherValue(toCompact(pick(SCENARIOS, random)), random)));
+  const counts = await endings(4, make, SAMPLE);
+  expect(Math.min(counts.opened, counts.refused)).toBeGreaterThan(SAMPLE_FLOOR);
 });
 
 test('scenario files whose letters were changed', async () => {
@@ -125,13 +130,13 @@ test('scenario files whose letters were changed', async () => {
   const random = new Random(5);
   const before = roots();
   const counts = { opened: 0, refused: 0 };
-  for (let i = 0; i < 4 * EACH; i += 1) {
+  for (let i = 0; i < 4 * SAMPLE; i += 1) {
     const read = await heldToTime(mutated(pick(files, random), random), readScenarioFile);
     counts[read.ok ? 'opened' : 'refused'] += 1;
     if (!read.ok) for (const problem of read.problems) expect(problem.line).toBeGreaterThan(0);
   }
   expect(changedSince(before)).toEqual([]);
-  expect(Math.min(counts.opened, counts.refused)).toBeGreaterThan(20);
+  expect(Math.min(counts.opened, counts.refused)).toBeGreaterThan(SAMPLE_FLOOR);
 });
 
 test('links of presets are short, by name and written out', async () => {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { PRESETS, randomScenario, readScenarioFile, runScenarioFile } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { leaderOf, MOMENTS, type Moment } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { lastBoot } from '../run/acts.ts';
 import { openDesk, testRoom } from '../session.testkit.ts';
@@ -126,7 +127,7 @@ test.each(PRESETS)('$id: no headline is shorter than its time, and none stands f
 
 test('the same holds for any run', async () => {
   const { session, pass } = await openDesk({ breath });
-  for (let seed = 1; seed <= 60; seed += 1) {
+  for (let seed = 1; seed <= sampleSize(60, 12); seed += 1) {
     await session.openScenario(randomScenario(seed), 0);
     expectReadable(await play(session, pass, 12), `random run ${seed}`);
   }

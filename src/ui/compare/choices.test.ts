@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampleOf } from '#testkit/sample';
 import { EN } from '#view/text';
 import { choicesFor, matchingChoices } from './choices.ts';
 import { openCompared } from './comparison.testkit.ts';
@@ -19,7 +20,9 @@ test.each(['#split-vote', '#paper-figure-8'])('every choice of %s opens, with tw
   const { session, comparison } = await openCompared({ fragment });
   const own = choicesFor(EN, session).filter(({ source }) => source === undefined);
   expect(own.length).toBeGreaterThan(20);
-  for (const { versus } of own) {
+  // The choices that leave out one command differ only in the command.
+  const omissions = own.filter(({ group }) => group === 'history');
+  for (const { versus } of [...own.filter(({ group }) => group !== 'history'), ...sampleOf(omissions, 5)]) {
     await comparison.open(versus);
     expect(session.store.getState()).toMatchObject({ versus, status: 'ready' });
     const [first, second] = sideTitles(EN, comparison.store.getState().runs.versus, comparison.sessions);

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { branchVersus, PRESETS, runScenario } from '#scenario';
 import { leaderOf } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { randomRun } from '#testkit/scenario/transfer/random-run';
 import { memoryStorage, testRoom } from '#testkit/session/session';
@@ -132,7 +133,7 @@ describe('each side is the run that its scenario makes alone', () => {
         expect([numbers(copy.comparison), copy.session.store.getState().notice]).toEqual([numbers(comparison), null]);
       },
     );
-    await fc.assert(property, { numRuns: 25 });
+    await fc.assert(property, { numRuns: sampleSize(25, 8) });
   });
 
   test('and stepping stops at every key event of both, forwards and backwards', async () => {

@@ -1,6 +1,7 @@
 /** Steps through every built-in scenario, in both languages. */
 import { describe, expect, test } from 'vitest';
 import { PRESETS } from '#scenario';
+import { sampleOf } from '#testkit/sample';
 import { presetRun } from '#testkit/view/step/presets';
 import { linesOf, stepAt, stopsOf } from '#view/step';
 import { EN, fetchChinese } from '#view/text';
@@ -38,7 +39,8 @@ describe.each(PRESETS.map(({ id }) => id))('%s', (id) => {
   test('the Text view has the sentences of the stage, and a scene its name and note', () => {
     for (const text of [EN, ZH]) {
       const { run, runAt, stops, scenes } = played(text.language);
-      for (const step of [...scenes.map(({ frame }) => frame), ...stops.slice(0, MAX_STOPS)].map((stop) => stepAt(runAt(stop), stop))) {
+      const shown = new Set([...scenes.map(({ frame }) => frame), ...sampleOf(stops.slice(0, MAX_STOPS), 5)]);
+      for (const step of [...shown].map((stop) => stepAt(runAt(stop), stop))) {
         const lines = linesOf(step.sentences(text));
         const [happened] = textView({ frame: step.frame, step, upcoming: undefined, now: step.frame.time, setup: run.setup(), text });
         expect(happened.lines.slice(0, lines.length).map((line) => line.text)).toEqual(lines);

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { harmSource, runLesson } from '#scenario';
 import { CHANGE_IDS, CHANGE_NEEDS_SNAPSHOTS, entriesOf, lastIdOf } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
@@ -123,7 +124,9 @@ test.each([
 ])('on %s, a vote that is not saved is said to be forgotten', (_algorithm, edit) => {
   const { scenario, frames } = runLesson(edit(harmSource('vote-in-memory')), 'en', WITH_PROGRAMS).run;
   const run = narratedRun(scenario.cluster, frames);
-  const said = frames.flatMap(({ number }) => [true, false].map((isDetailed) => textAt(run, number, isDetailed))).join('\n');
+  // The crash and the restart come early, but the file's last wait can add 20,000 frames.
+  const narrated = frames.slice(0, sampleSize(frames.length, 1_000));
+  const said = narrated.flatMap(({ number }) => [true, false].map((isDetailed) => textAt(run, number, isDetailed))).join('\n');
   expect(said).toMatch(/Node 2 crashes\. It forgets its vote.*Node 2 restarts[^\n]*It has forgotten any vote/s);
   expect(said).not.toMatch(SAVED_VOTE);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { framesOfActs, randomScenario } from '#scenario';
 import { lastIdOf, leaderOf, nodeIn } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { EN } from '../text/en.ts';
 import { linesOf, lostWriteHeadline, momentHeadline, stepAt } from './index.ts';
@@ -207,8 +208,9 @@ function unmentioned(run) {
     const text = textAt(run, to);
     const { headline, reason } = eventAt(run, to);
     const named = referencedNodes(headline, reason);
+    const earlier = describedNodes(run, from);
     for (const after of describedNodes(run, to)) {
-      const before = describedNodes(run, from)[after.id - 1];
+      const before = earlier[after.id - 1];
       if (!before?.incarnation) continue;
       const isNamed = named.includes(after.id) || (after.id === nodeIn(run.frame(to)) && /leader/.test(text));
       // A crash, a restart or a change to the disk of a node that is down accounts for the node's whole state.
@@ -224,11 +226,11 @@ function unmentioned(run) {
 
 test('every change of a role, term, vote, entry or commit index is mentioned at its stop', () => {
   const found = [];
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sampleSize(60, 15); seed++) {
     const scenario = randomScenario(seed);
     found.push(...unmentioned(narratedRun(scenario.cluster, playedOnce(scenario, framesOfActs(scenario) + 200).frames)));
   }
-  for (let seed = 1; seed <= 24; seed++) {
+  for (let seed = 1; seed <= sampleSize(24, 6); seed++) {
     const { world, run } = new Demonstration({ ...(seed % 2 === 0 && PAPER), loss: 50, duplicate: 50, reorder: true }, seed);
     for (let round = 1; round <= 30; round++) {
       world.runTo(world.head.number + ((seed * round) % 37));

@@ -1,8 +1,9 @@
-/** Nothing that the core decided is told without its reason: all presets, and 100 runs by chance. */
+/** Nothing that the core decided is told without its reason: all presets, and up to 100 random runs. */
 
 import { expect, test } from 'vitest';
 import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { settledRun, until } from '#testkit/sim/run';
@@ -55,24 +56,26 @@ function holesOf(scenario: Scenario, frames: number, seen: Set<string>): readonl
   return holes;
 }
 
-test('all presets and 100 runs by chance: every choice of the core has its because', () => {
+test('all presets and random runs: every choice of the core has its because', () => {
   const seen = new Set<string>();
   const holes = PRESETS.flatMap(({ id }) => {
     const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
     return holesOf(scenario, framesOfActs(scenario) + 300, seen);
   });
+  const travels = ['MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp', 'MsgVote', 'MsgVoteResp', 'MsgPreVote', 'MsgPreVoteResp'];
+  const rare = ['MsgSnap', 'MsgProp', 'MsgReadIndex', 'MsgReadIndexResp', 'MsgTimeoutNow', 'MsgTransferLeader'];
+  // Too rare for chance; requests.test.ts brings the most telling of them about.
+  const rareChoices = ['CampaignBlocked', 'TimeoutNowIgnored', 'NoProgress', 'ProposalDroppedInTransfer', 'ProposalOverLimit'];
+  rareChoices.push('ReadDroppedNoLeader', 'ConfChangeIgnored', 'TransferDroppedNoLeader');
+  const wanted = [...travels, ...rare, ...[...CHOICES].filter((type) => !rareChoices.includes(type))];
   for (let seed = 1; seed <= 100; seed++) {
+    // A sample continues until it has met every message and choice.
+    if (seed > sampleSize(100, 20) && wanted.every((type) => seen.has(type))) break;
     const scenario = randomScenario(seed);
     holes.push(...holesOf(scenario, framesOfActs(scenario) + 200, seen));
   }
   expect(holes).toEqual([]);
-  const travels = ['MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp', 'MsgVote', 'MsgVoteResp', 'MsgPreVote', 'MsgPreVoteResp'];
-  const rare = ['MsgSnap', 'MsgProp', 'MsgReadIndex', 'MsgReadIndexResp', 'MsgTimeoutNow', 'MsgTransferLeader'];
-  expect([...seen]).toEqual(expect.arrayContaining([...travels, ...rare]));
-  // Too rare for chance; requests.test.ts brings the most telling of them about.
-  const rareChoices = ['CampaignBlocked', 'TimeoutNowIgnored', 'NoProgress', 'ProposalDroppedInTransfer', 'ProposalOverLimit'];
-  rareChoices.push('ReadDroppedNoLeader', 'ConfChangeIgnored', 'TransferDroppedNoLeader');
-  expect([...CHOICES].filter((type) => !seen.has(type) && !rareChoices.includes(type))).toEqual([]);
+  expect(wanted.filter((type) => !seen.has(type))).toEqual([]);
 });
 
 test('an append of a term that is over is told as such, also where the core answers it', () => {

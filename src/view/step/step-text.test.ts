@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
 import { framesOfActs, PRESETS, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, entriesOf, entryAt, LocalRun, lastIndexOf, leaderOf, Moments, nodeIn, nodeOf, storedOn } from '#sim';
+import { sampleOf } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { cellText } from '../log/cell-text.ts';
@@ -211,7 +212,13 @@ test('every count, node and index in the headlines of the presets agrees with it
     const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
     if (scenario.cluster.regions.length > 0) continue;
     const { frames } = playedOnce(scenario, framesOfActs(scenario) + 300);
-    for (const frame of frames.slice(1, 600)) expectTrue(frame, frames[frame.number - 1], seen);
+    const checked = frames.slice(1, 600);
+    // Well after the last command, the heartbeats and their responses repeat themselves.
+    const settled = framesOfActs(scenario) + 50;
+    const isRoutine = ({ number, event }) => number > settled && event.flight?.message.type.startsWith('MsgHeartbeat');
+    for (const frame of [...checked.filter((each) => !isRoutine(each)), ...sampleOf(checked.filter(isRoutine), 11)]) {
+      expectTrue(frame, frames[frame.number - 1], seen);
+    }
   }
   expect(seen.size).toBeGreaterThan(20);
 });

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
 import { openWal } from '../read.ts';
 import { type Recovery, recover } from '../recover.ts';
 import { checkCrashPoints } from './crash-points.ts';
 import { checkDamage } from './damage.ts';
 
 test('every crash of a log with many cuts, truncations and snapshots comes back with exactly what survived', () => {
-  const report = checkCrashPoints(1, 520);
+  const report = checkCrashPoints(1, sampleSize(520, 200));
   expect(report).toMatchObject({ lost: 0, tornAccepted: 0, first: undefined });
-  expect(report.recoveries).toBeGreaterThan(10_000);
-  expect(report.cuts).toBeGreaterThan(20);
+  expect(report.recoveries).toBeGreaterThan(sampleSize(10_000, 3_000));
+  expect(report.cuts).toBeGreaterThan(sampleSize(20, 5));
 });
 
 test('the check of crash points notices a start that forgets an entry', () => {

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { presetSource, readScenarioFile, runScenarioFile } from '#scenario';
 import { DAMAGE_PLACES, nodeOf } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openDesk } from '#testkit/session/session';
 import { lastEntries, survivingLog } from '../core/survivors.ts';
@@ -93,7 +94,7 @@ test('what the view says survives is what a restart recovers after a crash that 
     }
     session.dispose();
   });
-  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 40) });
+  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? sampleSize(40, 20)) });
   expect([...seen]).toEqual(expect.arrayContaining(['synced', 'unsynced', 'damaged']));
 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
 import { documentFragment, readDocuments } from './documents.ts';
 
 const resultOf = (student) => ({
@@ -11,7 +12,7 @@ const resultOf = (student) => ({
   answers: { '1.1': '2' },
   solutions: {},
 });
-const STUDENTS = Array.from({ length: 12 }, (_, i) => `s${i}`);
+const STUDENTS = Array.from({ length: sampleSize(12, 3) }, (_, i) => `s${i}`);
 const FRAGMENTS = await Promise.all(STUDENTS.map((student) => documentFragment(resultOf(student))));
 const studentsIn = (text) => readDocuments(text).map((read) => (read.ok ? read.document.student : read.problem.code));
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { chaosRun } from '#proof';
 import { PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { LocalRun } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { isSame, toldBy, writtenDown, wrongSteps } from './order.testkit.ts';
 import { randomRaftexample } from './raftexample.testkit.ts';
@@ -31,15 +32,15 @@ test('every message, write, answer and fact of all presets is in one small step,
   expect(SCENARIOS.flatMap((scenario) => wrongSteps(scenario.name, () => play(scenario)))).toEqual([]);
 });
 
-test('the same in five hundred runs by chance, in which anything may fail', () => {
+test('the same in random runs, in which anything may fail', () => {
   const wrong = (seed: number, events: number) => wrongSteps(`chaos ${seed}`, () => chaosRun(seed, { events, liveness: false }));
-  expect(Array.from({ length: 500 }, (_, i) => wrong(i + 1, 80)).flat()).toEqual([]);
+  expect(Array.from({ length: sampleSize(500, 100) }, (_, i) => wrong(i + 1, 80)).flat()).toEqual([]);
   // Longer ones in which more is rare: reads asked in an earlier term, and a change of members by which more is committed.
   expect([1_058, 1_306, 1_487, 1_813, 2_050, 2_683, 2_808].flatMap((seed) => wrong(seed, 400))).toEqual([]);
 });
 
 test('the same in random runs of raftexample, which saves first, holds proposals and stops when it is removed', () => {
-  const scenarios = Array.from({ length: 100 }, (_, i) => randomRaftexample(i + 1));
+  const scenarios = Array.from({ length: sampleSize(100, 25) }, (_, i) => randomRaftexample(i + 1));
   expect(scenarios.flatMap((scenario) => wrongSteps(scenario.name, () => play(scenario)))).toEqual([]);
 });
 

@@ -4,6 +4,7 @@ import { chaosRun } from '#proof';
 import { APPEND_THREAD, APPLY_THREAD, RawNode, type Ready } from '#raft';
 import { presetScenario, type Scenario } from '#scenario';
 import { LocalRun } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { randomRaftexample } from '../core/raftexample.testkit.ts';
 import type { Contents } from '../view/index.ts';
@@ -89,19 +90,13 @@ async function compare(scenario: Scenario): Promise<readonly string[]> {
 
 test('random runs with faults and both kinds of storage draw every Ready, and nothing else', async () => {
   const seen = new Set<string>();
+  const rows = ['Append thread', 'Apply thread', 'CommittedEntries', 'Entries', 'HardState', 'Messages', 'ReadStates', 'Snapshot'];
   for (let seed = 1; seed <= 60; seed++) {
+    // A sample continues until it has met every row.
+    if (seed > sampleSize(60, 15) && rows.every((name) => seen.has(name))) break;
     for (const name of await compare(chaosRun(seed, { events: 250, liveness: false }).scenario)) seen.add(name);
   }
-  expect([...seen].sort()).toEqual([
-    'Append thread',
-    'Apply thread',
-    'CommittedEntries',
-    'Entries',
-    'HardState',
-    'Messages',
-    'ReadStates',
-    'Snapshot',
-  ]);
+  expect([...seen].sort()).toEqual(rows);
 });
 
 test.each(['inside-snapshot', 'inside-membership', 'inside-start', 'joint-consensus', 'etcd-put', 'etcd-lock', 'etcd-stop', 'raftexample'])(
@@ -112,7 +107,7 @@ test.each(['inside-snapshot', 'inside-membership', 'inside-start', 'joint-consen
 );
 
 test('random runs of raftexample draw every Ready', async () => {
-  for (let seed = 1; seed <= 20; seed++) expect(await compare(randomRaftexample(seed))).toContain('HardState');
+  for (let seed = 1; seed <= sampleSize(20, 5); seed++) expect(await compare(randomRaftexample(seed))).toContain('HardState');
 });
 
 const checklist = ({ rows }: Contents) => rows.flatMap(({ name, status }) => (status === 'none' ? [] : `${name} ${status}`)).join(', ');

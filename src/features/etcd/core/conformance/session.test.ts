@@ -1,7 +1,7 @@
 /** The terminal prints what etcdctl 3.6 has printed against a real cluster, letter for letter. */
 import { describe, expect, test } from 'vitest';
 import { checkSession, isLeftOut, isSession } from './session.ts';
-import { textsOf, withChangedByte } from './transcripts.testkit.ts';
+import { isPlayedChanged, textsOf, withChangedByte } from './transcripts.testkit.ts';
 
 describe('recorded sessions of etcdctl', () => {
   const sessions = textsOf('etcdctl');
@@ -19,6 +19,7 @@ describe('recorded sessions of etcdctl', () => {
 
   test('one changed byte of expected output is found, at exactly its command', () => {
     for (const [i, [name, text]] of played.entries()) {
+      if (!isPlayedChanged(text)) continue;
       const { changed, step } = withChangedByte(text, i);
       expect({ name, step: checkSession(changed)?.step }).toEqual({ name, step });
     }

@@ -1,7 +1,7 @@
 /** The store answers what a real etcd 3.6 has answered, letter for letter. */
 import { describe, expect, test } from 'vitest';
 import { checkStory, isStory } from './story.ts';
-import { textsOf, withChangedByte } from './transcripts.testkit.ts';
+import { isPlayedChanged, textsOf, withChangedByte } from './transcripts.testkit.ts';
 
 describe('conformance with etcd', () => {
   const stories = textsOf('etcd-stories');
@@ -22,6 +22,7 @@ describe('conformance with etcd', () => {
 
   test('one changed byte of expected output is found, at exactly its command', () => {
     for (const [i, [name, text]] of stories.entries()) {
+      if (!isPlayedChanged(text)) continue;
       const { changed, step } = withChangedByte(text, i);
       expect({ name, step: checkStory(changed)?.step }).toEqual({ name, step });
     }
