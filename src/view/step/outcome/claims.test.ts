@@ -6,12 +6,14 @@ import { randomRun } from '../../summary/random-run.testkit.ts';
 import { EN } from '../../text/en.ts';
 import { describeOutcome } from './describe.ts';
 
-const RUNS = 238;
+const RUNS = 216;
+/** From this seed on, messages outlast an election timeout, so most timed runs never settle. */
+const FIRST_SLOW = 210;
 const TIMED = { type: 'manual', on: false };
 const leads = ({ state, health, paused }) => state === 'StateLeader' && health === 'up' && !paused;
 
 const OUTCOMES = Array.from({ length: RUNS }, (_, seed) => {
-  const run = randomRun(seed);
+  const run = randomRun(seed, seed < FIRST_SLOW ? {} : { latency: 400_000 });
   const outcome = run.settle();
   return { seed, run, outcome, frame: run.world.head, text: outcome && describeOutcome(run.run, outcome, EN) };
 });
