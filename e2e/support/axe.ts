@@ -33,6 +33,8 @@ async function violationsIn({
   const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(part ?? document, {
     resultTypes: ['violations'],
     preload: false,
+    // Nodes, entries and terms are named in words, such as "Node 3, follower", while they show only numbers.
+    rules: { 'label-content-name-mismatch': { enabled: false } },
     ...(rules && { runOnly: rules }),
   });
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`);
