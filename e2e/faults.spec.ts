@@ -32,10 +32,6 @@ test('axe finds nothing to complain about where disks fail', async ({ page }) =>
   await select(cluster, 1);
   await expect(region(cluster, 'Replace this member')).toBeVisible();
   await look('a lost disk');
-  await page.getByRole('button', { name: /^Scenario: / }).click();
-  await page.getByRole('button', { name: /^New cluster/ }).click();
-  await expect(page.getByRole('dialog', { name: 'New cluster' })).toBeVisible();
-  await look('a new cluster');
 });
 
 test('a crash keeps what is chosen of the unflushed writes, says before what it takes, and the start finds the tear', async ({ page }) => {

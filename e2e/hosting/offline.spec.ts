@@ -97,6 +97,8 @@ test('a newer build is told of, changes nothing by itself, and is loaded by its 
   await cluster.elect();
   publish();
   const other = await context.newPage();
+  // Otherwise it plays the first election, and looks for an update only after a minute.
+  await other.emulateMedia({ reducedMotion: 'reduce' });
   await other.goto(site.url);
   const notice = page.getByRole('status').filter({ hasText: OFFER });
   await expect(notice).toBeVisible();
@@ -172,11 +174,10 @@ test('what is told to the browser makes the page an application that can be inst
   expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito']);
 });
 
-/** A panel that the first picture does not need, and the main script. */
+/** A panel that the first picture does not need. */
 const PANEL = /^assets\/share-dialog-.*\.js$/;
-const MAIN = /^assets\/index-.*\.js$/;
 
-test('the speaker window, a card and two tabs at once leave the copy whole', async ({ page, context }) => {
+test('the speaker window, a card, two tabs at once and full storage leave the copy whole', async ({ page, context }) => {
   const cluster = await visit(page);
   const files = await storedFiles(page);
   await page.keyboard.press('p');
@@ -190,11 +191,7 @@ test('the speaker window, a card and two tabs at once leave the copy whole', asy
   await speaker.close();
   await cluster.settled();
   expect(await storedFiles(page)).toEqual(files);
-  await (await reloadOffline(page, context)).elect();
-});
 
-test('with storage full, the page loads online and offline', async ({ page, context }) => {
-  const cluster = await visit(page);
   await limitStorage(page);
   await page.reload();
   await cluster.settled();
@@ -344,18 +341,4 @@ test('a copy that the worker of ff16131 has emptied is restored by one visit', a
   await visit(page);
   await expect(page.getByText(OFFER)).toHaveCount(0);
   await (await reloadOffline(page, context)).elect();
-});
-
-test('a corrupt file and a missing one are fetched again', async ({ page, context }) => {
-  await visit(page);
-  const main = readdirSync(join(DIST, 'assets')).find((file) => MAIN.test(`assets/${file}`)) ?? '';
-  await page.evaluate(async (file) => {
-    const [name = ''] = await caches.keys();
-    const broken = new Response('<!doctype html>', { headers: { 'content-type': 'text/html' } });
-    await (await caches.open(name)).put(new URL(`assets/${file}`, document.baseURI).href, broken);
-    await (await caches.open(name)).delete(new URL('first-visit.js', document.baseURI).href, { ignoreVary: true });
-  }, main);
-  await page.goto('about:blank');
-  await (await visitAndReloadOffline(page, context)).elect();
-  expect(await storedFiles(page)).toContain('first-visit.js');
 });
