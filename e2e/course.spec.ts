@@ -409,7 +409,9 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await expect(challenge).toContainText('Your commands: 3');
   await page.locator('[data-act="crash"]').click();
   await expect(parts.first()).toHaveText('Met: No node is the leader');
-  for (const key of '++++') await page.keyboard.press(key);
+  // At the automatic speed, every timeout of the last node is a headline to read.
+  await (await cluster.menu('speed')).getByRole('button', { name: 'Play at constant speed' }).click();
+  await cluster.faster(5);
   await expect(challenge).toContainText('Solved with 4 commands. It can be done with 3.', { timeout: 60_000 });
   await expect(parts.last()).toHaveText('Met: Held for 2.0 of 2 s (simulated)');
 });

@@ -1,4 +1,5 @@
 /** Each chapter's challenge is solved as its hint says, through the page's controls; a lost attempt says so. */
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { holdRequests } from '../support/hold-requests.ts';
 import { expect, test } from '../support/test.ts';
@@ -39,6 +40,11 @@ async function playerOf(page, id) {
       }
     },
   };
+}
+
+/** Chooses the highest tempo. */
+async function hurry(page) {
+  for (const key of '++') await page.keyboard.press(key);
 }
 
 const SLOW = { timeout: 60_000 };
@@ -126,9 +132,15 @@ const HINTS = {
   ],
 };
 
-for (const [id, [hint, follow]] of Object.entries(HINTS)) {
+/** These use every control that a hint names. The others repeat them, and course.test.ts replays every solution. */
+const EVERY_CONTROL = ['22-commit-by-hand', '23-overwrite-by-hand', '26-catch-up-by-snapshot', '11-replace-a-member'];
+const OTHERS = Object.keys(HINTS).filter((id) => !EVERY_CONTROL.includes(id));
+
+for (const id of [...EVERY_CONTROL, ...sampleOf(OTHERS, 3)]) {
+  const [hint, follow] = HINTS[id];
   test(`${id} is solved by its hint, with the best known number of commands`, async ({ page }) => {
     const player = await playerOf(page, id);
+    await hurry(page);
     await player.button('Hint').click();
     await expect(player.area).toContainText(hint);
     await follow(player);
@@ -176,6 +188,7 @@ test('a solution counts if the page is reloaded between its last command and the
   await page.reload();
   await expect(area).toContainText('Not met: Both entries are committed');
   await cluster.button('Play').click();
+  await hurry(page);
   await area.getByRole('button', { name: /^Continue/ }).click(SLOW);
   await expect(cardOf(page, '27').getByRole('img')).toBeVisible();
 });

@@ -137,6 +137,7 @@ test('an unfinished graded challenge survives the way back and a reload, and its
   await page.reload();
   await expect(lessonArea(page)).toContainText('Your commands: 1');
   await cluster.button('Play').click();
+  for (const key of '++') await page.keyboard.press(key);
   await expect(lessonArea(page)).toContainText('Solved.', { timeout: 60_000 });
   await button(page, 'Back to the assignment').first().click();
   await expect(region(page, 'Hand in')).toContainText('Your score: 1 of 1.');

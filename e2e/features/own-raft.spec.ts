@@ -33,6 +33,7 @@ async function checkAndRunExercise(page: Page): Promise<void> {
   await expect(verdict(page)).toContainText('A follower deletes entries only from the first one that conflicts', SLOW);
   await button(page, 'Run').click();
   await expect(verdict(page)).toBeHidden(SLOW);
+  for (const key of '+++') await page.keyboard.press(key);
   await expect(new ClusterPage(page).leader()).toHaveCount(1, SLOW);
 }
 

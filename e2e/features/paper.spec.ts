@@ -114,6 +114,8 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   await button(page, 'Make a lesson').click();
   const workers: string[] = [];
   page.on('worker', (worker) => workers.push(worker.url()));
+  // The lesson then jumps from scene to scene.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await button(page, 'Preview as a student').click();
   await expect(page.getByText(RULE_CHANGES.find(({ id }) => id === 'longer-log-wins')?.en[1] ?? 'no such change').first()).toBeVisible();
   await button(page, 'Start').click();
@@ -137,6 +139,7 @@ test('a rule is changed on a run with one entry per request, and the new run has
   await page.keyboard.insertText('if (this.isMajority(copies)) this.commitIndex = index;\n');
   await button(page, 'Run').click();
   await expect(algorithm).toContainText('with changed rules', SLOW);
+  for (const key of '++') await page.keyboard.press(key);
   await expect(cluster.leader()).toHaveCount(1, SLOW);
   await cluster.pause();
   const link = decodeLink(await cluster.share(), () => undefined);
