@@ -1,5 +1,6 @@
 /** Nothing for axe to complain about and nothing too small to read, wherever one looks; and the main journey without a mouse. */
 
+import { sampleSize } from '#testkit/sample';
 import { EN } from '#view/text';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
@@ -9,23 +10,35 @@ import { smallTexts } from './support/small-texts.ts';
 import { type Look, lookAtTheDialogs, lookAtThePanels, lookAtTheStage, lookElsewhere } from './support/states.ts';
 import { expect, type Locator, test } from './support/test.ts';
 
+/** Runs axe on every state in light colours. In a sample, each of the `others` is checked in every third state. */
+function axeIn(others: Parameters<typeof expectNoViolation>[1]): Look {
+  let turn = 0;
+  return (state, page, part) => {
+    const sample = others.filter((_, at) => (turn + at) % sampleSize(1, 3) === 0);
+    turn += 1;
+    return expectNoViolation(page, ['light', ...sample], state, part);
+  };
+}
+
 /** In one language: colours know none, and view/text/zh.test.ts holds that no name is missing in the other. */
-const look: Look = async (state, page, part) => {
-  await expectNoViolation(page, ['light', 'dark'], state, part);
-  await expect.poll(() => smallTexts(page), `${state}: too small`).toEqual([]);
-};
+function axeAndTextSize(): Look {
+  const axe = axeIn(['dark']);
+  return async (state, page, part) => {
+    await axe(state, page, part);
+    await expect.poll(() => smallTexts(page), `${state}: too small`).toEqual([]);
+  };
+}
 
 test('axe finds nothing to complain about on the stage', async ({ page }) => {
-  await lookAtTheStage(page, EN, (state, on, part) =>
-    expectNoViolation(on, ['light', 'dark', 'high contrast', 'high contrast, dark'], state, part),
-  );
+  await lookAtTheStage(page, EN, axeIn(['dark', 'high contrast', 'high contrast, dark']));
 });
 
 test('axe finds nothing to complain about in the panels', async ({ page }) => {
-  await lookAtThePanels(page, EN, look);
+  await lookAtThePanels(page, EN, axeAndTextSize());
 });
 
 test('axe finds nothing to complain about in menus, dialogs and other windows', { tag: '@windows' }, async ({ page }) => {
+  const look = axeAndTextSize();
   await lookAtTheDialogs(page, EN, look);
   await lookElsewhere(page, EN, look);
 });
@@ -45,6 +58,7 @@ test('axe finds nothing to complain about in the palette while its list is loadi
 });
 
 test('axe finds nothing to complain about on any screen, and no text is too small', async ({ page }) => {
+  const look = axeAndTextSize();
   for (const screen of [
     'learn',
     'teach',

@@ -1,4 +1,5 @@
 /** The keyboard's place: where it goes, and that it can be seen on small and zoomed screens. */
+import { sampleOf } from '#testkit/sample';
 import { lessonArea } from './support/authoring.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expectFocusUncovered, tabTo } from './support/focus.ts';
@@ -10,11 +11,13 @@ const homework = (page) => unit(page).filter({ hasText: /^Homework/ });
 const hiddenHeight = (page) => page.locator('[data-part="sentence"]').evaluate((box) => box.scrollHeight - box.clientHeight);
 const WHOLE = { ratio: 0.98 };
 
-for (const [width, height] of [
+const SIZES = [
   [683, 330],
   [844, 390],
   [320, 568],
-]) {
+];
+
+for (const [width, height] of sampleOf(SIZES, 2)) {
   test.describe(`at ${width}x${height}`, () => {
     test.use({ viewport: { width, height } });
 

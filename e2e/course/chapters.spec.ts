@@ -1,4 +1,5 @@
 /** The pictures of chapters and slides are drawn and open their runs; the summary prints on one page. */
+import { sampleOf } from '#testkit/sample';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
@@ -14,10 +15,10 @@ async function expectDrawn(page) {
   await expect.poll(() => page.locator('figure[data-picture]').evaluateAll(blank)).toEqual([]);
 }
 
-test('every picture of every chapter is drawn, and fits a phone', async ({ page }) => {
+test('every picture of a chapter is drawn, and fits a phone', async ({ page }) => {
   test.slow();
   await page.setViewportSize({ width: 390, height: 664 });
-  for (const [at, id] of CHAPTERS.entries()) {
+  for (const [at, id] of sampleOf([...CHAPTERS.entries()], 3)) {
     await page.goto(`./#learn?chapter=${id}`);
     await expect(page.getByRole('heading', { name: new RegExp(`^${at + 1}\\. `) })).toBeVisible();
     await expectDrawn(page);

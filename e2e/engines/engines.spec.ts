@@ -4,6 +4,7 @@
  */
 import { decodeLink, encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import type { RunOptions } from '#sim';
+import { sampleOf } from '#testkit/sample';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, test } from '../support/test.ts';
 import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } from './engines.ts';
@@ -11,6 +12,7 @@ import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } fro
 /** Frames played of each scenario that is compared. */
 const FRAMES = 120;
 const COMPARED = 50;
+const SAMPLE = sampleOf(PRESETS.slice(0, COMPARED), 4);
 /** Milliseconds between two looks at the page. */
 const LOOKS = { intervals: [150] };
 
@@ -24,7 +26,7 @@ function inNode(scenario: Scenario, upTo: number, options?: RunOptions): Omit<Pl
 async function known(): Promise<readonly Place[]> {
   const options = { program: await loadPrograms() };
   const places: Place[] = [];
-  for (const { id } of PRESETS.slice(0, COMPARED)) {
+  for (const { id } of SAMPLE) {
     const scenario = presetScenario(id, undefined, options) as Scenario;
     const there = inNode(scenario, FRAMES, options);
     places.push({
@@ -168,7 +170,7 @@ function journeys(engine: Engine): void {
     expect(await screen.breaches()).toEqual([]);
   });
 
-  test(`${COMPARED} scenarios come to the very frame that they come to in Node`, async () => {
+  test(`${SAMPLE.length} scenarios come to the very frame that they come to in Node`, async () => {
     await new Journey(screen).open();
     const places = await known();
     expect(await screen.places(places)).toEqual(places);

@@ -1,4 +1,5 @@
 /** The first screen, and the places of the commands and the panels. */
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -116,7 +117,7 @@ test('Faults pauses the leader, and leads to the faults of a link and of a disk'
   await expect(page.getByRole('grid')).toBeInViewport();
 });
 
-for (const width of [1366, 920]) {
+for (const width of sampleOf([920, 1366], 2)) {
   test(`at ${width} pixels, the header’s items keep their places on every screen`, async ({ page }) => {
     await page.setViewportSize({ width, height: 768 });
     const places = new Map();

@@ -6,6 +6,7 @@ import type { NodeConfig, NodeInput, NodeWorker } from '#node';
 import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
 import { presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { sampleOf } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
@@ -40,8 +41,8 @@ test('every preset and every random scenario has the hash in this browser that i
 /** Runs side by side; each has workers of its own. */
 const LANES = 3;
 
-test('every preset and every random scenario has that hash on workers over IndexedDB, too', { timeout: 600_000 }, async () => {
-  const waiting = [...runs];
+test('presets and random scenarios have that hash on workers over IndexedDB, too', { timeout: 600_000 }, async () => {
+  const waiting = [...sampleOf(runs, 5)];
   const play = async () => {
     const lane = new Lane();
     for (let run = waiting.shift(); run !== undefined; run = waiting.shift()) {

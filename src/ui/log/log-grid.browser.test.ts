@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { randomScenario, runScenario } from '#scenario';
 import { RecordedSession } from '#session';
 import { entryAt, leaderOf } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { CATALOGUES } from '../language/catalogue.ts';
 import { SessionContext } from '../session-context.tsx';
 import { toggleMoreDetail } from '../state/layout.ts';
@@ -36,7 +37,9 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
   toggleMoreDetail();
   onTestFinished(toggleMoreDetail);
   const seen = { unstable: 0, stable: 0, committed: 0, committedElsewhere: 0, progress: 0 };
+  const hasSeenEveryKind = () => Object.values(seen).every((count) => count > 100);
   for (let seed = 1; seed <= 12; seed++) {
+    if (seed > sampleSize(12, 3) && hasSeenEveryKind()) break;
     const { frames, session, host, close } = await showRandomRun(seed);
     for (const frame of frames) {
       flushSync(() => session.seek(frame.number));
