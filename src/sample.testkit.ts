@@ -2,7 +2,7 @@
  * The size of a test that repeats one check on many inputs. `npm test -- --all` takes them all, and every other run a fixed sample.
  * Do not use it for a table whose rows are different behaviours.
  */
-const environment = globalThis.process?.env ?? import.meta.env;
+const environment = import.meta.env ?? process.env;
 
 export const IS_WHOLE = Boolean(environment.FLOTILLA_WHOLE_CAMPAIGNS);
 
