@@ -114,7 +114,7 @@ export default defineConfig({
           include: process.env.FLOTILLA_SLOW ? [...SLOW_TESTS] : ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
           // Vitest does not pass its --exclude option on to projects, so the quick tier sets a variable.
           exclude: ['**/*.browser.test.ts', ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : [])],
-          setupFiles: ['scripts/testing/default-seed.ts'],
+          setupFiles: ['scripts/testing/default-seed.ts', 'scripts/testing/own-imports.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.
           isolate: false,

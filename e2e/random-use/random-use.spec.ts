@@ -7,6 +7,7 @@ import { readdirSync } from 'node:fs';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright/test';
 import { Random } from '#raft';
 import { PRESETS } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { expect, test } from '../support/test.ts';
 import { readShortcuts, type Shortcut } from './controls.ts';
 import { compareSharedRun } from './shared-link.ts';
@@ -14,7 +15,7 @@ import { RandomUser } from './user.ts';
 import { watchForFreeze } from './watchdog.ts';
 
 const FIRST_SEED = numberFrom('FLOTILLA_SEED', 1);
-const MINUTES = numberFrom('E2E_RANDOM_MINUTES', 3);
+const MINUTES = numberFrom('E2E_RANDOM_MINUTES', sampleSize(3, 1.5));
 const ACTIONS_PER_SEED = 50;
 
 function numberFrom(variable: string, fallback: number): number {

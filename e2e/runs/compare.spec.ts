@@ -42,7 +42,7 @@ async function inFreshProfile(browser, address, check) {
 test.describe('from a slide, three inputs show both outcomes', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
   for (const [item, change, expected] of [
-    [9, 'Vote without comparing logs', [/Node 5 cannot win with its log/, /is lost/]],
+    [9, 'Vote without comparing logs', [/Node 5 cannot win with its log/, /Node 5 won without the acknowledged x=5/]],
     [6, 'Commit by counting', [/./, /is lost/]],
     [12, 'Forget the vote in a restart', [/./, /./]],
     [6, /^With PreVote/, [/has taken over/, /Node 1 led throughout/]],

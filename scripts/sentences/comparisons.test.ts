@@ -25,6 +25,11 @@ test('a write that every node has in the end is not called lost, and a win is no
   expect(cells('Elections')).toEqual([[expect.stringMatching(/^Node 5 campaigned/), undefined]]);
 });
 
+test('a committed write that is overwritten is called lost, although its client got no answer', async () => {
+  const { headlines, cells } = await compare(PRESETS.find(({ id }) => id === 'paper-figure-8').text, 'change commit-any-term');
+  expect([headlines[1], cells('Catch-up')]).toEqual([expect.stringMatching(/^(A committed|An acknowledged) write is lost: x=2\.$/), []]);
+});
+
 test('the outcome waits for a client that retries', async () => {
   const { cells } = await compare(fileOf(THREE, ['when agreed: partition 1 | rest', 'put x = 7 at 1']), 'clientRetries 3');
   expect(cells('put x=7')).toEqual([[expect.stringContaining('not committed'), expect.stringContaining('and acknowledged')]]);

@@ -126,6 +126,7 @@ const steadyRequests = (run) => steadyCalls(run).map(({ call, askedIn, op }) => 
 const TRANSFER = String.raw`(the transfer to node \d+)`;
 
 export const REQUEST_CHECKS = [
+  ['summary.headline.committedLost', `a committed write is lost: ${NAME}`, named((run, each) => run.isLost(each))],
   [
     'summary.headline.acknowledgedLost',
     `an acknowledged write is lost: ${NAME}`,

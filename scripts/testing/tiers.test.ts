@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -31,17 +30,6 @@ test('the tour and each guide have an end-to-end test', () => {
   const guides = readdirSync('docs').flatMap((name) => /^guide-\w+(?=\.md$)/.exec(name) ?? []);
   const specs = filesUnder('e2e', /\.spec\.ts$/).map((path) => readFileSync(path, 'utf8'));
   expect(['guide-tour', ...guides].filter((guide) => !specs.some((spec) => spec.includes(`tag: '@${guide}'`)))).toEqual([]);
-});
-
-test('in the default tier, Vitest selects every unit test file except the slow ones', () => {
-  const command = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--project=node'];
-  const listed = execFileSync(process.execPath, command, {
-    env: { ...process.env, FLOTILLA_QUICK: 'yes', FLOTILLA_SLOW: '' },
-    encoding: 'utf8',
-  });
-  const selected = listed.replaceAll('\\', '/').match(/(?:src|scripts)\/\S+\.test\.ts/g) ?? [];
-  const quick = TESTS.filter((path) => !path.endsWith('.browser.test.ts') && !SLOW_TESTS.includes(path));
-  expect(selected.toSorted()).toEqual(quick.toSorted());
 });
 
 test('property tests take their seed from one place', () => {

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 function millisOf(module) {
   const { duration, collectDuration, importDurations } = module.diagnostic();
   const own = importDurations[module.moduleId];
-  const imports = own === undefined ? collectDuration : own.totalTime - own.selfTime;
+  const imports = own === undefined ? 0 : own.totalTime - own.selfTime;
   return duration + Math.max(0, collectDuration - imports);
 }
 

@@ -92,6 +92,8 @@ function setSideBySide(
     return { key, label, cells, differs, priority: differs ? priority : EQUAL + priority };
   };
   const keys = new Set(['safety', ...sides.flatMap((side) => side.text.lines.map(({ key }) => key))]);
+  // A run with a violation says nothing about catching up, which is no difference.
+  if (sides.some((side) => side.text.hasViolation)) keys.delete('returns');
   const general = [...keys]
     .filter((key) => kindOf(key) !== 'request')
     .map((key) =>

@@ -151,6 +151,7 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'summary.headline.sentence': { clauses: [['甲'], ['甲', '乙']] },
   'summary.headline.withWrites': { leader: WORDS, writes: WORDS },
   'summary.headline.acknowledgedLost': { write: ['x=7', 'x=8'] },
+  'summary.headline.committedLost': { write: ['x=7', 'x=8'] },
   'summary.headline.wonWithout': { write: ['x=7', 'x=8'] },
   'summary.headline.survives': { write: ['x=7', 'x=8'] },
   'summary.fate.refused': { reason: WORDS },

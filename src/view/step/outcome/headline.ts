@@ -64,6 +64,8 @@ function violation({ summary, frame, text }: Scope): Headline | undefined {
   if (lost !== undefined) return { text: words.acknowledgedLost(requestName(lost, text)), request: lost };
   const missed = acknowledged.find((fate) => fate.missed !== undefined);
   if (missed?.missed !== undefined) return { text: words.wonWithout(missed.missed.node, requestName(missed, text)), request: missed };
+  const unconfirmed = summary.requests.find((fate) => fate.kind.type === 'write' && statusOf(fate, frame) === 'lost');
+  if (unconfirmed !== undefined) return { text: words.committedLost(requestName(unconfirmed, text)), request: unconfirmed };
   return { text: text.story.sentence(text.story.headline.violation(first.property, text.screen.property[first.property])) };
 }
 

@@ -80,6 +80,7 @@ export const SUMMARY_EN = {
     sentence: (clauses: readonly string[]): string => `${opening(clauses.join(', and '))}.`,
     withWrites: (leader: string, writes: string): string => `${opening(leader)}: ${writes}.`,
     acknowledgedLost: (write: string): string => `An acknowledged write is lost: ${write}.`,
+    committedLost: (write: string): string => `A committed write is lost: ${write}.`,
     wonWithout: (node: NodeId, write: string): string => `${ref.Node(node)} won without the acknowledged ${write.replace(/^the /, '')}.`,
     noLeaderAfter: (failures: number): string => `No leader after ${failures} failed elections.`,
     manyLeaders: (count: number, micros: VirtualTime): string => `${count} new leaders in ${duration(micros)}`,

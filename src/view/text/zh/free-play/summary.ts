@@ -74,6 +74,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     sentence: (clauses) => `${clauses.join('，')}。`,
     withWrites: (leader, writes) => `${leader}：${writes}。`,
     acknowledgedLost: (write) => `已确认的写入丢失了：${write}。`,
+    committedLost: (write) => `已提交的写入丢失了：${write}。`,
     wonWithout: (node, write) => tight(`${ref.node(node)} 缺少已确认的 ${write}，却当选了。`),
     noLeaderAfter: (failures) => `${failures} 次选举失败，仍没有领导者。`,
     manyLeaders: (count, micros) => `${duration(micros)} 内换了 ${count} 任领导者`,

@@ -1,0 +1,118 @@
+import { describe, expect, test } from 'vitest';
+import { SettlingRun } from './outcome.testkit.ts';
+import { crash, DELIVER_ALL, DROP_ALL, deliver, led, linesAtOutcome, MANUAL, PAPER, partition, timeout } from './staging.testkit.ts';
+
+describe('a sentence claims no more than its record', () => {
+  const request = (op) => ({ type: 'request', node: 1, op });
+
+  test('a failed compare-and-swap does not survive', () => {
+    const run = led()
+      .write('1')
+      .wait(100_000)
+      .give(request({ type: 'cas', key: 'x', expect: '9', value: '5' }))
+      .wait(100_000);
+    expect(linesAtOutcome(run.give(crash(1)))[0]).toMatch(/has taken over, and x=1 survives\.$/);
+  });
+
+  test('a leader that the target’s later term deposes has not transferred its leadership', () => {
+    const run = led()
+      .give(partition([1, 3, 4, 5], [2]))
+      .write('1')
+      .wait(400_000);
+    const lines = linesAtOutcome(run.give({ type: 'heal-all' }, { type: 'transfer-leader', node: 1, to: 2 }));
+    expect(lines[1]).toMatch(/^Leaders: Node 1 \(term 1, deposed by node 2’s term \d\)/);
+  });
+
+  test('a transfer with a handover is called one', () => {
+    expect(linesAtOutcome(led().give({ type: 'transfer-leader', node: 1, to: 2 }))).toEqual(
+      expect.arrayContaining(['Leaders: Node 1 (term 1, transferred), then node 2 (term 2).', 'Transfer to 2: Node 2 became the leader.']),
+    );
+  });
+
+  test('with two leaders in one term, each write has its own fate', () => {
+    const run = new SettlingRun({ ...PAPER, voters: 3, change: 'vote-twice' }, 1).give(MANUAL, timeout(1), timeout(3));
+    for (const [from, to] of [
+      [1, 2],
+      [3, 2],
+      [2, 1],
+      [2, 3],
+    ])
+      deliver(run, from, to);
+    expect(
+      linesAtOutcome(
+        run
+          .give(partition([1, 2], [3]))
+          .write('2', 3)
+          .write('1', 1)
+          .give(DELIVER_ALL),
+      ),
+    ).toEqual(
+      expect.arrayContaining([
+        'put x=2: Only on node 3, not committed. The client still waits.',
+        'put x=1: Committed by node 1, and acknowledged.',
+      ]),
+    );
+  });
+
+  test('a majority is one of voters, whatever the learners hold', () => {
+    const run = led({ voters: 3, learners: 2 }).give(crash(2), crash(3)).write('7');
+    expect(linesAtOutcome(run)).toContainEqual(expect.stringMatching(/^put x=7: Only on nodes 1, 4 and 5,/));
+  });
+
+  test.each([
+    [
+      'has an outdated log',
+      (run) =>
+        run
+          .give(partition([1, 2, 3, 4]))
+          .write('7')
+          .give(DELIVER_ALL, { type: 'heal-all' }),
+      'denied for an outdated log',
+    ],
+    ['comes second', (run) => run.give(timeout(2)), 'others had already voted'],
+  ])('a candidate that %s is told its reason', (_, prepare, reason) => {
+    const run = prepare(led().give(MANUAL, DELIVER_ALL)).give(crash(1), timeout(5));
+    expect(linesAtOutcome(run)).toContain(`Elections: Node 5 campaigned in term 2, without success: ${reason}.`);
+  });
+});
+
+describe.each([{}, PAPER])('a node that returns in %o', (options) => {
+  const restart = { type: 'restart', node: 2 };
+  const missing = () => led(options).give(crash(2)).write('7').wait(100_000);
+
+  test.each([
+    ['has caught up by entries', () => missing().give(restart)],
+    ['had missed no committed entry', () => led(options).give(crash(2), restart)],
+    [
+      'has caught up by entries',
+      () =>
+        led(options)
+          .give(partition([1, 3, 4, 5]))
+          .write('7')
+          .wait(50_000)
+          .give({ type: 'heal-all' }),
+    ],
+    ['has not caught up', () => missing().give(MANUAL, restart, DROP_ALL)],
+  ])('%s', (words, prepare) => {
+    expect(linesAtOutcome(prepare())).toEqual(
+      expect.arrayContaining([`Node 1 led throughout, and node 2 ${words}.`, `Catch-up: Node 2 ${words}.`]),
+    );
+  });
+});
+
+test('a node that returns after a compaction has caught up by a snapshot', () => {
+  const run = led({ catchUpEntries: 0 })
+    .give(crash(2))
+    .write('7')
+    .wait(100_000)
+    .write('8')
+    .wait(100_000)
+    .give({ type: 'snapshot', node: 1 })
+    .wait(50_000);
+  expect(linesAtOutcome(run.give({ type: 'restart', node: 2 }))[0]).toBe('Node 1 led throughout, and node 2 has caught up by a snapshot.');
+});
+
+test.each([{}, PAPER, { checkQuorum: true }])('a single voter of %o gets an outcome', (options) => {
+  const run = new SettlingRun({ ...options, voters: 1 }, 1).wait(400_000).write('7');
+  expect(linesAtOutcome(run)[0]).toBe('Node 1 led throughout, and x=7 is committed.');
+});
