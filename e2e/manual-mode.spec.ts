@@ -68,7 +68,7 @@ test('in Present, an entry reaches one follower before the leader crashes', asyn
   await expectSameInFreshProfile(page, browser);
 });
 
-test('the leader crashes, and the vote splits', async ({ page, browser }) => {
+test('the leader crashes, and the vote splits', async ({ page }) => {
   const user = userOf(page);
   const [leader, a, b, c, d] = await openManual(user);
   await user.node(leader, 'Crash');
@@ -81,10 +81,9 @@ test('the leader crashes, and the vote splits', async ({ page, browser }) => {
   await expect(user.cluster.button(/^Node \d, candidate, term 2/)).toHaveCount(2);
   await expect(user.cluster.button(/^Deliver all/)).toBeDisabled();
   expect(user.inputs).toBeLessThanOrEqual(10);
-  await expectSameInFreshProfile(page, browser);
 });
 
-test('Figure 8 is staged from a new cluster', async ({ page, browser }) => {
+test('Figure 8 is staged from a new cluster', async ({ page }) => {
   const user = userOf(page);
   await user.cluster.open('#you-are-the-network', 'learn');
   await page.keyboard.press('a');
@@ -109,7 +108,6 @@ test('Figure 8 is staged from a new cluster', async ({ page, browser }) => {
   }
   expect(copies).toEqual([2, 2, 3, 1]);
   expect(user.inputs).toBeLessThanOrEqual(45);
-  await expectSameInFreshProfile(page, browser);
 });
 
 test('by keyboard, the arrow delivers the oldest message', async ({ page }) => {

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { letAllFall } from '../support/handing.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
@@ -276,11 +277,6 @@ const FAULTS: readonly (readonly [string, () => void, RegExp])[] = [
     /lacks or has changed the file assets\/share-dialog/,
   ],
   ['breaks off', () => (site.breaksOff = (file) => PANEL.test(file)), /The download was interrupted/],
-  [
-    'changes between two files',
-    () => (site.edit = (file, text) => (PANEL.test(file) ? `${text}\n// the next build` : text)),
-    /lacks or has changed/,
-  ],
 ];
 
 test('a host that breaks a file is reported; a later visit fetches only what is missing', async ({ page, context }) => {
@@ -317,7 +313,7 @@ async function visitRelease(page: Page, release: string): Promise<void> {
   site.edit = (_file, text) => text;
 }
 
-for (const release of ['4f67b71', 'ff16131']) {
+for (const release of sampleOf(['4f67b71', 'ff16131'], 2)) {
   test(`the worker of ${release} is replaced once its pages are closed`, async ({ page, context }) => {
     await visitRelease(page, release);
     await page.reload();

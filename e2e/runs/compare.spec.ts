@@ -61,15 +61,18 @@ test.describe('from a slide, three inputs show both outcomes', () => {
       await showOutcomes(cluster);
       await expect(headlines(page)).toHaveText(expected);
       for (const position of [0, 1]) await expect(headlines(page).nth(position)).toBeInViewport({ ratio: 1 });
-      const shown = await headlines(page).allTextContents();
 
-      await page.keyboard.press('q');
-      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-      await cluster.button(/^Copy/).click();
-      await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('versus=');
-      const link = await page.evaluate(() => navigator.clipboard.readText());
-      await inFreshProfile(browser, link, (fresh) => expect(headlines(fresh)).toHaveText(shown));
-      await page.keyboard.press('Escape');
+      // One row is shared. scripts/released/comparisons.test.ts opens a link for each kind of change.
+      if (item === 9) {
+        const shown = await headlines(page).allTextContents();
+        await page.keyboard.press('q');
+        await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+        await cluster.button(/^Copy/).click();
+        await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('versus=');
+        const link = await page.evaluate(() => navigator.clipboard.readText());
+        await inFreshProfile(browser, link, (fresh) => expect(headlines(fresh)).toHaveText(shown));
+        await page.keyboard.press('Escape');
+      }
 
       await cluster.button('Back to the slide').click();
       await expect(cluster.root).toHaveAttribute('data-hash', hash);

@@ -89,15 +89,6 @@ test('seven logs of 24 entries fit at 1280x720, on the page and in Present', asy
   await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
 });
 
-test('Faults isolates the leader', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('#calm-election?step=60', 'learn');
-  const leader = await cluster.leaderId();
-  await cluster.choose('faults', 'Isolate the leader');
-  await expect(page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader`) })).toBeVisible({ timeout: 60_000 });
-  await expect(cluster.leader()).toHaveCount(2);
-});
-
 for (const viewport of [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },

@@ -140,9 +140,9 @@ test('an undone edit is redone, and a draft that another tab deletes is not call
 });
 
 test('a tab follows the theme of another, but not its layout', async ({ page, context }) => {
-  await page.goto('./');
+  await page.goto('./#calm-election?step=60');
   await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'learn');
-  const other = await openTab(context, './');
+  const other = await openTab(context, './#calm-election?step=60');
   await expect(other.locator('[data-layout]')).toBeVisible();
   for (const command of ['Space-time under the cluster', 'Colours: Dark']) {
     await other.keyboard.press('ControlOrMeta+k');
