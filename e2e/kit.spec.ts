@@ -1,5 +1,6 @@
 /** The fonts, menus and focus handling that all screens share, and the room that the tools get. */
 
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { holdRequests } from './support/hold-requests.ts';
 import { expect, test } from './support/test.ts';
@@ -16,11 +17,13 @@ test('the page draws its first picture without the fonts, and then uses the bund
     .toEqual(['Inter loaded', 'JetBrains Mono loaded']);
 });
 
-for (const viewport of [
+const VIEWPORTS = [
   { width: 390, height: 844 },
   { width: 1280, height: 720 },
   { width: 2560, height: 1440 },
-]) {
+];
+
+for (const viewport of sampleOf(VIEWPORTS, 2)) {
   test(`every menu opens beside its button and inside a window of ${viewport.width} pixels`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await new ClusterPage(page).open('#leader-crash?step=60', 'learn');

@@ -1,3 +1,4 @@
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
 import { smallTexts } from './support/small-texts.ts';
@@ -106,7 +107,7 @@ function partsOfNodes(page: Page): Promise<readonly Box[]> {
 const noSmallText = (page: Page) => expect.poll(() => smallTexts(page), 'smaller than 12 pixels').toEqual([]);
 
 for (const layout of ['learn', 'lab'] as const) {
-  test(`in ${layout} nothing overlaps or is cut on either screen, with 1 to 7 nodes and in every state`, async ({ page }) => {
+  test(`in ${layout} nothing overlaps or is cut, with 1 to 7 nodes and in every state`, async ({ page }) => {
     const cluster = new ClusterPage(page);
     const moments: readonly (readonly [moment: string, nodes: number, badges: number])[] = [
       ['', 5, 0],
@@ -120,7 +121,8 @@ for (const layout of ['learn', 'lab'] as const) {
     await cluster.open('', layout);
     for (const [moment, nodes, badges] of moments) {
       if (moment !== '') await cluster.follow(`${moment}&view=cluster`);
-      for (const screen of SCREENS) {
+      // A sample takes only the smaller screen.
+      for (const screen of SCREENS.slice(-sampleSize(2, 1))) {
         await test.step(`${moment}, ${screen.width}x${screen.height}`, async () => {
           await page.setViewportSize(screen);
           // A page whose size has just changed is measured again before it is drawn.
@@ -219,9 +221,11 @@ const PLACES: Record<string, (page: Page) => Locator> = {
   'server-logs': (page) => page.getByText('Drop log files here'),
 };
 
-for (const query of ['', 'layout=debug&', 'embed=1&layout=lab&']) {
-  test(`every old value of tab arrives at its new place in ?${query}`, async ({ page }) => {
+for (const [turn, query] of ['', 'layout=debug&', 'embed=1&layout=lab&'].entries()) {
+  test(`old values of tab arrive at their new places in ?${query}`, async ({ page }) => {
     for (const [position, [tab, place]] of Object.entries(PLACES).entries()) {
+      // A sample opens each value with one of the three queries.
+      if ((position + turn) % sampleSize(1, 3) !== 0) continue;
       // Each link has its own step, or the tab would restore the view that the last one chose.
       await page.goto(`./?${query}tab=${tab}#leader-crash?step=${40 + position}`);
       await expect(place(page), tab).toBeVisible();
@@ -321,10 +325,12 @@ test('on a phone the cluster, five logs, the narration and the time row are on o
   }
 });
 
-for (const { width, height, locale } of [
-  { width: 390, height: 844, locale: 'zh-CN' },
+const PHONES = [
   { width: 320, height: 568, locale: 'en-GB' },
-] as const) {
+  { width: 390, height: 844, locale: 'zh-CN' },
+] as const;
+
+for (const { width, height, locale } of sampleOf(PHONES, 2)) {
   test.describe(`a finger on ${width}x${height}`, () => {
     test.use({ locale, viewport: { width, height }, hasTouch: true, isMobile: true });
 

@@ -1,6 +1,7 @@
 /** Links are opened from every screen, and Back, Forward and a reload then show what they should. */
 import { readFileSync } from 'node:fs';
 import { deflate, encodeLink, openingScenario } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { GOLDEN_LESSON } from '#testkit/scenario/link/golden-lesson-links';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
@@ -80,12 +81,14 @@ async function expectOnly(page: Page, screen: Screen, when: string): Promise<voi
 
 const follow = (page: Page, fragment: string) => page.evaluate((link) => location.assign(link), fragment);
 
-/** Two kinds of link for each screen, in rotation, so that every kind is opened from several screens. E2E_LINKS=all tries every pair. */
+/**
+ * Two kinds of link for each screen, or one in a sample. They rotate, so that every kind is opened. E2E_LINKS=all tries every pair.
+ */
 function linksFrom(screen: Screen) {
   const links = Object.entries(LINKS);
   const first = (2 * Object.keys(WAYS).indexOf(screen)) % links.length;
   const rotated = [...links.slice(first), ...links.slice(0, first)].filter(([kind]) => kind !== screen);
-  return process.env.E2E_LINKS === 'all' ? rotated : rotated.slice(0, 2);
+  return process.env.E2E_LINKS === 'all' ? rotated : rotated.slice(0, sampleSize(2, 1));
 }
 
 for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, readonly [string, ...(string | RegExp)[]]][]) {
@@ -111,10 +114,12 @@ for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, re
     await expectOnly(page, screen, 'a reload');
     // A new assignment is stored at its first edit. Until then, a bookmark says that this browser does not have it.
     if (screen === 'assignment') await page.getByRole('textbox', { name: 'Title' }).fill('Week 4');
-    // A bookmark has only the address: the tab's storage is empty.
-    const bookmark = await page.context().newPage();
-    await bookmark.goto(page.url());
-    await expectOnly(bookmark, screen, 'a bookmark');
+    // A bookmark has only the address: the tab's storage is empty. The page saves its run when it is left, so it is left first.
+    const bookmark = page.url();
+    await page.goto('./favicon.svg');
+    await page.evaluate(() => sessionStorage.clear());
+    await page.goto(bookmark);
+    await expectOnly(page, screen, 'a bookmark');
   });
 }
 

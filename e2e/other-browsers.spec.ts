@@ -1,6 +1,7 @@
 /** Keyboards, input methods and browser features that the test machine lacks, imitated in Chromium. */
 
 import { readFile } from 'node:fs/promises';
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 import { nodeWorkers } from './support/workers.ts';
@@ -22,7 +23,7 @@ function translate(page: Page): Promise<number> {
   });
 }
 
-for (const layout of ['learn', 'lab', 'debug'] as const) {
+for (const layout of sampleOf(['learn', 'lab', 'debug'] as const, 2)) {
   test(`a translated page shows the same text as an untranslated one: ${layout}`, async ({ page, context }) => {
     const [translated, plain] = [new ClusterPage(page), new ClusterPage(await context.newPage())];
     for (const cluster of [translated, plain]) {

@@ -1,5 +1,6 @@
 /** A paused step has one text and one picture: after any sequence of moves, the page equals a fresh page with the same link. */
 import { Random } from '#raft';
+import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -83,7 +84,9 @@ for (const [seed, { name, address, moves }] of CASES.entries()) {
     const context = await browser.newContext({ viewport: page.viewportSize() });
     await page.goto(`./${address}`);
     await cluster.settled();
-    for (const { move } of moves.map((each) => ({ move: each, rank: random.below(1_000) })).sort((a, b) => a.rank - b.rank)) {
+    const shuffled = moves.map((each) => ({ move: each, rank: random.below(1_000) })).sort((a, b) => a.rank - b.rank);
+    // In a sample, only the first case makes every move.
+    for (const { move } of seed === 0 ? shuffled : shuffled.slice(0, sampleSize(moves.length, 3))) {
       await move(cluster, random);
       await cluster.settled();
       const link = new URL(await cluster.share(), page.url());

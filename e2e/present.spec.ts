@@ -1,5 +1,6 @@
 /** A demonstration in front of a room: beats, a clicker, drawing, the speaker's window, and back when it goes off the road. */
 import type { BrowserContext } from 'playwright/test';
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { letFall, readQr } from './support/handing.ts';
 import { momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
@@ -172,11 +173,13 @@ function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-for (const [width, height, reducedMotion] of [
+const PROJECTORS = [
   [1024, 768, 'no-preference'],
-  [1280, 720, 'reduce'],
   [1920, 1080, 'no-preference'],
-] as const) {
+  [1280, 720, 'reduce'],
+] as const;
+
+for (const [width, height, reducedMotion] of sampleOf(PROJECTORS, 2)) {
   test(`on a projector of ${width} by ${height} the ring and the logs use its width, and nothing covers or cuts a name, a number or a word`, async ({
     page,
   }) => {

@@ -1,8 +1,9 @@
 /** A key that is pressed while a scenario opens on a slow computer must not cut it short. */
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
 
-for (const [preset, scenes] of Object.entries({ fifty: 4, 'leader-crash': 8 })) {
+for (const [preset, scenes] of sampleOf(Object.entries({ fifty: 4, 'leader-crash': 8 }), 2)) {
   test(`→ while ${preset} opens slowly loses no scene`, async ({ page }) => {
     test.slow();
     const cluster = new ClusterPage(page);

@@ -1,3 +1,4 @@
+import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { momentOfPreset, twoLeadersApart, votesFly } from './support/moments.ts';
 import { ringFaults } from './support/ring-faults.ts';
@@ -105,11 +106,13 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
 const joint = () => momentOfPreset('joint-consensus', ({ nodes, links }) => nodes[0]?.conf.votersOutgoing.length !== 0 && links.length > 0);
 
 // On a narrow screen, the space-time diagram has no inset.
-for (const [width, height, query, withInset] of [
+const SCREENS = [
   [1366, 768, '?layout=learn', 'space-time'],
   [390, 844, '?layout=learn', 'disk'],
   [800, 480, '?embed=1', 'disk'],
-] as const) {
+] as const;
+
+for (const [turn, [width, height, query, withInset]] of SCREENS.entries()) {
   test(`at ${width}x${height} nothing covers a text of the ring, as the main view or as the inset`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const cluster = new ClusterPage(page);
@@ -121,7 +124,8 @@ for (const [width, height, query, withInset] of [
     ];
     await page.goto(`./${query}#calm-election`);
     await cluster.settled();
-    for (const moment of moments) {
+    // A sample takes each moment on one of the screens.
+    for (const moment of moments.filter((_, position) => (position + turn) % sampleSize(1, SCREENS.length) === 0)) {
       for (const view of ['cluster', withInset]) {
         await cluster.follow(`${moment}&view=${view}`);
         await expect(page.locator(`section[data-inset="${view !== 'cluster'}"] [data-node="1"]`)).toBeVisible();

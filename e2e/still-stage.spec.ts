@@ -2,6 +2,7 @@
 
 import { bookmarksOf, playPresetBeats, presetScenario, runScenario } from '#scenario';
 import { Moments } from '#sim';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { marksOf, OUTCOMES, type Step, stepAt, stopsOf } from '#view/step';
 import { hiddenSubjects, type Subject } from './scenes/subjects.ts';
 import { ClusterPage } from './support/cluster-page.ts';
@@ -111,8 +112,9 @@ function subjectsOf({ marks }: Step): Subject[] {
   ];
 }
 
-for (const { name, viewport, parameters, key } of SCREENS) {
-  for (const id of SCENARIOS) {
+for (const [turn, { name, viewport, parameters, key }] of SCREENS.entries()) {
+  // A sample takes each scenario on one of the screens.
+  for (const id of SCENARIOS.filter((_, position) => (position + turn) % sampleSize(1, SCREENS.length) === 0)) {
     test(`${id} on ${name}: the stage stands still and shows each subject`, async ({ page }) => {
       const { run, stops, scenes } = await presetRun(id);
       const cluster = new ClusterPage(page);
@@ -161,7 +163,7 @@ async function movesDuring(page: Page, inputs: readonly (string | (() => Promise
 
 const COMMANDS = 'button (Write a value|Client|Crash the leader|Partition|Faults|Compare)';
 
-for (const { name, viewport, parameters, key } of SCREENS) {
+for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
   test.describe(`on ${name}`, () => {
     test.use({ viewport });
 
@@ -202,10 +204,12 @@ for (const { name, viewport, parameters, key } of SCREENS) {
   });
 }
 
-for (const viewport of [
-  { width: 1280, height: 720 },
+const PROJECTORS = [
   { width: 1024, height: 768 },
-]) {
+  { width: 1280, height: 720 },
+];
+
+for (const viewport of sampleOf(PROJECTORS, 2)) {
   test(`commands on a slide without logs do not move the ring at ${viewport.width} pixels`, async ({ page }) => {
     const cluster = new ClusterPage(page);
     await page.setViewportSize(viewport);

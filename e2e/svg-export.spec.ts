@@ -1,6 +1,7 @@
 /** Exported SVG files, rendered by librsvg, look like the page. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { pictureDifference } from './support/picture-difference.ts';
 import { decode } from './support/small-png.ts';
@@ -67,18 +68,20 @@ async function exportSvg(cluster: ClusterPage, picture?: string): Promise<{ read
   return { svg: readFileSync(path, 'utf8'), png: readFileSync(`${path}.png`) };
 }
 
-const CASES = [
-  { view: 'cluster', fragment: '#leader-crash?step=60', theme: 'light', part: '[data-node="1"] [class*="_timer_"]' },
+const EACH_VIEW = [
   { view: 'cluster', fragment: '#figure-8?step=150', theme: 'dark', part: '[data-mark="node"][data-node="5"]' },
-  { view: 'cluster', fragment: '#twenty-five?step=90', theme: 'light', part: '[data-mark="node"] text' },
   { view: 'logs', fragment: '#figure-7?step=300', theme: 'light', part: '[data-of="2"]' },
   { view: 'etcd', fragment: '#etcd-move-leader?step=300', theme: 'light', part: 'pre' },
   { view: 'regions', fragment: '#machine-gone?step=300', theme: 'light', part: '[data-part="main-view"] button' },
-  { view: 'regions', fragment: '#machine-gone?step=450', theme: 'dark', part: '[data-part="ring"]' },
   { view: 'inside', fragment: '#leader-crash?step=60', theme: 'light', part: '[data-part="main-view"] text' },
 ] as const;
+const OTHER_RUNS = [
+  { view: 'cluster', fragment: '#twenty-five?step=90', theme: 'light', part: '[data-mark="node"] text' },
+  { view: 'cluster', fragment: '#leader-crash?step=60', theme: 'light', part: '[data-node="1"] [class*="_timer_"]' },
+  { view: 'regions', fragment: '#machine-gone?step=450', theme: 'dark', part: '[data-part="ring"]' },
+] as const;
 
-for (const { view, fragment, theme, part } of CASES) {
+for (const [position, { view, fragment, theme, part }] of [...EACH_VIEW, ...sampleOf(OTHER_RUNS, 3)].entries()) {
   test(`the ${view} view of ${fragment} in the ${theme} theme looks the same in librsvg`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: theme });
     const cluster = await openView(page, fragment, view);
@@ -91,6 +94,8 @@ for (const { view, fragment, theme, part } of CASES) {
     expect(decode(png).height).toBeGreaterThanOrEqual(decode(shown).height - SCALE);
     expect(svg).not.toMatch(NOT_PORTABLE);
     expect(svg.includes('>Deliberate bug: ')).toBe(fragment.startsWith('#figure-8'));
+    // The rest checks the comparison itself, which a sample does in every third case.
+    if (position % sampleSize(1, 3) !== 0) return;
     const without = pictureDifference(await screenshot(page, `${CONTROLS}, ${part}`), png);
     expect(without.share, `the comparison notices a missing ${part}`).toBeGreaterThan(TOLERANCE);
   });

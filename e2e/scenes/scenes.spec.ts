@@ -7,6 +7,7 @@
  */
 import { COURSE, PRESETS, placeAfter, placeAt, playCourse, readScenarioFile, restOf, runScenarioFile, stopsOf, wantedAct } from '#scenario';
 import { type Flight, regionFrame } from '#sim';
+import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
@@ -24,19 +25,19 @@ const PLACES = ['page', 'present', 'embed'] as const;
 const FILES = [...PRESETS.map((preset) => ({ ...preset, kind: 'preset' })), ...COURSE.filter(({ kind }) => kind !== 'challenges')];
 const { E2E_SCENES: chosen, E2E_SCENES_SHOTS: shots, E2E_SCENES_LANG: language = 'en' } = process.env;
 
-/** The file, place and width of each default walk. Every place occurs at every size. */
+/** The file, place and width of each default walk. Every place occurs at every size, and CI's third has every place and size. */
 const SAMPLE = [
+  'machine-gone embed 1280',
   'figure-7 page 1280',
   'etcd-put present 1280',
-  'machine-gone embed 1280',
   '12b-inside-a-write page 1366',
   'unasked-read present 1366',
   '06-partition embed 1366',
   'log-replication page 390',
   'exactly-once present 390',
   'paper-figure-7 embed 390',
-  '12-restored-backup page 1920',
   '04-log present 1920',
+  '12-restored-backup page 1920',
   'cut-at-damage embed 1920',
   'paper-figure-2 present 1280',
   'paper-figure-4 page 390',
@@ -45,7 +46,7 @@ const SAMPLE = [
 function walks() {
   const all = FILES.flatMap((file) => PLACES.flatMap((place) => SIZES.map((size) => ({ file, place, size }))));
   if (chosen !== undefined) return all.filter(({ file }) => chosen === 'all' || chosen.split(',').includes(file.id));
-  return SAMPLE.map((name) => all.find(({ file, place, size }) => name === `${file.id} ${place} ${size.width}`));
+  return sampleOf(SAMPLE, 3).map((name) => all.find(({ file, place, size }) => name === `${file.id} ${place} ${size.width}`));
 }
 
 type Inspect = (name: string, frame: number, subjects: readonly Subject[], flights: readonly Flight[]) => Promise<void>;

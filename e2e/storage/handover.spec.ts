@@ -1,6 +1,7 @@
 /** Real workers and databases fail while nodes are being handed over to them. The run must stay that of its link. */
 import { Random } from '#raft';
 import { decodeLink, presetScenario, runScenario } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { duplicate } from '../support/duplicate-tab.ts';
 import { expect, test } from '../support/test.ts';
@@ -45,7 +46,7 @@ test('commands, undo, reloads, second tabs, failed workers and deleted databases
     await page.bringToFront();
   };
   const faults = [failWorker, deleteDatabases, reload, openSecondTab, () => press('Control+z'), () => press(`${1 + random.below(5)}`, 'k')];
-  for (const fault of [...faults, ...faults]) {
+  for (const fault of Array(sampleSize(2, 1)).fill(faults).flat()) {
     await press('.', '.', '.');
     await cluster.settled();
     // A command in the past rebuilds the run, and so starts a new handover.

@@ -2,6 +2,7 @@
 import { appendFileSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sampleSize } from '#testkit/sample';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { launchOptions } from '../../scripts/testing/find-browser.mjs';
 import type { Harness } from '../harness/harness.ts';
@@ -88,22 +89,24 @@ class Witness {
   }
 }
 
-test('10 kills of the whole browser while it writes lose nothing that it acknowledged', async () => {
+const BROWSER_KILLS = sampleSize(10, 4);
+
+test(`${BROWSER_KILLS} kills of the whole browser while it writes lose nothing that it acknowledged`, async () => {
   const witness = new Witness();
   console.log(`seed ${SEED}`);
   let [last, written] = [0, 0];
-  for (let kill = 0; kill <= 10; kill += 1) {
+  for (let kill = 0; kill <= BROWSER_KILLS; kill += 1) {
     witness.look();
     const browser = await BrowserProcess.open(profile, served.url);
     last = Math.max(last, await witness.judge(browser.page));
     const before = witness.acknowledged.length;
-    if (kill < 10) await witness.write(browser.page, last + 1, (SEED + 73 * kill) % 200);
+    if (kill < BROWSER_KILLS) await witness.write(browser.page, last + 1, (SEED + 73 * kill) % 200);
     written += witness.acknowledged.length - before;
     last = Math.max(last, ...witness.acknowledged);
     await browser.kill();
   }
-  console.log(`10 kills: ${written} acknowledged, discarded by the browser itself: ${witness.discards}`);
-  expect(written).toBeGreaterThan(20);
+  console.log(`${BROWSER_KILLS} kills: ${written} acknowledged, discarded by the browser itself: ${witness.discards}`);
+  expect(written).toBeGreaterThan(2 * BROWSER_KILLS);
   // One kill in a hundred, at most, comes between two writes of the browser's own.
   expect(witness.discards).toBeLessThan(3);
 });

@@ -1,5 +1,6 @@
 /** One cluster in two tabs: one of them writes. */
 
+import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { duplicate } from '../support/duplicate-tab.ts';
 import { expect, type Page, test } from '../support/test.ts';
@@ -121,7 +122,7 @@ test('the same link in two ordinary tabs is two clusters', async ({ page, contex
 test('tabs that open, close and die in turn: never two that have machines on one name', async ({ page, context }) => {
   const first = await elected(page);
   const tabs = [first];
-  for (let turn = 0; turn < 4; turn += 1) {
+  for (let turn = 0; turn < sampleSize(4, 2); turn += 1) {
     const source = tabs.at(-1) ?? first;
     tabs.push(await duplicate(context, source.page));
     if (turn % 3 === 0) tabs.push(await duplicate(context, source.page));
