@@ -99,7 +99,10 @@ export default defineConfig({
   test: {
     // Two machines' worth of work at most: a laptop's tests stay out of its user's way.
     maxWorkers: 2,
-    env: { FLOTILLA_SEED: process.env.FLOTILLA_SEED ?? '1', ...(process.env.FLOTILLA_WHOLE_CAMPAIGNS && { FLOTILLA_WHOLE_CAMPAIGNS: 'yes' }) },
+    env: {
+      FLOTILLA_SEED: process.env.FLOTILLA_SEED ?? '1',
+      ...(process.env.FLOTILLA_WHOLE_CAMPAIGNS && { FLOTILLA_WHOLE_CAMPAIGNS: 'yes' }),
+    },
     sequence: { sequencer: LongestFirst },
     // A loop over nothing has shown nothing.
     expect: { requireAssertions: true },

@@ -153,7 +153,9 @@ test('a rule is switched in the open run, which goes on in workers, and its link
   await page.getByRole('checkbox', { name: /^Require every vote/ }).check();
   const banner = page.getByRole('region', { name: 'Changed rule:' });
   await expect(banner).toContainText('Require every vote');
-  await expect.poll(async () => decodeLink(new URL(page.url()).hash, () => undefined).value?.scenario.cluster.change).toBe('unanimous-election');
+  await expect
+    .poll(async () => decodeLink(new URL(page.url()).hash, () => undefined).value?.scenario.cluster.change)
+    .toBe('unanimous-election');
   await page.reload();
   await expect(banner).toBeVisible();
   await cluster.button('Play').click();
