@@ -98,3 +98,15 @@ test('spans that overlap stand on rows of their own, as long as there are rows',
   ];
   expect(stackSpans(spans, 2)).toEqual([0, 1, 0, 1]);
 });
+
+test('a span that has not ended keeps its row', () => {
+  expect(
+    stackSpans(
+      [
+        { from: 1, to: undefined },
+        { from: 5, to: 6 },
+      ],
+      2,
+    ),
+  ).toEqual([0, 1]);
+});

@@ -74,3 +74,8 @@ test('etcd servers refuse the client', () => {
 test('a challenge allows the client only by name', () => {
   expect([{}, { may: ['put'] }, { may: ['write-every'] }].map((head) => allowsCommand(head, ON))).toEqual([false, false, true]);
 });
+
+test('a shorter interval takes effect at once', () => {
+  const run = new SettlingRun({}, 1).wait(600_000).give({ type: 'write-every', micros: 10_000_000 }).wait(100_000);
+  expect(count(run.give(ON).wait(300_000))).toBeGreaterThan(4);
+});
