@@ -22,6 +22,7 @@ async function compare(source, change) {
 test('a write that every node has in the end is not called lost, and a win is not called the lack of a campaign', async () => {
   const { headlines, cells } = await compare(PRESETS.find(({ id }) => id === 'paper-figure-9').text, 'change vote-for-any-log');
   expect(headlines[1]).toBe('Node 5 won without the acknowledged x=1.');
+  expect(cells('put x=1')[0][1]).toBe('Acknowledged, but node 5 won without it. The present leader, node 3, has it.');
   expect(cells('Elections')).toEqual([[expect.stringMatching(/^Node 5 campaigned/), undefined]]);
 });
 

@@ -164,7 +164,7 @@ export const HISTORY_CHECKS = [
     (run, id) =>
       run.frames.slice(run.commands.find(({ step }) => step > run.from)?.step ?? run.from).every(({ nodes }) => leads(nodes[id - 1])),
   ],
-  ['summary.headline.stillLeads story.state.leads', `${NODE} (?:still leads|is the leader)`, (run, id) => leads(run.node(id))],
+  ['summary.headline.leads story.state.leads', `${NODE} (?:leads|is the leader)`, (run, id) => leads(run.node(id))],
   [
     'summary.headline.notElected',
     `${NODES} did not win`,

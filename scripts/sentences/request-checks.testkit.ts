@@ -188,6 +188,11 @@ export const REQUEST_CHECKS = [
     `(acknowledged|committed), but ${NODE} won without it`,
     own((run, each, word, id) => run.wonWithout(+id, each) && /^a/i.test(word) === isOk(run, each)),
   ],
+  [
+    'summary.fate.kept',
+    `the present leader, ${NODE}, has it`,
+    own((run, each, id) => run.leading[0].id === +id && run.holdersOf(each).includes(+id)),
+  ],
   ['summary.fate.discarded', 'never committed, and now discarded', own(isDiscarded)],
   [
     'summary.fate.notAppended',

@@ -141,7 +141,7 @@ function survival(scope: Scope): Headline {
   const isServing = state === undefined || SERVING.has(state.type);
   if (leadership === undefined || (!isServing && request === undefined)) return { text: undefined };
   const ledThroughout = leadership.frame <= (summary.commands[0] ?? summary.from);
-  const leader = ledThroughout ? words.ledThroughout(leadership.node) : words.stillLeads(leadership.node);
+  const leader = ledThroughout ? words.ledThroughout(leadership.node) : words.leads(leadership.node);
   if (request !== undefined)
     return { text: words.sentence([...(isServing ? [leader] : []), requestClause(request, frame, text)]), request };
   const returned = returnClause(scope);

@@ -88,7 +88,9 @@ export function requestText(fate: RequestFate, frame: Frame, isDoomed: boolean, 
     return answered ? words.returned(node, returnedValue(fate), status === 'stale') : join(words.askedAt(node), clientText(fate, text));
   if (missed !== undefined) {
     const isAcknowledged = answered?.result.ok === true;
-    return status === 'lost' ? words.lost(isAcknowledged) : words.missed(isAcknowledged, missed.node);
+    if (status === 'lost') return words.lost(isAcknowledged);
+    const leader = leaderOf(frame)?.id ?? 0;
+    return join(words.missed(isAcknowledged, missed.node), fate.holders.includes(leader) ? words.kept(leader) : undefined);
   }
   // The request was forwarded to the leader, or its client tried again there.
   const route = fate.appended !== undefined && fate.appended.node !== node ? words.askedAt(node) : undefined;

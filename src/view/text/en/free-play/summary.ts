@@ -88,7 +88,7 @@ export const SUMMARY_EN = {
     reelected: (node: NodeId): string => `${ref.Node(node)} lost its leadership and won it back`,
     tookOver: (node: NodeId): string => `${ref.Node(node)} has taken over`,
     ledThroughout: (node: NodeId): string => `${ref.Node(node)} led throughout`,
-    stillLeads: (node: NodeId): string => `${ref.Node(node)} still leads`,
+    leads: (node: NodeId): string => `${ref.Node(node)} leads`,
     notElected: (ids: readonly NodeId[]): string => `${some(ids)} did not win`,
     survives: (write: string): string => `${write} survives`,
   },
@@ -121,6 +121,7 @@ export const SUMMARY_EN = {
     lost: (isAcknowledged: boolean): string => `${isAcknowledged ? 'Acknowledged' : 'Committed'}, then lost.`,
     missed: (isAcknowledged: boolean, leader: NodeId): string =>
       `${isAcknowledged ? 'Acknowledged' : 'Committed'}, but ${ref.node(leader)} won without it.`,
+    kept: (leader: NodeId): string => `The present leader, ${ref.node(leader)}, has it.`,
     discarded: 'Never committed, and now discarded.',
     notAppended: (node: NodeId): string => `Sent to ${ref.node(node)}, but in no log.`,
     stored: (ids: readonly NodeId[], isMinority: boolean, isDoomed: boolean): string => {

@@ -82,7 +82,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     reelected: (node) => `${ref.node(node)} 失去领导权后再次当选`,
     tookOver: (node) => `${ref.node(node)} 已接任`,
     ledThroughout: (node) => `${ref.node(node)} 始终是领导者`,
-    stillLeads: (node) => `${ref.node(node)} 仍是领导者`,
+    leads: (node) => `${ref.node(node)} 是领导者`,
     notElected: (ids) => tight(`${some(ids)} 没有当选`),
     survives: clause('得以保留'),
   },
@@ -110,6 +110,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     mismatch: (node) => `由${ref.node(node)} 提交，但比较未通过。`,
     lost: (isAcknowledged) => `${isAcknowledged ? '已确认' : '已提交'}，随后丢失。`,
     missed: (isAcknowledged, leader) => `${isAcknowledged ? '已确认' : '已提交'}，但没有它的${ref.node(leader)} 当选了。`,
+    kept: (leader) => `现任领导者${ref.node(leader)} 有它。`,
     discarded: '从未提交，现已被丢弃。',
     notAppended: (node) => `已发给${ref.node(node)}，但不在任何日志中。`,
     stored: (ids, isMinority, isDoomed) => {
