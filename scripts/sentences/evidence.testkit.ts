@@ -1,4 +1,4 @@
-/** What the frames of a run show, found by scanning them. It shares no analysis with the summaries whose sentences it checks. */
+/** The facts of a run, found by scanning its frames. It shares no analysis with the summaries whose sentences it checks. */
 import { decodeRequest } from '#node';
 import { changesIn, entriesOf, followsRaft } from '#sim';
 import { EN } from '#view/text';

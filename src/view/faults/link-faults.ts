@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { ClusterSetup, Command, CommandType, CommandWith, LinkView } from '#sim';
 import type { NoneOf } from './node-faults.ts';
 
-/** What the cluster's setup says about every link. */
+/** The settings that every link of a cluster starts with. */
 export type LinkManner = Pick<ClusterSetup, 'latency' | 'jitter' | 'loss' | 'duplicate' | 'reorder'>;
 
 /** Scissors, a pin, a clock, dice, crossing arrows, a funnel. */

@@ -1,4 +1,4 @@
-/** What is drawn on a link besides the line: a sign for each of its faults. */
+/** The signs on a link: one for each of its faults. */
 import type { NodeId } from '#raft';
 import type { LinkView } from '#sim';
 import { LINK_FAULT_NAMES, LINK_FAULTS, type LinkManner, type LinkSign, linkFaultsOf } from '../faults/link-faults.ts';

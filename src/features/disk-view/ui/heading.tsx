@@ -25,7 +25,7 @@ export function Heading({ node }: { readonly node: NodeView }): ReactNode {
     full: words.faults.full,
     slow: words.faults.slow(text.screen.millis(faults.flushLatency)),
   };
-  // What was done to the files of a stopped node shows in the records themselves.
+  // A fault of a disk at rest shows in the records themselves.
   const warnings = machineFaultsOf(node, setup)
     .filter(({ row }) => row.look === 'disk' && !needsDownNode(row))
     .map(({ state }) => explained[state] ?? text.trouble.word[state]);
