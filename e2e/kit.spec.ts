@@ -122,12 +122,12 @@ test('New cluster accepts 25 voters, and refuses more nodes than a scenario may 
   await expect(page.locator('[data-mark="node"]')).toHaveCount(25);
 });
 
-test('the arrow keys skip the disabled items of a menu', async ({ page }) => {
+test('the arrow keys skip the disabled and the hidden items of a menu', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   const menu = await cluster.menu('time');
   await expect(menu.getByRole('button', { name: 'Undo', exact: true })).toBeDisabled();
-  const enabled = await menu.locator('button:enabled').all();
+  const enabled = await menu.locator('button:enabled:visible').all();
   await enabled[0].focus();
   for (const next of [...enabled.slice(1), enabled[0]]) {
     await page.keyboard.press('ArrowDown');

@@ -121,7 +121,9 @@ function Panel({ title, anchor, placement, children }: PanelProps): ReactNode {
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   if ((event.key !== 'ArrowDown' && event.key !== 'ArrowUp') || !(event.target instanceof HTMLButtonElement)) return;
   event.preventDefault();
-  const buttons = [...event.currentTarget.querySelectorAll<HTMLButtonElement>('button:enabled')];
+  const enabled = [...event.currentTarget.querySelectorAll<HTMLButtonElement>('button:enabled')];
+  // Some items are shown only on a phone, and a hidden button cannot take the focus.
+  const buttons = enabled.filter((button) => button.getClientRects().length > 0);
   buttons.at((buttons.indexOf(event.target) + (event.key === 'ArrowDown' ? 1 : -1)) % buttons.length)?.focus();
 }
 
