@@ -6,7 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 /** In fixed workloads, so that the rule selects the same files on a faster machine. */
-export const LIMIT = 10;
+export const LIMIT = 16;
 /** Times vary between runs. A file is reported only this many times above the limit, and leaves the list this many times below it. */
 const MARGIN = 1.5;
 
