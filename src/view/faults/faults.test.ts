@@ -14,7 +14,7 @@ import { FAULT_OFFERS, faultBar, needsDownNode } from './offers.ts';
 const ENDS = { from: 1, to: 2, both: false };
 const newWorld = (setup) => settledRun({ voters: 3, ...setup }, 2).world;
 
-/** What each part of the page says about node 2 and the link to it. */
+/** Returns the words and marks that the page has for node 2 and the link to it. */
 function shown({ head, frames, setup }) {
   const { lines } = describeOutcome(plainRun(setup, frames), { from: 0, to: head.number, state: undefined }, EN, { isWhole: true });
   const { lanes } = extendRunIndex(undefined, (number) => frames[number], head.number, setup);

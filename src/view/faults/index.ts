@@ -1,5 +1,4 @@
 /** The table of faults: what is in force, what causes it, and what repairs it. */
-export { LINK_FAULT_NAMES, LINK_FAULTS, type LinkFault, linkFaultsOf } from './link-faults.ts';
 export type { DamagePlace, FaultChoice, MachineFault, MachineState, NodeFault } from './node-faults.ts';
 export { MACHINE_FAULTS, machineFaultsOf } from './node-faults.ts';
 export { FAULT_OFFERS, faultBar, needsDownNode } from './offers.ts';

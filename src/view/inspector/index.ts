@@ -1,4 +1,4 @@
-/** What the panels about one node show: what a crash would take, what a leader believes of its followers, storage threads. */
+/** The contents of a node's panels: the loss in a crash, followers' progress, storage threads and the replacement of a member. */
 export { batchText } from './batch-text.ts';
 export type { CrashChoice, PendingWrite, WriteFate } from './crash-loss.ts';
 export { fateOf, longestTear, lossText, pendingWrites, recordText, TEAR_STEP } from './crash-loss.ts';

@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { ClusterSetup, Command, Frame, NodeView } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
 
-/** What is to be done next about a member whose disk is lost. `fresh`: the machine that takes its place. */
+/** The next step in replacing a member whose disk is lost. `fresh`: the machine that takes its place. */
 export type Replacement =
   | { readonly type: 'wait-for-leader' }
   | { readonly type: 'add-machine' }
