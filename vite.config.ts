@@ -83,14 +83,15 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] },
-      // One file for all that the first page needs, and one for links: twenty small ones compress worse, and each costs time of the page.
+      // One file each for the first page, for links and for outcomes: many small ones compress worse, and each request costs time.
       output: {
         // The first page lists the names of all later files, and hexadecimal hashes compress better.
         hashCharacters: 'hex',
         codeSplitting: {
           groups: [
-            { name: 'first', tags: ['$initial'], priority: 2 },
-            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/scene-loader)\.tsx?$/, priority: 1 },
+            { name: 'first', tags: ['$initial'], priority: 3 },
+            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/scene-loader)\.tsx?$/, priority: 2 },
+            { name: 'outcomes', test: /\/src\/ui\/language\/outcome-code\.ts$/, priority: 1 },
           ],
         },
       },

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { fetchProgram } from '#programs';
 import { PRESETS, runScenarioFile } from '#scenario';
 import { presetFile } from '../../src/scenario/presets/library.ts';
-import { readPlayed, writePlayed } from '../../src/scenario/presets/played.ts';
+import { readPlayed, withSceneTexts, writePlayed } from '../../src/scenario/presets/played.ts';
 
 /** A preset is left out, and played in the page, unless its entry reads back as the very same run. */
 export async function playPresets(): Promise<Record<string, string>> {
@@ -13,7 +13,9 @@ export async function playPresets(): Promise<Record<string, string>> {
     if (file === undefined) return [];
     const { scenario, beats, expectations } = runScenarioFile(file, { program });
     const json = writePlayed({ scenario, beats });
-    return expectations.every(({ ok }) => ok) && isDeepStrictEqual(readPlayed(file, json), { scenario, beats }) ? [[id, json]] : [];
+    return expectations.every(({ ok }) => ok) && isDeepStrictEqual(withSceneTexts(readPlayed(json), file), { scenario, beats })
+      ? [[id, json]]
+      : [];
   });
   return Object.fromEntries(entries);
 }

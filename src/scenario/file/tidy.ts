@@ -19,6 +19,7 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map(
 
 /** A string in straight quotes. An unclosed one runs to the end of the line, where its reader reports it. */
 const STRAIGHT = /"(?:[^"\\]|\\.)*"?/y;
+const OTHER_QUOTES = "“”„＂'‘’";
 const CURLY = /[“”„＂]([^“”＂"]*)[“”＂"]/y;
 /** Single quotes count only around whole words, so that O'Brien stays a word. */
 const SINGLE = /['‘’]([^"]*?)['‘’](?![\p{L}\p{N}])/uy;
@@ -64,7 +65,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
 /** Returns the quoted string that starts here, in straight quotes. */
 function quotedAt(raw: string, at: number): string | undefined {
   if (raw[at] === '"') return matchAt(STRAIGHT, raw, at)?.[0];
-  if (/[\p{L}\p{N}]/u.test(raw.charAt(at - 1))) return undefined;
+  if (!OTHER_QUOTES.includes(raw.charAt(at)) || /[\p{L}\p{N}]/u.test(raw.charAt(at - 1))) return undefined;
   const inner = (matchAt(CURLY, raw, at) ?? matchAt(SINGLE, raw, at))?.[1];
   return inner === undefined ? undefined : `"${inner}"`;
 }

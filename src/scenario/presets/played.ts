@@ -5,7 +5,7 @@ import type { Scenario } from '../scenario.ts';
 
 type PresetRun = Pick<FileRun, 'scenario' | 'beats'>;
 
-interface PlayedPreset {
+export interface PlayedPreset {
   readonly scenario: Scenario;
   /** Without their texts, which the file has. */
   readonly beats: readonly Omit<Beat, 'name' | 'note'>[];
@@ -16,8 +16,11 @@ export function writePlayed({ scenario, beats }: PresetRun): string {
   return JSON.stringify(played);
 }
 
-export function readPlayed(file: ScenarioFile, json: string): PresetRun {
-  const { scenario, beats }: PlayedPreset = JSON.parse(json);
+export function readPlayed(json: string): PlayedPreset {
+  return JSON.parse(json);
+}
+
+export function withSceneTexts({ scenario, beats }: PlayedPreset, file: ScenarioFile): PresetRun {
   const texts = file.steps.flatMap(({ action }) => (action.type === 'beat' && action.inside === undefined ? [action] : []));
   return { scenario, beats: beats.map((beat, i) => ({ ...beat, name: texts[i]?.name ?? '', note: texts[i]?.note ?? '' })) };
 }

@@ -3,7 +3,7 @@ import type { FrameNumber, RunOptions } from '#sim';
 import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
 import { type Beat, firstSceneFrame, playScenarioFile, scenarioOfFile } from '../file/run.ts';
 import type { Scenario } from '../scenario.ts';
-import { readPlayed } from './played.ts';
+import { type PlayedPreset, readPlayed, withSceneTexts } from './played.ts';
 
 export interface PresetWords {
   readonly title: string;
@@ -70,11 +70,12 @@ export class PresetSource {
 
   /** Returns the run with `seed`, or with the preset's own. Throws if the preset needs `options.program` and that is missing. */
   scenario(seed: number | undefined, options: RunOptions = {}): Scenario {
-    const file = this.file();
-    const program = file.cluster.etcd || file.cluster.algorithm !== undefined ? options.program : undefined;
+    const head = this.head();
+    const program = head.cluster.etcd || head.cluster.algorithm !== undefined ? options.program : undefined;
     const cached = this.#runs.get(seed);
     if (cached !== undefined && cached.program === program) return cached.scenario;
-    const scenario = this.#playedWith(seed ?? file.seed)?.scenario ?? scenarioOfFile({ ...file, seed: seed ?? file.seed }, { program });
+    const scenario =
+      this.#playedWith(seed ?? head.seed)?.scenario ?? scenarioOfFile({ ...this.file(), seed: seed ?? head.seed }, { program });
     this.#runs.set(seed, { scenario, program });
     const seeds = [...this.#runs.keys()].filter((each) => each !== undefined);
     if (seeds.length > MAX_RESEEDED) this.#runs.delete(seeds[0]);
@@ -83,9 +84,9 @@ export class PresetSource {
 
   /** Returns the frame of the first scene; undefined if there is none, or if the scenario differs from the preset. */
   start(scenario: Scenario, options?: RunOptions): FrameNumber | undefined {
-    const [{ seed }, file] = [scenario, this.file()];
-    if (JSON.stringify(this.scenario(seed === file.seed ? undefined : seed, options)) !== JSON.stringify(scenario)) return undefined;
-    return this.#playedWith(seed)?.beats[0]?.frame ?? firstSceneFrame({ ...file, seed }, options);
+    const { seed } = scenario;
+    if (JSON.stringify(this.scenario(seed === this.head().seed ? undefined : seed, options)) !== JSON.stringify(scenario)) return undefined;
+    return this.#playedWith(seed)?.beats[0]?.frame ?? firstSceneFrame({ ...this.file(), seed }, options);
   }
 
   /** Plays the preset, and yields the frames that it has reached. With another seed, the scenes end at the first expectation that fails. */
@@ -95,7 +96,7 @@ export class PresetSource {
       return { ...beat, name, note };
     };
     const played = this.#playedWith(seed);
-    if (played !== undefined) return { ...played, beats: played.beats.map(translate) };
+    if (played !== undefined) return { ...played, beats: withSceneTexts(played, this.file()).beats.map(translate) };
     // Reading the file has already taken a slice of time.
     yield 0;
     const { scenario, beats, expectations } = yield* playScenarioFile({ ...this.file(), seed }, options);
@@ -103,8 +104,9 @@ export class PresetSource {
     return { scenario, beats: beats.filter(({ frame }) => frame < end).map(translate) };
   }
 
-  #playedWith(seed: number): PresetBeats | undefined {
-    return seed === this.file().seed && this.#played !== undefined ? readPlayed(this.file(), this.#played) : undefined;
+  /** Needs only the head, so a link with the preset's own seed is shown before the steps are read. */
+  #playedWith(seed: number): PlayedPreset | undefined {
+    return seed === this.head().seed && this.#played !== undefined ? readPlayed(this.#played) : undefined;
   }
 
   #translate(name: string, note: string, language: string): readonly [name: string, note: string] {

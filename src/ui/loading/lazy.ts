@@ -19,7 +19,11 @@ export function lazy<Props extends object>(
   const part = partOf(load);
   return function Later(props) {
     const state = useSyncExternalStore(part.subscribe, part.state);
-    useEffect(() => void part.fetch(), []);
+    useEffect(() => {
+      // An optional part must not delay the paint of the picture around it.
+      if (saidAt === 'nowhere') setTimeout(() => void part.fetch());
+      else void part.fetch();
+    }, []);
     const at = typeof saidAt === 'function' ? saidAt() : saidAt;
     const Body = part.code();
     if (state === 'here' && Body !== undefined) {

@@ -12,10 +12,10 @@ export function useScrollBox(): readonly [ScrollBox, BoxSize | undefined] {
   useEffect(() => {
     const element = box.current;
     if (element === null) return undefined;
-    // The observer runs after layout. Reading the sizes any earlier would force a second layout.
+    // The observer runs after layout. Reading the sizes from the element would force a second layout.
     const observer = new ResizeObserver(([entry]) => {
       const width = Math.floor(entry?.contentRect.width ?? 0);
-      setSize(width === 0 ? undefined : { width, height: element.offsetHeight });
+      setSize(width === 0 ? undefined : { width, height: Math.round(entry?.borderBoxSize[0]?.blockSize ?? 0) });
     });
     observer.observe(element);
     return () => observer.disconnect();
@@ -55,7 +55,11 @@ export function useFollow(box: ScrollBox, target: number, end: number): Follow {
 /** Where the rows do not all fit, scrolls just far enough from the top to show one. `position` is undefined during playback. */
 export function useRevealRow(box: ScrollBox, position: number | undefined, { row }: LogGeometry, height: number): void {
   const top = position === undefined ? undefined : Math.max(0, position + 1 - Math.floor((height - INDEX_ROW) / row)) * row;
+  const isNew = useRef(true);
   useEffect(() => {
-    if (top !== undefined && box.current !== null) box.current.scrollTop = top;
+    // A new grid is already at its top, and setting the position forces a layout.
+    const isInPlace = isNew.current && top === 0;
+    isNew.current = false;
+    if (top !== undefined && !isInPlace && box.current !== null) box.current.scrollTop = top;
   }, [box, top]);
 }

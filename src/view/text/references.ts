@@ -59,8 +59,9 @@ export function withoutReferences<Texts>(texts: Texts): Texts {
     }) as Texts;
   }
   if (typeof texts !== 'object' || texts === null || Array.isArray(texts)) return texts;
-  const plain = Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, withoutReferences(text)]));
-  return Object.defineProperty(plain, TAGGED, { value: texts }) as Texts;
+  const plain = { ...texts };
+  for (const key in plain) if (typeof plain[key] !== 'string') plain[key] = withoutReferences(plain[key]);
+  return Object.defineProperty(plain, TAGGED, { value: texts });
 }
 
 /** Returns the catalogue with the tagged form of each section. */

@@ -74,11 +74,11 @@ function ringIn(box: Box, count: number, extent: number, margin: number): readon
   const free = Math.max(0, heightOf(box) - 2 * (extent + PADDING));
   const width = Math.min(widthOf(box) - 2 * (extent + margin), count === 2 ? 6.5 * extent : Math.max(7.5 * extent, 2 * free));
   const height = Math.min(free, 0.8 * width);
-  const { angleAt } = perimeterOf(Math.max(1, width), Math.max(1, height));
+  const perimeter = count > REGULAR ? perimeterOf(Math.max(1, width), Math.max(1, height)) : undefined;
   const points = Array.from({ length: count }, (_, i) => {
     // An even ring is turned, so that it is as flat as it can be.
     const fraction = ((i + count - (count % 2 === 0 ? 0.5 : 0)) / count) % 1;
-    return pointRadial(count > REGULAR ? angleAt(fraction) : fraction * 2 * Math.PI, 1);
+    return pointRadial(perimeter?.angleAt(fraction) ?? fraction * 2 * Math.PI, 1);
   });
   // A trapezoid has longer links than a rectangle of the same height.
   if (count === 4) for (const point of points.slice(0, 2)) point[0] *= TRAPEZOID;
