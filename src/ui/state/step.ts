@@ -41,9 +41,9 @@ function cacheOf(session: Session): StepCache {
   const isFreePlay = freePlayStart(session) !== undefined;
   const hidesOutcomes = lessonHidesOutcomes(isFreePlay);
   const changedSlideAt = isFreePlay && isLessonOpen() ? session.store.getState().original?.step : undefined;
-  const options = { hidesOutcomes, changedSlideAt, outcomes: OUTCOME_CODE.code() };
-  const hasSameOptions = (Object.keys(options) as (keyof typeof options)[]).every((key) => cached?.run[key] === options[key]);
-  if (cached?.scenes === scenes && hasSameOptions) return cached;
+  const outcomes = OUTCOME_CODE.code();
+  const hasSameOptions = cached?.run.hidesOutcomes === hidesOutcomes && cached.run.changedSlideAt === changedSlideAt;
+  if (hasSameOptions && cached.scenes === scenes && cached.run.outcomes === outcomes) return cached;
   const run: NarratedRun = {
     frame: (number) => session.frame(number),
     keyEvents: () => session.keyEvents(),
@@ -51,7 +51,9 @@ function cacheOf(session: Session): StepCache {
     moments: () => session.moments(),
     setup: () => session.setup(),
     scenes: scenes.lessonScene === undefined ? scenes.scenes : [scenes.lessonScene],
-    ...options,
+    hidesOutcomes,
+    changedSlideAt,
+    outcomes,
     topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
   };
   const cache = { scenes, run, recent: [] };

@@ -39,6 +39,8 @@ export interface Traveller {
   readonly endsAtWall?: boolean | undefined;
   /** Set if it waits for the user. It keeps its spot for as long as this value stays the same. */
   readonly waitsIn?: string | undefined;
+  /** It leaves its spot at once, so a rough search for one is enough. */
+  readonly isMoving?: boolean;
 }
 
 export interface Spot {
@@ -79,7 +81,8 @@ export function lookSize({ cards }: Pick<Traveller, 'cards'>, look: MessageLook)
 
 export function spotArea(traveller: Traveller, spot: Spot): Area {
   const { width, height } = lookSize(traveller, spot.look);
-  return { ...spotPoint(traveller.line, spot), width, height };
+  const { x, y } = spotPoint(traveller.line, spot);
+  return { x, y, width, height };
 }
 
 /** Pixels: the length of the arrowhead in front of a label. */
@@ -117,6 +120,8 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
 const ASIDE = { label: [0, 9, -9, 18, -18, 27, -27], sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 49, -49, 63, -63] } as const;
+/** A rough search tries one place in this many, along the line and across it. */
+const ROUGH = 3;
 /** The least fraction of a lane by which a message is ahead of the next. */
 const LEAD = 0.01;
 
@@ -185,8 +190,9 @@ function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
     for (const point of slots) yield { ...spotAt(line, point), look, isFixed: true };
     return;
   }
-  for (const aside of ASIDE[look === 'sign' ? 'sign' : 'label']) {
-    for (const part of fractions(wanted, lengthOf(line), least, most)) yield { part, aside, look };
+  const every = traveller.isMoving && look !== 'sign' ? ROUGH : 1;
+  for (const aside of ASIDE[look === 'sign' ? 'sign' : 'label'].filter((_, i) => i % every === 0)) {
+    for (const part of fractions(wanted, lengthOf(line) / every, least, most)) yield { part, aside, look };
   }
 }
 
@@ -219,6 +225,8 @@ export function placeMessages(
   travellers: readonly Traveller[],
   kept: readonly PlacedMessage[] = [],
 ): ReadonlyMap<string, Spot> {
+  // During playback, most animation frames have no new message.
+  if (travellers.length === 0) return new Map(kept.map(({ traveller, spot }) => [traveller.key, spot]));
   const queue = lanesOf(travellers)
     .flatMap((lane) => lane.map((traveller, position) => ({ traveller, lane, position })))
     .sort((a, b) => b.traveller.priority - a.traveller.priority || a.position - b.position);

@@ -55,7 +55,8 @@ export class Traffic {
       .map((each) => {
         const track = previous.get(each.key);
         const staysAhead = pace !== 'paused' && track?.spot.isFixed === undefined && each.progress >= (track?.traveller.progress ?? 2);
-        return staysAhead && track ? { ...each, least: Math.min(each.most, track.spot.part) } : each;
+        const least = staysAhead && track ? Math.min(each.most, track.spot.part) : each.least;
+        return { ...each, least, isMoving: pace === 'running' && each.waitsIn === undefined };
       });
     const spots = placeMessages(space, unplaced, [...this.#tracks.values()]);
     for (const traveller of unplaced) {

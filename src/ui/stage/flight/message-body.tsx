@@ -1,5 +1,5 @@
 /** The two forms of a message: a card with its name and payload, and a small sign. The legend draws the same. */
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { type MessageKind, type MessageShape, termLook } from '#view/frame';
 import { termText } from '#view/log';
 import { arrowheadOffset, CARD, type MessageCard, type MessageContent, type Point, type Trip } from '#view/stage';
@@ -21,7 +21,7 @@ interface CardProps extends BodyProps {
   readonly arrowhead?: Arrowhead;
 }
 
-export function Card({ card, shape, degrees, isLost, arrowhead = 'receiver' }: CardProps): ReactNode {
+export const Card = memo(function Card({ card, shape, degrees, isLost, arrowhead = 'receiver' }: CardProps): ReactNode {
   const { width, height, lines, cells } = card;
   const radians = ((arrowhead === 'receiver' ? degrees : arrowhead === 'none' ? 180 : arrowhead) * Math.PI) / 180;
   const direction = { x: Math.cos(radians), y: Math.sin(radians) };
@@ -49,7 +49,7 @@ export function Card({ card, shape, degrees, isLost, arrowhead = 'receiver' }: C
       {isLost && <Cross {...arrowheadOffset(card, direction.x, direction.y)} />}
     </>
   );
-}
+});
 
 /** An entry as the logs draw it: its term above its command, in the colour of the term. */
 export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][number] & { readonly y: number }): ReactNode {

@@ -6,7 +6,7 @@ import { headingOf, lookSize, stepPose, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
-import { readShape, readSprite } from '../overlay/sprites.ts';
+import { readShape } from '../overlay/sprites.ts';
 import { arrowheadTransform } from './flight-shape.ts';
 
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
@@ -135,11 +135,12 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   for (const each of [element, trail]) draw(each, { 'data-crossed': String(pose.crossed) });
   const { kind, shape, reject, status, selected, lit, cause } = element.dataset;
   const colours = `${look} ${kind} ${reject} ${trail.dataset.dimmed}`;
-  const name = [colours, shape, status, selected, lit, cause, part.innerHTML].join();
+  const context = [colours, shape, status, selected, lit, cause].join();
+  const shapes = pose.crossed ? 'path:not([data-arrowhead]), text' : 'path:not([data-cross]), text';
   return {
     trip,
     look,
-    body: sprites.get(name, () => readSprite(part, pose.crossed ? 'path:not([data-arrowhead]), text' : 'path:not([data-cross]), text')),
+    body: sprites.get(context + part.innerHTML, () => sprites.read(part, shapes, context)),
     trail: sprites.get(`trail ${colours}`, () => [{ ...readShape(trail, trail), opacity: 1 }]),
   };
 }

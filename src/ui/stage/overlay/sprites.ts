@@ -4,9 +4,16 @@ import { type Brush, type Caption, circlePath, type Outline, rectPath, type Spri
 /** A cache holds at most this many sprites before it starts again. */
 const KEPT = 500;
 
-/** Reading a style makes the browser compute all pending ones, so each look is read only once. */
+interface ShapeStyle {
+  readonly brush: Brush;
+  readonly font: string;
+  readonly fontSize: number;
+}
+
+/** Reading a style makes the browser compute all pending styles and its layout, so each one is read only once. */
 export class Sprites {
   readonly #known = new Map<string, Sprite>();
+  readonly #styles = new Map<string, ShapeStyle>();
 
   /** `look` must name everything that the sprite's appearance depends on. */
   get(look: string, create: () => Sprite): Sprite {
@@ -18,6 +25,16 @@ export class Sprites {
     }
     return sprite;
   }
+
+  /** Like `readSprite`, for sprites that differ in shape but share styles. `context` must name all that the ancestors add to a style. */
+  read(group: Element, selector: string, context: string): Sprite {
+    return [...group.querySelectorAll<SVGGraphicsElement>(selector)].map((element) => {
+      const key = [context, element.getAttribute('class'), element.getAttribute('style'), ...Object.entries(element.dataset)].join();
+      const style = this.#styles.get(key) ?? readStyle(element);
+      this.#styles.set(key, style);
+      return readShape(element, group, style);
+    });
+  }
 }
 
 /** Returns the shapes and texts in `group` that match `selector`. */
@@ -26,7 +43,18 @@ export function readSprite(group: Element, selector: string): Sprite {
 }
 
 /** Returns one shape or text, in the coordinates of `group`. */
-export function readShape(element: SVGGraphicsElement, group: Element): Outline | Caption {
+export function readShape(element: SVGGraphicsElement, group: Element, style: ShapeStyle = readStyle(element)): Outline | Caption {
+  const { brush, font, fontSize } = style;
+  if (element instanceof SVGTextElement) {
+    const x = Number(element.getAttribute('x'));
+    const y = Number(element.getAttribute('y')) + Number.parseFloat(element.getAttribute('dy') ?? '0') * fontSize;
+    return { ...brush, text: element.textContent ?? '', font, x, y };
+  }
+  const { a, b, c, d, e, f } = transformWithin(element, group);
+  return { ...brush, d: pathDataOf(element), transform: { a, b, c, d, e, f } };
+}
+
+function readStyle(element: Element): ShapeStyle {
   const style = getComputedStyle(element);
   const paint = (value: string): string | undefined => (value === 'none' ? undefined : value);
   const brush: Brush = {
@@ -38,13 +66,7 @@ export function readShape(element: SVGGraphicsElement, group: Element): Outline 
     dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(Number.parseFloat),
     opacity: Number(style.opacity),
   };
-  if (element instanceof SVGTextElement) {
-    const x = Number(element.getAttribute('x'));
-    const y = Number(element.getAttribute('y')) + Number.parseFloat(element.getAttribute('dy') ?? '0') * Number.parseFloat(style.fontSize);
-    return { ...brush, text: element.textContent ?? '', font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, x, y };
-  }
-  const { a, b, c, d, e, f } = transformWithin(element, group);
-  return { ...brush, d: pathDataOf(element), transform: { a, b, c, d, e, f } };
+  return { brush, font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, fontSize: Number.parseFloat(style.fontSize) };
 }
 
 function pathDataOf(element: SVGGraphicsElement): string {
