@@ -41,7 +41,7 @@ export { aroundNode, isOnLink, nodeSpace, placeNodeWords } from './node-labels.t
 export type { Detail } from './node-size.ts';
 export { DIAMOND, NODE_SIZE } from './node-size.ts';
 export type { VoterSet } from './outline.ts';
-export { jointVoters, loopPath, OUTLINE_PADDING, outlineOf } from './outline.ts';
+export { jointVoters, OUTLINE_PADDING } from './outline.ts';
 export { type Importance, ownAmong, type WeighedMessage } from './own-messages.ts';
 export { pipelineOf } from './pipeline.ts';
 export { heightOf, type StageContent, widthOf } from './plan/areas.ts';

@@ -4,7 +4,7 @@ import { arcLayout } from './arc.ts';
 import type { StageLayout } from './layout.ts';
 import { extentOf, placeOf } from './layout.ts';
 import { NODE_SIZE } from './node-size.ts';
-import { distanceToLoop, jointVoters, outlineOf } from './outline.ts';
+import { jointVoters } from './outline.ts';
 import { dividedRing } from './ring.ts';
 import { INSETS, layoutFor, range, STAGES } from './stages.testkit.ts';
 import { wallPart } from './walls.ts';
@@ -62,20 +62,6 @@ test('only a joint configuration has outlines', () => {
     { name: 'old', voters: [1, 2, 3] },
     { name: 'new', voters: [1, 4, 5] },
   ]);
-});
-
-test('an outline encloses its voters and no other node, for every set of voters', () => {
-  const layouts = [3, 5, 7].flatMap((count) => STAGES.map(([width, height]) => layoutFor(whole(count), width, height)));
-  for (const layout of layouts) {
-    const ids = range(1, layout.places.length);
-    for (const bits of range(1, 2 ** ids.length - 1)) {
-      const voters = ids.filter((id) => bits & (1 << (id - 1)));
-      const loops = outlineOf(layout, { name: 'new', voters });
-      const enclosed = ids.filter((id) => loops.some((loop) => distanceToLoop(loop, placeOf(layout, id)) < layout.radius));
-      expect(enclosed).toEqual(voters);
-    }
-  }
-  expect(outlineOf(layoutFor(whole(5), 390, 258), { name: 'old', voters: [1, 2, 3] })).toHaveLength(1);
 });
 
 test.each([...STAGES, [440, 900], [250, 320]])('on a stage of %i by %i the ring stays near to round', (width, height) => {

@@ -1,7 +1,8 @@
-/** A joint configuration: an outline around the old voters and one around the new, each with its label. */
-import type { StageLayout } from '#view/stage';
-import { loopPath, outlineOf, PLATE_HEIGHT } from '#view/stage';
+/** A joint configuration: a dashed outline around each old voter, a solid one around each new voter, and a label for each set. */
+import type { StageLayout, VoterSet } from '#view/stage';
+import { extentOf, OUTLINE_PADDING, PLATE_HEIGHT } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
+import { circlePath } from '../overlay/paint.ts';
 import styles from './joint-layer.module.css';
 import type { Annotated } from './use-annotations.ts';
 
@@ -12,13 +13,18 @@ export function JointOutlines({ layout, annotated }: { readonly layout: StageLay
     <path
       key={set.name}
       className={styles.outline}
-      d={outlineOf(layout, set).map(loopPath).join('')}
+      d={outlinesOf(layout, set)}
       role="img"
       aria-label={ring.voters[set.name].long(set.voters)}
       data-voters={set.name}
       data-tip={ring.voters[set.name].tip(set.voters)}
     />
   ));
+}
+
+function outlinesOf(layout: StageLayout, { name, voters }: VoterSet): string {
+  const outlines = layout.places.map(({ x, y }, i) => circlePath(extentOf(layout, i + 1) + OUTLINE_PADDING[name], x, y));
+  return voters.map((id) => outlines[id - 1]).join('');
 }
 
 export function JointLabels({ annotated: { voterSets, voters, places } }: { readonly annotated: Annotated }) {

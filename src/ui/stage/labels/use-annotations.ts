@@ -37,6 +37,8 @@ export interface Annotated {
 
 /** Pixels that a plate adds to its text. */
 const PADDING = 16;
+/** Pixels between a voter's outline and the labels around it, where the stage has room. */
+const OUTLINE_GAP = 2;
 
 /** `waiting`: the places of the waiting messages, which a new label avoids. */
 export function useAnnotations(frame: Frame, layout: StageLayout, waiting: readonly Area[]): Annotated {
@@ -67,7 +69,8 @@ export function useAnnotations(frame: Frame, layout: StageLayout, waiting: reado
   const key = JSON.stringify(request);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request, and the labels stay when a message leaves.
   const { space, places } = useMemo(() => {
-    const space = nodeSpace(layout, voterSets.length > 0 && !layout.isInset && !layout.rows ? OUTLINE_PADDING.new : 0);
+    const hasOutlines = voterSets.length > 0 && !layout.isInset && !layout.rows;
+    const space = nodeSpace(layout, hasOutlines ? OUTLINE_PADDING.new + (layout.terse ? 0 : OUTLINE_GAP) : 0);
     for (const area of waiting) space.take(area);
     const places = placeAnnotations(layout, space, { ...request, links });
     return { space: space.without(waiting), places };
