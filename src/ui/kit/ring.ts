@@ -2,4 +2,5 @@
 export { pill } from '../stage/flight/flight-shape.ts';
 export { useShowClientRoute } from '../stage/labels/client-route.ts';
 export { NodeShape } from '../stage/node/node-shape.tsx';
+export { termStyle } from '../stage/node/term-style.ts';
 export { leaveInside, lookInside, useInside, useLed, walkInside, walkWith } from '../stage/zoom/inside.ts';

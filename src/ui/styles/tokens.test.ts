@@ -70,7 +70,7 @@ function difference(a: string, b: string, eye: keyof typeof EYES): number {
   return Math.hypot(p.l - q.l, p.a - q.a, p.b - q.b);
 }
 
-const ROLES = ['follower', 'candidate', 'leader', 'learner', 'down'].map((role) => `role-${role}`);
+const ROLES = ['follower', 'candidate', 'leader', 'down'].map((role) => `role-${role}`);
 /** A heartbeat is an append's little sister, a transfer a read's: their glyphs tell them apart. */
 const MESSAGES = ['vote', 'append', 'snapshot', 'read', 'proposal'].map((kind) => `message-${kind}`);
 

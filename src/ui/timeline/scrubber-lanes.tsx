@@ -49,8 +49,14 @@ function Lane({ name, word, paths, rows, width }: LaneProps) {
       <span className={styles.name}>{word}</span>
       <svg className={styles.drawing} viewBox={`0 0 ${width} ${rows * ROW}`} preserveAspectRatio="none" aria-hidden="true">
         {name === 'faults' && <Hatch />}
-        {paths.map(({ look, d }) => (
-          <path key={look} className={styles.bars} data-look={look} d={d} />
+        {paths.map(({ look, d, fill, opacity }) => (
+          <path
+            key={`${look} ${fill}`}
+            className={styles.bars}
+            style={{ fill: fill && `var(--${fill})`, opacity }}
+            data-look={look}
+            d={d}
+          />
         ))}
       </svg>
     </div>

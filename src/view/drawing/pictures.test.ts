@@ -32,7 +32,7 @@ test('timeline: every lane by name, the terms, marks that fit, and where the pla
   const { term, roles, faults, clients } = EN.timeline.lanes;
   expect(wordsOf(drawing)).toEqual(expect.arrayContaining(['Timeline', term, roles, faults, clients, 't1', `Step 100 of ${head}`]));
   const fills = drawing.layers.flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.type === 'path' ? (shape.fill ?? []) : [])));
-  expect(fills).toEqual(expect.arrayContaining(['role-leader', 'role-down', 'accent', 'term-1']));
+  expect(fills).toEqual(expect.arrayContaining(['ink', 'role-down', 'accent', 'term-1']));
   expect(drawing.layers.filter(({ shapes }) => shapes.length === 1 && shapes[0]?.type === 'path')).toHaveLength(3);
 });
 

@@ -4,7 +4,7 @@ export { causesOf, effectsOf, extendCausality, future, happensBefore, machineOf,
 export type { Timing } from './election.ts';
 export { quorumLeft, supersedingTerm, timeoutMillis, timerLeft, timerMillis } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';
-export { isFigure2Message, messageKind, messageShape, namedType, roleOf, shownRole, TERM_SLOTS, termLook } from './looks.ts';
+export { isFigure2Message, messageKind, messageShape, namedType, roleOf, shownRole, TERM_SLOTS, termColour, termLook } from './looks.ts';
 export type { Majority } from './majority.ts';
 export { majorityOf } from './majority.ts';
 export { messageLabel } from './message-label.ts';

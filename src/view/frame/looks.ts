@@ -23,6 +23,11 @@ export function termLook(term: Term): TermLook {
   return { slot: ((term - 1) % TERM_SLOTS) + 1, striped: Math.floor((term - 1) / TERM_SLOTS) % 2 === 1 };
 }
 
+/** Returns the name of a term's colour on a node. Term 0 is grey. */
+export function termColour(term: Term): string {
+  return term === 0 ? 'ink-muted' : `term-${termLook(term).slot}`;
+}
+
 export type MessageKind = 'vote' | 'append' | 'heartbeat' | 'snapshot' | 'read' | 'transfer' | 'proposal';
 
 const KINDS: Partial<Record<MessageType, MessageKind>> = {

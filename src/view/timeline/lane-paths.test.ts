@@ -32,6 +32,17 @@ test('each role is one path, whose bars begin and end where the role does', () =
   expect(paths.get('follower')?.match(/M/g)).toHaveLength(2);
 });
 
+test('a bar has the colour of its term, and grey while its node is down', () => {
+  const piece = (from, role, term) => ({ from, role, term, paused: false });
+  const roles = [[piece(0, 'leader', 1), piece(20, 'down', 1), piece(30, 'candidate', 2), piece(40, 'leader', 2)]];
+  expect(rolePaths({ roles, faults: [], calls: [] }, [], LINE).map(({ look, fill, opacity = 1 }) => [look, fill, opacity < 1])).toEqual([
+    ['leader', 'term-1', false],
+    ['down', undefined, false],
+    ['candidate', 'term-2', true],
+    ['leader', 'term-2', false],
+  ]);
+});
+
 test('a larger cluster has one row, which shows when somebody leads', () => {
   const roles = Array.from({ length: 9 }, () => [{ from: 0, role: 'follower' as const, term: 0, paused: false }]);
   const tape = [

@@ -1,6 +1,6 @@
 /** The timeline's lanes as a few paths: one for each look, however long the run. Places across by frame number. */
 import type { CallStatus, FrameNumber } from '#sim';
-import type { Role } from '../frame/looks.ts';
+import { type Role, termColour } from '../frame/looks.ts';
 import type { CallBar, FaultSpan, FaultType, Lanes, RolePiece } from './lanes.ts';
 import { stackSpans } from './lanes.ts';
 import type { TapePiece } from './timeline.ts';
@@ -9,6 +9,9 @@ import type { TapePiece } from './timeline.ts';
 export interface LanePath<K extends string> {
   readonly look: K;
   readonly d: string;
+  /** The colour of a running node's term. */
+  readonly fill?: string | undefined;
+  readonly opacity?: number | undefined;
 }
 
 /** Height of one row in the drawing's own units. */
@@ -30,6 +33,9 @@ const HEIGHT: Record<Role, number> = {
   stopped: 0.8,
 };
 
+/** These roles are as high as another, and paler. */
+const OPACITY: Partial<Record<Role, number>> = { candidate: 0.45, 'pre-candidate': 0.45, learner: 0.45 };
+
 /** Pixels that a moment of importance is wide at least. */
 const LEAST = 1.5;
 
@@ -50,35 +56,36 @@ function bar({ width, end }: Line, from: FrameNumber, to: FrameNumber, row: numb
   return `M${round(x)} ${round(y)}h${round(wide)}v${height}h${-round(wide)}Z`;
 }
 
-function byLook<K extends string>(pieces: Iterable<readonly [K, string]>): readonly LanePath<K>[] {
-  const all = new Map<K, string>();
-  for (const [look, d] of pieces) all.set(look, (all.get(look) ?? '') + d);
-  return [...all].map(([look, d]) => ({ look, d }));
+function byLook<K extends string>(bars: readonly LanePath<K>[]): readonly LanePath<K>[] {
+  const all = new Map<string, LanePath<K>>();
+  for (const each of bars) {
+    const key = `${each.look} ${each.fill}`;
+    all.set(key, { ...each, d: (all.get(key)?.d ?? '') + each.d });
+  }
+  return [...all.values()];
 }
 
-/** One row a node; of a larger cluster one row for all, which shows who leads. */
+/** Colour is the term, and height is the role. Each node has a row; a larger cluster has one, which shows when some node leads. */
 export function rolePaths(lanes: Lanes, tape: readonly TapePiece[], line: Line): readonly LanePath<Role>[] {
-  if (lanes.roles.length > ROLE_ROWS) return byLook(foldedRoles(tape, line));
-  return byLook(lanes.roles.flatMap((pieces, row) => [...nodeRoles(pieces, row, line)]));
+  const rows = lanes.roles.length > ROLE_ROWS ? [tape.map(foldedRole)] : lanes.roles;
+  const bars = rows.flatMap((pieces, row) =>
+    pieces.map(({ role, term, from }, i) => ({
+      look: role,
+      d: bar(line, from, pieces[i + 1]?.from ?? line.head, row, HEIGHT[role]),
+      fill: role === 'down' || role === 'stopped' ? undefined : termColour(term),
+      opacity: OPACITY[role],
+    })),
+  );
+  return byLook(bars.filter(({ look }) => HEIGHT[look] > 0));
 }
 
-function* nodeRoles(pieces: readonly RolePiece[], row: number, line: Line): Iterable<readonly [Role, string]> {
-  for (const [i, { role, from }] of pieces.entries()) {
-    const height = HEIGHT[role];
-    if (height > 0) yield [role, bar(line, from, pieces[i + 1]?.from ?? line.head, row, height)];
-  }
-}
-
-function* foldedRoles(tape: readonly TapePiece[], line: Line): Iterable<readonly [Role, string]> {
-  for (const [i, { from, leader }] of tape.entries()) {
-    const role = leader === 0 ? 'follower' : 'leader';
-    yield [role, bar(line, from, tape[i + 1]?.from ?? line.head, 0, HEIGHT[role])];
-  }
+function foldedRole({ from, term, leader }: TapePiece): Omit<RolePiece, 'paused'> {
+  return { from, term, role: leader === 0 ? 'follower' : 'leader' };
 }
 
 export function faultPaths(faults: readonly FaultSpan[], line: Line): readonly LanePath<FaultType>[] {
   const rows = stackSpans(faults, FAULT_ROWS);
-  return byLook(faults.map((span, i) => [span.type, bar(line, span.from, span.to ?? line.head, rows[i] ?? 0, ROW - 1.5)] as const));
+  return byLook(faults.map((span, i) => ({ look: span.type, d: bar(line, span.from, span.to ?? line.head, rows[i] ?? 0, ROW - 1.5) })));
 }
 
 /** How far the bar of an unknown result goes on after the client gave up, as a part of the line: what it asked may still take effect. */
@@ -90,7 +97,7 @@ export function callPaths(calls: readonly CallBar[], line: Line): readonly LaneP
   return byLook(
     calls.map(({ from, to = line.head, status }, i) => {
       const until = status === 'unknown' ? Math.min(line.head, to + line.end / OPEN_END) : to;
-      return [status, bar(line, from, until, rows[i] ?? 0, ROW - 2)] as const;
+      return { look: status, d: bar(line, from, until, rows[i] ?? 0, ROW - 2) };
     }),
   );
 }

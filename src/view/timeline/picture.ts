@@ -22,8 +22,7 @@ const FOOT = 28;
 const NAMED = 26;
 
 const MARK_INKS: Partial<Record<MarkType, Ink>> = {
-  leader: 'role-leader',
-  election: 'role-candidate',
+  leader: 'ink',
   violation: 'violation',
   bookmark: 'accent',
   breakpoint: 'accent',
@@ -34,11 +33,6 @@ const open = { fill: undefined, stroke: 'accent', width: 1 };
 
 /** How each look of a lane is filled. */
 const LOOKS: Record<string, Partial<PathShape>> = {
-  leader: { fill: 'role-leader' },
-  candidate: { fill: 'role-candidate' },
-  'pre-candidate': { fill: 'role-candidate' },
-  follower: { fill: 'role-follower' },
-  learner: { fill: 'role-learner' },
   down: { fill: 'role-down' },
   stopped: { fill: 'role-down' },
   frozen: { fill: 'role-follower', stroke: 'ink', width: 1 },
@@ -94,7 +88,7 @@ function markShape(type: MarkType): Shape {
 }
 
 function laneShapes(paths: readonly LanePath<string>[]): readonly Shape[] {
-  return paths.map(({ look, d }) => filled(d, 'ink-muted', LOOKS[look]));
+  return paths.map(({ look, d, fill = 'ink-muted', opacity }) => filled(d, fill, { ...(opacity && { opacity }), ...LOOKS[look] }));
 }
 
 /** Terms and who leads; paler where nobody does. */

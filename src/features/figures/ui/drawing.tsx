@@ -80,7 +80,7 @@ export function NodeToken({ node, at, radius }: { readonly node: NodeView; reado
     <g transform={`translate(${at})`} data-figure-node={node.id}>
       <rect x={-radius} y={-radius} width={2 * radius} height={2 * radius} fill="transparent" />
       <NodeShape role={node.health === 'up' ? role : 'off'} radius={radius} term={node.term} paused={node.paused} />
-      <Label at={[0, 0]} kind="strong" fill={role === 'leader' ? 'var(--role-leader-ink)' : undefined}>{`${node.id}`}</Label>
+      <Label at={[0, 0]} kind="strong" fill={role === 'leader' ? 'var(--surface)' : undefined}>{`${node.id}`}</Label>
     </g>
   );
 }

@@ -7,7 +7,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { leaveInside, useInside, useLed } from '#ui/kit/ring.ts';
+import { leaveInside, termStyle, useInside, useLed } from '#ui/kit/ring.ts';
 import { useDescribeView } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
@@ -173,7 +173,15 @@ function Picture({ scene, contents, turn, node }: PictureProps) {
   const wide = 28 + labelWidth(title, places.fontSize);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.
-    <svg className={styles.picture} width="100%" height="100%" role="group" aria-label={title} data-role={role}>
+    <svg
+      className={styles.picture}
+      style={termStyle(inner.term)}
+      width="100%"
+      height="100%"
+      role="group"
+      aria-label={title}
+      data-role={role}
+    >
       <defs>
         <pattern id="inside-lost" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
           <path className={styles.hatch} d="M0 0v6" />

@@ -2,6 +2,7 @@
 import { memo } from 'react';
 import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { termStyle } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { REGIONS_WORDS } from '../text/index.ts';
 import {
@@ -19,6 +20,14 @@ import styles from './regions-view.module.css';
 const LISTED_KEYS = 14;
 /** Pixels of a replica that has room for a role and a number in one line. */
 const WIDE_REPLICA = 125;
+/** The states that have their term's colour, and the pixels of a replica that has room for the state and `t12`. */
+const TERM_FROM: Partial<Record<Replica['state'], number>> = {
+  leader: 76,
+  follower: 90,
+  learner: 90,
+  candidate: 100,
+  'pre-candidate': 125,
+};
 
 interface RowProps {
   readonly summary: RegionSummary;
@@ -37,14 +46,14 @@ export const RegionRow = memo(
     const { overview: words } = useWords(REGIONS_WORDS);
     const { summary, replicas, layout, isShown, isNew, detail } = props;
     const splitKey = summary.splitKey ?? (isNew ? summary.from : undefined);
+    const leaderTerm = replicas.find((replica) => replica?.state === 'leader')?.term;
     const isPending = summary.splitKey !== undefined;
     return (
       <li className={styles.row} data-shown={isShown}>
         <Label {...props} />
         <i className={styles.line} style={{ width: replicas.length * layout.column }} />
         {replicas.map(
-          (replica, column) =>
-            replica && <ReplicaButton key={replica.node} replica={replica} column={column} layout={layout} detail={detail} />,
+          (replica, column) => replica && <ReplicaButton key={replica.node} {...{ replica, column, layout, detail, leaderTerm }} />,
         )}
         <MoveArrow {...props} />
         {splitKey !== undefined && (
@@ -85,13 +94,15 @@ function Label({ summary, layout, isShown }: RowProps) {
   );
 }
 
+interface ReplicaProps extends Pick<RowProps, 'layout' | 'detail'> {
+  readonly replica: Replica;
+  readonly column: number;
+  /** Undefined if the region has no leader. */
+  readonly leaderTerm: number | undefined;
+}
+
 /** Not a tab stop: the label chooses the same region by keyboard. */
-function ReplicaButton({
-  replica,
-  column,
-  layout,
-  detail,
-}: Pick<RowProps, 'layout' | 'detail'> & { readonly replica: Replica; readonly column: number }) {
+function ReplicaButton({ replica, column, layout, detail, leaderTerm }: ReplicaProps) {
   const session = useSession();
   const text = useWords(REGIONS_WORDS);
   const { overview: words, regions: names } = text;
@@ -106,12 +117,16 @@ function ReplicaButton({
     applied: words.applied(applied),
     epoch: epoch && names.epoch(epoch.members, epoch.keys),
   };
+  // Each colour in a row is named at least once.
+  const namesTerm = state === 'leader' || term !== leaderTerm;
+  const termNote = namesTerm && width >= (TERM_FROM[state] ?? Number.POSITIVE_INFINITY) ? `t${term}` : undefined;
   const note = (exists && detail && numbers[detail]) || (mark && words.marks[mark]);
+  const hasRoom = layout.isTall || width >= WIDE_REPLICA;
   return (
     <button
       type="button"
       className={styles.replica}
-      style={{ left: layout.label + column * layout.column + layout.gap }}
+      style={{ ...termStyle(term), left: layout.label + column * layout.column + layout.gap }}
       tabIndex={-1}
       data-low=""
       title={words.open(description)}
@@ -124,7 +139,7 @@ function ReplicaButton({
       }}
     >
       <b>{(width < 90 && words.briefStates[state]) || words.states[state]}</b>
-      {note && (layout.isTall || width >= WIDE_REPLICA) && <span>{note}</span>}
+      {note && hasRoom ? <span>{note}</span> : termNote && <span>{termNote}</span>}
     </button>
   );
 }

@@ -1,10 +1,10 @@
 import type { CSSProperties } from 'react';
 import type { Term } from '#raft';
-import { termLook } from '#view/frame';
+import { termColour } from '#view/frame';
 
-/** Returns the variables that give a node's shape, timer and text the colour of its term. Term 0 is grey. */
+/** Returns the variables that give a node's shape, timer and text the colour of its term. */
 export function termStyle(term: Term): CSSProperties {
-  const { slot } = termLook(term);
-  const [colour, ink] = slot === 0 ? ['ink-muted', 'surface'] : [`term-${slot}`, `term-${slot}-ink`];
+  const colour = termColour(term);
+  const ink = term === 0 ? 'surface' : `${colour}-ink`;
   return { '--term': `var(--${colour})`, '--term-ink': `var(--${ink})` } as CSSProperties;
 }
