@@ -9,7 +9,7 @@ import { type LinkFault, linkFaultsOf } from '../faults/link-faults.ts';
 import { namedType } from '../frame/looks.ts';
 import { opText, resultText } from '../log/request-text.ts';
 import { messageSentence } from '../network/inbox.ts';
-import { type PartitionGroup, partitionGroups } from '../network/partition.ts';
+import { type PartitionGroup, partitionGroups, sidesOf } from '../network/partition.ts';
 import { sideReason } from '../network/partition-text.ts';
 import { factSentences } from '../step/fact-sentences.ts';
 import { markTexts } from '../step/mark.ts';
@@ -57,11 +57,11 @@ export function textView(scene: TextScene): readonly TextSection[] {
   return names.map((name) => ({ name, title: sections[name], lines: makers[name](scene) }));
 }
 
-/** The text alternative of a picture of the stage: its marks, nodes, messages and faulty links. It predicts nothing, so it can accompany a question. */
+/** The text alternative of a picture of the stage: its marks, nodes, messages, sides and faulty links. It predicts nothing, so it can accompany a question. */
 export function pictureText(scene: TextScene, withLogs: boolean): string {
   const { frame, step, now, setup, text } = scene;
   const flatten = ({ text: own, lines = [] }: TextLine): string => (lines.length === 0 ? own : `${own} (${lines.map(flatten).join('; ')})`);
-  const lines = [...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)), ...messages(scene), ...faultyLinks(scene)];
+  const lines = [...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)), ...messages(scene), ...faults(scene)];
   return [...markTexts(step.marks, text), ...lines.map(flatten)].join('\n');
 }
 
@@ -133,14 +133,18 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
     return line(reason === undefined ? outcome : text.screen.sentences([text.tips.sentence(outcome), reason]));
   };
   const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map(sideLine);
-  return [...sides, ...faultyLinks({ frame, setup, text })];
+  return [...sides, ...faults({ frame, setup, text })];
 }
 
-function faultyLinks({ frame, setup, text }: Pick<TextScene, 'frame' | 'setup' | 'text'>): readonly TextLine[] {
-  return frame.links.flatMap((link) => {
-    const ways = waysOf(link, setup, text);
+/** As on the stage, the sides of a partition stand for the cuts between them. */
+function faults({ frame, setup, text }: Pick<TextScene, 'frame' | 'setup' | 'text'>): readonly TextLine[] {
+  const sides = sidesOf(frame.nodes.length, frame.links);
+  const links = frame.links.flatMap((link) => {
+    const isWithinSide = sides.some((side) => side.includes(link.from) && side.includes(link.to));
+    const ways = waysOf({ ...link, cut: link.cut && isWithinSide }, setup, text);
     return ways.length === 0 ? [] : [line(text.textView.link(link.from, link.to, ways.join(', ')))];
   });
+  return [...(sides.length > 1 ? sides.map((side) => line(text.textView.side(side))) : []), ...links];
 }
 
 function waysOf(

@@ -49,6 +49,7 @@ export const TEXT_VIEW_EN = {
   },
   noMessages: 'None.',
   whole: 'All nodes are connected.',
+  side: (nodes: readonly NodeId[]): string => `One side of the partition: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
   group: (nodes: readonly NodeId[], canCommit: boolean): string =>
     `${nodes.length === 1 ? 'Node' : 'Nodes'} ${nodes.join(', ')}: ${canCommit ? 'can elect and commit' : 'cannot commit'}`,
   link: (from: NodeId, to: NodeId, ways: string): string => `From node ${from} to node ${to}: ${ways}`,

@@ -47,6 +47,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   },
   noMessages: '无。',
   whole: '所有节点互相连通。',
+  side: (nodes) => `分区的一侧：节点 ${list(nodes)}`,
   group: (nodes, canCommit) => `节点 ${list(nodes)}：${canCommit ? '可以选举和提交' : '无法提交'}`,
   link: (from, to, ways) => `从节点 ${from} 到节点 ${to}：${ways}`,
   ways: {
