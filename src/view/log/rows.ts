@@ -23,8 +23,6 @@ export type LogCell =
       readonly glyph: EntryGlyph;
       /** This event has brought it here. */
       readonly arrived: boolean;
-      /** This event has brought it here, or a step further. */
-      readonly fresh: boolean;
     }
   /** In the snapshot. */
   | { readonly type: 'compacted'; readonly column: number; readonly index: Index }
@@ -67,10 +65,9 @@ function cellOf(node: NodeView, before: NodeView | undefined, { column, index }:
   const state = stateOf(node, index);
   const was = before === undefined || before === node ? undefined : entryAt(before.log, index);
   const arrived = before !== undefined && before !== node && was?.term !== entry.term;
-  const fresh = arrived || (before !== undefined && before !== node && stateOf(before, index) !== state);
   const { term } = entry;
   const stable = index <= lastOnDisk(node);
-  return { type: 'entry', column, index, term, entry, state, stable, glyph: entryGlyph(entry), arrived, fresh };
+  return { type: 'entry', column, index, term, entry, state, stable, glyph: entryGlyph(entry), arrived };
 }
 
 /**
