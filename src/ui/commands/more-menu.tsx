@@ -8,12 +8,22 @@ import styles from './more-menu.module.css';
 /** These open a further menu, are pressed several times in a row, or answer in place. */
 const STAYS_OPEN = '[aria-expanded], [data-stays-open] *, [data-edits] *';
 
-/** Each child is a row. Pressing a button in one closes the menu. */
-export function MoreMenu({ children }: { readonly children: ReactNode }): ReactNode {
+interface MoreMenuProps {
+  /** Buttons that come and go. The menu opens upwards, so at its top they move no other row. */
+  readonly passing: ReactNode;
+  /** Each is a row. */
+  readonly children: ReactNode;
+}
+
+/** Pressing a button closes the menu. */
+export function MoreMenu({ passing, children }: MoreMenuProps): ReactNode {
   const { more } = useFirstPageText().layout.menus;
   return (
     <Menu title={more} name="more" align="end" face={more} opensUp hasArrow>
-      <Rows>{children}</Rows>
+      <Rows>
+        <div className={styles.passing}>{passing}</div>
+        {children}
+      </Rows>
     </Menu>
   );
 }

@@ -64,10 +64,10 @@ function FullRow({ withMode }: { readonly withMode: boolean }): ReactNode {
 
 /** Where a phone has each command. In Manual, Deliver all takes the room of Crash. */
 const PLACES = {
-  timed: { row: ['write', 'crash'], menu: ['client', 'partition', 'faults', 'restart', 'heal'] },
-  manual: { row: ['write'], menu: ['client', 'partition', 'faults', 'crash', 'restart', 'heal'] },
-  editor: { row: [], menu: [] },
-} as const satisfies Record<string, Record<'row' | 'menu', readonly CommandName[]>>;
+  timed: { row: ['write', 'crash'], menu: ['client', 'partition', 'faults'], repairs: ['restart', 'heal'] },
+  manual: { row: ['write'], menu: ['client', 'partition', 'faults', 'crash'], repairs: ['restart', 'heal'] },
+  editor: { row: [], menu: [], repairs: [] },
+} as const satisfies Record<string, Record<'row' | 'menu' | 'repairs', readonly CommandName[]>>;
 
 function ShortRow(): ReactNode {
   const isManual = useIsManual();
@@ -80,7 +80,7 @@ function ShortRow(): ReactNode {
       {!isDrawing && <Steps />}
       {!isDrawing && isManual && <WaitingMessageButtons only="deliver" />}
       <CommandBar playsOn={playsOn} names={places.row}>
-        <MoreMenu>
+        <MoreMenu passing={<Commands playsOn={playsOn} names={places.repairs} />}>
           <StageBar withCommands withPanels />
           <hr />
           <div>
