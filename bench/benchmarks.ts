@@ -36,6 +36,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'interactive', target: 'page', summary: 'load times of a first visit' },
   { name: 'first-command', target: 'page', summary: 'latency of the first command and of later ones', module: 'first-act' },
   { name: 'latency', target: 'page', summary: 'opening a link, the step after a command, and the browser’s Back' },
+  { name: 'chapter', target: 'page', summary: 'opening a chapter of the course, and its cost at rest' },
   { name: 'experiment-page', target: 'page', summary: 'the first curves and the whole lower half of Figure 16' },
   { name: 'seek', target: 'page', summary: 'seeking in a run of 100,000 events' },
   { name: 'space-time', target: 'page', summary: 'a step in the Space-time view' },

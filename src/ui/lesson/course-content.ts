@@ -12,7 +12,15 @@ export function builtInSource(id: string): string | undefined {
   return chapterRunSource(id) ?? COURSE.find((each) => each.id === id)?.text;
 }
 
+const files = new Map<string, ScenarioFile | undefined>();
+
+/** Reads each file once. */
 export function builtInFile(id: string): ScenarioFile | undefined {
+  if (!files.has(id)) files.set(id, readBuiltInFile(id));
+  return files.get(id);
+}
+
+function readBuiltInFile(id: string): ScenarioFile | undefined {
   const source = chapterRunSource(id);
   if (source === undefined) return courseFile(id);
   const read = readScenarioFile(source);

@@ -14,6 +14,7 @@ import { ProofDrawing } from '../../slides/proof/drawing.tsx';
 import { StatusMark } from '../activity-card.tsx';
 import styles from './figure.module.css';
 import { FigureFrame } from './figure-frame.tsx';
+import { useMayCompute } from './visibility.ts';
 
 /** The figures that were left at their last stop during this visit. Stored progress starts a finished one again. */
 const lastStops = new Set<ProofId>();
@@ -32,6 +33,7 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
     isCorrect: false,
   }));
   const stop = stops[at] as ProofStop;
+  const mayPlay = useMayCompute(element);
   usePreparedRuns(at === 0 ? [] : stops);
   const goTo = (next: number, isAnswer = false): void => {
     setPlace({ at: next, isCorrect: isAnswer });
@@ -58,7 +60,7 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
         kind="proof"
         title={isCounted ? proofTitle(text, figure) : `${proofTitle(text, figure)} · ${words.extraPractice}`}
         status={isDone(progress, id) && <StatusMark status="done" />}
-        link={<LaboratoryLink scene={stop} origin={`&chapter=${chapter.id}&picture=${id}`} />}
+        link={<LaboratoryLink scene={stop} mayPlay={mayPlay} origin={`&chapter=${chapter.id}&picture=${id}`} />}
         place={{ at, count: stops.length }}
         text={
           <>
@@ -72,7 +74,7 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
         onBack={() => goTo(at - 1)}
         onNext={() => goTo(at === last ? 0 : at + 1)}
       >
-        <ProofDrawing figure={figure} stop={stop} />
+        <ProofDrawing figure={figure} stop={stop} mayPlay={mayPlay} />
       </FigureFrame>
       <details className={styles.argument}>
         <summary>{words.figure.wholeArgument}</summary>
@@ -82,9 +84,15 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
   );
 }
 
-function LaboratoryLink({ scene: { run: id, scene }, origin }: { readonly scene: ProofScene; readonly origin: string }): ReactNode {
+interface LaboratoryLinkProps {
+  readonly scene: ProofScene;
+  readonly mayPlay: boolean;
+  readonly origin: string;
+}
+
+function LaboratoryLink({ scene: { run: id, scene }, mayPlay, origin }: LaboratoryLinkProps): ReactNode {
   const { course: words } = useText();
-  const run = usePlayedRun(id);
+  const run = usePlayedRun(id, mayPlay);
   const [fragment, setFragment] = useState<string>();
   useEffect(() => {
     let isWanted = true;

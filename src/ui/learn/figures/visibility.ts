@@ -1,6 +1,6 @@
 /** Figures work only near the window, and only one at a time has the stage. */
 import { type RefObject, useCallback, useEffect, useState } from 'react';
-import { releaseStage, takeStage, useHasStage } from '../../slides/pictures/drawn.ts';
+import { releaseStage, takeStage, useHasStage, useTurn } from '../../slides/pictures/drawn.ts';
 
 type Figure = RefObject<HTMLElement | null>;
 
@@ -15,6 +15,14 @@ export function useHasBeenNear(figure: Figure): boolean {
     return () => observer.disconnect();
   }, [figure, isNear]);
   return isNear;
+}
+
+/** True once the figure has been near the window, or has had its turn. A distant figure thus never delays those in sight. */
+export function useMayCompute(figure: Figure): boolean {
+  const isNear = useHasBeenNear(figure);
+  const [hadTurn, setHadTurn] = useState(false);
+  if (useTurn(figure, !isNear && !hadTurn)) setHadTurn(true);
+  return isNear || hadTurn;
 }
 
 interface Live {

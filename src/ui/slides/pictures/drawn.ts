@@ -58,15 +58,19 @@ interface Drawing {
 export function useDrawing(name: string, figure: Figure, isForPaper: boolean): Drawing {
   const key = useKeyOf(isForPaper)(name);
   const drawn = store((state) => state.drawn[key]);
-  const isWaiting = drawn === undefined;
+  const hasEasel = useTurn(figure, drawn === undefined);
+  const onDrawn = useCallback((result: Drawn) => store.setState((state) => ({ drawn: { ...state.drawn, [key]: result } })), [key]);
+  return { key, drawn, hasEasel, onDrawn };
+}
+
+/** Returns true once it is the figure's turn. The turn ends when `isWaiting` becomes false. */
+export function useTurn(figure: Figure, isWaiting: boolean): boolean {
   useEffect(() => {
     if (!isWaiting) return undefined;
     store.setState(({ waiting }) => ({ waiting: [...waiting, figure] }));
     return () => store.setState(({ waiting }) => ({ waiting: without(waiting, figure) }));
   }, [isWaiting, figure]);
-  const hasEasel = store(({ waiting, live }) => isWaiting && live === undefined && waiting[0] === figure);
-  const onDrawn = useCallback((result: Drawn) => store.setState((state) => ({ drawn: { ...state.drawn, [key]: result } })), [key]);
-  return { key, drawn, hasEasel, onDrawn };
+  return store(({ waiting, live }) => isWaiting && live === undefined && waiting[0] === figure);
 }
 
 /** When the easel becomes free, it goes to the picture that is nearest to the middle of the window. */

@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { ownLessonId } from '#scenario';
+import { holdBackgroundWork } from '#session';
 import { useCourseRun } from '../../lesson/course-run.ts';
 import { PICTURE_WIDTH, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
 import { type Picture, withFonts } from '../../picture/picture.ts';
@@ -39,6 +40,8 @@ export function Easel({ spec, onDrawn }: EaselProps): ReactNode {
   useEffect(() => {
     if (failure !== undefined) onDrawn({ image: undefined, fragment: undefined });
   }, [failure, onDrawn]);
+  // Prefetching would compete with the drawing.
+  useEffect(holdBackgroundWork, []);
   const size = { width: (compared ? 2 : 1) * width, height };
   return createPortal(
     <div ref={box} className={styles.easel} style={size} data-part="easel" aria-hidden="true">

@@ -33,11 +33,11 @@ export function usePreparedRuns(scenes: readonly { readonly run: string }[]): vo
 }
 
 /** Undefined until the run has been played. After a failure, the next caller tries again. */
-export function usePlayedRun(id: string): CourseRun | 'failed' | undefined {
+export function usePlayedRun(id: string, mayPlay: boolean = true): CourseRun | 'failed' | undefined {
   const [settled, setSettled] = useState<string>();
   useEffect(() => {
-    void prepare(id).then(() => setSettled(id));
-  }, [id]);
+    if (mayPlay) void prepare(id).then(() => setSettled(id));
+  }, [id, mayPlay]);
   return played.get(id) ?? (settled === id ? 'failed' : undefined);
 }
 

@@ -60,7 +60,7 @@ export function Poster({ spec }: { readonly spec: RunPictureSpec }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const { key, drawn, hasEasel, onDrawn } = useDrawing(`${spec.run} ${spec.width}`, box, false);
   return (
-    <div ref={box} className={styles.poster}>
+    <div ref={box} className={styles.poster} aria-busy={drawn === undefined}>
       {drawn?.image !== undefined && <img src={drawn.image} alt="" />}
       <Suspense>{hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}</Suspense>
     </div>

@@ -38,16 +38,25 @@ function cellsBox(node: NodeId, from: number, to: number, margin: number): Recor
 interface ProofDrawingProps {
   readonly figure: ProofFigure;
   readonly stop: ProofScene;
+  /** While false, the drawing stays empty unless its run has been played already. */
+  readonly mayPlay?: boolean;
 }
 
-export function ProofDrawing({ figure: { rows, shows }, stop }: ProofDrawingProps): ReactNode {
+export function ProofDrawing({ figure: { rows, shows }, stop, mayPlay }: ProofDrawingProps): ReactNode {
   const { course } = useText();
-  const run = usePlayedRun(stop.run);
+  const run = usePlayedRun(stop.run, mayPlay);
   const frame = typeof run === 'object' ? sceneFrame(run, stop.scene) : undefined;
-  const description = useDescription(frame, stop, shows);
+  const description = useDescription(frame, stop, shows) ?? (run === 'failed' ? course.picture.failed : course.picture.drawing);
   const height = rowTop(rows + 1) + SIZE.bottom;
   return (
-    <svg className={styles.drawing} viewBox={`0 0 ${SIZE.width} ${height}`} role="img" aria-label={description} data-part="proof">
+    <svg
+      className={styles.drawing}
+      viewBox={`0 0 ${SIZE.width} ${height}`}
+      role="img"
+      aria-label={description}
+      aria-busy={run === undefined}
+      data-part="proof"
+    >
       {run === 'failed' && (
         <text x={SIZE.width / 2} y={height / 2}>
           {course.picture.failed}
@@ -58,7 +67,7 @@ export function ProofDrawing({ figure: { rows, shows }, stop }: ProofDrawingProp
   );
 }
 
-function useDescription(frame: Frame | undefined, stop: ProofScene, shows: ProofFigure['shows']): string {
+function useDescription(frame: Frame | undefined, stop: ProofScene, shows: ProofFigure['shows']): string | undefined {
   const text = useText();
   const words = proofWords(text.language);
   const rows = frame?.nodes.map((node) => {
@@ -67,7 +76,7 @@ function useDescription(frame: Frame | undefined, stop: ProofScene, shows: Proof
     const cells = entriesOf(node).map((entry) => `${shows === 'logs' ? `t${entry.term} ` : ''}${cellText(text, entry, 6)}`);
     return `${text.screen.node(node.id)}: ${[...symbols, ...majorities, ...cells].join(', ')}`;
   });
-  return rows?.join('; ') ?? text.course.picture.failed;
+  return rows?.join('; ');
 }
 
 function entriesOf({ log }: Node): readonly NonNullable<ReturnType<typeof entryAt>>[] {

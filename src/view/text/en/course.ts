@@ -41,6 +41,7 @@ export const COURSE_EN = {
     openBoth: 'Open both runs',
     withoutRule: 'Without the rule.',
     violated: (property: string) => `Violated: ${property}`,
+    drawing: 'This picture is being drawn.',
     failed: 'This picture could not be drawn.',
   },
   /** A figure that plays in its chapter. */

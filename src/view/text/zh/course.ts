@@ -26,6 +26,7 @@ export const COURSE_ZH: Catalogue['course'] = {
     openBoth: '打开两次运行',
     withoutRule: '没有这条规则。',
     violated: (property) => `违反：${property}`,
+    drawing: '正在绘制这幅图。',
     failed: '无法绘制这幅图。',
   },
   figure: {
