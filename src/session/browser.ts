@@ -28,12 +28,18 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
       pause: (): Promise<void> => (session.store.getState().status === 'opening' ? new Promise(afterMessage) : browserScheduler.pause()),
     },
     address,
+    isNewVisit: isNewVisit(),
     slot: sharedSlot(saveSlot(storage), lease),
     lease,
     loadProgram,
   });
   onRefusal((code) => notify(session.store, code, ''));
   return session;
+}
+
+function isNewVisit(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return navigation?.type === 'navigate';
 }
 
 export const browserScheduler: Scheduler = {

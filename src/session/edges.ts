@@ -16,6 +16,8 @@ export interface SessionEdges {
   readonly onHide: (listener: () => void) => () => void;
   readonly breath: Scheduler;
   readonly address: AddressBar;
+  /** True if the page was loaded by following or entering an address, and not by a reload, Back or Forward. */
+  readonly isNewVisit?: boolean | undefined;
   readonly slot: SaveSlot;
   /** Undefined: nobody else can have this run. */
   readonly lease?: Lease;

@@ -51,6 +51,7 @@ export function slowBreath(): Scheduler {
 
 interface DeskOptions {
   readonly fragment?: string;
+  readonly isNewVisit?: boolean;
   readonly storage?: RunStore;
   readonly room?: MachineRoom;
   readonly breath?: Scheduler;
@@ -81,6 +82,7 @@ export function beginDesk(options: DeskOptions): Desk {
     },
     breath: options.breath ?? testBreath,
     address,
+    isNewVisit: options.isNewVisit,
     slot: saveSlot(options.storage ?? memoryStorage()),
     loadProgram: fetchProgram,
   });

@@ -57,3 +57,18 @@ test('a changed link to an etcd scenario loads the etcd server', async () => {
   const { session } = await openDesk({ fragment: '#Etcd-put%3Fstep%3D30.' });
   expect(session.store.getState()).toMatchObject({ name: 'etcd-put', notice: null, cursor: 30 });
 });
+
+test.each([
+  ['a new visit opens that address', true, 'leader-crash'],
+  ['a reload keeps the run of the tab', false, 'calm-election'],
+])('with the address before the last, %s', async (_, isNewVisit, name) => {
+  const storage = memoryStorage();
+  const { session, address } = await openDesk({ fragment: '#leader-crash?step=30', storage });
+  await writeAddress(session);
+  await session.openPreset('calm-election');
+  await writeAddress(session);
+  const [earlier, last] = saveSlot(storage).read().addresses;
+  expect(last).toBe(address.read());
+  const loaded = await openDesk({ fragment: earlier, storage, isNewVisit });
+  expect(loaded.session.store.getState().name).toBe(name);
+});

@@ -18,7 +18,7 @@ import { applyLinkContent, type LinkTarget } from './link-state.ts';
 /** The parts of a session that opening a run uses. */
 export interface OpenerContext {
   readonly session: LinkTarget;
-  readonly edges: Pick<SessionEdges, 'address' | 'slot' | 'lease'>;
+  readonly edges: Pick<SessionEdges, 'address' | 'isNewVisit' | 'slot' | 'lease'>;
   readonly links: Links;
   readonly keeper: Keeper;
   readonly run: RegionRun;
@@ -227,7 +227,9 @@ export class Opener {
     await edges.lease?.decided;
     const saved = edges.slot.read();
     const address = edges.address.read();
-    const isSavedAddress = address === '' || saved?.addresses.includes(address) === true;
+    // A reload may bring the address before the last. On a new visit, the user has asked for that earlier run.
+    const savedAddresses = edges.isNewVisit ? saved?.addresses.slice(-1) : saved?.addresses;
+    const isSavedAddress = address === '' || savedAddresses?.includes(address) === true;
     const other = saved === undefined || isSavedAddress ? undefined : await links.decodeAddress(address, edges.slot.runs);
     // A link that cannot be read does not cost the tab its run.
     if (saved !== undefined && other?.ok !== true && (await this.#restore(saved))) {
