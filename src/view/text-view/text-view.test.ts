@@ -68,11 +68,13 @@ test('a partition is told by its sides, a link by how it differs', () => {
   const sides = told(world.head)('network');
   expect(sides).toContain(`Node ${leader}: cannot commit`);
   expect(sides).toContain(`Nodes ${others.join(', ')}: can elect and commit`);
-  expect(sides).toContain(`One side of the partition: node ${leader}`);
+  expect(sides).toHaveLength(2);
   world.act({ type: 'cut', from: others[0], to: others[1], both: false });
   expect(told(world.head)('network').filter((line) => line.endsWith(': cut'))).toEqual([
     `From node ${others[0]} to node ${others[1]}: cut`,
   ]);
+  for (const to of others.slice(2)) world.act({ type: 'cut', from: others[0], to, both: false });
+  expect(told(world.head)('network')).toContain(`One side of the partition: nodes ${others.join(', ')}`);
 });
 
 test('a crashed node keeps its disk in words, a client call its answer', () => {

@@ -61,7 +61,7 @@ export function textView(scene: TextScene): readonly TextSection[] {
 export function pictureText(scene: TextScene, withLogs: boolean): string {
   const { frame, step, now, setup, text } = scene;
   const flatten = ({ text: own, lines = [] }: TextLine): string => (lines.length === 0 ? own : `${own} (${lines.map(flatten).join('; ')})`);
-  const lines = [...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)), ...messages(scene), ...faults(scene)];
+  const lines = [...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)), ...messages(scene), ...faults(scene, [])];
   return [...markTexts(step.marks, text), ...lines.map(flatten)].join('\n');
 }
 
@@ -133,18 +133,23 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
     return line(reason === undefined ? outcome : text.screen.sentences([text.tips.sentence(outcome), reason]));
   };
   const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map(sideLine);
-  return [...sides, ...faults({ frame, setup, text })];
+  return [...sides, ...faults({ frame, setup, text }, isWhole ? [] : groups)];
 }
 
-/** As on the stage, the sides of a partition stand for the cuts between them. */
-function faults({ frame, setup, text }: Pick<TextScene, 'frame' | 'setup' | 'text'>): readonly TextLine[] {
+/** As on the stage, the sides of a partition stand for the cuts between them. A side that is one of the `listed` groups is left out. */
+function faults(
+  { frame, setup, text }: Pick<TextScene, 'frame' | 'setup' | 'text'>,
+  listed: readonly PartitionGroup[],
+): readonly TextLine[] {
   const sides = sidesOf(frame.nodes.length, frame.links);
   const links = frame.links.flatMap((link) => {
     const isWithinSide = sides.some((side) => side.includes(link.from) && side.includes(link.to));
     const ways = waysOf({ ...link, cut: link.cut && isWithinSide }, setup, text);
     return ways.length === 0 ? [] : [line(text.textView.link(link.from, link.to, ways.join(', ')))];
   });
-  return [...(sides.length > 1 ? sides.map((side) => line(text.textView.side(side))) : []), ...links];
+  const isListed = (side: readonly number[]): boolean => listed.some(({ nodes }) => nodes.join() === side.join());
+  const unlisted = sides.length > 1 ? sides.filter((side) => !isListed(side)) : [];
+  return [...unlisted.map((side) => line(text.textView.side(side))), ...links];
 }
 
 function waysOf(
