@@ -20,14 +20,16 @@ import styles from './regions-view.module.css';
 const LISTED_KEYS = 14;
 /** Pixels of a replica that has room for a role and a number in one line. */
 const WIDE_REPLICA = 125;
-/** The states that have their term's colour, and the pixels of a replica that has room for the state and `t12`. */
+/** The states that have their term's colour, and the pixels of a replica that has room for the state and `t1`. */
 const TERM_FROM: Partial<Record<Replica['state'], number>> = {
-  leader: 76,
-  follower: 90,
-  learner: 90,
-  candidate: 100,
-  'pre-candidate': 125,
+  leader: 64,
+  follower: 80,
+  learner: 80,
+  candidate: 92,
+  'pre-candidate': 118,
 };
+/** Pixels of each further digit of a term. */
+const DIGIT_WIDTH = 8;
 
 interface RowProps {
   readonly summary: RegionSummary;
@@ -119,7 +121,8 @@ function ReplicaButton({ replica, column, layout, detail, leaderTerm }: ReplicaP
   };
   // Each colour in a row is named at least once.
   const namesTerm = state === 'leader' || term !== leaderTerm;
-  const termNote = namesTerm && width >= (TERM_FROM[state] ?? Number.POSITIVE_INFINITY) ? `t${term}` : undefined;
+  const widthWithTerm = (TERM_FROM[state] ?? Number.POSITIVE_INFINITY) + DIGIT_WIDTH * (String(term).length - 1);
+  const termNote = namesTerm && width >= widthWithTerm ? `t${term}` : undefined;
   const note = (exists && detail && numbers[detail]) || (mark && words.marks[mark]);
   const hasRoom = layout.isTall || width >= WIDE_REPLICA;
   return (
