@@ -18,8 +18,10 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await expect(button(proof, 'Replay')).toBeFocused();
 
   const run = page.getByRole('figure', { name: 'Watch: How many nodes are enough?' });
-  for (const name of ['Start', 'Next', 'Yes', 'Next', 'Next', 'Yes', 'Only once another node is back', 'Next'])
-    await button(run, name).click();
+  for (const name of ['Start', 'Next', 'Yes', 'Next', 'Next', 'Yes']) await button(run, name).click();
+  const clipped = await run.getByText('Not quite.').evaluate(({ parentElement: text }) => text.scrollHeight - text.clientHeight);
+  expect(clipped).toBeLessThanOrEqual(1);
+  for (const name of ['Only once another node is back', 'Next']) await button(run, name).click();
   await expect(run).toContainText('Node 3 restarts');
   expect(await pageHeight(page)).toBe(height);
   await proof.getByRole('link').scrollIntoViewIfNeeded();

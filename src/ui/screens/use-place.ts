@@ -3,7 +3,8 @@ import { type RefObject, useEffect } from 'react';
 import { useRoute } from '#page/route.ts';
 import { offerFocus } from '../controls/offer-focus.ts';
 
-const CONTROLS = 'button, a[href]';
+/** A link counts before it has its address, so that its index does not change. */
+const CONTROLS = 'button, a';
 
 interface Place {
   readonly name: string;
@@ -44,7 +45,7 @@ export function usePlace(root: RefObject<HTMLElement | null>): void {
     if (document.activeElement === page || !page.contains(document.activeElement)) {
       offerFocus(page);
       restore();
-      if (place !== undefined) observer.observe(page, { childList: true, subtree: true });
+      if (place !== undefined) observer.observe(page, { childList: true, subtree: true, attributeFilter: ['href'] });
     }
     const remember = ({ target }: Event): void => {
       const control = (target as Element).closest<HTMLElement>(CONTROLS);
