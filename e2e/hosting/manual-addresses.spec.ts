@@ -28,8 +28,6 @@ const PROMISES = {
       .getByRole('tabpanel', { name: 'Inspector' })
       .getByRole('heading', { name: /^Node \d/ }),
   '?embed=1&controls=step,scrub,play#leader-crash?step=30': (page: Page) => page.locator('[data-frame="30"]').getByRole('slider'),
-  '?tab=own-raft': editor('Begin here'),
-  '?tab=own-raft&exercise=two-votes': editor('This program has one bug'),
   '#?screen=code': editor('Begin here'),
   '#?screen=code&exercise=two-votes': editor('This program has one bug'),
   '#?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
@@ -56,6 +54,8 @@ const PROMISES = {
 
 /** Addresses that the manuals of earlier releases printed. */
 const EARLIER_PROMISES = {
+  '?tab=own-raft': editor('Begin here'),
+  '?tab=own-raft&exercise=two-votes': editor('This program has one bug'),
   '#lecture?unit=lecture-2': (page: Page) => page.getByRole('heading', { name: 'Raft 2: Safety and practice' }),
   '#leader-crash?seed=7&step=120': run('Leader crash', 120),
   '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
