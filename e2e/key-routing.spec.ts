@@ -107,3 +107,33 @@ test('in a lesson, an open menu takes the arrows, and Esc closes it before the l
   await page.keyboard.press('Escape');
   await expect(lessonArea(page)).toHaveCount(0);
 });
+
+/** Closes the open dialog as Esc does, and presses a key before the browser draws a frame or sends the `close` event. */
+function closeAndPress(page, key) {
+  return page.getByRole('dialog').evaluate(async (dialog, pressed) => {
+    dialog.requestClose();
+    await Promise.resolve();
+    document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, bubbles: true }));
+  }, key);
+}
+
+for (const [dialog, key] of [
+  ['Scenarios', 'a'],
+  ['Commands', 'Control+k'],
+]) {
+  test(`a shortcut works right after Esc has closed ${dialog}`, async ({ page }) => {
+    await open(page, SCREENS['the laboratory']);
+    await page.keyboard.press(key);
+    await expect(page.getByRole('dialog', { name: dialog }).locator('input:focus')).toBeVisible();
+    await closeAndPress(page, 'p');
+    await expect(presentation(page)).toBeVisible();
+  });
+}
+
+test('a dialog opens again right after Esc has closed it', async ({ page }) => {
+  await open(page, SCREENS['the laboratory']);
+  await page.keyboard.press('?');
+  await closeAndPress(page, '?');
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
+});

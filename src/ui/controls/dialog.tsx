@@ -1,9 +1,10 @@
 /** A dialog over the page: a title, a way out, and what is in it. Escape, the cross, or a click beside it closes it. */
-import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useId } from 'react';
 import { useText } from '../session-context.tsx';
 import { Button } from './button.tsx';
 import styles from './dialog.module.css';
 import { Icon } from './icon.tsx';
+import { useModal } from './use-modal.ts';
 
 interface DialogProps {
   readonly title: string;
@@ -17,23 +18,10 @@ interface DialogProps {
 
 export function Dialog({ title, onClose, className = '', tools, children }: DialogProps) {
   const { screen } = useText();
-  const box = useRef<HTMLDialogElement>(null);
+  const modal = useModal(onClose);
   const id = useId();
-  useLayoutEffect(() => {
-    const dialog = box.current;
-    dialog?.showModal();
-    // However it goes, the focus returns to where it was.
-    return () => dialog?.close();
-  }, []);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself; the click is on the ground behind it.
-    <dialog
-      ref={box}
-      className={`${styles.dialog} ${className}`}
-      aria-labelledby={id}
-      onClose={onClose}
-      onClick={(event) => event.target === box.current && onClose()}
-    >
+    <dialog {...modal} className={`${styles.dialog} ${className}`} aria-labelledby={id}>
       <div className={styles.body}>
         <header className={styles.head}>
           <h2 id={id}>{title}</h2>

@@ -1,7 +1,8 @@
 /** The command palette. Its text field is part of the first page, so that nothing typed is lost while the list of actions loads. */
 
-import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import frame from '../controls/dialog.module.css';
+import { useModal } from '../controls/use-modal.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './palette.module.css';
@@ -18,12 +19,11 @@ export interface PaletteQuery {
 
 export function Palette({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { palette } = useFirstPageText();
-  const dialog = useRef<HTMLDialogElement>(null);
+  const modal = useModal(onClose);
   const [query, setQuery] = useState<PaletteQuery>({ text: '', moves: 0, isSubmitted: false });
   const [activeId, setActiveId] = useState<string>();
   // There is no list to refer to until its code has loaded.
   const hasOptions = activeId !== undefined;
-  useLayoutEffect(() => dialog.current?.showModal(), []);
   const press = (event: KeyboardEvent) => {
     if (event.key === 'Enter') setQuery({ ...query, isSubmitted: true });
     else if (event.key === 'ArrowDown') setQuery({ ...query, moves: query.moves + 1 });
@@ -34,20 +34,13 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
   const choose = (run: (() => void) | undefined) => {
     setQuery({ ...query, isSubmitted: false });
     if (run === undefined) return;
-    dialog.current?.close();
+    modal.ref.current?.close();
     // The close event comes later, and the action may open another dialog before that.
     onClose();
     run();
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself; the click is on the backdrop.
-    <dialog
-      ref={dialog}
-      className={`${frame.dialog} ${styles.dialog}`}
-      aria-label={palette.title}
-      onClose={onClose}
-      onClick={(event) => event.target === dialog.current && dialog.current?.close()}
-    >
+    <dialog {...modal} className={`${frame.dialog} ${styles.dialog}`} aria-label={palette.title}>
       <input
         className={styles.find}
         type="text"
