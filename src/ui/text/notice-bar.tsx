@@ -1,6 +1,6 @@
 /** Something to tell people, as plain text, with a way on. */
-import type { ReactNode } from 'react';
-import type { Notice, Opening } from '#session';
+import { type ReactNode, useEffect } from 'react';
+import { holdBackgroundWork, type Notice, type Opening } from '#session';
 import { noticeText } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -61,6 +61,8 @@ export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
 
 /** What takes long can be left: the steps made so far are a run. */
 function OpeningBar({ name, made, of }: Opening) {
+  // Prefetching would take turns with the run's computation.
+  useEffect(holdBackgroundWork, []);
   const session = useSession();
   const { screen } = useFirstPageText();
   return (
