@@ -118,7 +118,7 @@ const CONCLUSIONS = {
   secondVote: ['one vote per term', '每个任期只投一票'],
   induction: ['The claim held', '命题此前一直成立'],
   voter: ['some node V is in both majorities', '某个节点 V 同时属于两个多数派'],
-  earlierLeader: ['L is the first leader without', 'L 是第一个没有 E 的领导者'],
+  earlierLeader: ['L is the first leader after T without', 'L 是 T 之后第一个没有 E 的领导者'],
   failingSentence: ['“V stored E before it voted” fails', '“V 先存储 E，后投票”不成立'],
   laterLeader: ['Leader Completeness', '领导者完整性'],
 };

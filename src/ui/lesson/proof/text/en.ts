@@ -33,7 +33,7 @@ export const PROOF_EN = {
     checked: 'That leaves copying. A follower F stores E only after an entry P that matches the sender’s in index and term.',
     extended:
       'The claim held until now, so both copies of P follow the same entries. F adds what follows P in the sender’s log, so it holds for E too.',
-    matching: 'Node 3 had another entry 2, and rejected E until that could be replaced. Every log with E is thus identical to L’s up to E.',
+    matching: 'Node 3 had another entry 2, and rejected E until L replaced that entry. Every log with E is thus identical to L’s up to E.',
 
     committed:
       'The leader of term T = 2 creates entry E and commits it. It counted replies of term T, so a majority stored E in its own term, T.',
@@ -49,11 +49,11 @@ export const PROOF_EN = {
     laterTerm:
       'Case 2, now with node 4 as L: its log ends in a term after T, here term 3. The leader M that created this last entry came after T and before L.',
     inherited:
-      'M had E, because L is the first leader without it. M appended its entry after E. By step 3, L’s log equals M’s up to there. So L has E.',
+      'M had E, because L is the first leader after T without it. M appended its entry after E. By step 3, L’s log equals M’s up to there. So L has E.',
     contradiction:
       'In both cases L has E, against our assumption. So every later leader has E. By step 3, it also has the entries before E, which were committed with it.',
     figure8:
-      'Now try Figure 8. E is of term T = 2, but reached a majority only in term 4. The first leader without E is node 5, in term 3.',
+      'Now try Figure 8. E is of term T = 2, but reached a majority only in term 4. The first later leader without E is node 5, in term 3.',
     votedFirst:
       '“V stored E before it voted” fails. Here, in term 3, V has voted for L, but it gets E only in term 4. So L wins without E.',
     overwritten:
@@ -89,7 +89,7 @@ export const PROOF_EN = {
       text: 'F compared only P. Why do the entries before P match too?',
       choices: [
         ['The claim already holds for P', ''],
-        ['They are committed', 'They need not be. Here nothing is committed yet.'],
+        ['They are committed', 'They need not be. The check does not look at the commit index.'],
         ['The request carries them', 'It carries only P’s index and term, and the entries after P.'],
       ],
     },
@@ -106,7 +106,7 @@ export const PROOF_EN = {
     earlierLeader: {
       text: 'Why must M have had E?',
       choices: [
-        ['L is the first leader without E', ''],
+        ['L is the first leader after T without E', ''],
         ['Its voters sent E to it', 'A vote carries no entries. They go only from a leader to its followers.'],
         ['All nodes have a committed entry', 'Only a majority must have it. Node 5 still lacks E.'],
       ],
