@@ -34,6 +34,15 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await expect(page.getByRole('link', { name: /Why replicate.*2 of 4/ })).toBeVisible();
 });
 
+test('Back passes a question without answering it', async ({ page }) => {
+  await page.goto('./#learn?chapter=consensus');
+  const proof = page.getByRole('figure', { name: 'Step 1 of 5' });
+  for (const name of ['Next', 'Next', 'Each has more than half']) await button(proof, name).click();
+  await button(proof, 'Back').dblclick();
+  await expect(proof).toContainText('2 of 4');
+  await expect(button(proof, 'Back')).toBeFocused();
+});
+
 test('a chapter keeps its place across a reload and a generated question', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#learn?chapter=commit-rule');
@@ -56,8 +65,10 @@ test('a pair plays to its pictures, and then stops', async ({ page }) => {
   const pair = page.locator('[data-pair="commit-rule"]');
   await button(pair, 'Play both runs').click();
   await expect(pair.locator('[data-live]')).toHaveCount(2);
+  await expect(pair.getByText('Violated:')).toBeHidden();
   await expect(page.locator('[data-live]')).toHaveCount(0, { timeout: 30_000 });
   await expect(pair.getByText('node 5 has applied')).toBeVisible();
+  await expect(pair.getByText('Violated:')).toBeVisible();
 });
 
 test('the presenter’s keys go through the proof before they leave its slide', async ({ page }) => {

@@ -20,7 +20,7 @@ interface FigureFrameProps {
   readonly text: ReactNode;
   /** Every text that the figure can show. The longest sets the height. */
   readonly texts: readonly string[];
-  /** Replaces the text and the buttons. */
+  /** Replaces the text and Next. Back keeps its place, so that going back never picks a choice. */
   readonly question: FigureQuestion | undefined;
   readonly onChoose: (choice: Choice) => void;
   readonly onBack: () => void;
@@ -67,9 +67,6 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         <div className={styles.picture}>{children}</div>
         {question === undefined ? (
           <div className={styles.buttons}>
-            <Button aria-disabled={!canGoBack} onClick={() => canGoBack && onBack()}>
-              {words.figure.back}
-            </Button>
             <Button kind={isLast ? 'quiet' : 'strong'} data-next="" onClick={onNext}>
               {nextLabel ?? (isLast ? words.again : words.figure.next)}
             </Button>
@@ -87,12 +84,10 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       </div>
       <div className={styles.foot}>
         {link}
-        {question !== undefined && canGoBack && (
-          <Button kind="plain" onClick={onBack}>
-            <Icon name="left" size={16} />
-            {words.figure.back}
-          </Button>
-        )}
+        <Button kind="plain" aria-disabled={!canGoBack} data-back="" onClick={() => canGoBack && onBack()}>
+          <Icon name="left" size={16} />
+          {words.figure.back}
+        </Button>
       </div>
     </figure>
   );
@@ -103,7 +98,7 @@ function useKeptFocus(figure: RefObject<HTMLElement | null>, hasButtons: boolean
   const hadFocus = useRef(false);
   hadFocus.current = figure.current?.contains(document.activeElement) ?? false;
   useLayoutEffect(() => {
-    if (!hadFocus.current) return;
+    if (!hadFocus.current || document.activeElement?.matches('[data-back]')) return;
     const target = hasButtons ? figure.current?.querySelector<HTMLElement>('[data-next]') : figure.current;
     target?.focus({ preventScroll: true });
   }, [figure, hasButtons]);

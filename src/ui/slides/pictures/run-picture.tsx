@@ -39,7 +39,9 @@ export function RunPicture({ name, caption, page, chapter, isForPaper = false, i
       {spec.harm !== undefined && (
         <p className={styles.harm}>
           <Icon name="alert" size={16} />
-          {course.picture.withoutRule} {violated && course.picture.violated(screen.property[violated])}
+          <span>
+            {course.picture.withoutRule} {violated && <span data-violated="">{course.picture.violated(screen.property[violated])}</span>}
+          </span>
         </p>
       )}
       <div ref={imageRef} className={styles.image}>
