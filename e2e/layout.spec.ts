@@ -193,6 +193,11 @@ test('the default screen shows each follower’s progress', async ({ page }) => 
   await expect(page.getByRole('gridcell', { name: /nextIndex \d+, matchIndex \d+/ })).toHaveCount(4);
 });
 
+test('with two leaders, the progress column names its leader', async ({ page }) => {
+  await new ClusterPage(page).open('#minority-partition?step=72', 'remembered');
+  await expect(page.locator('[data-part="logs"]').getByText(/^(leader )?5 knows$/)).toBeVisible();
+});
+
 const heading = (name: string | RegExp) => (page: Page) => page.getByRole('tabpanel').getByRole('heading', { name }).first();
 const tool = (name: string | RegExp) => (page: Page) => page.getByRole('tabpanel', { name });
 

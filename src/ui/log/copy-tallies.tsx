@@ -24,6 +24,10 @@ interface CopyTalliesProps {
   readonly playing: boolean;
 }
 
+export function hasRivalLeaders({ nodes }: Frame): boolean {
+  return nodes.filter(({ state, health }) => state === 'StateLeader' && health === 'up').length > 1;
+}
+
 /** In a partition, each tally stands in its leader's band. */
 export function Tallies({ plan, ...props }: CopyTalliesProps & { readonly plan: RowPlan | undefined }): ReactNode {
   if (plan === undefined) return <CopyTallies {...props} hasQuestion />;
@@ -41,14 +45,13 @@ function CopyTallies({ tallies, frame, grid, playing, hasQuestion }: CopyTallies
   const { tallyLines, tallyScale: scale, tallyHeight: height } = grid.geometry;
   const { view } = grid;
   const room = (view.width - (isSlide ? MARGIN : LINK.short)) / scale;
-  const hasRivals = frame.nodes.filter(({ state, health }) => state === 'StateLeader' && health === 'up').length > 1;
   const shown = tallies.slice(0, tallyLines);
   const lines = shown.flatMap((mark, position) => {
     const { node, majority } = mark;
     const log = nodeOf(frame.nodes, node)?.log;
     const entry = log && entryAt(log, majority.index);
     const command = entry?.type === 'EntryNormal' ? cellText(text, entry, COMMAND_LETTERS) : '';
-    const count = { majority, entry: command || text.marks.entry(majority.index), leader: hasRivals ? node : undefined };
+    const count = { majority, entry: command || text.marks.entry(majority.index), leader: hasRivalLeaders(frame) ? node : undefined };
     const centre = ((endOf(grid, majority.index - 1) + endOf(grid, majority.index)) / 2 - view.left) / scale;
     return copyTallyLines(count, room - MARGIN, position === 0 ? tallyLines - shown.length + 1 : 1, text).map((rows) => {
       const width = lineWidth(rows);

@@ -1,7 +1,7 @@
 /** The head of the log grid: the indexes, and the titles of the columns after them. */
 
 import { memo, type ReactNode } from 'react';
-import type { Index } from '#raft';
+import type { Index, NodeId } from '#raft';
 import { isFolded } from '#view/log';
 import { TextButton } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -16,6 +16,7 @@ interface IndexRowProps {
   /** The index that the view names, or whose copies are counted. */
   readonly pointed: Index | undefined;
   readonly hasMembers: boolean;
+  readonly namedLeader: NodeId | undefined;
   /** Present while the user has scrolled away. */
   readonly onFollow: (() => void) | undefined;
   /** Given if the stage has arranged the rows. */
@@ -25,7 +26,7 @@ interface IndexRowProps {
 /** The narrowest first column with room for the word "index". */
 const NAMED_FROM = 54;
 
-export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, onFollow, top }: IndexRowProps): ReactNode {
+export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, namedLeader, onFollow, top }: IndexRowProps): ReactNode {
   const { screen, stage } = useFirstPageText();
   const { geometry, columns, slots } = grid;
   const { labelEvery, showsCommands } = geometry;
@@ -68,7 +69,7 @@ export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, onFo
           {'hole' in column ? '…' : hasLabel(column.column, column.index) && column.index}
         </span>
       ))}
-      <RowEndTitles geometry={geometry} hasMembers={hasMembers} />
+      <RowEndTitles geometry={geometry} hasMembers={hasMembers} namedLeader={namedLeader} />
     </div>
   );
 });

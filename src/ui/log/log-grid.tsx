@@ -28,7 +28,7 @@ import { useMarkFilter, useMarks, useStep } from '../state/step.ts';
 import { arrangeRows } from './arrange-rows.ts';
 import { FOLD_FROM, FOLDED_UPDATE } from './columns.ts';
 import { useComparedSteps } from './compared-steps.ts';
-import { Tallies } from './copy-tallies.tsx';
+import { hasRivalLeaders, Tallies } from './copy-tallies.tsx';
 import { IndexRow } from './index-row.tsx';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
@@ -114,6 +114,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
           grid={grid}
           pointed={pointed ?? tallies[0]?.majority.index}
           hasMembers={marksOf(marks, 'tag').some(({ column }) => column === 'members')}
+          namedLeader={hasRivalLeaders(frame) ? leader?.id : undefined}
           onFollow={resume}
           top={plan?.indexTop}
         />
@@ -140,17 +141,24 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
         <ComparisonLine key={mark.node} mark={mark} tops={[topOf(mark.node), topOf(mark.other.node)]} grid={grid} />
       ))}
       <Tallies {...{ tallies, frame, grid, playing, plan }} />
-      {axis.columns === 0 && (
-        <p className={styles.empty} style={plan && { top: plan.tallies.at(-1)?.top }}>
-          {size.width < EXPLAINED_FROM ? text.screen.log.empty : text.screen.log.emptyExplained}
-        </p>
-      )}
+      {axis.columns === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
 }
 
 /** The narrowest grid with room for a sentence about empty logs. */
 const EXPLAINED_FROM = 370;
+
+/** In a plan, the note takes the last line of tallies, if there is one. */
+function EmptyNote({ width, plan }: Pick<GridRoom, 'plan'> & { readonly width: number }): ReactNode {
+  const { log } = useFirstPageText().screen;
+  if (plan?.tallies.length === 0) return null;
+  return (
+    <p className={styles.empty} style={plan && { top: plan.tallies.at(-1)?.top }}>
+      {width < EXPLAINED_FROM ? log.empty : log.emptyExplained}
+    </p>
+  );
+}
 
 /** Returns the grid's width, and its sizes as CSS variables. */
 function sizesOf(geometry: LogGeometry): CSSProperties {

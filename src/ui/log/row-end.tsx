@@ -1,6 +1,7 @@
 /** The columns at the end of the log rows: values, the configuration in use, the row's state, and the indexes as numbers. */
 
 import type { ReactNode } from 'react';
+import type { NodeId } from '#raft';
 import type { NodeView } from '#sim';
 import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
 import { textWidth } from '#view/stage';
@@ -45,10 +46,19 @@ const NARROW_LETTERS = 0.92;
 /** The narrowest column of progress states with room for its full title. */
 const LONG_TITLE_FROM = 100;
 
-export function RowEndTitles({ geometry, hasMembers }: { readonly geometry: LogGeometry; readonly hasMembers: boolean }): ReactNode {
+interface RowEndTitlesProps {
+  readonly geometry: LogGeometry;
+  readonly hasMembers: boolean;
+  /** The leader whose progress is shown, if another node leads too. */
+  readonly namedLeader: NodeId | undefined;
+}
+
+export function RowEndTitles({ geometry, hasMembers, namedLeader }: RowEndTitlesProps): ReactNode {
   const { marks, views } = useFirstPageText();
   const { tags, numbers } = geometry;
-  const state = (tags.state ?? 0) < LONG_TITLE_FROM ? marks.columns.status : marks.columns.longStatus;
+  const isShort = (tags.state ?? 0) < LONG_TITLE_FROM;
+  const unnamed = isShort ? marks.columns.status : marks.columns.longStatus;
+  const state = namedLeader === undefined ? unnamed : marks.progressOf[isShort ? 'short' : 'long'](namedLeader);
   const titles = { values: marks.columns.values, members: hasMembers && marks.columns.members, state };
   return (
     <span className={`${styles.end} ${styles.titles}`} aria-hidden="true">
