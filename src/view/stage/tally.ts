@@ -101,19 +101,19 @@ function countRows(majority: Majority, length: TallyLength, text: FirstPageCatal
     const { have, name } = half;
     const { dots, bar } = halfRow(majority, half, '');
     if (length === 'words') {
-      const count = text.marks.outOf(have.length, half.needed);
-      return name === '' ? [tallyRow(subject), tallyRow(count)] : tallyRow(`${name} ${count}`);
+      const share = text.marks.outOf(have.length, half.needed);
+      return name === '' ? [tallyRow(subject), tallyRow(share)] : tallyRow(`${name} ${share}`);
     }
     if (length === 'wide') return tallyRow(countText(majority, half, text), dots, bar);
-    if (length === 'brief' || (length === 'long' && name !== ''))
-      return tallyRow(`${name || subject} · ${neededText(half, text, true)}`, dots, bar);
+    const count = isSavingVote(majority, half) ? text.marks.savingVote : text.marks.counted[of](have.length, index);
+    // Before a bare "votes", the number in the last dot would read as their count.
+    const title = name || (of === 'votes' || of === 'pre-votes' ? count : subject);
+    if (length === 'brief' || (length === 'long' && name !== '')) return tallyRow(`${title} · ${neededText(half, text, true)}`, dots, bar);
     const wrap = (length === 'narrow' || length === 'dots') && dots.length > 3 && name === '' ? Math.ceil(dots.length / 2) : dots.length;
     return [
       tallyRow(name, dots.slice(0, wrap), bar),
       ...(wrap < dots.length ? [tallyRow('', dots.slice(wrap))] : []),
-      ...(length === 'long'
-        ? [tallyRow(isSavingVote(majority, half) ? text.marks.savingVote : text.marks.counted[of](have.length, index))]
-        : []),
+      ...(length === 'long' ? [tallyRow(count)] : []),
       ...(length === 'dots' ? [] : [tallyRow(neededText(half, text, length !== 'long'))]),
     ];
   });
