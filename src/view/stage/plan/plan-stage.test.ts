@@ -65,3 +65,7 @@ test('two nodes keep their left and right in a band of their own', () => {
   ).layout;
   expect(places[3].x).toBeLessThan(places[2].x);
 });
+
+test.each(Object.entries(SIZES))('nine nodes in three sides fit a %s without scrolling', (_, size) => {
+  expect(planStage(contentAt(size, [range(1, 3), range(4, 6), range(7, 9)])).height).toBe(size[1]);
+});

@@ -49,7 +49,7 @@ export function bandParts(strips: readonly Strip[], right: number, headingEnd: n
 export function obstaclesOf({ headings, walls }: BandParts): Pick<StageLayout, 'walls' | 'reserved'> {
   const buttons = walls.map((wall) => ({ ...wall, left: wall.right - HEAL_WIDTH }));
   // A heading's letters fill only the middle of its line.
-  const letters = headings.flatMap((box) => (box === undefined ? [] : { ...box, top: box.top + 3, bottom: box.bottom - 3 }));
+  const letters = headings.flatMap((box) => (box === undefined ? [] : { ...box, top: box.top + 3, bottom: box.bottom - 4 }));
   return {
     walls: walls.map(({ left, right, top, bottom }) => [left, right].map((x) => ({ x, y: (top + bottom) / 2 }))),
     reserved: [...letters, ...buttons].map(areaOf),

@@ -17,25 +17,39 @@ const WIDEST_HEADS = 420;
 
 const clamp = (value: number, least: number, most: number): number => Math.round(Math.max(least, Math.min(most, value)));
 
+/** More than two sides are drawn tightly if all nodes are in sight only then. */
 export function rowsPlan(content: StageContent): StagePlan {
+  const usual = stackRows(content, false);
+  if (usual.height <= content.height || content.sides.length <= 2) return usual;
+  const tight = stackRows(content, true);
+  return tight.height <= content.height ? tight : usual;
+}
+
+/** `isTight`: heads touch, and a band with a heading has no line for tallies. A lone node needs that room for its requests. */
+function stackRows(content: StageContent, isTight: boolean): StagePlan {
   const { sides, place, hasNodes, hasLogs, hasStatus } = content;
   const { rows: box, panel, diagram } = rowAreas(content);
   const hasHeading = ({ nodes }: Pick<Strip, 'nodes'>): boolean => sides.length > 1 && nodes.length > 1 && place === 'main';
+  const footOf = (band: Pick<Strip, 'nodes'>): number => (isTight && hasHeading(band) ? 0 : (hasLogs ? TALLY_LINE : 0) + PADDING);
   const demands = sides.map((nodes, i) => {
-    const heading = hasHeading({ nodes }) ? HEADING : PADDING;
+    const heading = hasHeading({ nodes }) ? HEADING - (isTight ? 2 : 0) : PADDING;
     const logsHead = i === 0 && hasLogs ? INDEX_ROW + (hasStatus ? STATUS_LINE : 0) : 0;
     // A heading stands above the heads, beside the indexes.
     const head = hasNodes ? Math.max(heading, logsHead) : heading + logsHead;
-    return { nodes, head, fixed: head + (hasLogs ? TALLY_LINE : 0) + PADDING, weight: nodes.length };
+    return { nodes, head, fixed: head + footOf({ nodes }), weight: nodes.length };
   });
-  const leastRows = nodeCount(content) * LEAST_ROW[hasNodes ? 'head' : 'plain'];
+  const leastRows = nodeCount(content) * (hasNodes ? LEAST_ROW.head - Number(isTight) : LEAST_ROW.plain);
   const least = sum(demands, ({ fixed }) => fixed) + WALL * (sides.length - 1) + leastRows;
   const height = Math.max(heightOf(box), panel === undefined && diagram === undefined ? least : 0);
   const strips = stackBands(demands, height);
-  // Without logs, the line of the tallies is empty, and may lie outside the band.
-  const foot = PADDING - (hasLogs ? 0 : TALLY_LINE);
-  const rowStrips = strips.map((strip, i) => ({ ...strip, top: strip.top + (demands[i]?.head ?? 0), bottom: strip.bottom - foot }));
-  const rows = fitRows(rowStrips, hasLogs ? place : 'side', 0.6 * widthOf(box));
+  // An unused line of tallies may lie outside its band.
+  const rowStrips = strips.map((strip, i) => ({
+    ...strip,
+    top: strip.top + (demands[i]?.head ?? 0),
+    bottom: strip.bottom - footOf(strip) + TALLY_LINE,
+  }));
+  const fitted = fitRows(rowStrips, hasLogs ? place : 'side', 0.6 * widthOf(box));
+  const rows = { ...fitted, tallies: fitted.tallies.filter((band) => footOf(band) > 0) };
   const detail = headDetail(rows.sizes.row, widthOf(box));
   const columns = headColumns(content, box, detail, rows.sizes.row);
   const logs = hasLogs ? { ...box, left: hasNodes ? columns.wordsEnd : 0, bottom: height } : undefined;
