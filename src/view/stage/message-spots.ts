@@ -31,8 +31,8 @@ export interface Traveller {
   readonly most: number;
   /** Empty if it is only a sign. */
   readonly cards: Partial<Record<CardLook, Size>>;
-  /** Returns the fixed places of a label, best first. Undefined for a label that slides along the line. */
-  readonly slots?: ((look: CardLook, size: Size) => Iterable<Point> | undefined) | undefined;
+  /** Returns the fixed places of a look, best first. Undefined for one that slides along the line. */
+  readonly slots?: ((look: MessageLook, size: Size) => Iterable<Point> | undefined) | undefined;
   /** Returns the straight arrow from the sender to a label. Absent in rows, whose arrows have a column of their own. */
   readonly trailTo?: ((label: Point) => Segment) | undefined;
   /** It ends at a wall, and its label has a cross on the left. */
@@ -185,7 +185,7 @@ export function trailOf({ line, trailTo }: Traveller, spot: Spot): Segment | und
 
 function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
   const { line, wanted, least, most } = traveller;
-  const slots = look === 'sign' ? undefined : traveller.slots?.(look, lookSize(traveller, look));
+  const slots = traveller.slots?.(look, lookSize(traveller, look));
   if (slots !== undefined) {
     for (const point of slots) yield { ...spotAt(line, point), look, isFixed: true };
     return;

@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import { beside, directions, near } from './candidates.ts';
 import { bandOf, extentOf, type Point, placeOf, type StageLayout } from './layout.ts';
 import { isOnLink, outward } from './node-labels.ts';
-import { slotsBeside } from './row-labels.ts';
+import { slotsBeside, slotsInBand } from './row-labels.ts';
 import { type Area, nearestPoint, type Segment, type Size, type Space } from './space.ts';
 
 export interface RequestLabel {
@@ -85,7 +85,8 @@ function* candidates(
     for (const area of layout.rows === undefined ? around(size) : slotsBeside(layout, node, size)) yield { ...area, wording };
   }
   for (const [wording, size] of wordings.slice(-2)) {
-    for (const area of slotsBeside(layout, node, size, undefined, size.height + 2)) yield { ...area, wording };
-    for (const area of near(box, centre, wording < sizes.length - 1 ? NEAR : 2 * NEAR, size)) yield { ...area, wording };
+    const reach = wording < sizes.length - 1 ? NEAR : 2 * NEAR;
+    for (const area of layout.rows === undefined ? near(box, centre, reach, size) : slotsInBand(layout, node, size))
+      yield { ...area, wording };
   }
 }

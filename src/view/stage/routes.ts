@@ -50,11 +50,12 @@ function wallSlots({ bounds }: StageLayout, { x, y }: Point, { width }: Size): r
 /** A message that cannot cross ends on the wall at height `y`. */
 export function wallRoute(layout: StageLayout, sender: NodeId, y: number): Route {
   const centre = placeOf(layout, sender);
-  const slots: Route['slots'] = (_, size) => wallSlots(layout, { x: centre.x, y }, size);
+  const slots: Route['slots'] = (look, size) => (look === 'sign' ? undefined : wallSlots(layout, { x: centre.x, y }, size));
   const arrowhead = (): number => 180;
   if (layout.rows !== undefined) {
-    const { line, path } = bracket(layout, sender, y);
-    // The label stands right of the arrow's end.
+    // Waiting labels cover the outer line.
+    const { line, path } = bracket(layout, sender, y, TRUNK.down);
+    // The label stands right of the arrow's end. So does a sign, whose cross would seem to end the other arrows of the column.
     const beside: Route['slots'] = (_, size) => wallSlots(layout, { x: line.to.x + CROSS + size.width / 2, y }, size);
     return { line, slots: beside, pathTo: () => `${path}V${y}`, arrowhead, endsAtWall: true };
   }
@@ -66,12 +67,12 @@ export function wallRoute(layout: StageLayout, sender: NodeId, y: number): Route
   return { line: { from, to: { x: centre.x, y } }, slots, ...withStraightTrail(trailTo), arrowhead, endsAtWall: true };
 }
 
-/** Returns the vertical line from a sender's row to the height `y`, and the path that leads from the head onto it. */
-function bracket(layout: StageLayout, sender: NodeId, y: number): { readonly line: Segment; readonly path: string } {
+/** Returns the vertical line `trunk` pixels left of the heads, from a sender's row to the height `y`, and the path onto it. */
+function bracket(layout: StageLayout, sender: NodeId, y: number, trunk: number): { readonly line: Segment; readonly path: string } {
   const start = placeOf(layout, sender);
   const direction = y >= start.y ? 1 : -1;
   const headsStart = layout.rows?.headsStart ?? 0;
-  const x = headsStart - (direction > 0 ? TRUNK.down : TRUNK.up);
+  const x = headsStart - trunk;
   // It leaves off the middle, where an arrow arrives.
   const leaves = start.y + direction * 4;
   const path = `M${headsStart + 2} ${leaves}H${x + CORNER}q${-CORNER} 0 ${-CORNER} ${direction * CORNER}`;
@@ -81,7 +82,7 @@ function bracket(layout: StageLayout, sender: NodeId, y: number): { readonly lin
 /** A request has its label in the receiver's row, and a reply in the sender's, so the messages of one exchange never share a row. */
 export function rowRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, isReply: boolean): Route {
   const { y } = placeOf(layout, receiver);
-  const { line, path } = bracket(layout, sender, y);
+  const { line, path } = bracket(layout, sender, y, y >= placeOf(layout, sender).y ? TRUNK.down : TRUNK.up);
   const direction = Math.sign(y - line.from.y);
   const tip = (layout.rows?.headsStart ?? 0) + 1;
   const arrow = `${path}V${y - direction * CORNER}q0 ${direction * CORNER} ${CORNER} ${direction * CORNER}H${tip}m-5-4 5 4-5 4`;
@@ -90,8 +91,10 @@ export function rowRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, 
   const rows = [...new Set([own, other, ...bandOf(layout, receiver).nodes])];
   return {
     line,
-    slots: (look, size) =>
-      look === 'addressed' ? rows.flatMap((node) => waitingSlots(layout, node, size)) : slotsBeside(layout, own, size),
+    slots: (look, size) => {
+      if (look === 'sign') return undefined;
+      return look === 'addressed' ? rows.flatMap((node) => waitingSlots(layout, node, size)) : slotsBeside(layout, own, size);
+    },
     pathTo: (point, look) => {
       if (look === 'addressed') return '';
       // A short line ties the label to its arrow.

@@ -1,9 +1,10 @@
 /** The labels around the head of a row: slots on its left for messages and requests, and the node's words on its right. */
+import { range } from 'd3';
 import type { NodeId } from '#raft';
 import { bandOf, placeOf, type RowColumns, type StageLayout, WORDS } from './layout.ts';
 import type { NodeLines, NodeWordsPlace } from './node-labels.ts';
 import type { Area, Size, Space } from './space.ts';
-import { textWidth } from './text-width.ts';
+import { fitText } from './text-width.ts';
 
 /** Pixels left of the heads: the lines on which messages travel down and up, and the right edge of the slots. */
 export const TRUNK = { down: 12, up: 19, slots: 23 } as const;
@@ -11,18 +12,29 @@ export const TRUNK = { down: 12, up: 19, slots: 23 } as const;
 /** Pixels by which a label may reach into the stage's padding. */
 const OVERHANG = 2;
 
-/** Returns the places of a label left of a head, at the distance `gap`: within its row, or within `reach` pixels above and below it. */
-export function* slotsBeside(layout: StageLayout, node: NodeId, size: Size, gap: number = TRUNK.slots, reach: number = 0): Generator<Area> {
+/** Returns the places of a label left of a head, at the distance `gap` and within its row. */
+export function* slotsBeside(layout: StageLayout, node: NodeId, size: Size, gap: number = TRUNK.slots): Generator<Area> {
   if (layout.rows === undefined) return;
   const { left, headsStart, height } = layout.rows;
   const x = headsStart - gap - size.width / 2;
   if (x - size.width / 2 < left - OVERHANG) return;
   const pitch = size.height + 2;
-  const offsets = [0, -pitch, pitch, -pitch / 2, pitch / 2].filter((offset) => Math.abs(offset) <= Math.max(reach, height / 2 - 8));
+  const offsets = [0, -pitch, pitch, -pitch / 2, pitch / 2].filter((offset) => Math.abs(offset) <= height / 2 - 8);
   const { top, bottom } = bandOf(layout, node).box;
   const inBand = (y: number): number => Math.max(top + size.height / 2, Math.min(bottom - size.height / 2, y));
   for (const offset of offsets) yield { ...size, x, y: inBand(placeOf(layout, node).y + offset) };
 }
+
+/** Returns the places of a label in the column of slots throughout a node's band, nearest to its row first. */
+export function slotsInBand(layout: StageLayout, node: NodeId, size: Size): readonly Area[] {
+  const [own] = slotsBeside(layout, node, size);
+  if (own === undefined) return [];
+  const { top, bottom } = bandOf(layout, node).box;
+  const heights = range(top + size.height / 2, bottom - size.height / 2 + 1);
+  return heights.sort((a, b) => Math.abs(a - own.y) - Math.abs(b - own.y)).map((y) => ({ ...own, y }));
+}
+
+export const widestSlot = ({ left, headsStart }: RowColumns): number => headsStart - TRUNK.slots - left + OVERHANG;
 
 export const widestWaitingLabel = ({ left, headsStart }: RowColumns): number => headsStart - TRUNK.down - left + OVERHANG;
 
@@ -32,13 +44,8 @@ export function waitingSlots(layout: StageLayout, node: NodeId, size: Size): rea
   return Math.floor((layout.rows?.height ?? 0) / (size.height + 2)) === 2 ? slots.reverse() : slots;
 }
 
-/** Cuts a text to a width. */
-function fitted(text: string, width: number): string {
-  let letters = [...text];
-  if (textWidth(text, 12) <= width + 4) return text;
-  while (letters.length > 1 && textWidth(`${letters.join('')}…`, 12) > width + 4) letters = letters.slice(0, -1);
-  return `${letters.join('').trimEnd()}…`;
-}
+/** Widths are upper estimates, so a node's words may exceed their column a little. */
+const fitted = (text: string, width: number): string => fitText(text, width + 4, 12);
 
 /** The narrowest column with room for a role. */
 const WORDED_FROM = 50;
@@ -48,13 +55,13 @@ export function rowWords(layout: StageLayout, lines: NodeLines, term: readonly [
   const { head = 0, wordsStart = 0, wordsEnd = 0, height = 0 } = layout.rows ?? {};
   const width = wordsEnd - wordsStart - 2;
   const room = Math.max(1, Math.min(3, Math.floor((height + 1) / WORDS.line)));
+  const prefix = room === 1 && term !== undefined ? `${term[1]} ` : '';
   // Only news is worth showing in part.
-  const fact = lines.facts.find((each) => lines.isNews || fitted(each, width) === each);
+  const fact = lines.facts.find((each) => lines.isNews || fitted(prefix + each, width) === prefix + each);
   // News matters more than the role, which the shape shows too.
   const wanted = lines.isNews && room < (term === undefined ? 2 : 3) ? [undefined, fact] : [lines.title, fact];
   const [title, note] = width < WORDED_FROM ? [] : wanted;
-  const isShared = room === 1 && term !== undefined && (title ?? note) !== undefined;
-  const prefix = isShared ? `${term[1]} ` : '';
+  const isShared = prefix !== '' && (title ?? note) !== undefined;
   const termLine = isShared ? undefined : term?.[width < WORDED_FROM ? 1 : 0];
   const hasNote = note !== undefined && (title === undefined || room > (termLine === undefined ? 1 : 2));
   const words = {

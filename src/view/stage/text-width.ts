@@ -22,3 +22,11 @@ export function codeWidth(text: string, fontSize: number): number {
   for (const character of text) em += character >= CJK_FROM ? 1.21 : 0.605;
   return Math.ceil(em * fontSize);
 }
+
+/** Cuts a text to a width, with an ellipsis. */
+export function fitText(text: string, width: number, fontSize: number): string {
+  if (textWidth(text, fontSize) <= width) return text;
+  const letters = [...text];
+  while (letters.length > 1 && textWidth(`${letters.join('')}…`, fontSize) > width) letters.pop();
+  return `${letters.join('').trimEnd()}…`;
+}

@@ -62,7 +62,8 @@ export class Traffic {
     for (const traveller of unplaced) {
       const found = spots.get(traveller.key);
       if (found === undefined && traveller.waitsIn !== undefined) continue;
-      const spot: Spot = found ?? { part: Math.max(traveller.wanted, traveller.least), aside: 0, look: 'sign' };
+      const part = traveller.endsAtWall ? 1 : Math.max(traveller.wanted, traveller.least);
+      const spot: Spot = found ?? { part, aside: 0, look: 'sign' };
       const shown = previous.get(traveller.key)?.shown ?? { part: spot.part, aside: spot.aside };
       this.#tracks.set(traveller.key, { traveller, spot, shown, isCrowded: found === undefined });
     }

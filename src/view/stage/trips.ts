@@ -74,10 +74,10 @@ function cardsOf(
   return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
 }
 
-/** A message that ends at a wall names its receiver, even if it is faint. */
+/** A message that ends at a wall names its receiver, even if it is faint. In rows, arrows overlap, so it names its sender too. */
 function blockedCards({ rows }: StageLayout, { blocked }: MessageContent, isFaint: boolean): MessageCards {
   const { label, short, addressed } = blocked();
-  return { ...(!isFaint && { label }), ...(rows === undefined && { short }), addressed };
+  return { ...(!isFaint && { label }), short: rows === undefined ? short : addressed, addressed };
 }
 
 export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptions): Trip {

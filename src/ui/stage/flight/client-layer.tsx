@@ -1,9 +1,9 @@
 /** The client's requests: each has a label beside its node, and a short arrow to the node or back from it. */
 
 import type { ReactNode } from 'react';
-import type { RequestPlace, Segment } from '#view/stage';
+import { REQUEST, type RequestPlace, type Segment } from '#view/stage';
 import { openTab } from '../../tabs.ts';
-import { type ClientRequest, REQUEST } from '../labels/use-client.ts';
+import type { ClientRequest } from '../labels/use-client.ts';
 import styles from './client-layer.module.css';
 
 /** A head and shoulders. */

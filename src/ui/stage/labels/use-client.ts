@@ -1,20 +1,13 @@
 /** The client's requests as the stage draws them: a label beside the node that each has asked. */
 
 import type { NodeId } from '#raft';
-import { shorten } from '#view/log';
-import type { Size } from '#view/stage';
-import { textWidth } from '#view/stage';
+import { type RequestWording, requestWordings, type StageLayout } from '#view/stage';
 import { type MarkOf, marksOf, type RequestState } from '#view/step';
 import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../../session-context.tsx';
 import { useLesson } from '../../state/open-lesson.ts';
 import { useMarks } from '../../state/step.ts';
 import { type ClientRoute, useClientRoute } from './client-route.ts';
-
-export interface RequestWording {
-  readonly lines: readonly string[];
-  readonly hasFigure: boolean;
-}
 
 export interface ClientRequest {
   readonly node: NodeId;
@@ -26,22 +19,12 @@ export interface ClientRequest {
   readonly description: string;
 }
 
-/** Pixels: the width of the client's figure, the height of a line, and the padding around the lines. */
-export const REQUEST = { figure: 22, line: 14, padding: 6 } as const;
-/** The letters in a line of the smallest label. */
-const FEWEST_LETTERS = 12;
-
-export function requestSize({ lines, hasFigure }: RequestWording): Size {
-  const width = Math.max(...lines.map((line) => textWidth(line, 12))) + 2 * REQUEST.padding;
-  return { width: width + (hasFigure ? REQUEST.figure : 0), height: lines.length * REQUEST.line + REQUEST.padding };
-}
-
-export function useRequests(): readonly ClientRequest[] {
+export function useRequests(layout: StageLayout): readonly ClientRequest[] {
   const text = useFirstPageText();
   const route = useClientRoute();
   const requests = marksOf(useMarks(), 'request');
   const { isAsking, hidden } = useLesson();
-  if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(route, text);
+  if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
   // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
   const isBrief = isAsking || hidden.includes('logs') || hidden.includes('commits');
   return requests.map(({ node, state, arrow, wordings }) => {
@@ -50,26 +33,23 @@ export function useRequests(): readonly ClientRequest[] {
     // A stale or lost result gives up its value before it gives up the word.
     const smallest = [request, state === 'stale' || state === 'lost' ? `→ ${text.marks.request[`${state}Alone`]}` : outcome];
     const description = text.marks.request.at(node, texts[0]?.join(' ') ?? '');
-    return { node, state, arrow, wordings: wordingsOf(texts, smallest), description };
+    return { node, state, arrow, wordings: requestWordings(layout, texts, smallest), description };
   });
 }
 
-function wordingsOf(texts: readonly (readonly string[])[], smallest: readonly string[]): readonly RequestWording[] {
-  const withFigure = texts.flatMap((lines) => [[lines.join(' ')], lines]).map((lines) => ({ lines, hasFigure: true }));
-  const shortened = smallest.map((line) => shorten(line, FEWEST_LETTERS));
-  const bare = [texts.at(-1) ?? smallest, shortened, shortened.slice(0, 1)];
-  return [...withFigure, ...bare.map((lines) => ({ lines, hasFigure: false }))];
-}
-
 /** Each node that the client has tried gets a label, with the number of the attempt if there are several. */
-function routeRequests({ name, description, attempts }: ClientRoute, { marks }: FirstPageCatalogue): readonly ClientRequest[] {
+function routeRequests(
+  layout: StageLayout,
+  { name, description, attempts }: ClientRoute,
+  { marks }: FirstPageCatalogue,
+): readonly ClientRequest[] {
   return attempts.map(({ node, number, hasFailed, hasResponded = false }) => {
     const lines = [attempts.length > 1 ? `${number}. ${name}` : name, ...(hasFailed ? [`→ ${marks.request.failed}`] : [])];
     return {
       node,
       state: hasFailed ? 'failed' : hasResponded ? 'done' : 'waiting',
       arrow: hasResponded ? 'response' : 'request',
-      wordings: wordingsOf([lines], lines),
+      wordings: requestWordings(layout, [lines], lines),
       description,
     };
   });

@@ -22,6 +22,7 @@ import {
   placeOf,
   placeRequests,
   placeRowTally,
+  requestSize,
   rowWords,
   WORDS,
 } from '#view/stage';
@@ -32,7 +33,7 @@ import { useFewWords } from '../../state/wording.ts';
 import type { PlacedRequest } from '../flight/client-layer.tsx';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
 import { insetLines, nodeLines, rowLines } from '../node/node-lines.ts';
-import { requestSize, useRequests } from './use-client.ts';
+import { useRequests } from './use-client.ts';
 import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
 export interface FrameLabels extends CrowdLabels {
@@ -106,7 +107,7 @@ function isTight({ bands, terse, rows }: StageLayout): boolean {
 }
 
 function usePlacedRequests(layout: StageLayout, space: Space): readonly PlacedRequest[] {
-  const requests = useRequests().filter(({ node }) => node >= 1 && node <= layout.places.length);
+  const requests = useRequests(layout).filter(({ node }) => node >= 1 && node <= layout.places.length);
   const labels = requests.map(({ node, wordings }) => ({ node, sizes: wordings.map(requestSize) }));
   const places = placeRequests(layout, space, labels);
   return requests.flatMap((request, position) => (places[position] === undefined ? [] : { request, place: places[position] }));

@@ -9,6 +9,7 @@ import { placeOf } from '../layout.ts';
 import { messageContent } from '../message-content.ts';
 import { lookSize } from '../message-spots.ts';
 import { nodeSpace, placeNodeWords } from '../node-labels.ts';
+import { requestSize, requestWordings } from '../request-wordings.ts';
 import { placeRequests } from '../requests.ts';
 import { ringLayout } from '../ring.ts';
 import { collisions, range } from '../stages.testkit.ts';
@@ -17,14 +18,13 @@ import { flightTrip, isWaiting, travellerOf } from '../trips.ts';
 import { contentAt, SIZES } from './plan.testkit.ts';
 import { planStage } from './plan-stage.ts';
 
-const REQUEST = [
-  [210, 20],
-  [150, 34],
-  [136, 20],
-  [98, 34],
-  [76, 34],
-  [64, 20],
-].map(([width, height]) => ({ width, height }));
+const REQUESTS = [
+  [
+    ['put x=2:', 'waits for a majority'],
+    ['put x=2:', 'waiting'],
+  ],
+  [['put x=12', '→ unknown']],
+];
 const WORDS = { title: 'follower', facts: ['voted for 3'], isNews: false, isImportant: false, cells: 0 };
 
 /** Returns some frames of a run with a random partition, two writes, and in every other run messages that wait. */
@@ -49,7 +49,7 @@ function draw(size, frame, asked) {
   const requests = placeRequests(
     layout,
     space,
-    asked.map((node) => ({ node, sizes: REQUEST })),
+    asked.map((node, i) => ({ node, sizes: requestWordings(layout, REQUESTS[i], REQUESTS[i].at(-1)).map(requestSize) })),
   );
   const words = placeNodeWords(layout, space, layout.rows ? [] : frame.nodes.map(() => WORDS)).flatMap((place, i) =>
     place ? { ...place, node: i + 1, x: place.x + layout.places[i].x, y: place.y + layout.places[i].y } : [],
@@ -95,6 +95,8 @@ function faultsOf({ plan, layout, requests, words, messages, counted }, asked, s
   for (const { arrow } of requests.filter(Boolean))
     check(Math.hypot(arrow.to.x - arrow.from.x, arrow.to.y - arrow.from.y) < 130, 'a request is far away');
   for (const { flight, pose } of placed) check(!isWaiting(flight) || pose.look !== 'sign', 'a waiting message has no label');
+  for (const { trip, pose } of layout.rows ? placed : [])
+    check(!trip.endsAtWall || Math.abs(pose.y - trip.line.to.y) < 1, 'a cross stands among the arrows, not on its wall');
   for (const { flight, trip, pose, area } of labelled) {
     const { from, to } = flight.message;
     const name = `the label of ${from}→${to}`;
@@ -106,7 +108,10 @@ function faultsOf({ plan, layout, requests, words, messages, counted }, asked, s
       );
     // Messages that follow each other on one link share an arrow.
     const others = [...own, ...labelled.filter((other) => other.trip.lane !== trip.lane).map((other) => other.area)];
-    const points = trip.trailTo && pose.look !== 'addressed' ? samples(trip.trailTo(pose)) : [];
+    // In rows, the labels on a wall share one arrow, which ends at the edge of the band.
+    const inBand = (point) => isInBand(from, { ...point, height: 2 });
+    const arrow = trip.trailTo ? samples(trip.trailTo(pose)) : samples(trip.line).filter(inBand);
+    const points = pose.look === 'addressed' ? [] : arrow;
     const meetsNode = (point) =>
       layout.places.some(({ x, y }, i) => i + 1 !== from && Math.hypot(x - point.x, y - point.y) < layout.radius);
     check(

@@ -1,0 +1,39 @@
+/** The wordings of a request's label, from the full one to one that fits beside any row. */
+import type { StageLayout } from './layout.ts';
+import { widestSlot } from './row-labels.ts';
+import type { Size } from './space.ts';
+import { fitText, textWidth } from './text-width.ts';
+
+/** The request, and its outcome if it has one. */
+type Lines = readonly string[];
+
+export interface RequestWording {
+  readonly lines: Lines;
+  readonly hasFigure: boolean;
+}
+
+/** Pixels: the width of the client's figure, the height of a line, and the padding around the lines. */
+export const REQUEST = { figure: 22, line: 14, padding: 6 } as const;
+const FONT_SIZE = 12;
+/** The width of a shortened label on a ring, in pixels. */
+const SHORT_WIDTH = 92;
+
+export function requestSize({ lines, hasFigure }: RequestWording): Size {
+  const width = Math.max(...lines.map((line) => textWidth(line, FONT_SIZE))) + 2 * REQUEST.padding;
+  return { width: width + (hasFigure ? REQUEST.figure : 0), height: lines.length * REQUEST.line + REQUEST.padding };
+}
+
+/** `texts` and the result are ordered largest first. Only `smallest` may be cut. */
+export function requestWordings({ rows }: Pick<StageLayout, 'rows'>, texts: readonly Lines[], smallest: Lines): readonly RequestWording[] {
+  const width = (rows === undefined ? SHORT_WIDTH : widestSlot(rows)) - 2 * REQUEST.padding;
+  const cut = (line: string): string => fitText(withoutJoiner(line), width, FONT_SIZE);
+  const shortened = smallest.map((line) => (textWidth(line, FONT_SIZE) <= width ? line : cut(line)));
+  const withFigure = texts.flatMap((lines) => [[lines.join(' ')], lines]).map((lines) => ({ lines, hasFigure: true }));
+  const bare = [texts.at(-1) ?? smallest, shortened, smallest.slice(0, 1).map(cut)];
+  return [...withFigure, ...bare.map((lines) => ({ lines, hasFigure: false }))];
+}
+
+/** Removes the colon or the arrow that joins a request to its outcome. */
+function withoutJoiner(line: string): string {
+  return line.replace(/^→ |:$/, '');
+}
