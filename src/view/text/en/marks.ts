@@ -62,7 +62,7 @@ export const MARKS_EN = {
   inFlightRange: (from: Index, to: Index) => `, ${from === to ? `entry ${from}` : `entries ${from} to ${to}`} in flight`,
   columns: { values: 'values', members: 'voters', status: 'progress', longStatus: 'leader’s progress' },
   /** The title of the progress column where two nodes lead. */
-  progressOf: { short: (leader: NodeId) => `${leader} knows`, long: (leader: NodeId) => `leader ${leader} knows` },
+  progressOf: { short: (leader: NodeId) => `leader ${leader}`, long: (leader: NodeId) => `leader ${leader} knows` },
   match: (match: Index) => `match ${match}`,
   matchAndNext: (match: Index, next: Index) => `match ${match} · next ${next}`,
   values: (node: NodeId, what: string) => `Node ${node} has applied: ${what}`,

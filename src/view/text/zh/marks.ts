@@ -61,7 +61,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   inFlight: '在途',
   inFlightRange: (from, to) => `，条目 ${from === to ? from : `${from} 到 ${to}`} 在途`,
   columns: { values: '值', members: '所用配置', status: '复制进度', longStatus: '领导者所知进度' },
-  progressOf: { short: (leader) => `${leader} 所知`, long: (leader) => `领导者 ${leader} 所知` },
+  progressOf: { short: (leader) => `领导者 ${leader}`, long: (leader) => `领导者 ${leader} 所知` },
   match: (match) => `匹配 ${match}`,
   matchAndNext: (match, next) => `匹配 ${match} · 下一条 ${next}`,
   values: (node, what) => `节点 ${node} 已应用：${what}`,
