@@ -149,7 +149,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
 /** The narrowest grid with room for a sentence about empty logs. */
 const EXPLAINED_FROM = 370;
 
-/** In a plan, the note takes the last line of tallies, if there is one. */
+/** Says that the logs are empty. In bands and rows, it takes the last line of tallies, if there is one. */
 function EmptyNote({ width, plan }: Pick<GridRoom, 'plan'> & { readonly width: number }): ReactNode {
   const { log } = useFirstPageText().screen;
   if (plan?.tallies.length === 0) return null;

@@ -53,7 +53,7 @@ export function wallRoute(layout: StageLayout, sender: NodeId, y: number): Route
   const slots: Route['slots'] = (look, size) => (look === 'sign' ? undefined : wallSlots(layout, { x: centre.x, y }, size));
   const arrowhead = (): number => 180;
   if (layout.rows !== undefined) {
-    // Waiting labels cover the outer line.
+    // Upward arrows also take the line nearest to the heads, because waiting labels cover the other.
     const { line, path } = bracket(layout, sender, y, TRUNK.down);
     // The label stands right of the arrow's end. So does a sign, whose cross would seem to end the other arrows of the column.
     const beside: Route['slots'] = (_, size) => wallSlots(layout, { x: line.to.x + CROSS + size.width / 2, y }, size);

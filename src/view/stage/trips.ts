@@ -74,7 +74,7 @@ function cardsOf(
   return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
 }
 
-/** A message that ends at a wall names its receiver, even if it is faint. In rows, arrows overlap, so it names its sender too. */
+/** A message that ends at a wall names its receiver, even if it is faint. In rows, its short label names the sender too. */
 function blockedCards({ rows }: StageLayout, { blocked }: MessageContent, isFaint: boolean): MessageCards {
   const { label, short, addressed } = blocked();
   return { ...(!isFaint && { label }), short: rows === undefined ? short : addressed, addressed };

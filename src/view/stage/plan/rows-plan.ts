@@ -17,7 +17,7 @@ const WIDEST_HEADS = 420;
 
 const clamp = (value: number, least: number, most: number): number => Math.round(Math.max(least, Math.min(most, value)));
 
-/** More than two sides are drawn tightly if all nodes are in sight only then. */
+/** Three or more sides get tight spacing if that avoids scrolling. */
 export function rowsPlan(content: StageContent): StagePlan {
   const usual = stackRows(content, false);
   if (usual.height <= content.height || content.sides.length <= 2) return usual;
