@@ -85,7 +85,7 @@ function Row(props: LogRowViewProps): ReactNode {
         />
       )}
       {lost && <LostEntries mark={lost} last={last} grid={grid} history={history} />}
-      {tags.length > 0 && <PassingTags tags={tags} marks={marks} grid={grid} />}
+      {tags.length > 0 && <PassingTags tags={tags} marks={marks} last={last} grid={grid} />}
       <RowEnd node={node} marks={marks} geometry={geometry} />
     </div>
   );

@@ -1,19 +1,37 @@
 import { expect, test } from 'vitest';
 import { tagPlace } from './tag-place.ts';
 
-const ROW = { start: 0, edge: 360, slotsEnd: 280, hasLane: true, taken: undefined };
+const ROW = { start: 0, edge: 360, entriesEnd: 280, slotsEnd: 280, valuesStart: 300, hasLane: true, taken: undefined };
+const widthAt = (level, isBrief) => (isBrief ? 62 : level === 'lane' ? 120 : 70);
+const NO_ROOM = { hasLane: false, slotsEnd: 300 };
 
 test.each([
-  ['at the end of the lane', {}, { left: 240, level: 'lane' }],
-  ['above the name, before a long request', { taken: { from: 130, to: 280 } }, { left: 0, level: 'lane' }],
-  ['after the slots if the lane is full', { taken: { from: 90, to: 280 } }, { left: 280, level: 'end' }],
-  ['after the slots if there is no lane', { hasLane: false }, { left: 280, level: 'end' }],
-  ['nowhere rather than in a slot', { hasLane: false, slotsEnd: 300 }, undefined],
-])('a passing tag stands %s', (_where, room, place) => {
-  expect(tagPlace({ ...ROW, ...room }, { end: 70, lane: 120 })).toEqual(place);
+  ['at the end of the lane', {}, { from: 240, level: 'lane', isBrief: false }],
+  ['above the name, before a long request', { taken: { from: 130, to: 280 } }, { from: 0, level: 'lane', isBrief: false }],
+  ['after the slots if the lane is full', { taken: { from: 90, to: 280 } }, { from: 280, level: 'end', isBrief: false }],
+  ['after the slots if there is no lane', { hasLane: false }, { from: 280, to: 360, level: 'end' }],
+  ['before the values if it fits there', { hasLane: false, slotsEnd: 220 }, { from: 220, to: 300, level: 'end' }],
+  ['without its reason in a narrow row', { hasLane: false, slotsEnd: 295 }, { from: 295, level: 'end', isBrief: true }],
+  ['in the empty slots if nothing else is free', { ...NO_ROOM, entriesEnd: 200 }, { from: 200, to: 300, level: 'slots' }],
+])('a verdict stands %s', (_where, room, place) => {
+  expect(tagPlace({ ...ROW, ...room }, widthAt, true)).toMatchObject(place);
+});
+
+test.each([
+  ['an entry', {}],
+  ['a slot that a request checks', { entriesEnd: 200, taken: { from: 200, to: 250 } }],
+])('a tag never covers %s', (_what, room) => {
+  expect(tagPlace({ ...ROW, ...NO_ROOM, ...room }, widthAt, true)).toBeUndefined();
+});
+
+test.each([
+  ['lane', { taken: { from: 90, to: 280 } }],
+  ['slots', { hasLane: false, entriesEnd: 200 }],
+])('any other tag leaves the values in sight if its first line fits the %s', (level, room) => {
+  expect(tagPlace({ ...ROW, ...room }, widthAt, false)).toMatchObject({ level, isBrief: true });
 });
 
 test('a tag covers the configurations only if it does not fit after them', () => {
-  const room = { start: 0, edge: 390, slotsEnd: 190, membersEnd: 310, hasLane: false, taken: undefined };
-  expect([80, 81].map((end) => tagPlace(room, { end, lane: end }).left)).toEqual([310, 190]);
+  const room = { ...ROW, edge: 390, slotsEnd: 190, membersEnd: 310, valuesStart: 390, hasLane: false };
+  expect([80, 81].map((width) => tagPlace(room, () => width, true).from)).toEqual([310, 190]);
 });

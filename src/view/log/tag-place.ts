@@ -1,4 +1,4 @@
-/** Finds room in a log row for a passing tag. It has no column of its own, and only entries occupy the slots. */
+/** Finds room in a log row for a passing tag, which has no column of its own. */
 
 interface Span {
   readonly from: number;
@@ -9,29 +9,48 @@ interface RowRoom {
   /** The left and right edges of the box. */
   readonly start: number;
   readonly edge: number;
-  /** The end of the last slot in sight. */
+  /** The ends of the row's last entry, and of the last slot in sight. */
+  readonly entriesEnd: number;
   readonly slotsEnd: number;
   /** The right edge of the column of configurations, which a tag covers only if it has to. */
   readonly membersEnd?: number | undefined;
+  /** The left edge of the row's values, or `edge` if it shows none. */
+  readonly valuesStart: number;
   readonly hasLane: boolean;
   /** The part of the lane that a request or lost entries take. */
   readonly taken: Span | undefined;
 }
 
-interface TagPlace {
-  readonly left: number;
-  /** `end`: after the slots, in place of the row's values and progress. */
-  readonly level: 'end' | 'lane';
+/** `end`: after the slots, in place of the row's progress. `slots`: in place of its empty slots. */
+type Level = 'lane' | 'end' | 'slots';
+
+interface TagPlace extends Span {
+  readonly level: Level;
+  /** Only the tag's first line has room. */
+  readonly isBrief: boolean;
 }
 
 const GAP = 8;
 
-/** Prefers the end of the lane, where no entry is under the tag. Returns undefined if the tag would cover a slot. */
-export function tagPlace(room: RowRoom, widths: Readonly<Record<TagPlace['level'], number>>): TagPlace | undefined {
-  const { start, edge, slotsEnd, membersEnd, hasLane, taken } = room;
-  const isFree = (left: number): boolean => taken === undefined || left >= taken.to || left + widths.lane + GAP <= taken.from;
-  const left = hasLane ? [edge - widths.lane, start].find(isFree) : undefined;
-  if (left !== undefined) return { left, level: 'lane' };
-  const after = [membersEnd ?? slotsEnd, slotsEnd].find((from) => from + widths.end <= edge);
-  return after === undefined ? undefined : { left: after, level: 'end' };
+/**
+ * Prefers the lane, where the tag replaces nothing. `isVerdict`: the second line is a reason, which matters more than the row's values.
+ * Returns undefined if the tag would cover an entry.
+ */
+export function tagPlace(room: RowRoom, widthAt: (level: Level, isBrief: boolean) => number, isVerdict: boolean): TagPlace | undefined {
+  const { start, edge, entriesEnd, slotsEnd, membersEnd = slotsEnd, valuesStart, hasLane, taken } = room;
+  const within = (level: Level, from: number, to: number, isBrief: boolean): TagPlace | undefined =>
+    from + widthAt(level, isBrief) <= to ? { from, to, level, isBrief } : undefined;
+  const besideValues = (isBrief: boolean): TagPlace | undefined => {
+    const width = widthAt('lane', isBrief);
+    const isFree = (left: number): boolean => taken === undefined || left >= taken.to || left + width + GAP <= taken.from;
+    const from = hasLane && width <= edge - start ? [edge - width, start].find(isFree) : undefined;
+    return from === undefined ? within('end', membersEnd, valuesStart, isBrief) : { from, to: from + width, level: 'lane', isBrief };
+  };
+  const overValues = (isBrief: boolean): TagPlace | undefined =>
+    within('end', membersEnd, edge, isBrief) ?? within('end', slotsEnd, edge, isBrief);
+  const inSlots = within('slots', Math.max(entriesEnd, taken?.to ?? 0), slotsEnd, true);
+  const fallbacks = isVerdict
+    ? [overValues(false), besideValues(true), overValues(true), inSlots]
+    : [besideValues(true), inSlots, overValues(false), overValues(true)];
+  return besideValues(false) ?? fallbacks.find(Boolean);
 }
