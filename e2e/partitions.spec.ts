@@ -314,7 +314,7 @@ test('in rows the user picks the nodes of a side, each band holds its nodes and 
   const sides = (partOf) => Promise.all([1, 2, 3, 5, 7].map((id) => isInLower(partOf(id))));
   await expect.poll(() => sides((id) => cluster.node(id).locator('circle').first())).toEqual([false, true, false, true, false]);
   await expect.poll(() => sides((id) => page.locator(`[data-of="${id}"]`))).toEqual([false, true, false, true, false]);
-  await cluster.button('Partition · Heal').click();
+  await cluster.button('Heal the partition').click();
   await expect(page.locator('[data-mark="wall"]')).toHaveCount(0);
 });
 

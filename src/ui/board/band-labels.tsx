@@ -53,12 +53,13 @@ function Wall({ box, isFirst }: { readonly box: Box; readonly isFirst: boolean }
       {isFirst && canHeal && (
         <TextButton
           className={`${styles.plate} ${styles.heal}`}
+          aria-label={ring.wallHeals}
           title={views.commandKeys.heal}
           data-low=""
           data-paper="no"
           onClick={() => void giveAndPlay(session, HEAL)}
         >
-          {ring.wallHeals}
+          {views.shortActs.heal}
         </TextButton>
       )}
     </div>

@@ -22,7 +22,7 @@ export const RING_EN = {
   moreWaiting: (count: number) => `+${count} waiting`,
   moreWaitingName: (count: number) => `${count} more waiting ${count === 1 ? 'message' : 'messages'}: open their list`,
   wall: 'Partition',
-  wallHeals: 'Partition · Heal',
+  wallHeals: 'Heal the partition',
   writing: 'writing…',
   empty: 'empty',
   heartbeat: 'heartbeat',

@@ -20,7 +20,7 @@ export const RING_ZH: Catalogue['ring'] = {
   moreWaiting: (count) => `另 ${count} 条等待`,
   moreWaitingName: (count) => `另有 ${count} 条消息在等待：打开列表`,
   wall: '分区',
-  wallHeals: '分区 · 恢复',
+  wallHeals: '恢复网络',
   writing: '写盘中…',
   empty: '无条目',
   heartbeat: '心跳',
