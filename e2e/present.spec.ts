@@ -202,7 +202,7 @@ for (const [width, height, reducedMotion] of sampleOf(PROJECTORS, 2)) {
             return { x, y, width: w, height: h, says: element.textContent };
           };
           const seen = (selector: string) => [...document.querySelectorAll(selector)].map(boxOf).filter(({ width: w }) => w > 0);
-          const all = [...seen('[data-node]'), ...seen('[role="grid"] [role="gridcell"], [role="rowheader"]')];
+          const all = [...seen('[data-node]'), ...seen('[role="grid"] [role="gridcell"], [role="columnheader"]')];
           const stage = document.querySelector('[data-node]')?.closest('svg')?.getBoundingClientRect();
           return {
             right: stage?.right ?? 0,
@@ -217,7 +217,7 @@ for (const [width, height, reducedMotion] of sampleOf(PROJECTORS, 2)) {
         expect(words.flatMap((word) => pills.filter((pill) => overlap(word, pill)).map(({ says }) => `${says} over ${word.says}`))).toEqual(
           [],
         );
-        expect(used / width).toBeGreaterThan(0.6);
+        expect(used / width).toBeGreaterThan(0.8);
       }).toPass({ timeout: 10_000 });
       await page.keyboard.press('Escape');
     }
