@@ -13,6 +13,11 @@ test('a request without its outcome does not end with a colon', () => {
   expect(requestWordings({}, [lines], lines).at(-1).lines).toEqual(['put x=2']);
 });
 
+test('a colon that ends the user’s value stays', () => {
+  const lines = ['put x=a:', '→ ok'];
+  expect(requestWordings({}, [lines], lines).at(-1).lines).toEqual(['put x=a:']);
+});
+
 test.each([
   [378, ['put x=2', '→ unknown'], ['put x=2', 'unknown']],
   [378, ['put x=2:', 'waiting'], ['put x=2:', 'waiting']],

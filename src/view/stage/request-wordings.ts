@@ -26,14 +26,15 @@ export function requestSize({ lines, hasFigure }: RequestWording): Size {
 /** `texts` and the result are ordered largest first. Only `smallest` may be cut. */
 export function requestWordings({ rows }: Pick<StageLayout, 'rows'>, texts: readonly Lines[], smallest: Lines): readonly RequestWording[] {
   const width = (rows === undefined ? SHORT_WIDTH : widestSlot(rows)) - 2 * REQUEST.padding;
-  const cut = (line: string): string => fitText(withoutJoiner(line), width, FONT_SIZE);
-  const shortened = smallest.map((line) => (textWidth(line, FONT_SIZE) <= width ? line : cut(line)));
+  const cut = withoutJoiner(smallest).map((line) => fitText(line, width, FONT_SIZE));
+  const shortened = smallest.map((line, position) => (textWidth(line, FONT_SIZE) <= width ? line : (cut[position] ?? line)));
   const withFigure = texts.flatMap((lines) => [[lines.join(' ')], lines]).map((lines) => ({ lines, hasFigure: true }));
-  const bare = [texts.at(-1) ?? smallest, shortened, smallest.slice(0, 1).map(cut)];
+  const bare = [texts.at(-1) ?? smallest, shortened, cut.slice(0, 1)];
   return [...withFigure, ...bare.map((lines) => ({ lines, hasFigure: false }))];
 }
 
 /** Removes the colon or the arrow that joins a request to its outcome. */
-function withoutJoiner(line: string): string {
-  return line.replace(/^→ |:$/, '');
+function withoutJoiner([request = '', outcome]: Lines): Lines {
+  if (outcome === undefined) return [request];
+  return outcome.startsWith('→ ') ? [request, outcome.slice(2)] : [request.replace(/:$/, ''), outcome];
 }
