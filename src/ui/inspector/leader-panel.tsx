@@ -2,8 +2,9 @@
 
 import type { ReactNode } from 'react';
 import type { NodeId } from '#raft';
+import { leadersOf } from '#sim';
 import type { ProgressRow, ProgressTable } from '#view/inspector';
-import { leadersOf, progressTable } from '#view/inspector';
+import { progressTable } from '#view/inspector';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';

@@ -1,7 +1,7 @@
 /** The tallies of copies under the logs, each at its entry's column. Their room is reserved, so that no row moves. */
 
 import { type ReactNode, useContext } from 'react';
-import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
+import { entryAt, type Frame, leaderOf, leadersOf, nodeOf } from '#sim';
 import { cellText, TALLY_LINE } from '#view/log';
 import { copyTallyLines, lineWidth, type RowPlan, TALLY } from '#view/stage';
 import type { MarkOf } from '#view/step';
@@ -24,8 +24,8 @@ interface CopyTalliesProps {
   readonly playing: boolean;
 }
 
-export function hasRivalLeaders({ nodes }: Frame): boolean {
-  return nodes.filter(({ state, health }) => state === 'StateLeader' && health === 'up').length > 1;
+export function hasRivalLeaders(frame: Frame): boolean {
+  return leadersOf(frame).length > 1;
 }
 
 /** In a partition, each tally stands in its leader's band. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { leadersOf } from '#sim';
 import { lastTwo, settledRun, until } from '#testkit/sim/run';
-import { leadersOf, progressTable } from './progress.ts';
+import { progressTable } from './progress.ts';
 
 test('a leader’s table has a row for every follower, with match never beyond what was sent', () => {
   const { world, leader } = settledRun();

@@ -156,8 +156,3 @@ function reasonOf(frame: Frame, leader: NodeId, row: ProgressRow): EdgeReason {
   if (row.state === 'StateReplicate') return 'ack';
   return row.rejected !== undefined ? 'reject' : 'unreachable';
 }
-
-/** All nodes that believe they lead, the highest term first. */
-export function leadersOf(frame: Frame): readonly NodeView[] {
-  return frame.nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader').sort((a, b) => b.term - a.term);
-}

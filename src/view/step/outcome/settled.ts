@@ -9,6 +9,7 @@ import {
   hasUnsavedState,
   isSteadyWrite,
   lastIndexOf,
+  leadersOf,
   type NodeView,
   nodeOf,
   paceOf,
@@ -56,7 +57,7 @@ function timedOutcome(run: NarratedRun, frame: Frame): SettledState | undefined 
     return failed && { ...failed, isInterim: true };
   }
   if (hasSlowWork(frame, setup) || willRetry(run, frame)) return undefined;
-  if (leadersOf(frame).length > 0) {
+  if (leadersOf(frame).some(isRunning)) {
     const isSettled = key === undefined && ((followsRaft(setup) && isStable(frame, setup)) || hasStoodStill(run, frame));
     return isSettled ? stateOutcome(run, frame) : undefined;
   }
@@ -68,13 +69,9 @@ function timedOutcome(run: NarratedRun, frame: Frame): SettledState | undefined 
 
 /** Returns what holds at a step, without the analysis of a failed election. */
 export function stateOutcome(run: NarratedRun, frame: Frame): SettledState {
-  const leaders = leadersOf(frame);
+  const leaders = leadersOf(frame).filter(isRunning);
   if (leaders.length === 0) return leaderlessOutcome(frame, run.setup());
   return leaderOutcome(frame, run.setup(), leaders, ({ index, term }) => commitAt(run, index, frame.number)?.term === term);
-}
-
-function leadersOf({ nodes }: Frame): readonly NodeView[] {
-  return nodes.filter((node) => isRunning(node) && node.state === 'StateLeader').sort((a, b) => b.term - a.term);
 }
 
 /** True when a vote is counted, and no request or granted vote is still on its way. */
