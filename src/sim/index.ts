@@ -78,7 +78,7 @@ export type { StepName } from './regions/placement/steps.ts';
 export type { PlacementView } from './regions/placement/view.ts';
 export { regionFrame } from './regions/region-frame.ts';
 export type { Role } from './role.ts';
-export { leaderOf, leadersOf, nodeOf, ROLES, roleOf } from './role.ts';
+export { leaderOf, nodeOf, ROLES, roleOf } from './role.ts';
 export type { ChangeId } from './rule-change.ts';
 export { CHANGE_IDS, CHANGE_NEEDS_SNAPSHOTS, followsRaft } from './rule-change.ts';
 export { type History, RunHistory } from './run-history.ts';

@@ -35,8 +35,3 @@ export function leaderOf({ nodes }: Pick<Frame, 'nodes'>): NodeView | undefined 
     return best === undefined || node.term > best.term ? node : best;
   }, undefined);
 }
-
-/** Returns all nodes that believe they lead, the highest term first. */
-export function leadersOf({ nodes }: Pick<Frame, 'nodes'>): readonly NodeView[] {
-  return nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader').sort((a, b) => b.term - a.term);
-}

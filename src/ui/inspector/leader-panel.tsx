@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { NodeId } from '#raft';
-import { leadersOf } from '#sim';
+import { leadersOf } from '#view/frame';
 import type { ProgressRow, ProgressTable } from '#view/inspector';
 import { progressTable } from '#view/inspector';
 import { EtcdOnly } from '../controls/etcd-only.tsx';

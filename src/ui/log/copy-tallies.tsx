@@ -1,7 +1,8 @@
 /** The tallies of copies under the logs, each at its entry's column. Their room is reserved, so that no row moves. */
 
 import { type ReactNode, useContext } from 'react';
-import { entryAt, type Frame, leaderOf, leadersOf, nodeOf } from '#sim';
+import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
+import { leadersOf } from '#view/frame';
 import { cellText, TALLY_LINE } from '#view/log';
 import { copyTallyLines, lineWidth, type RowPlan, TALLY } from '#view/stage';
 import type { MarkOf } from '#view/step';

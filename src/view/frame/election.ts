@@ -60,3 +60,8 @@ export function successorOf(frame: Pick<Frame, 'nodes'>, node: NodeView): NodeVi
   const leader = leaderOf(frame);
   return leader !== undefined && leader.term > node.term ? leader : undefined;
 }
+
+/** Returns all nodes that believe they lead, the highest term first. */
+export function leadersOf({ nodes }: Pick<Frame, 'nodes'>): readonly NodeView[] {
+  return nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader').sort((a, b) => b.term - a.term);
+}

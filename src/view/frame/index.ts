@@ -2,7 +2,7 @@
 export type { Causality, CausalStep, Cause, CauseKind } from './causality.ts';
 export { causesOf, effectsOf, extendCausality, future, happensBefore, machineOf, past, pathBetween } from './causality.ts';
 export type { Timing } from './election.ts';
-export { quorumLeft, supersedingTerm, timeoutMillis, timerLeft, timerMillis } from './election.ts';
+export { leadersOf, quorumLeft, supersedingTerm, timeoutMillis, timerLeft, timerMillis } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';
 export { isFigure2Message, messageKind, messageShape, namedType, roleOf, shownRole, TERM_SLOTS, termColour, termLook } from './looks.ts';
 export type { Majority } from './majority.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { leadersOf } from '#sim';
 import { lastTwo, settledRun, until } from '#testkit/sim/run';
+import { leadersOf } from '../frame/election.ts';
 import { progressTable } from './progress.ts';
 
 test('a leader’s table has a row for every follower, with match never beyond what was sent', () => {

@@ -1,7 +1,8 @@
 /** What people are likely to ask about a frame: first about what is selected, then about what is visibly missing. */
 
 import type { Frame, NodeView } from '#sim';
-import { entryAt, lastIndexOf, leaderOf, leadersOf, nodeOf } from '#sim';
+import { entryAt, lastIndexOf, leaderOf, nodeOf } from '#sim';
+import { leadersOf } from '../frame/election.ts';
 import { opText } from '../log/request-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Question } from './not-checks.ts';

@@ -9,12 +9,12 @@ import {
   hasUnsavedState,
   isSteadyWrite,
   lastIndexOf,
-  leadersOf,
   type NodeView,
   nodeOf,
   paceOf,
   tickOf,
 } from '#sim';
+import { leadersOf } from '../../frame/election.ts';
 import { messageKind } from '../../frame/looks.ts';
 import { isRunning } from '../../network/channels.ts';
 import { componentsOf } from '../../network/components.ts';
