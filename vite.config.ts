@@ -9,6 +9,7 @@ import { compiledAhead } from './scripts/build/compiled-ahead.ts';
 import { playedPresets } from './scripts/build/played-presets.ts';
 import { preloadLinks } from './scripts/build/preload-links.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
+import { scopedName } from './scripts/build/scoped-name.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
 import { versionTag } from './scripts/build/version.ts';
@@ -70,6 +71,7 @@ export default defineConfig({
       apply: productOnly,
     })),
   ],
+  css: { modules: { generateScopedName: scopedName } },
   worker: {
     format: 'es',
     plugins: () => [changedClasses(), ...notices.workers()],
