@@ -1,5 +1,5 @@
 /** Places messages so that no label covers another, and no labelled arrow passes through a node or a label. */
-import { sum } from 'd3';
+import { range, sum } from 'd3';
 import { fractions } from './candidates.ts';
 import type { Box, Point } from './layout.ts';
 import type { Area, Segment, Size, Space } from './space.ts';
@@ -120,6 +120,8 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
 const ASIDE = { label: [0, 9, -9, 18, -18, 27, -27], sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 49, -49, 63, -63] } as const;
+/** Along a wall there is no other link, so a sign may move further before it lies on another. */
+const ALONG_WALL = range(77, 190, 14).flatMap((aside) => [aside, -aside]);
 /** A rough search tries one place in this many, along the line and across it. */
 const ROUGH = 3;
 /** The least fraction of a lane by which a message is ahead of the next. */
@@ -191,7 +193,8 @@ function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
     return;
   }
   const every = traveller.isMoving && look !== 'sign' ? ROUGH : 1;
-  for (const aside of ASIDE[look === 'sign' ? 'sign' : 'label'].filter((_, i) => i % every === 0)) {
+  const offsets = traveller.endsAtWall ? [...ASIDE.sign, ...ALONG_WALL] : ASIDE[look === 'sign' ? 'sign' : 'label'];
+  for (const aside of offsets.filter((_, i) => i % every === 0)) {
     for (const part of fractions(wanted, lengthOf(line) / every, least, most)) yield { part, aside, look };
   }
 }
