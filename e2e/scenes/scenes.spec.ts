@@ -41,6 +41,9 @@ const SAMPLE = [
   'cut-at-damage embed 1920',
   'paper-figure-2 present 1280',
   'paper-figure-4 page 390',
+  'paper-figure-8 present 1280',
+  '07-majority-is-not-enough page 390',
+  'fifty page 390',
 ];
 
 function walks() {

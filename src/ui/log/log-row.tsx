@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useCallback } from 'react';
 import type { Index } from '#raft';
 import { isLit, roleOf } from '#view/frame';
-import { columnLeft, entryLabel, isFolded, lastOnDisk } from '#view/log';
+import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk } from '#view/log';
 import { marksOf } from '#view/step';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
@@ -103,6 +103,8 @@ function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewP
     (index: number, term: number) => session.select({ type: 'entry', node: node.id, term, index }),
     [session, node.id],
   );
+  const labelOf = (cell: LogCell): string => (cell.type === 'entry' ? entryLabel(text, cell.entry, history, geometry.letters) : '');
+  const hasRoom = (cell: LogCell): boolean => !lostTerms.has(cell.index) || fitsUnderLost(geometry, labelOf(cell));
   return row.cells
     .filter(({ type }) => type !== 'compacted')
     .map((cell) => (
@@ -115,8 +117,8 @@ function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewP
         isFolded={isFolded(geometry, cell.column)}
         lostTerm={lostTerms.get(cell.index)}
         outline={outlines.get(cell.index)}
-        label={cell.type === 'entry' ? entryLabel(text, cell.entry, history, geometry.letters) : ''}
-        hasCommand={geometry.showsCommands && !isFolded(geometry, cell.column)}
+        label={labelOf(cell)}
+        hasCommand={geometry.showsCommands && !isFolded(geometry, cell.column) && hasRoom(cell)}
         isSkipped={cell.index <= node.applied && history.isDuplicate(cell.index)}
         selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
         lit={cell.type === 'entry' && isLit(lit, cell)}

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { columnFrom, columnOffset, heightOfWholeLogs, isFolded, logGeometry, scrollTarget, widthOfWholeLogs } from './geometry.ts';
+import {
+  columnFrom,
+  columnOffset,
+  fitsUnderLost,
+  heightOfWholeLogs,
+  isFolded,
+  logGeometry,
+  scrollTarget,
+  widthOfWholeLogs,
+} from './geometry.ts';
 
 const content = (columns, rows, more = {}) => ({
   columns,
@@ -154,4 +163,12 @@ test.each([170, 186])('in a comparison’s logs of %i pixels, the named entry ke
   const geometry = logGeometry('main', { width, height: 205 }, logs);
   expect(geometry).toMatchObject({ showsCommands: true, width });
   expect(isFolded(geometry, 1)).toBe(false);
+});
+
+test.each([
+  ['x=3', 0, true],
+  ['no-op', 0, false],
+  ['no-op', 14, true],
+])('in a narrow column, %s with a lane of %i fits under a lost entry: %s', (command, lane, fits) => {
+  expect(fitsUnderLost({ row: 32 + lane, lane, column: 48, isOneLine: false }, command)).toBe(fits);
 });

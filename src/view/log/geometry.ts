@@ -324,6 +324,11 @@ export function lostPlace({ lane, row }: RowSizes): 'lane' | 'top' | 'left' {
   return row >= STACKED_ROW ? 'top' : 'left';
 }
 
+/** Under the entry that it replaced, an entry has one line for its term and its command. Returns whether both fit. */
+export function fitsUnderLost(geometry: LogGeometry, command: string): boolean {
+  return lostPlace(geometry) !== 'top' || geometry.isOneLine || command.length * LETTER + INLINE_TERM + 4 <= geometry.column;
+}
+
 export function isFolded({ foldedColumns, keptWhole }: EntryColumns, column: number): boolean {
   return column < foldedColumns && !keptWhole.includes(column);
 }

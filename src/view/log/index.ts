@@ -12,6 +12,7 @@ export {
   columnFrom,
   columnLeft,
   columnOffset,
+  fitsUnderLost,
   INDEX_ROW,
   isFolded,
   logGeometry,

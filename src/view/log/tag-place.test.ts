@@ -12,14 +12,14 @@ test.each([
   ['after the slots if there is no lane', { hasLane: false }, { from: 280, to: 360, level: 'end' }],
   ['before the values if it fits there', { hasLane: false, slotsEnd: 220 }, { from: 220, to: 300, level: 'end' }],
   ['without its reason in a narrow row', { hasLane: false, slotsEnd: 295 }, { from: 295, level: 'end', isBrief: true }],
-  ['in the empty slots if nothing else is free', { ...NO_ROOM, entriesEnd: 200 }, { from: 200, to: 300, level: 'slots' }],
+  ['partly on an empty slot if nothing else is free', { ...NO_ROOM, entriesEnd: 200 }, { from: 298, to: 360, level: 'end' }],
 ])('a verdict stands %s', (_where, room, place) => {
   expect(tagPlace({ ...ROW, ...room }, widthAt, true)).toMatchObject(place);
 });
 
 test.each([
-  ['an entry', {}],
-  ['a slot that a request checks', { entriesEnd: 200, taken: { from: 200, to: 250 } }],
+  ['an entry', { entriesEnd: 300 }],
+  ['a slot that a request checks', { entriesEnd: 200, taken: { from: 200, to: 300 } }],
 ])('a tag never covers %s', (_what, room) => {
   expect(tagPlace({ ...ROW, ...NO_ROOM, ...room }, widthAt, true)).toBeUndefined();
 });

@@ -48,9 +48,12 @@ export function tagPlace(room: RowRoom, widthAt: (level: Level, isBrief: boolean
   };
   const overValues = (isBrief: boolean): TagPlace | undefined =>
     within('end', membersEnd, edge, isBrief) ?? within('end', slotsEnd, edge, isBrief);
-  const inSlots = within('slots', Math.max(entriesEnd, taken?.to ?? 0), slotsEnd, true);
+  const emptyFrom = Math.max(entriesEnd, taken?.to ?? 0);
+  const inSlots = within('slots', emptyFrom, slotsEnd, true);
+  // The verdicts of several rows stay in one column.
+  const atEdge = within('end', Math.max(emptyFrom, Math.floor(edge - widthAt('end', true))), edge, true);
   const fallbacks = isVerdict
-    ? [overValues(false), besideValues(true), overValues(true), inSlots]
+    ? [overValues(false), besideValues(true), overValues(true), atEdge]
     : [besideValues(true), inSlots, overValues(false), overValues(true)];
   return besideValues(false) ?? fallbacks.find(Boolean);
 }
