@@ -44,6 +44,7 @@ const SAMPLE = [
   'paper-figure-8 present 1280',
   '07-majority-is-not-enough page 390',
   'fifty page 390',
+  '02-stored-on-a-majority present 1280',
 ];
 
 function walks() {
