@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Index } from '#raft';
-import { columnLeft, type LogGeometry, tagPlace } from '#view/log';
+import { columnLeft, type LogGeometry, type TagLevel, tagPlace } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf } from '#view/step';
 import { useFirstPageText } from '../session-context.tsx';
@@ -26,6 +26,7 @@ interface PassingTagsProps {
   readonly tags: readonly MarkOf<'tag'>[];
   /** All marks of the row. */
   readonly marks: readonly Mark[];
+  /** The last index of the row's log. */
   readonly last: Index;
   readonly grid: GridPlace;
 }
@@ -33,11 +34,11 @@ interface PassingTagsProps {
 export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): ReactNode {
   const text = useFirstPageText();
   const { geometry, view } = grid;
-  const linesOf = (tag: MarkOf<'tag'>, level: string, isBrief: boolean): readonly string[] => {
+  const linesOf = (tag: MarkOf<'tag'>, level: TagLevel, isBrief: boolean): readonly string[] => {
     const lines = tag.lines(text).slice(0, isBrief ? 1 : undefined);
     return level === 'end' && hasTwoLines(geometry) ? lines : [lines.join(' · ')];
   };
-  const widthAt = (level: string, isBrief: boolean): number =>
+  const widthAt = (level: TagLevel, isBrief: boolean): number =>
     tags.reduce((sum, tag) => {
       const widths = linesOf(tag, level, isBrief).map((line) => textWidth(line, geometry.tagFont));
       const padding = level === 'end' && isBrief ? PADDING.tight : PADDING.plain;

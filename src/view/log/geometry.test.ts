@@ -168,6 +168,7 @@ test.each([170, 186])('in a comparison’s logs of %i pixels, the named entry ke
 test.each([
   ['x=3', 0, true],
   ['no-op', 0, false],
+  ['空操作', 0, false],
   ['no-op', 14, true],
 ])('in a narrow column, %s with a lane of %i fits under a lost entry: %s', (command, lane, fits) => {
   expect(fitsUnderLost({ row: 32 + lane, lane, column: 48, isOneLine: false }, command)).toBe(fits);

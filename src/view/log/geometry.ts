@@ -3,6 +3,8 @@
  * is short, columns are folded to their term numbers: first the oldest on which all nodes agree, and never one that the step names.
  */
 
+import { lettersOf } from '../drawing/letters.ts';
+
 /** Where the grid stands: beside the ring, or small beside another view. */
 export type LogPlace = 'main' | 'side';
 
@@ -326,7 +328,7 @@ export function lostPlace({ lane, row }: RowSizes): 'lane' | 'top' | 'left' {
 
 /** Under the entry that it replaced, an entry has one line for its term and its command. Returns whether both fit. */
 export function fitsUnderLost(geometry: LogGeometry, command: string): boolean {
-  return lostPlace(geometry) !== 'top' || geometry.isOneLine || command.length * LETTER + INLINE_TERM + 4 <= geometry.column;
+  return lostPlace(geometry) !== 'top' || geometry.isOneLine || lettersOf(command) * LETTER + INLINE_TERM + 4 <= geometry.column;
 }
 
 export function isFolded({ foldedColumns, keptWhole }: EntryColumns, column: number): boolean {

@@ -30,4 +30,4 @@ export { matchHistogram } from './match-histogram.ts';
 export { pendingSplit } from './pending-split.ts';
 export type { EntryGlyph, EntryState, LogCell, LogRow } from './rows.ts';
 export { entryGlyph, lastOnDisk, logRows, majorityStable, rowMembers } from './rows.ts';
-export { tagPlace } from './tag-place.ts';
+export { type TagLevel, tagPlace } from './tag-place.ts';

@@ -22,10 +22,10 @@ interface RowRoom {
 }
 
 /** `end`: after the slots, in place of the row's progress. `slots`: in place of its empty slots. */
-type Level = 'lane' | 'end' | 'slots';
+export type TagLevel = 'lane' | 'end' | 'slots';
 
 interface TagPlace extends Span {
-  readonly level: Level;
+  readonly level: TagLevel;
   /** Only the tag's first line has room. */
   readonly isBrief: boolean;
 }
@@ -33,12 +33,12 @@ interface TagPlace extends Span {
 const GAP = 8;
 
 /**
- * Prefers the lane, where the tag replaces nothing. `isVerdict`: the second line is a reason, which matters more than the row's values.
- * Returns undefined if the tag would cover an entry.
+ * Prefers the lane, where the tag replaces nothing. Returns undefined if the tag would cover an entry.
+ * `isVerdict`: the tag is a vote or a rejection, whose reason matters more than the row's values.
  */
-export function tagPlace(room: RowRoom, widthAt: (level: Level, isBrief: boolean) => number, isVerdict: boolean): TagPlace | undefined {
+export function tagPlace(room: RowRoom, widthAt: (level: TagLevel, isBrief: boolean) => number, isVerdict: boolean): TagPlace | undefined {
   const { start, edge, entriesEnd, slotsEnd, membersEnd = slotsEnd, valuesStart, hasLane, taken } = room;
-  const within = (level: Level, from: number, to: number, isBrief: boolean): TagPlace | undefined =>
+  const within = (level: TagLevel, from: number, to: number, isBrief: boolean): TagPlace | undefined =>
     from + widthAt(level, isBrief) <= to ? { from, to, level, isBrief } : undefined;
   const besideValues = (isBrief: boolean): TagPlace | undefined => {
     const width = widthAt('lane', isBrief);
