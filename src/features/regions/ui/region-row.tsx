@@ -4,6 +4,7 @@ import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { termStyle } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { textWidth } from '#view/stage';
 import { REGIONS_WORDS } from '../text/index.ts';
 import {
   type Detail,
@@ -69,13 +70,17 @@ export const RegionRow = memo(
   (before, after) => JSON.stringify(before) === JSON.stringify(after),
 );
 
+/** Pixels of a label's column that its text cannot use. */
+const LABEL_PADDING = 8;
+
 function Label({ summary, layout, isShown }: RowProps) {
   const session = useSession();
   const text = useWords(REGIONS_WORDS);
   const { overview: words, regions: names } = text;
   const { region, from, to, available, voters, health, keys, isJoint } = summary;
   const description = describeRegion(summary, text);
-  const contents = keys.length === 0 ? '' : keys.join(', ').length <= LISTED_KEYS ? words.keyList(keys) : words.keyCount(keys.length);
+  const isListed = keys.join(', ').length <= LISTED_KEYS && textWidth(words.keyList(keys), 12) + LABEL_PADDING <= layout.label;
+  const contents = keys.length === 0 ? '' : isListed ? words.keyList(keys) : words.keyCount(keys.length);
   const status = isJoint ? words.joint : health === 'healthy' ? contents : words.up(available, voters);
   const isBrief = layout.label < (layout.isTall ? 100 : 170);
   return (
@@ -153,7 +158,7 @@ function MoveArrow({ summary: { move }, replicas, layout: { label, column, gap, 
   if (from < 0 || to < 0 || from === to) return null;
   const sign = Math.sign(to - from);
   const [start, end] = [label + (from + 0.5 + sign / 2) * column, label + (to + 0.5 - sign / 2) * column];
-  const [middle, head] = [row / 2, Math.min(9, row / 3)];
+  const [middle, head] = [row / 2, Math.min(9, row / 3, column / 9)];
   const detour = start === end ? '' : `H${start}V${middle + cell / 2 + (row - cell) / 4}H${end - sign * 2}V${middle}`;
   return (
     <svg className={styles.move} width={label + replicas.length * column} height={row} data-move={move?.join(' ')} aria-hidden="true">
