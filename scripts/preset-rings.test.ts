@@ -23,7 +23,7 @@ test.each(FILES.filter(([, { cluster }]) => cluster.voters <= FOCUS_ABOVE))(
           flightTrip(layout, flight, { isOwn: true, content: messageContent(flight.message, undefined, EN) }),
         );
         const traffic = new Traffic();
-        traffic.update(
+        const overflow = traffic.update(
           nodeSpace(layout),
           trips.map((trip) => travellerOf(trip, trip.poseAt(time, false).part)),
           'paused',
@@ -31,7 +31,7 @@ test.each(FILES.filter(([, { cluster }]) => cluster.voters <= FOCUS_ABOVE))(
         const areas = trips
           .filter(({ key }) => traffic.poseOf(key))
           .map((trip) => ({ ...traffic.poseOf(trip.key), ...lookSize(trip, traffic.poseOf(trip.key).look) }));
-        expect(areas.length + traffic.counted()).toBe(flights.length);
+        expect(areas.length + (overflow?.count ?? 0)).toBe(flights.length);
         expect(collisions(layout, areas), `${scene.name} on ${width} by ${height}`).toEqual([]);
       }
     }

@@ -2,7 +2,10 @@
 import type { Page } from 'playwright/test';
 import type { Flight } from '#sim';
 
-/** Returns a line for each message that is not opaque, lies on a node, or is not what a click on its middle would hit. */
+/**
+ * Returns a line for each message that is not opaque, lies on a node, or is not what a click on its middle would hit. A shared label
+ * stands for its messages. The count of those without room must be exact.
+ */
 export function unpaintedMessages(page: Page, flights: readonly Flight[]): Promise<string[]> {
   const wanted = flights.map(({ id, message }) => ({ id, name: `${message.type} from ${message.from} to ${message.to}` }));
   return page.evaluate((messages) => {
@@ -10,6 +13,8 @@ export function unpaintedMessages(page: Page, flights: readonly Flight[]): Promi
     if (document.querySelector('[data-part="ring"] canvas[role="img"]')) return [];
     // The Inside view and the figures have no ring.
     if (document.querySelector('[data-part="stage"]:is([data-view="inside"], [data-view^="figure"])')) return [];
+    // Nor does Space-time where it takes the whole stage.
+    if (document.querySelector('[data-view="space-time"] [data-part="main-view"] + div')?.clientWidth === 0) return [];
     const opacityOf = (element) => (element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement));
     const isFilled = (shape) => /^(rgb|color)\([^/]+$/.test(getComputedStyle(shape).fill);
     const faultOf = (id) => {
@@ -21,6 +26,12 @@ export function unpaintedMessages(page: Page, flights: readonly Flight[]): Promi
       if (stack[0]?.closest('[data-message]') !== body.closest('[data-message]')) return 'cannot be clicked';
       return stack.some((each) => each.matches('[data-node] > g[data-role] > *')) ? 'lies on a node' : undefined;
     };
-    return messages.flatMap(({ id, name }) => (faultOf(id) ? [`${name} ${faultOf(id)}`] : []));
+    const markOf = (id) => document.querySelector(`[data-message="${id}"]`);
+    const drawn = messages.map(({ id, name }) => ({ id: markOf(id)?.dataset.drawnBy ?? id, name }));
+    const hidden = drawn.filter(({ id }) => markOf(id)?.dataset.look === 'none');
+    const counted = Number(document.querySelector('[data-counted]')?.dataset.counted ?? 0);
+    if (counted > hidden.length) return [`${counted} messages are counted, but ${hidden.length} are hidden`];
+    const expected = counted === hidden.length ? drawn.filter((each) => !hidden.includes(each)) : drawn;
+    return expected.flatMap(({ id, name }) => (faultOf(id) ? [`${name} ${faultOf(id)}`] : []));
   }, wanted);
 }

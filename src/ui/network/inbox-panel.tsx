@@ -1,11 +1,14 @@
 /** Be the network: for each node the messages on their way to it, each with what it says and what can be done to it. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { MessageId } from '#sim';
+import { namedType } from '#view/frame';
 import type { Inbox } from '#view/network';
 import { inboxes } from '#view/network';
 import { CommandButton } from '../actions/buttons.tsx';
-import { useFrame, useText } from '../session-context.tsx';
+import { TextButton } from '../controls/button.tsx';
+import { useFrame, useSession, useText } from '../session-context.tsx';
+import { openTab } from '../tabs.ts';
 import { InboxItem } from './inbox-item.tsx';
 import styles from './inbox-panel.module.css';
 
@@ -20,7 +23,34 @@ export function InboxPanel() {
       {boxes.map((box) => (
         <NodeInbox key={box.node} box={box} asked={asked} onAsk={setAsked} />
       ))}
+      <LostMessages flights={frame.flights.filter(({ status }) => status === 'lost')} />
     </>
+  );
+}
+
+/** On the stage, lost messages can share a label or a count. Here, each opens its details. */
+function LostMessages({ flights }: Pick<Inbox, 'flights'>): ReactNode {
+  const session = useSession();
+  const { network, screen, messageName } = useText();
+  if (flights.length === 0) return null;
+  const open = (message: MessageId): void => {
+    session.pause();
+    session.select({ type: 'message', message });
+    openTab('details');
+  };
+  return (
+    <section className={styles.inbox}>
+      <header className={styles.head}>
+        <h2>{network.inbox.lost}</h2>
+      </header>
+      {flights.map(({ id, message }) => (
+        <p key={id} className={styles.hint}>
+          <TextButton onClick={() => open(id)}>
+            {screen.stage.messageName(messageName(namedType(message)), message.from, message.to, '')}
+          </TextButton>
+        </p>
+      ))}
+    </section>
   );
 }
 

@@ -20,12 +20,12 @@ import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
 import { useAnnotations } from './labels/use-annotations.ts';
 import { type FrameLabels, useFrameLabels } from './labels/use-frame-labels.ts';
-import { ManyLabels, ManyLayer, Walls } from './many-layer.tsx';
 import { Motion, MotionContext } from './motion.ts';
 import { DrawingMark } from './network/drawing-mark.tsx';
 import { useDrawing } from './network/lasso.ts';
 import { LinkLayer } from './network/link-layer.tsx';
 import { Pipelines } from './network/pipelines.tsx';
+import { Walls } from './network/walls.tsx';
 import type { NodeModel } from './node/node-lines.ts';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
 import { useOverlay } from './overlay/use-overlay.ts';
@@ -34,12 +34,14 @@ import { VoteLines } from './vote-lines.tsx';
 import { WithRing } from './with-ring.tsx';
 import { Above } from './zoom/above.tsx';
 import { useChosen } from './zoom/focus.ts';
-import { FocusBar } from './zoom/focus-bar.tsx';
 import { useStageLayout } from './zoom/use-layout.ts';
 import { useLook } from './zoom/zoom.ts';
-import { ZoomButtons } from './zoom/zoom-buttons.tsx';
 
-// The first picture has neither.
+// The first picture has none of these.
+const FocusBar = lazy(async () => (await import('./zoom/focus-bar.tsx')).FocusBar, 'nowhere');
+const ZoomButtons = lazy(async () => (await import('./zoom/zoom-buttons.tsx')).ZoomButtons, 'nowhere');
+const ManyLayer = lazy(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
+const ManyLabels = lazy(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
 const RefusalLabel = lazy(async () => (await import('./network/plates.tsx')).RefusalLabel, 'nowhere');
 const SideBadges = lazy(async () => (await import('./network/plates.tsx')).SideBadges, 'nowhere');
 

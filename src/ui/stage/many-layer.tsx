@@ -31,11 +31,6 @@ export function ManyLayer(props: ManyLayerProps) {
   );
 }
 
-/** The walls between sides that share one ring. */
-export function Walls({ layout }: Pick<ManyLayerProps, 'layout'>): ReactNode {
-  return layout.walls.map((wall) => <path key={pathOf(wall)} className={styles.wall} d={pathOf(wall)} data-mark="wall" />);
-}
-
 /** Joins the running nodes that share a band of messages. */
 function Ground({ layout }: Pick<ManyLayerProps, 'layout'>): ReactNode {
   const running = layout.sectors.filter((sector) => sector.class !== 'down');
@@ -62,12 +57,20 @@ function Spokes({ frame, layout, selected, onSelect }: ManyLayerProps) {
   const cut = new Set(frame.links.filter((link) => link.cut).flatMap(({ from, to }) => (from === hub ? [to] : to === hub ? [from] : [])));
   return frame.nodes.map(({ id }) => {
     if (id === hub) return null;
+    const isBehindWall = layout.sectors.some(({ side, nodes }) => side > 0 && nodes.includes(id));
     const { from, to } = linkLine(layout, hub, id);
     const d = `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
     const chosen = selected !== undefined && [selected.from, selected.to].every((each) => each === hub || each === id);
     return (
       // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard's way to a link is the list of links in a node's details.
-      <g key={id} className={styles.spoke} data-cut={cut.has(id)} data-selected={chosen} onClick={() => onSelect(hub, id)}>
+      <g
+        key={id}
+        className={styles.spoke}
+        data-cut={cut.has(id)}
+        data-idle={isBehindWall}
+        data-selected={chosen}
+        onClick={() => onSelect(hub, id)}
+      >
         <path className={styles.line} d={d} />
         <path className={styles.target} d={d} />
       </g>

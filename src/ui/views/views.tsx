@@ -1,15 +1,15 @@
 /** The current view: the board of nodes and logs, or another view with the board as its inset. */
 import { type CSSProperties, type ReactNode, Suspense, useContext } from 'react';
 import { isFigureView } from '#scenario';
-import { MOST_IN_BANDS } from '#view/stage';
+import { insetHeight } from '#view/stage';
 import { Board } from '../board/board.tsx';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { mainView } from '../main-view/view-list.ts';
-import { useSession, useSessionState } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
 import { useIsPhone } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
+import { useSides } from '../state/sides.ts';
 import { SlideContext } from '../state/slide.ts';
 import styles from './stage.module.css';
 
@@ -29,11 +29,10 @@ export interface ViewsProps {
 
 export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEditingLogs: boolean }): ReactNode {
   const { panel, diagram, hasDivider, hasPanels = false, hasSheet } = props;
-  const session = useSession();
   const view = mainView(useView().name);
   const { open: lesson, hidden } = useLesson();
   const isFixed = [useContext(SlideContext), useContext(SideContext), useIsPhone() || undefined].some((each) => each !== undefined);
-  const rows = useSessionState(({ cursor }) => session.frame(cursor).nodes.length);
+  const sides = useSides();
   const Body = isEditingLogs ? LogsEditor : view.Body;
   const hidesLogs = hidden.includes('logs');
   const hasLogs = !hidesLogs && view.withLogs && !isEditingLogs && (!hasSheet || Body === undefined);
@@ -48,7 +47,7 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
   return (
     <div
       className={drawsNodes ? styles.whole : styles.withInset}
-      style={{ '--rows': rows > MOST_IN_BANDS ? 0 : rows } as CSSProperties}
+      style={{ '--inset-height': `${insetHeight(sides, hasLogs)}px` } as CSSProperties}
       data-logs={hasLogs}
       data-panel={Boolean(panel)}
       data-diagram={Boolean(diagram)}

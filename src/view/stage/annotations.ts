@@ -5,9 +5,10 @@
 
 import type { NodeId } from '#raft';
 import { along, fractions, near } from './candidates.ts';
-import type { LinkPair, Point, StageLayout } from './layout.ts';
+import type { Box, LinkPair, Point, StageLayout } from './layout.ts';
 import { bandOf, curvePoint, linkCurve, placeOf, WORDS } from './layout.ts';
 import { aroundNode, isOnLink } from './node-labels.ts';
+import { MOST_IN_BANDS } from './plan/plan-stage.ts';
 import type { Area, Space } from './space.ts';
 import { wallPart } from './walls.ts';
 
@@ -58,7 +59,7 @@ const REQUEST_HEIGHT = 36;
 
 /** Adds the labels to `space`, which holds the nodes. */
 export function placeAnnotations(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
-  const counter = request.counter === undefined ? undefined : placeCounter(layout, space, request.counter);
+  const counter = request.counter === undefined ? undefined : placeCounter(space, request.counter);
   const hasPlates = request.voters.length + request.sides.length + request.sectors.length > 0;
   const roomy = hasPlates ? withWords(layout, space) : space;
   const place = ({ nodes, widths }: SetLabel, target: Point = targetOf(layout, nodes)): LabelPlace | undefined =>
@@ -79,9 +80,10 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   };
 }
 
-/** The count of waiting messages stands in the lower left corner. */
-function placeCounter({ bounds, width: reach }: StageLayout, space: Space, width: number): Area | undefined {
-  return space.place(near(bounds, { x: bounds.left, y: bounds.bottom }, reach, { width, height: PLATE_HEIGHT - 2 }));
+/** The count of the messages without room stands as near to the lower left corner as it can. */
+export function placeCounter(space: Space, width: number, box: Box = space.bounds): Area | undefined {
+  const { left, right, top, bottom } = box;
+  return space.place(near(box, { x: left, y: bottom }, Math.max(right - left, bottom - top), { width, height: PLATE_HEIGHT - 2 }));
 }
 
 /** The label stands on the wall that the link crosses, or else beside the link's sign. */
@@ -116,10 +118,10 @@ function* plateCandidates(
     for (const area of near(bandOf(layout, node).box, target, radius, { width, height: PLATE_HEIGHT }))
       if (wallPart(layout.walls, target, area) === undefined) yield { ...area, wording };
   };
-  // Where sides share one ring, only its inside has room for their badges.
+  // The links of a large side leave room only in its corners.
+  const reach = layout.bands.length > 1 && layout.places.length > MOST_IN_BANDS ? 4 * NEAR : NEAR;
   for (const wording of widths.keys()) {
-    for (const area of candidates(wording, NEAR))
-      if (roomy.isFree(area) && (layout.walls.length >= layout.bands.length || !isOnLink(layout, node, area))) yield area;
+    for (const area of candidates(wording, reach)) if (roomy.isFree(area) && !isOnLink(layout, node, area)) yield area;
   }
   yield* candidates(widths.length - 1, Math.max(layout.width, layout.height));
 }

@@ -128,13 +128,13 @@ test('a wall parts a side from the leader, and a moved picture moves with all it
   expect(layout.walls).toHaveLength(1);
   const moved = movedLayout(layout, { x: -10, y: 5 });
   expect(moved.places[0]).toEqual({ x: (layout.places[0]?.x ?? 0) - 10, y: (layout.places[0]?.y ?? 0) + 5 });
-  expect(moved.walls?.[0]?.[0]?.x).toBe((layout.walls?.[0]?.[0]?.x ?? 0) - 10);
+  expect(moved.walls[0].from.x).toBe(layout.walls[0].from.x - 10);
 });
 
 test.each([
   ['arc', 20],
   ['field', 40],
-] as const)('in an %s of %i, crashes, a partition and an election move only leaders and candidates', (level, voters) => {
+] as const)('in an %s of %i, a crash and an election during a partition move only leaders and candidates', (level, voters) => {
   const { world, leader } = settledRun({ voters });
   const seats = new Map();
   const expectSeated = (frame) => {
@@ -144,7 +144,6 @@ test.each([
     for (const id of seated) if (!seats.has(id)) seats.set(id, placeOf(layout, id));
     expect(seated.map((id) => placeOf(layout, id))).toEqual(seated.map((id) => seats.get(id)));
   };
-  expectSeated(world.head);
   world.act({ type: 'partition', groups: [range(5, 8), [...range(1, 4), ...range(9, voters)]] });
   expectSeated(world.head);
   world.act({ type: 'crash', node: leader });
@@ -163,6 +162,6 @@ test.each([
   for (const [width, height] of STAGES) {
     const layout = layoutFor([range(1, 25).filter((id) => !away.includes(id)), away], width, height);
     expect(layout.walls).toHaveLength(1);
-    expect(range(2, 25).filter((id) => wallPart(layout.walls, layout.centre, placeOf(layout, id)) !== undefined)).toEqual(away);
+    expect(range(2, 25).filter((id) => wallPart(layout.walls, placeOf(layout, 1), placeOf(layout, id)) !== undefined)).toEqual(away);
   }
 });

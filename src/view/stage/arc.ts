@@ -1,16 +1,17 @@
 /**
  * Places the nodes of a large cluster. Each node has a seat, in the order of ids. The leader, or else the newest candidate, leaves its
- * seat for the middle, and the other nodes in focus step forward. Only a partition whose sides interleave changes the order.
+ * seat for the middle of its side, and the other nodes in focus step forward. Only a partition changes the seats.
  */
 
 import { range } from 'd3';
 import type { NodeId } from '#raft';
-import { near } from './candidates.ts';
-import { extentOf, type PlacedSector, type Point, placeOf, plainLayout, type StageLayout } from './layout.ts';
+import { inside, near } from './candidates.ts';
+import { divideRing, type RingPart } from './divide.ts';
+import { type Box, extentOf, type PlacedSector, type Point, placeOf, plainLayout, type StageLayout } from './layout.ts';
 import type { Sector } from './level.ts';
 import { type Detail, NODE_SIZE } from './node-size.ts';
 import { type Seating, seatingOf } from './seats.ts';
-import { type Wall, wallPart } from './walls.ts';
+import type { Size } from './space.ts';
 
 export interface ArcOrder {
   readonly sectors: readonly Sector[];
@@ -28,34 +29,43 @@ interface Stretch {
 
 /** Segments of a line along the whole outline. */
 const SEGMENTS = 64;
+const DETAILS: readonly Detail[] = ['full', 'medium', 'small', 'tiny', 'dot'];
+/** Pixels that a side's rectangle keeps free around a large node and around the anchors of a sector. */
+const MARGIN = 8;
+const ANCHOR: Size = { width: 2 * MARGIN, height: 2 * MARGIN };
+/** The hub has this fraction of its side's rectangle around it, so that its messages have a way to the wall. */
+const HUB_SHARE = 0.8;
 
 export function arcLayout({ sectors, leader, focus }: ArcOrder, level: 'arc' | 'field', width: number, height: number): StageLayout {
-  const count = Math.max(leader, ...sectors.flatMap(({ nodes }) => nodes));
-  const seating = seatingOf(count, level, width, height);
-  const sideCount = Math.max(0, ...sectors.map(({ side }) => side)) + 1;
-  const sides = range(sideCount).map((side) => sectors.flatMap((sector) => (sector.side === side ? sector.nodes : [])));
-  const order = seatOrder(count, sides, leader);
-  const stretches = (nodes: readonly NodeId[]): readonly Stretch[] => stretchesOf(order, nodes, leader);
-  const seatOf = (id: NodeId): Point => seating.seats[order.indexOf(id)]?.place ?? seating.centre;
-  const places = range(1, count + 1).map((id) => (id === leader ? seating.centre : seatOf(id)));
-  const layout: StageLayout = {
-    ...plainLayout(seating.centre, places, seating.detail, width, height),
+  const sides = sidesIn(sectors, leader);
+  const fit = (size: Size): Seating => seatingOf(sides.flat().length, level, size.width, size.height);
+  const { ring, order, places, walls, parts } = divideRing(sides, { width, height }, fit);
+  const partOf = (node: NodeId = 0): RingPart => parts.find(({ nodes }) => nodes.includes(node)) ?? (parts[0] as RingPart);
+  const { box, shift } = partOf(leader);
+  const around = { width: HUB_SHARE * (box.right - box.left), height: HUB_SHARE * (box.bottom - box.top) };
+  const { x, y } = inside(box, { x: ring.centre.x + shift.x, y: ring.centre.y + shift.y }, around);
+  const centre = { x, y };
+  const seated: StageLayout = {
+    ...plainLayout(centre, places, ring.detail, width, height),
     level,
-    large: new Map(leader === 0 ? [] : [[leader, seating.hub]]),
-    sectors: sectors.map((sector) => placeSector(sector, stretches(sector.nodes), seating)),
-    // The first side keeps the middle.
-    walls: sides.slice(1).flatMap((nodes) => stretches(nodes).map((stretch) => wallAround(stretch, seating))),
+    walls,
+    sectors: sectors.map((sector) => placeSector(sector, stretchesOf(order, sector.nodes, leader), ring, partOf(sector.nodes[0]))),
   };
-  return focus.filter((id) => id !== leader).reduce(withLargeNode, layout);
+  const largerThanSeats = (detail: Detail): boolean => NODE_SIZE[detail].radius > seated.radius;
+  const withHub = leader === 0 ? seated : withLargeNode(seated, leader, centre, box, DETAILS.slice(DETAILS.indexOf(ring.hub)));
+  return focus
+    .filter((id) => id !== leader)
+    .reduce(
+      (layout, id) => withLargeNode(layout, id, placeOf(layout, id), partOf(id).box, DETAILS.slice(1).filter(largerThanSeats)),
+      withHub,
+    );
 }
 
-/** Returns the node of each seat. A side behind a wall must sit together, or the wall would cross links that work. */
-function seatOrder(count: number, sides: readonly (readonly NodeId[])[], hub: NodeId): readonly NodeId[] {
-  const ids = range(1, count + 1);
-  if (sides.slice(1).every((nodes) => stretchesOf(ids, nodes, hub).length <= 1)) return ids;
-  const complete = sides.map((nodes, side) => (side === 0 && hub !== 0 ? [hub, ...nodes] : nodes));
-  const lowestOfSide = (id: NodeId): NodeId => Math.min(...(complete.find((nodes) => nodes.includes(id)) ?? [id]));
-  return ids.sort((a, b) => lowestOfSide(a) - lowestOfSide(b));
+/** Returns the sides, ordered by their lowest node. The order does not depend on the hub, so an election moves no seat. */
+function sidesIn(sectors: readonly Sector[], hub: NodeId): readonly (readonly NodeId[])[] {
+  const sides: NodeId[][] = [hub === 0 ? [] : [hub]];
+  for (const { side, nodes } of sectors) sides[side] = [...(sides[side] ?? []), ...nodes].sort((a, b) => a - b);
+  return sides.sort(([a = 0], [b = 0]) => a - b);
 }
 
 /** Returns the stretches in which `nodes` sit. The empty seat of the hub does not end a stretch. */
@@ -75,19 +85,23 @@ function stretchesOf(order: readonly NodeId[], nodes: readonly NodeId[], hub: No
   return stretches;
 }
 
-function fractionAt({ seats }: Seating, position: number): number {
-  const turns = Math.floor(position / seats.length);
-  return turns + (seats[position - turns * seats.length]?.fraction ?? 0);
+function fractionAt({ fractions }: Seating, position: number): number {
+  const turns = Math.floor(position / fractions.length);
+  return turns + (fractions[position - turns * fractions.length] ?? 0);
 }
 
-function lineAlong({ at }: Seating, from: number, to: number, depth: number): readonly Point[] {
+function lineAlong(at: Seating['at'], from: number, to: number, depth: number): readonly Point[] {
   const segments = Math.max(1, Math.ceil((to - from) * SEGMENTS));
   return range(segments + 1).map((step) => at(from + ((to - from) * step) / segments, depth));
 }
 
 /** A sector's words and its band of messages belong to its longest stretch. */
-function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Seating): PlacedSector {
-  const { at, depth, detail, room } = seating;
+function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Seating, { box, shift }: RingPart): PlacedSector {
+  const { depth, detail, room } = seating;
+  const at: Seating['at'] = (fraction, inwards) => {
+    const { x, y } = seating.at(fraction, inwards);
+    return { x: x + shift.x, y: y + shift.y };
+  };
   const { extent } = NODE_SIZE[detail];
   const spans = stretches.map(({ first, last }) => ({ from: fractionAt(seating, first), to: fractionAt(seating, last) }));
   const [{ from, to } = { from: 0, to: 0 }] = [...spans].sort((a, b) => b.to - b.from - (a.to - a.from));
@@ -95,34 +109,23 @@ function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Sea
   return {
     ...sector,
     // The band of messages ends away from the words.
-    middle: at((from + middle) / 2, depth + extent + 2),
-    words: at(middle, depth + extent + Math.min(16, room / 2)),
-    outlines: spans.map((span) => lineAlong(seating, span.from, span.to, depth / 2)),
+    middle: inside(box, at((from + middle) / 2, depth + extent + 2), ANCHOR),
+    words: inside(box, at(middle, depth + extent + Math.min(16, room / 2)), ANCHOR),
+    outlines: spans.map((span) => lineAlong(at, span.from, span.to, depth / 2)),
     thickness: depth + 2 * extent + 4,
   };
 }
 
-function wallAround({ first, last }: Stretch, seating: Seating): Wall {
-  const { at, depth, room, detail, seats } = seating;
-  const { extent } = NODE_SIZE[detail];
-  const from = (fractionAt(seating, first - 1) + fractionAt(seating, first)) / 2;
-  const to = (fractionAt(seating, last) + fractionAt(seating, last + 1)) / 2;
-  const inner = lineAlong(seating, from, to, depth + extent + Math.max(4, room * 0.6));
-  const isWholeCircle = last - first + 1 === seats.length;
-  return isWholeCircle ? inner : [at(from, -extent), ...inner, at(to, -extent)];
-}
-
-/** Enlarges a node at the free place nearest to its seat, on its side of the walls. Without such a place, it keeps its size. */
-function withLargeNode(layout: StageLayout, node: NodeId): StageLayout {
-  const { places, bounds, radius, walls } = layout;
-  const seat = placeOf(layout, node);
-  const larger: readonly Detail[] = ['medium', 'small', 'tiny'];
-  for (const detail of larger.filter((each) => NODE_SIZE[each].radius > radius)) {
+/** Moves a node to the free place in `box` nearest to `target`, at the first size that has one. Otherwise, it keeps its seat. */
+function withLargeNode(layout: StageLayout, node: NodeId, target: Point, box: Box, details: readonly Detail[]): StageLayout {
+  const { places } = layout;
+  for (const detail of details) {
     const { halo } = NODE_SIZE[detail];
-    for (const { x, y } of near(bounds, seat, 3 * halo, { width: 2 * halo, height: 2 * halo })) {
+    if (2 * halo + MARGIN > Math.min(box.right - box.left, box.bottom - box.top)) continue;
+    for (const { x, y } of near(box, target, 3 * halo, { width: 2 * halo, height: 2 * halo })) {
       const touches = (other: Point, i: number): boolean =>
         i + 1 !== node && Math.hypot(x - other.x, y - other.y) < halo + extentOf(layout, i + 1);
-      if (places.some(touches) || wallPart(walls, seat, { x, y }) !== undefined) continue;
+      if (places.some(touches)) continue;
       return {
         ...layout,
         places: places.map((place, i) => (i + 1 === node ? { x, y } : place)),

@@ -21,7 +21,8 @@ export function directions(preferred: Point, outwardOnly: boolean): readonly Poi
   return DIRECTIONS.filter((direction) => !outwardOnly || cosine(direction) > -0.35).sort((a, b) => cosine(b) - cosine(a));
 }
 
-function inside({ left, right, top, bottom }: Box, { x, y }: Point, { width, height }: Size): Area {
+/** Returns the area within the box that is nearest to the point. */
+export function inside({ left, right, top, bottom }: Box, { x, y }: Point, { width, height }: Size): Area {
   const clamp = (value: number, low: number, high: number, size: number) =>
     Math.max(low + size / 2 + EDGE, Math.min(high - size / 2 - EDGE, value));
   return { x: clamp(x, left, right, width), y: clamp(y, top + ASCENT, bottom, height), width, height };

@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { Flight, MessageId } from '#sim';
 import type { LinkCurve, PlacedSector, Point, StageLayout } from './layout.ts';
 import { extentOf, placeOf, wayBetween } from './layout.ts';
-import { type Wall, wallPart } from './walls.ts';
+import { wallPart } from './walls.ts';
 
 /** Above this many, messages are drawn on one canvas instead of as elements (measured: 800 elements ran at 16 frames a second). */
 export const CANVAS_ABOVE = 100;
@@ -51,7 +51,7 @@ function bundle(sector: PlacedSector, layout: StageLayout, hub: NodeId, count: n
   return { key: `${sector.side}-${sector.class}-${reply}`, curve, count, width, reply, isLost };
 }
 
-function upToWall({ from, to }: LinkCurve, walls: readonly Wall[]): LinkCurve {
+function upToWall({ from, to }: LinkCurve, walls: StageLayout['walls']): LinkCurve {
   const end = wallPart(walls, from, to) ?? 0;
   const at = (part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
   return { from, control: at(end / 2), to: at(end) };

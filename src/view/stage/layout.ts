@@ -10,7 +10,7 @@ import { pairKey } from '#sim';
 import type { Sector, StageLevel } from './level.ts';
 import type { Detail } from './node-size.ts';
 import { NODE_SIZE } from './node-size.ts';
-import type { Area } from './space.ts';
+import type { Area, Segment } from './space.ts';
 
 export interface Point {
   readonly x: number;
@@ -41,8 +41,8 @@ export interface StageLayout {
   /** Groups of nodes in an arc or a field; none in a ring. */
   readonly sectors: readonly PlacedSector[];
   /** The lines between the sides of a partition. */
-  readonly walls: readonly (readonly Point[])[];
-  /** One for each side, from the top. Nodes that share one ring have a single band. A large cluster has none. */
+  readonly walls: readonly Segment[];
+  /** One for each side. An arc or a field has none. */
   readonly bands: readonly Band[];
   /** The areas of the headings and the buttons that lie over the picture. */
   readonly reserved: readonly Area[];
@@ -154,7 +154,7 @@ export function movedLayout(layout: StageLayout, by: Point): StageLayout {
       words: move(sector.words),
       outlines: sector.outlines.map((line) => line.map(move)),
     })),
-    walls: layout.walls.map((wall) => wall.map(move)),
+    walls: layout.walls.map(({ from, to }) => ({ from: move(from), to: move(to) })),
   };
 }
 

@@ -8,6 +8,7 @@ import { cellText } from '../log/cell-text.ts';
 import { entryLabel, snapshotLines } from '../log/contents.ts';
 import { entryGlyph } from '../log/rows.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { CardLook } from './message-spots.ts';
 import type { Size } from './space.ts';
 import { textWidth } from './text-width.ts';
 
@@ -27,6 +28,8 @@ export interface MessageCard extends Size {
   readonly cells: readonly MessageCell[];
 }
 
+export type MessageCards = Partial<Record<CardLook, MessageCard>>;
+
 export interface MessageContent {
   readonly carries: 'entries' | 'commit' | 'heartbeat' | 'other';
   readonly label: MessageCard;
@@ -38,16 +41,14 @@ export interface MessageContent {
   readonly addressed: MessageCard;
   /** Returns the addressed label in two lines, for a narrow column. */
   readonly stacked: () => MessageCard;
-  /** Returns the labels for a message that ends at a wall. Each names the receiver. */
-  readonly blocked: () => Readonly<Record<'label' | 'short' | 'addressed', MessageCard>>;
 }
 
-type FullContent = Omit<MessageContent, 'brief' | 'addressed' | 'stacked' | 'blocked'>;
+type FullContent = Omit<MessageContent, 'brief' | 'addressed' | 'stacked'>;
 
 /** Pixels: the height of a line and of a cell, and the padding around them. */
 export const CARD = { line: 15, cell: 31, padding: 3 } as const;
 
-function card(lines: readonly string[], items: readonly Omit<MessageCell, 'x' | 'width'>[] = []): MessageCard {
+export function card(lines: readonly string[], items: readonly Omit<MessageCell, 'x' | 'width'>[] = []): MessageCard {
   let rowWidth: number = CARD.padding;
   const cells = items.map((item) => {
     const width =
@@ -86,13 +87,8 @@ export function messageContent(
   const brief = briefText(message, content.short ?? content.label, text);
   // Without the colon, a list of members would continue the receiver's number.
   const link = `${message.from}→${message.to}${/^\d/.test(brief) ? ':' : ''}`;
-  const blocked: MessageContent['blocked'] = () => ({
-    label: card([text.ring.to(content.label.lines[0] ?? '', message.to)]),
-    short: card([text.ring.to('', message.to)]),
-    addressed: card([`${message.from}→${message.to}`]),
-  });
   const stacked = (): MessageCard => card([`${message.from}→${message.to}`, brief]);
-  return { ...content, brief: card([brief]), addressed: card([`${link} ${brief}`]), stacked, blocked };
+  return { ...content, brief: card([brief]), addressed: card([`${link} ${brief}`]), stacked };
 }
 
 /** `smallest` is the message's smallest other card. */

@@ -1,9 +1,9 @@
 /** Places messages so that no label covers another, and no labelled arrow passes through a node or a label. */
-import { range, sum } from 'd3';
+import { sum } from 'd3';
 import { fractions } from './candidates.ts';
 import type { Box, Point } from './layout.ts';
 import type { Area, Segment, Size, Space } from './space.ts';
-import { crosses, overlaps } from './space.ts';
+import { crosses, GAP, overlaps } from './space.ts';
 
 export const SIGN: Size = { width: 12, height: 12 };
 
@@ -56,6 +56,8 @@ export interface PlacedMessage {
   readonly traveller: Traveller;
   readonly spot: Spot;
 }
+
+export const isLabelled = ({ cards }: Traveller): boolean => Object.keys(cards).length > 0;
 
 function lengthOf({ from, to }: Segment): number {
   return Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
@@ -120,14 +122,14 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
 const ASIDE = { label: [0, 9, -9, 18, -18, 27, -27], sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 49, -49, 63, -63] } as const;
-/** Along a wall there is no other link, so a sign may move further before it lies on another. */
-const ALONG_WALL = range(77, 190, 14).flatMap((aside) => [aside, -aside]);
+/** In rows, no arrow follows a sign aside, so it tries only this many offsets. */
+const OFFSETS_IN_ROWS = 7;
 /** A rough search tries one place in this many, along the line and across it. */
 const ROUGH = 3;
 /** The least fraction of a lane by which a message is ahead of the next. */
 const LEAD = 0.01;
 
-/** Holds the messages that have a spot. Invariant: no label of theirs lies on another, or on an arrow of another lane. */
+/** Holds the messages that have a spot. Invariant: none lies on another, and no label on an arrow of another lane. */
 class Placement {
   readonly spots = new Map<string, Spot>();
   readonly #space: Space;
@@ -139,20 +141,21 @@ class Placement {
     for (const { traveller, spot } of kept) this.#take(traveller, spot);
   }
 
-  /** Gives the message the first spot with this look that is free. `mayStack`: a sign may lie on another sign. */
-  place(traveller: Traveller, look: MessageLook, mayStack: boolean = false): void {
+  /** Gives the message the first spot with this look that is free. */
+  place(traveller: Traveller, look: MessageLook): void {
     if (this.spots.has(traveller.key) || (look !== 'sign' && traveller.cards[look] === undefined)) return;
     for (const spot of spotsOf(traveller, look)) {
-      if (!this.#fits(traveller, spot, mayStack)) continue;
+      if (!this.#fits(traveller, spot)) continue;
       this.#take(traveller, spot);
       return;
     }
   }
 
-  #fits(traveller: Traveller, spot: Spot, mayStack: boolean): boolean {
-    const isFree = (each: Area): boolean =>
-      this.#space.isFree(each) && !this.#areas.some(({ area, isLabel }) => (isLabel || !mayStack) && overlaps(area, each));
-    const area = spotArea(traveller, spot);
+  #fits(traveller: Traveller, spot: Spot): boolean {
+    const isFree = (each: Area): boolean => this.#space.isFree(each) && !this.#areas.some(({ area }) => overlaps(area, each));
+    const whole = spotArea(traveller, spot);
+    // A label fills the gap of a wall, so it may touch the labels in the bands.
+    const area = traveller.endsAtWall ? { ...whole, height: whole.height - 2 * GAP } : whole;
     const { top = area.y - area.height, bottom = area.y + area.height } = traveller.box ?? {};
     if (area.y - area.height / 2 < top || area.y + area.height / 2 > bottom || !isFree(area)) return false;
     if (spot.look === 'sign') return true;
@@ -193,7 +196,7 @@ function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
     return;
   }
   const every = traveller.isMoving && look !== 'sign' ? ROUGH : 1;
-  const offsets = traveller.endsAtWall ? [...ASIDE.sign, ...ALONG_WALL] : ASIDE[look === 'sign' ? 'sign' : 'label'];
+  const offsets = ASIDE[look === 'sign' ? 'sign' : 'label'].slice(0, traveller.trailTo ? undefined : OFFSETS_IN_ROWS);
   for (const aside of offsets.filter((_, i) => i % every === 0)) {
     for (const part of fractions(wanted, lengthOf(line) / every, least, most)) yield { part, aside, look };
   }
@@ -219,9 +222,15 @@ function lookFrom({ cards }: Traveller, level: number): CardLook | undefined {
   return looks.find((look) => CARD_LOOKS.indexOf(look) >= level) ?? looks.at(-1);
 }
 
+/** Returns the messages that end at a wall, changed so that they fill it from the left. */
+function packedAtWalls(travellers: readonly Traveller[]): readonly Traveller[] {
+  const blocked = travellers.filter(({ endsAtWall }) => endsAtWall).sort((a, b) => a.line.from.x - b.line.from.x);
+  return blocked.map((each) => ({ ...each, slots: (look, size) => [...(each.slots?.(look, size) ?? [])].sort((a, b) => a.x - b.x) }));
+}
+
 /**
  * Places labels first, then signs, around the `kept` messages. Messages in one lane keep their order where there is room.
- * A waiting message never becomes a sign: if none of its labels fits, it gets no spot.
+ * A message that waits or ends at a wall never becomes a sign. A message without room gets no spot.
  */
 export function placeMessages(
   space: Space,
@@ -253,7 +262,7 @@ export function placeMessages(
     const shorter = inOrder(new Placement(space, kept), (each) => lookFrom(each, level));
     if (shorter.spots.size > placement.spots.size) placement = shorter;
   }
-  const mayBeSign = ({ waitsIn }: Traveller): boolean => waitsIn === undefined;
+  const mayBeSign = ({ waitsIn, endsAtWall }: Traveller): boolean => waitsIn === undefined && !endsAtWall;
   const signs = travellers.filter(mayBeSign);
   const withRest = (labels: Placement): Placement => {
     for (const look of ['short', 'brief', 'addressed'] as const) for (const { traveller } of queue) labels.place(traveller, look);
@@ -262,14 +271,18 @@ export function placeMessages(
     return labels;
   };
   withRest(placement);
-  // An own message whose label does not fit needs at least a sign, so the other labels get a second try around it.
-  const unplaced = signs.filter((each) => !placement.spots.has(each.key) && lookFrom(each, 0) !== undefined);
-  if (unplaced.length > 0) {
+  // A full wall is packed, and an own message without room gets at least a sign. The other labels get another try around them.
+  const unplacedIn = ({ spots }: Placement): readonly Traveller[] =>
+    travellers.filter((each) => !spots.has(each.key) && each.waitsIn === undefined && isLabelled(each));
+  for (const look of ['short', 'addressed'] as const) {
+    const unplaced = unplacedIn(placement);
+    if (unplaced.length === 0) break;
     const retry = new Placement(space, kept);
-    for (const traveller of unplaced) retry.place(traveller, 'sign');
+    const atWalls = look === 'addressed' || unplaced.some(({ endsAtWall }) => endsAtWall) ? packedAtWalls(travellers) : [];
+    for (const traveller of atWalls) retry.place(traveller, traveller.cards[look] ? look : 'addressed');
+    for (const traveller of unplaced.filter(mayBeSign)) retry.place(traveller, 'sign');
     withRest(inOrder(retry, (each) => lookFrom(each, 2)));
-    if (retry.spots.size > placement.spots.size) placement = retry;
+    if (unplacedIn(retry).length < unplaced.length) placement = retry;
   }
-  for (const traveller of signs) placement.place(traveller, 'sign', true);
   return placement.spots;
 }

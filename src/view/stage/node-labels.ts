@@ -9,12 +9,15 @@ import { crosses, Space } from './space.ts';
 import { STRIP } from './strip.ts';
 import type { TallyRow } from './tally.ts';
 import { textWidth } from './text-width.ts';
+import { wallPart } from './walls.ts';
 
 /** The space taken by the nodes, the headings and, in rows, the nodes' words and logs. `padding` is added around each node. */
 export function nodeSpace(layout: StageLayout, padding: number = 0): Space {
   const space = new Space(layout.bounds);
   for (const [i, place] of layout.places.entries()) space.takeDisc(place, extentOf(layout, i + 1) + padding);
   for (const area of layout.reserved) space.take(area);
+  // Without bands, nothing else keeps labels off the walls.
+  if (layout.bands.length === 0) for (const wall of layout.walls) space.takeLine(wall);
   if (layout.rows === undefined) return space;
   const { wordsStart, wordsEnd, height } = layout.rows;
   for (const { y } of layout.places) space.take({ x: (wordsStart + wordsEnd) / 2, y, width: wordsEnd - wordsStart, height: height - 12 });
@@ -150,7 +153,7 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
       for (const { wording, size } of sized) {
         for (const further of avoidsLinks && wording.tally ? PAST_LINKS : FURTHER) {
           const area = beside(box, centre, extentOf(layout, node) + WORDS.gap + further, direction, size);
-          if (avoidsLinks && isOnLink(layout, node, area)) continue;
+          if ((avoidsLinks && isOnLink(layout, node, area)) || wallPart(layout.walls, centre, area) !== undefined) continue;
           yield { ...area, tally: undefined, ...wording, side: Math.sign(direction.x) };
         }
       }

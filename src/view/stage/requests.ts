@@ -5,6 +5,7 @@ import { bandOf, extentOf, type Point, placeOf, type StageLayout } from './layou
 import { isOnLink, outward } from './node-labels.ts';
 import { slotsBeside, slotsInBand } from './row-labels.ts';
 import { type Area, nearestPoint, type Segment, type Size, type Space } from './space.ts';
+import { wallPart } from './walls.ts';
 
 export interface RequestLabel {
   readonly node: NodeId;
@@ -57,7 +58,7 @@ function arrowTo(layout: StageLayout, node: NodeId, area: Area): Segment | undef
   const distance = Math.hypot(centre.x - from.x, centre.y - from.y);
   const length = distance - extentOf(layout, node);
   const to = { x: from.x + ((centre.x - from.x) * length) / distance, y: from.y + ((centre.y - from.y) * length) / distance };
-  return length < SHORTEST_ARROW ? undefined : { from, to };
+  return length < SHORTEST_ARROW || wallPart(layout.walls, from, to) !== undefined ? undefined : { from, to };
 }
 
 /** Every wording clear of the links, then the shortest ones wherever they are nearest. */

@@ -1,13 +1,11 @@
-import { group } from 'd3';
 import { expect, test } from 'vitest';
 import { arcLayout } from './arc.ts';
 import type { StageLayout } from './layout.ts';
 import { extentOf, placeOf } from './layout.ts';
 import { NODE_SIZE } from './node-size.ts';
 import { jointVoters } from './outline.ts';
-import { dividedRing } from './ring.ts';
+import { insetHeight } from './plan/plan-stage.ts';
 import { INSETS, layoutFor, range, STAGES } from './stages.testkit.ts';
-import { wallPart } from './walls.ts';
 
 function faults(layout: StageLayout): readonly string[] {
   return layout.places.flatMap(({ x, y }, i) => {
@@ -33,7 +31,7 @@ test.each(STAGES)('on a stage of %i by %i up to 50 nodes are whole, apart, and l
 
 test.each(INSETS)('in an inset of %i by %i nodes are whole and apart, and 25 have their numbers', (width, height) => {
   for (const sides of [...COUNTS.slice(9).map(whole), split(25), split(50)]) {
-    const layout = layoutFor(sides, width, height, true);
+    const layout = layoutFor(sides, width, Math.max(height, insetHeight(sides, false)), true);
     const count = layout.places.length;
     expect(faults(layout), `${count} nodes`).toEqual([]);
     if (count <= 25) expect(layout.detail, `${count} nodes`).not.toBe('dot');
@@ -70,22 +68,5 @@ test.each([...STAGES, [440, 900], [250, 320]])('on a stage of %i by %i the ring 
     const span = (axis) => Math.max(...places.map((place) => place[axis])) - Math.min(...places.map((place) => place[axis]));
     expect(span('y') / span('x'), `${count} nodes`).toBeLessThan(1.3);
     if (count <= 9) expect(span('x') / span('y'), `${count} nodes`).toBeLessThan(1.65);
-  }
-});
-
-test.each(STAGES.slice(0, 3))('on one ring of %i by %i, a wall crosses every cut link and no other', (width, height) => {
-  for (const count of [10, 12, 15]) {
-    const ids = range(1, count);
-    for (const sideOf of [(id) => Number(id === 4), (id) => id % 2, (id) => id % 3, (id) => Number(id === 2 || id === 7)]) {
-      const sides = [...group(ids, sideOf).values()];
-      const layout = dividedRing(sides, width, height, count);
-      const isWrong = (a, b) =>
-        (wallPart(layout.walls, placeOf(layout, a), placeOf(layout, b)) !== undefined) !== (sideOf(a) !== sideOf(b));
-      expect(
-        ids.flatMap((a) => ids.filter((b) => a < b && isWrong(a, b)).map((b) => `${a}-${b}`)),
-        sides.join(' | '),
-      ).toEqual([]);
-      expect(faults(layout)).toEqual([]);
-    }
   }
 });

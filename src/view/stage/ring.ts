@@ -2,12 +2,16 @@
 
 import { range } from 'd3';
 import type { NodeId } from '#raft';
+import { divideRing } from './divide.ts';
 import { perimeterOf } from './ellipse.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { plainLayout, smallestGap, WORDS } from './layout.ts';
 import type { Detail } from './node-size.ts';
 import { NODE_SIZE } from './node-size.ts';
+import { areaOf } from './plan/plan.ts';
+import { WALL } from './plan/stack.ts';
 import { pointRadial } from './polar.ts';
+import type { Size } from './space.ts';
 
 /** The shorter side of the stage that a node size needs, and the largest cluster that it is used for. */
 const LIMITS = { full: { side: 362, nodes: 7 }, medium: { side: 200, nodes: 15 } };
@@ -19,8 +23,6 @@ const ASPECT = { tallest: 0.8, besideWords: 0.9, widest: 1.5, low: 7, lowBelow: 
 const REGULAR = 5;
 /** Space for the outlines of a joint configuration around a node. */
 const OUTLINES = 8;
-/** The empty seats in each gap between two sides, and in all gaps together. */
-const EMPTY_SEATS = { each: 1.5, all: 4 };
 
 interface Margins {
   readonly top: number;
@@ -96,32 +98,16 @@ export function ringLayout(count: number, width: number, height: number, seen: n
   return ringWithWords(count, width, height, 'dot');
 }
 
-/**
- * One ring for all sides of a partition. The nodes of each side sit together, with empty seats between the sides, and a straight wall
- * cuts off each side but the largest.
- */
+/** One ring for all sides of a partition, in which the nodes of each side sit together. */
 export function dividedRing(sides: readonly (readonly NodeId[])[], width: number, height: number, seen: number): StageLayout {
-  const gap = Math.max(1, Math.round(Math.min(EMPTY_SEATS.each, EMPTY_SEATS.all / sides.length)));
-  const order = sides.flatMap((nodes) => [...nodes, ...range(gap).map(() => 0)]);
-  const seated = ringLayout(order.length, width, height, seen);
-  const seat = (position: number): Point => seated.places.at(position % order.length) ?? seated.centre;
-  const largest = sides.reduce((best, nodes) => (nodes.length > best.length ? nodes : best));
-  const walls = sides.flatMap((nodes) => {
-    const first = order.indexOf(nodes[0] ?? 0);
-    return nodes === largest ? [] : [wallBefore(seated, seat(first - 1), seat(first + nodes.length), seat(first))];
+  const fit = (size: Size): StageLayout => ringLayout(sides.flat().length, size.width, size.height, seen);
+  const { ring, parts, places, walls } = divideRing(sides, { width, height }, fit);
+  const centre = { x: width / 2, y: height / 2 };
+  const bounds = { ...ring.bounds, right: width, bottom: height };
+  // Labels leave the horizontal wall to the messages that end there.
+  const bands = parts.map(({ nodes, box }) => {
+    const clear = box.top === 0 ? { ...box, bottom: box.bottom - WALL / 2 } : { ...box, top: box.top + WALL / 2 };
+    return { nodes, box: clear, centre: areaOf(clear) };
   });
-  const nodes = sides.flat();
-  const places = range(1, nodes.length + 1).map((id) => seat(order.indexOf(id)));
-  return { ...seated, places, walls, bands: [{ nodes, box: seated.bounds, centre: seated.centre }] };
-}
-
-/** Returns the line through two empty seats, moved away from the side's first `node` until it clears it, and made a little longer. */
-function wallBefore({ detail }: StageLayout, from: Point, to: Point, node: Point): readonly Point[] {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const { extent } = NODE_SIZE[detail];
-  // Seats run clockwise, so the side lies on the left of the line.
-  const shift = Math.max(0, extent - ((node.x - from.x) * uy - (node.y - from.y) * ux));
-  const moved = ({ x, y }: Point, along: number): Point => ({ x: x + ux * along - uy * shift, y: y + uy * along + ux * shift });
-  return [moved(from, -extent / 2), moved(to, extent / 2)];
+  return { ...ring, width, height, bounds, centre, places, walls, bands };
 }

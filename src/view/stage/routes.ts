@@ -50,14 +50,14 @@ function wallSlots({ bounds }: StageLayout, { x, y }: Point, { width }: Size): r
 /** A message that cannot cross ends on the wall at height `y`. */
 export function wallRoute(layout: StageLayout, sender: NodeId, y: number): Route {
   const centre = placeOf(layout, sender);
-  const slots: Route['slots'] = (look, size) => (look === 'sign' ? undefined : wallSlots(layout, { x: centre.x, y }, size));
+  const slots: Route['slots'] = (_, size) => wallSlots(layout, { x: centre.x, y }, size);
   const arrowhead = (): number => 180;
   if (layout.rows !== undefined) {
     // Upward arrows also take the line nearest to the heads, because waiting labels cover the other.
     const { line, path } = bracket(layout, sender, y, TRUNK.down);
-    // The label stands right of the arrow's end. So does a sign, whose cross would seem to end the other arrows of the column.
+    // The label stands right of the arrow's end.
     const beside: Route['slots'] = (_, size) => wallSlots(layout, { x: line.to.x + CROSS + size.width / 2, y }, size);
-    return { line, slots: beside, pathTo: () => `${path}V${y}`, arrowhead, endsAtWall: true };
+    return { line, slots: beside, pathTo: (_, look) => (look === 'addressed' ? '' : `${path}V${y}`), arrowhead, endsAtWall: true };
   }
   const trailTo = (to: Point): Segment => {
     const scale = radiusOf(layout, sender) / Math.hypot(to.x - centre.x, to.y - centre.y);

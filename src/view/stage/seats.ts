@@ -8,15 +8,10 @@ import { type Point, plainLayout, smallestGap } from './layout.ts';
 import { type Detail, NODE_SIZE } from './node-size.ts';
 import { pointRadial } from './polar.ts';
 
-export interface Seat {
-  /** The fraction of the outline, clockwise from the bottom. */
-  readonly fraction: number;
-  readonly place: Point;
-}
-
 export interface Seating {
-  /** Clockwise from the bottom. */
-  readonly seats: readonly Seat[];
+  /** The seats, clockwise from the bottom, and the fraction of the outline at which each stands. */
+  readonly places: readonly Point[];
+  readonly fractions: readonly number[];
   readonly centre: Point;
   /** The sizes of the seated nodes and of the node in the middle. */
   readonly detail: Detail;
@@ -44,8 +39,7 @@ export function seatingOf(count: number, level: 'arc' | 'field', width: number, 
   for (const plan of plans(level, Math.min(width, height))) {
     const seating = arrange(count, plan, width, height);
     if (seating.room < (plan.hub === 'tiny' ? 0 : GAP.hub)) continue;
-    const places = seating.seats.map(({ place }) => place);
-    if (smallestGap(plainLayout(seating.centre, places, plan.detail, width, height)) >= 0) return seating;
+    if (smallestGap(plainLayout(seating.centre, seating.places, plan.detail, width, height)) >= 0) return seating;
   }
   return arrange(count, { detail: 'dot', hub: 'dot', rows: MOST_ROWS }, width, height);
 }
@@ -64,7 +58,7 @@ function arrange(count: number, { detail, hub, rows: rowCount }: Plan, width: nu
   const spacing = (row: (typeof rows)[number]): number => lengthAt(row.depth) / (row.count + 1);
   for (let seated = 0; seated < count; seated++) rows.reduce((best, row) => (spacing(row) > spacing(best) ? row : best)).count++;
   const seats = rows.flatMap((row) =>
-    Array.from({ length: row.count }, (_, i): Seat => {
+    Array.from({ length: row.count }, (_, i) => {
       const fraction = (i + 0.5) / row.count;
       return { fraction, place: at(fraction, row.depth) };
     }),
@@ -72,7 +66,16 @@ function arrange(count: number, { detail, hub, rows: rowCount }: Plan, width: nu
   seats.sort((a, b) => a.fraction - b.fraction);
   const depth = rows.at(-1)?.depth ?? 0;
   const room = shorter - depth - extent - NODE_SIZE[hub].halo;
-  return { seats, centre, detail, hub, depth, room, at };
+  return {
+    places: seats.map(({ place }) => place),
+    fractions: seats.map(({ fraction }) => fraction),
+    centre,
+    detail,
+    hub,
+    depth,
+    room,
+    at,
+  };
 }
 
 interface Ellipses extends Pick<Seating, 'centre' | 'at'> {

@@ -22,7 +22,7 @@ interface Disc extends Point {
 }
 
 /** Pixels kept between two areas. */
-const GAP = 2;
+export const GAP = 2;
 
 export function overlaps(a: Area, b: Area, gap: number = GAP): boolean {
   return Math.abs(a.x - b.x) < (a.width + b.width) / 2 + gap && Math.abs(a.y - b.y) < (a.height + b.height) / 2 + gap;

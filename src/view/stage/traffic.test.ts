@@ -88,9 +88,9 @@ test.each(STAGES)('on a stage of %i by %i, eight waiting messages all have label
   const layout = layoutFor([range(1, 5)], width, height);
   const travellers = waitingTravellers(layout, 8);
   const traffic = new Traffic();
-  traffic.update(nodeSpace(layout), travellers, 'paused');
+  const overflow = traffic.update(nodeSpace(layout), travellers, 'paused');
   const poses = travellers.map(({ key }) => traffic.poseOf(key) as MessagePose);
-  expect([traffic.counted(), poses.length]).toEqual([0, 8]);
+  expect([overflow, poses.length]).toEqual([undefined, 8]);
   expect(
     collisions(
       layout,
@@ -103,19 +103,18 @@ test('waiting messages without room are counted, and get labels when others leav
   const layout = layoutFor([range(1, 5)], 240, 150);
   const travellers = waitingTravellers(layout, 12);
   const traffic = new Traffic();
-  traffic.update(nodeSpace(layout), travellers, 'paused');
+  const { count: counted } = traffic.update(nodeSpace(layout), travellers, 'paused');
   const placed = travellers.filter(({ key }) => traffic.poseOf(key) !== undefined);
-  const counted = traffic.counted();
   expect(counted).toBe(12 - placed.length);
   expect(counted).toBeGreaterThan(0);
   const [staying, ...leaving] = placed;
   const pose = traffic.poseOf(staying.key);
-  traffic.update(
+  const overflow = traffic.update(
     nodeSpace(layout),
     travellers.filter((each) => !leaving.includes(each)),
     'paused',
   );
-  expect(traffic.counted()).toBeLessThan(counted);
+  expect(overflow?.count ?? 0).toBeLessThan(counted);
   expect(traffic.poseOf(staying.key)).toEqual(pose);
 });
 

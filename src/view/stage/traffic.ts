@@ -3,9 +3,10 @@
  * While time runs, only new ones are placed, and the others travel on from their spots, always forwards.
  * A message that waits for the user is placed once, and stays there.
  */
+import { placeCounter } from './annotations.ts';
 import type { Point } from './layout.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
-import { placeMessages, spotArea, spotPoint } from './message-spots.ts';
+import { isLabelled, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
 import type { Area, Space } from './space.ts';
 import { overlaps } from './space.ts';
 
@@ -24,15 +25,22 @@ export interface MessagePose extends Point {
   readonly isCrowded: boolean;
 }
 
+/** The messages without room, and the place of the label that counts them. During playback, only waiting messages are counted. */
+export interface Overflow {
+  readonly count: number;
+  readonly areAllWaiting: boolean;
+  readonly place: Area | undefined;
+}
+
+/** The widths of a count with words, and of a bare one, in pixels. */
+const COUNTER = { worded: 88, bare: 32 };
+
 /** A glide ends within this many pixels of its spot. */
 const SETTLED = 0.3;
-
-const isLabelled = ({ cards }: Traveller): boolean => Object.keys(cards).length > 0;
 
 /** Invariant: each message of the last update has a track, unless it waits and has no room. */
 export class Traffic {
   #tracks = new Map<string, Track>();
-  #counted = 0;
 
   /** Returns the area of a message that already waits. */
   waitingArea(key: string, waitsIn: string): Area | undefined {
@@ -40,13 +48,30 @@ export class Traffic {
     return track?.traveller.waitsIn === waitsIn ? spotArea(track.traveller, track.spot) : undefined;
   }
 
-  /** Returns the number of waiting messages that have no room for a label. */
-  counted(): number {
-    return this.#counted;
+  /** Takes the travellers at the current time. `space` holds the nodes and their labels, and `counter` if its place is reserved. */
+  update(space: Space, travellers: readonly Traveller[], pace: Pace, counter?: Area): Overflow | undefined {
+    const previous = this.#tracks;
+    this.#place(space, travellers, pace);
+    const waiting = travellers.length - this.#tracks.size;
+    const count = waiting + (pace === 'paused' ? [...this.#tracks.values()].filter(({ isCrowded }) => isCrowded).length : 0);
+    if (count === 0) return undefined;
+    const place = counter === undefined && pace === 'paused' ? this.#counterPlace(space) : undefined;
+    if (place === undefined) return { count, areAllWaiting: count === waiting, place: counter };
+    const rest = space.fork();
+    rest.take(place);
+    this.#tracks = previous;
+    return this.update(rest, travellers, pace, place);
   }
 
-  /** Takes the travellers at the current time. `space` holds the nodes and their labels. */
-  update(space: Space, travellers: readonly Traveller[], pace: Pace): void {
+  /** The count stands in the band of its messages, where it displaces only signs. Failing that, it takes any place. */
+  #counterPlace(space: Space): Area | undefined {
+    const free = space.fork();
+    for (const { traveller, spot } of this.#tracks.values()) if (spot.look !== 'sign') free.take(spotArea(traveller, spot));
+    const box = [...this.#tracks.values()].find(({ isCrowded }) => isCrowded)?.traveller.box;
+    return placeCounter(free, COUNTER.worded, box) ?? placeCounter(free, COUNTER.bare, box) ?? placeCounter(space.fork(), COUNTER.bare);
+  }
+
+  #place(space: Space, travellers: readonly Traveller[], pace: Pace): void {
     const previous = this.#tracks;
     const kept = travellers.flatMap((traveller) => keptTrack(previous.get(traveller.key), traveller, pace) ?? []);
     this.#tracks = new Map(withoutMeetingLabels(kept).map((track) => [track.traveller.key, track]));
@@ -67,7 +92,6 @@ export class Traffic {
       const shown = previous.get(traveller.key)?.shown ?? { part: spot.part, aside: spot.aside };
       this.#tracks.set(traveller.key, { traveller, spot, shown, isCrowded: found === undefined });
     }
-    this.#counted = travellers.length - this.#tracks.size;
   }
 
   /** Moves every message the fraction `by` of the way to its spot. Returns whether any has yet to arrive. */
@@ -96,6 +120,9 @@ function keptTrack(track: Track | undefined, traveller: Traveller, pace: Pace): 
   const hasSameLook = look === 'sign' ? isLabelled(traveller) === isLabelled(track.traveller) : traveller.cards[look] !== undefined;
   if (!hasSameLook) return undefined;
   if (traveller.waitsIn !== undefined) return { ...track, traveller };
+  // A shared label grows with its receivers, and a wall may have got room.
+  if (traveller.endsAtWall && (track.isCrowded || lookSize(traveller, look).width > lookSize(track.traveller, look).width))
+    return undefined;
   const hasSameLine = traveller.line.from.x === track.traveller.line.from.x && traveller.line.to.y === track.traveller.line.to.y;
   if (pace !== 'running' || !hasSameLine || traveller.progress < track.traveller.progress) return undefined;
   return isFixed ? { ...track, traveller } : advance(track, traveller);

@@ -1,24 +1,25 @@
 /** A message on the stage: its way, its labels, and its position at a given time. */
 
-import type { Flight, Frame, VirtualTime } from '#sim';
+import type { Flight, Frame, MessageId, VirtualTime } from '#sim';
 import { messageShape } from '../frame/looks.ts';
 import type { FlightPose } from './flight.ts';
 import { flightPose } from './flight.ts';
 import { bandOf, placeOf, type StageLayout } from './layout.ts';
-import type { MessageCard, MessageContent } from './message-content.ts';
-import type { CardLook, Traveller } from './message-spots.ts';
+import type { MessageCards, MessageContent } from './message-content.ts';
+import type { Traveller } from './message-spots.ts';
 import { SIGN, spanOn } from './message-spots.ts';
 import type { Pipeline } from './pipeline.ts';
 import { type Route, ringRoute, rowRoute, wallRoute } from './routes.ts';
 import { widestWaitingLabel } from './row-labels.ts';
 import type { Area } from './space.ts';
 import type { Traffic } from './traffic.ts';
-import { wallBetween, wallPart } from './walls.ts';
-
-export type MessageCards = Partial<Record<CardLook, MessageCard>>;
+import type { WallLabel } from './wall-labels.ts';
+import { wallBetween } from './walls.ts';
 
 export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitsIn'> {
   readonly cards: MessageCards;
+  /** Set if the label of another message stands for this one. */
+  readonly drawnBy: MessageId | undefined;
   readonly isSelected: boolean;
   /** The step is not about it. */
   readonly isFaint: boolean;
@@ -36,6 +37,7 @@ interface TripOptions {
   /** It has just been delivered. */
   readonly hasArrived?: boolean;
   readonly pipeline?: Pipeline | undefined;
+  readonly wallLabel?: WallLabel | undefined;
 }
 
 /** On a narrower stage, a payload goes without the message's name. */
@@ -74,14 +76,8 @@ function cardsOf(
   return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
 }
 
-/** A message that ends at a wall names its receiver, even if it is faint. In rows, its short label names the sender too. */
-function blockedCards({ rows }: StageLayout, { blocked }: MessageContent, isFaint: boolean): MessageCards {
-  const { label, short, addressed } = blocked();
-  return { ...(!isFaint && { label }), short: rows === undefined ? short : addressed, addressed };
-}
-
 export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptions): Trip {
-  const { content, isOwn, isSelected = false, hasArrived = false, pipeline } = options;
+  const { content, isOwn, isSelected = false, hasArrived = false, pipeline, wallLabel } = options;
   // A member that has never started counts as being in the centre, which a single node occupies.
   const layout = ring.places.length === 1 ? { ...ring, centre: { x: 0, y: ring.centre.y } } : ring;
   const { from, to, type } = flight.message;
@@ -93,9 +89,6 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
   const open = (): Route =>
     layout.rows ? rowRoute(layout, from, to, messageShape(type) === 'reply') : ringRoute(layout, from, to, connection);
   const route = wall === undefined ? open() : wallRoute(layout, from, wall);
-  // On one ring, a wall stands across the link.
-  const lostAt = isLost && layout.bands.length < 2 ? wallPart(layout.walls, route.line.from, route.line.to) : undefined;
-  const isBlocked = wall !== undefined || (lostAt !== undefined && !isFaint);
   const plain = isFaint || layout.isInset ? {} : cardsOf(layout, content, waits, isSelected);
   const band = bandOf(layout, from);
   const stopsEarly = isLost && flight.waypoint === undefined && wall === undefined;
@@ -105,13 +98,14 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
     box: band.nodes.includes(to) ? band.box : undefined,
     lane: `${from}-${to}${pipeline ? ' pipeline' : ''}`,
     waitsIn: waits && !layout.isInset ? placeKey(ring, flight) : undefined,
-    cards: isBlocked ? blockedCards(layout, content, isFaint) : plain,
+    cards: wallLabel?.cards ?? plain,
+    drawnBy: wallLabel?.owner === flight.id ? undefined : wallLabel?.owner,
     isSelected,
     isFaint,
     priority: isSelected ? 4 : type === 'MsgSnap' ? 3 : 2 * Number(!isFaint) - Number(isLost),
-    reaches: stopsEarly ? flightPose(flight, flight.due, { still: true, lostAt }).part : 1,
+    reaches: stopsEarly ? flightPose(flight, flight.due, { still: true }).part : 1,
     poseAt: (now, still) => {
-      const pose = hasArrived ? ARRIVED : flightPose(flight, now, { still, lostAt });
+      const pose = hasArrived ? ARRIVED : flightPose(flight, now, { still });
       return wall === undefined ? pose : { ...pose, crossed: true };
     },
   };

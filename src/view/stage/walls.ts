@@ -1,29 +1,25 @@
 /** The walls between the sides of a partition, and what they stop. */
+import { least, min } from 'd3';
 import type { NodeId } from '#raft';
 import type { Point, StageLayout } from './layout.ts';
-import { bandOf, placeOf } from './layout.ts';
+import { bandOf } from './layout.ts';
+import type { Segment } from './space.ts';
 
-/** A line across the stage that no message passes, as a row of points. */
-export type Wall = readonly Point[];
-
-/** Returns the height of the wall that a message meets first on its way from one band to another; undefined within a band. */
+/**
+ * Returns the height at which a message to another band ends: that of the first wall on its way, or between bands that stand side by side,
+ * that of the horizontal wall which both touch. Undefined within a band.
+ */
 export function wallBetween(layout: StageLayout, from: NodeId, to: NodeId): number | undefined {
-  const own = layout.bands.indexOf(bandOf(layout, from));
-  const other = layout.bands.indexOf(bandOf(layout, to));
-  if (own === other || own < 0 || other < 0) return undefined;
-  return layout.walls[placeOf(layout, to).y > placeOf(layout, from).y ? own : own - 1]?.[0]?.y;
+  const [own, other] = [bandOf(layout, from), bandOf(layout, to)];
+  if (own === other || own.nodes.length === 0 || other.nodes.length === 0) return undefined;
+  const edge = other.box.top > own.box.top ? own.box.bottom : own.box.top;
+  const heights = layout.walls.flatMap((wall) => (wall.from.y === wall.to.y ? wall.from.y : []));
+  return least(heights, (y) => Math.abs(y - edge));
 }
 
 /** How far along (0..1) the straight line from `a` to `b` meets a wall first; undefined when it meets none. */
-export function wallPart(walls: readonly Wall[], a: Point, b: Point): number | undefined {
-  let first: number | undefined;
-  for (const wall of walls) {
-    for (let i = 1; i < wall.length; i++) {
-      const part = crossing(a, b, wall[i - 1] as Point, wall[i] as Point);
-      if (part !== undefined && (first === undefined || part < first)) first = part;
-    }
-  }
-  return first;
+export function wallPart(walls: readonly Segment[], a: Point, b: Point): number | undefined {
+  return min(walls, ({ from, to }) => crossing(a, b, from, to));
 }
 
 /** Where on a-b the piece p-q crosses it, 0..1 of a-b. */

@@ -4,7 +4,7 @@ import { type ReactNode, type RefObject, useMemo, useRef } from 'react';
 import { type Flight, type Frame, pairKey } from '#sim';
 import { type MessageShape, messageKind, messageShape } from '#view/frame';
 import type { LinkCurve, Point, Space, StageLayout } from '#view/stage';
-import { curvePoint, detailOf, flightPose, linkCurve, NODE_SIZE, placeOf, wallPart } from '#view/stage';
+import { curvePoint, detailOf, flightPose, linkCurve, NODE_SIZE, wallPart } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import styles from '../cluster-view.module.css';
@@ -76,7 +76,11 @@ export function FlightCanvas({ frame, flightsOf, layout, space, found }: FlightC
 }
 
 function wayOf(layout: StageLayout, from: number, to: number): Way {
-  return { curve: linkCurve(layout, from, to), lostAt: wallPart(layout.walls, placeOf(layout, from), placeOf(layout, to)) };
+  const curve = linkCurve(layout, from, to);
+  const lostAt = wallPart(layout.walls, curve.from, curve.to);
+  // The way to a wall is straight, so that it ends exactly there.
+  const middle = { x: (curve.from.x + curve.to.x) / 2, y: (curve.from.y + curve.to.y) / 2 };
+  return { curve: lostAt === undefined ? curve : { ...curve, control: middle }, lostAt };
 }
 
 /** The nodes and labels. The overlay lies above them, so dots are erased there. */

@@ -29,6 +29,7 @@ export const Trail = memo(function Trail({ tripKey, flight: { message }, isFaint
 
 interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<MessageContent, 'carries'> {
   readonly degrees: number;
+  readonly drawnBy: number | undefined;
   readonly arrowhead: Arrowhead;
   readonly addressedArrowhead: Arrowhead;
   readonly selected: boolean;
@@ -66,6 +67,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       data-lit={props.lit}
       data-cause={props.cause}
       data-message={arrived ? undefined : flight.id}
+      data-drawn-by={props.drawnBy}
       data-mark={`message ${flight.id}`}
       onClick={(event) => {
         event.stopPropagation();

@@ -3,16 +3,16 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Frame } from '#sim';
 import type { Area, Space, StageLayout, Traffic } from '#view/stage';
-import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, pipelineOf, queuePlace } from '#view/stage';
-import { useSession, useSessionState } from '../../session-context.tsx';
+import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, pipelineOf, queuePlace, wallLabels } from '#view/stage';
+import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useCauses } from './causes.ts';
 import { canChooseMessage } from './choose-message.ts';
 import { FlightMark, Trail } from './flight-mark.tsx';
 import { degreesOf } from './flight-shape.ts';
+import { MessageCount } from './message-count.tsx';
 import { useContents } from './use-content.ts';
 import { useTraffic } from './use-traffic.ts';
-import { WaitingCount } from './waiting-count.tsx';
 
 interface FlightsProps {
   readonly frame: Frame;
@@ -21,7 +21,7 @@ interface FlightsProps {
   readonly layout: StageLayout;
   /** Everything that messages must keep clear of. */
   readonly space: Space;
-  /** The place of the label that counts the waiting messages without room. */
+  /** The place that is reserved for the count of the messages without room, while messages can wait. */
   readonly counter: Area | undefined;
   readonly traffic: Traffic;
   readonly onSelect: (id: number) => void;
@@ -31,6 +31,7 @@ interface FlightsProps {
 
 export function Flights({ frame, withMessages, layout, space, counter, traffic, onSelect, children }: FlightsProps): ReactNode {
   const session = useSession();
+  const text = useFirstPageText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const playing = useSessionState((state) => state.playing);
   const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
@@ -39,21 +40,20 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
   const { contentOf, hasLabel, isRoutine } = useContents(frame);
   const departed = withMessages && (playing || before) ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
-  const trips = (withMessages ? [...frame.flights, ...departed] : []).map((flight, i) => {
+  const messages = (withMessages ? [...frame.flights, ...departed] : []).map((flight, i) => {
     const hasArrived = i >= frame.flights.length;
-    const isSelected = flight.id === selected && !hasArrived;
-    const content = contentOf(flight);
-    const isOwn = hasLabel(flight);
-    const trip = flightTrip(layout, flight, {
-      pipeline: pipelineOf(layout, flight, session.setup()),
-      content,
-      isOwn,
-      isSelected,
-      hasArrived,
-    });
+    return { flight, hasArrived, content: contentOf(flight), isOwn: hasLabel(flight), isSelected: flight.id === selected && !hasArrived };
+  });
+  // The messages that leave take no room from those that stay.
+  const staying = wallLabels(layout, messages.slice(0, frame.flights.length), text);
+  const leaving = wallLabels(layout, messages.slice(frame.flights.length), text);
+  const trips = messages.map(({ flight, ...options }) => {
+    const { hasArrived, content } = options;
+    const wallLabel = (hasArrived ? leaving : staying).get(flight.id);
+    const trip = flightTrip(layout, flight, { ...options, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
     return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight, carries: content.carries };
   });
-  const { register, counted } = useTraffic(traffic, space, trips);
+  const { register, overflow } = useTraffic(traffic, space, trips, counter);
   return (
     <>
       <g data-part="trails">
@@ -63,11 +63,11 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
       </g>
       {children}
       <g>
-        {trips.map(({ key, flight, line, cards, arrowhead, carries, isFaint, isSelected, hasArrived }) => (
+        {trips.map(({ key, flight, line, cards, arrowhead, carries, isFaint, isSelected, hasArrived, drawnBy }) => (
           <FlightMark
             key={key}
             tripKey={key}
-            {...{ flight, carries, isFaint, register, onSelect }}
+            {...{ flight, carries, isFaint, drawnBy, register, onSelect }}
             {...cards}
             {...queuePlace(queues, flight.id)}
             degrees={degreesOf(line)}
@@ -81,7 +81,7 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
           />
         ))}
       </g>
-      {counted > 0 && counter !== undefined && <WaitingCount count={counted} place={counter} />}
+      {overflow && <MessageCount {...overflow} />}
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** Moves all messages in each animation frame, to the places that `Traffic` gives them: on the overlay during playback, else as elements. */
 import { useCallback, useRef, useState } from 'react';
 import type { Flight } from '#sim';
-import type { MessageLook, Point, Space, Traffic, Trip } from '#view/stage';
+import type { Area, MessageLook, Overflow, Point, Space, Traffic, Trip } from '#view/stage';
 import { headingOf, lookSize, stepPose, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
@@ -47,13 +47,12 @@ interface Mark {
 
 interface TrafficView {
   readonly register: Register;
-  /** The number of waiting messages that have no room. */
-  readonly counted: number;
+  readonly overflow: Overflow | undefined;
 }
 
 /** `space` holds everything that messages must keep clear of. */
-export function useTraffic(traffic: Traffic, space: Space, trips: readonly DrawnTrip[]): TrafficView {
-  const [counted, setCounted] = useState(0);
+export function useTraffic(traffic: Traffic, space: Space, trips: readonly DrawnTrip[], counter: Area | undefined): TrafficView {
+  const [overflow, setOverflow] = useState<Overflow>();
   const [marks] = useState(() => new Map<string, Mark>());
   const painted = useRef<readonly unknown[]>([]);
   usePainter((moment) => {
@@ -65,12 +64,12 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
     const inputs = [trips, now, still, pace];
     if (inputs.some((input, i) => input !== painted.current[i])) {
       const visible = poses.filter(({ trip, pose }) => {
-        if (trip.hasArrived && (isPaused || still)) return false;
+        if (trip.drawnBy !== undefined || (trip.hasArrived && (isPaused || still))) return false;
         return isPaused || trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat));
       });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part));
-      traffic.update(space, travellers, pace);
-      if (traffic.counted() !== counted) setCounted(traffic.counted());
+      const next = traffic.update(space, travellers, pace, counter);
+      if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       painted.current = inputs;
     }
     const isGliding = traffic.glide(step ? 1 : 1 - Math.exp(-elapsed / GLIDE));
@@ -79,14 +78,16 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
       const mark = marks.get(trip.key);
       if (mark === undefined) continue;
       const at = traffic.poseOf(trip.key);
-      // A message fades or gives way during playback only, so that a paused step shows every one.
+      // A message fades during playback only, so that a paused step shows every one.
       const isKept = isPaused || trip.isSelected;
       const crossed = isPaused ? trip.flight.status === 'lost' : pose.crossed;
-      const placed = at && (isKept || !at.isCrowded) ? { ...at, opacity: isKept ? 1 : pose.opacity, crossed } : undefined;
+      const placed = at && (trip.isSelected || !at.isCrowded) ? { ...at, opacity: isKept ? 1 : pose.opacity, crossed } : undefined;
       if (step?.progress === 0) mark.before = mark.pose;
       mark.pose = step ? stepped(trip, mark.before, placed, step, waits) : placed;
       if (overlay === undefined) Object.assign(mark, { age: LEAVING, landed: 0 });
-      drawMark(mark, trip, overlay === undefined ? mark.pose : undefined);
+      // In rows, an arrow needs no room of its own, so a counted message keeps it.
+      const arrow = isPaused && at?.isCrowded && trip.trailTo === undefined ? { ...at, opacity: 1, crossed } : undefined;
+      drawMark(mark, trip, overlay === undefined ? mark.pose : undefined, arrow);
     }
     if (overlay !== undefined) paintMarks(overlay, moment, trips, marks);
     return isGliding;
@@ -96,11 +97,13 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
       void (element === null ? marks.delete(key) : marks.set(key, { age: 0, landed: 0, ...marks.get(key), [part]: element })),
     [marks],
   );
-  return { register, counted };
+  return { register, overflow };
 }
 
 function stepped(trip: DrawnTrip, before: Pose | undefined, after: Pose | undefined, step: Step, waits: boolean): Pose | undefined {
   const move = { line: trip.line, before, after, isLost: trip.flight.status === 'lost', isForwards: step.isForwards, waits };
+  // Of the messages that are drawn neither before nor after the step, only a delivered one travels.
+  if (before === undefined && after === undefined && (move.isLost || !trip.hasArrived)) return undefined;
   const pose = stepPose(move, step.progress);
   const { look = 'sign', crossed = false } = after ?? before ?? {};
   return pose.opacity === 0 ? undefined : { ...pose, look: look !== 'sign' && trip.cards[look] ? look : 'sign', crossed };
@@ -108,17 +111,19 @@ function stepped(trip: DrawnTrip, before: Pose | undefined, after: Pose | undefi
 
 const HIDDEN = { opacity: '0', 'data-look': 'none' };
 
-/** Moves a message's elements to a pose, or hides them. */
-function drawMark({ element, trail }: Mark, trip: Trip, pose: Pose | undefined): void {
+function appearance({ opacity, crossed }: Pose): Record<string, string> {
+  return { opacity: `${Math.round(opacity * 100) / 100}`, 'data-crossed': String(crossed) };
+}
+
+/** Moves a message and its arrow to their poses, or hides them. */
+function drawMark({ element, trail }: Mark, trip: Trip, pose: Pose | undefined, arrow: Pose | undefined = pose): void {
   if (element === undefined || trail === undefined) return;
+  draw(trail, arrow ? { ...appearance(arrow), d: trip.pathTo(arrow, arrow.look) } : { opacity: '0' });
   if (pose === undefined) {
     draw(element, HIDDEN);
-    draw(trail, { opacity: '0' });
     return;
   }
-  const shared = { opacity: `${Math.round(pose.opacity * 100) / 100}`, 'data-crossed': String(pose.crossed) };
-  draw(element, { ...shared, transform: `translate(${pose.x.toFixed(1)} ${pose.y.toFixed(1)})`, 'data-look': pose.look });
-  draw(trail, { ...shared, d: trip.pathTo(pose, pose.look) });
+  draw(element, { ...appearance(pose), transform: `translate(${pose.x.toFixed(1)} ${pose.y.toFixed(1)})`, 'data-look': pose.look });
   const arrowhead = partOf(element, pose.look)?.querySelector('[data-arrowhead="receiver"]');
   if (arrowhead) draw(arrowhead, { transform: arrowheadTransform(lookSize(trip, pose.look), headingOf(trip.line, pose)) });
 }

@@ -54,7 +54,9 @@ export function useAnnotations(frame: Frame, layout: StageLayout, waiting: reado
     full([ring.voters[name].long(ids), ring.voters[name].short(ids), ring.voters[name].name]),
   );
   const sectorsAt = (counts: readonly number[]): readonly Wordings[] =>
-    layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
+    layout.sectors.map((sector, i) =>
+      sector.side > 0 && sector.nodes.length === 1 ? [] : full(sectorWordings(text, sector, counts[i] ?? 0)),
+    );
   const refused = layout.isInset ? undefined : frame.links.find(({ refusedBy }) => refusedBy !== undefined);
   const mayWait = layout.bands.length > 0 && (frame.manual !== undefined || frame.flights.some(isWaiting));
   const request: Omit<AnnotationRequest, 'links'> = {

@@ -4,7 +4,7 @@ import type { StageLayout } from '#view/stage';
 import { features } from '../../installed-features.ts';
 import { lazy } from '../../loading/lazy.ts';
 import { useSetup } from '../../session-context.tsx';
-import { useWheel } from './zoom-buttons.tsx';
+import { useWheel } from './use-wheel.ts';
 
 const NOTHING: ComponentType = () => null;
 

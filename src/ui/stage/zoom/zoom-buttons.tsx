@@ -1,17 +1,11 @@
-/** Nearer, farther, all: the buttons, and the wheel over the stage. */
+/** The buttons that zoom in, zoom out and fit the ring. */
 
-import { useEffect } from 'react';
+import type { Size } from '#view/stage';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { magnified } from '../../controls/magnified.ts';
 import { useFirstPageText, useSession } from '../../session-context.tsx';
-import { fit, panBy, useLook, ZOOM, zoomBy } from './zoom.ts';
+import { fit, useLook, ZOOM, zoomBy } from './zoom.ts';
 import styles from './zoom-buttons.module.css';
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
 
 export function ZoomButtons({ size }: { readonly size: Size }) {
   const { zoom: words } = useFirstPageText().stage;
@@ -33,33 +27,4 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
       </Button>
     </div>
   );
-}
-
-/** Pixels of the wheel for which the picture grows by one step. */
-const NOTCH = 100;
-
-/** The wheel zooms about the pointer; with Shift, or sideways, it moves what is seen. */
-export function useWheel(box: React.RefObject<HTMLElement | null>, size: Size): void {
-  const session = useSession();
-  useEffect(() => {
-    const element = box.current;
-    if (element === null) return;
-    const wheel = (event: WheelEvent) => {
-      event.preventDefault();
-      if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY))
-        panBy(session, { x: event.deltaX, y: event.shiftKey ? event.deltaY : 0 }, size);
-      else {
-        const { left, top } = element.getBoundingClientRect();
-        const scale = magnified(element);
-        zoomBy(
-          session,
-          ZOOM.step ** (-event.deltaY / NOTCH),
-          { x: (event.clientX - left) / scale, y: (event.clientY - top) / scale },
-          size,
-        );
-      }
-    };
-    element.addEventListener('wheel', wheel, { passive: false });
-    return () => element.removeEventListener('wheel', wheel);
-  }, [session, box, size]);
 }

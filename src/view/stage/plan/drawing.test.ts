@@ -15,6 +15,7 @@ import { ringLayout } from '../ring.ts';
 import { collisions, range } from '../stages.testkit.ts';
 import { Traffic } from '../traffic.ts';
 import { flightTrip, isWaiting, travellerOf } from '../trips.ts';
+import { wallLabels } from '../wall-labels.ts';
 import { contentAt, SIZES } from './plan.testkit.ts';
 import { planStage } from './plan-stage.ts';
 
@@ -55,34 +56,45 @@ function draw(size, frame, asked) {
     place ? { ...place, node: i + 1, x: place.x + layout.places[i].x, y: place.y + layout.places[i].y } : [],
   );
   const latest = frame.flights.at(-1)?.sentIn;
-  const trips = frame.flights.map((flight) => {
-    const options = { content: messageContent(flight.message, undefined, EN), isOwn: flight.sentIn === latest };
-    return { flight, trip: flightTrip(layout, flight, options) };
-  });
+  const staged = frame.flights.map((flight) => ({
+    flight,
+    content: messageContent(flight.message, undefined, EN),
+    isOwn: flight.sentIn === latest,
+  }));
+  const atWalls = wallLabels(layout, staged, EN);
+  const trips = staged.map(({ flight, ...options }) => ({
+    flight,
+    trip: flightTrip(layout, flight, { ...options, wallLabel: atWalls.get(flight.id) }),
+  }));
+  const drawn = trips.filter(({ trip }) => trip.drawnBy === undefined);
   const traffic = new Traffic();
-  traffic.update(
-    space,
-    trips.map(({ trip }) => travellerOf(trip, trip.poseAt(frame.time, false).part)),
-    'paused',
-  );
-  const messages = trips.map((each) => ({ ...each, pose: traffic.poseOf(each.trip.key) }));
-  return { plan, layout, requests, words, messages, counted: traffic.counted() };
+  const travellers = drawn.map(({ trip }) => travellerOf(trip, trip.poseAt(frame.time, false).part));
+  const overflow = traffic.update(space, travellers, 'paused');
+  const messages = drawn.map((each) => ({ ...each, pose: traffic.poseOf(each.trip.key) }));
+  return { plan, layout, requests, words, trips, messages, counted: overflow?.count ?? 0, counter: overflow?.place };
+}
+
+/** Reads the receivers from a label such as "5→1–3, 7". */
+function receiversIn(label) {
+  const items = label.split(/→|to /).at(-1).split(', ');
+  return items.map((item) => item.split('–').map(Number)).flatMap(([first, last = first]) => range(first, last));
 }
 
 const isInside = ({ x, y }, area) => Math.abs(x - area.x) < area.width / 2 - 0.5 && Math.abs(y - area.y) < area.height / 2 - 0.5;
 const samples = ({ from, to }) =>
   range(1, 59).map((k) => ({ x: from.x + ((to.x - from.x) * k) / 60, y: from.y + ((to.y - from.y) * k) / 60 }));
 
-function faultsOf({ plan, layout, requests, words, messages, counted }, asked, sides) {
+function faultsOf({ plan, layout, requests, words, trips, messages, counted, counter }, asked, sides) {
   const sideOf = (node) => sides.findIndex((nodes) => nodes.includes(node));
   const isInBand = (node, { y, height }) =>
     y - height / 2 >= plan.grounds[sideOf(node)].top - 1 && y + height / 2 <= plan.grounds[sideOf(node)].bottom + 1;
-  const placed = messages.filter(({ pose }) => pose !== undefined);
+  const placed = messages.filter(({ pose }) => pose !== undefined && !pose.isCrowded);
   const labelled = placed
     .filter(({ pose }) => pose.look !== 'sign')
     .map((each) => ({ ...each, area: { ...each.pose, ...lookSize(each.trip, each.pose.look) } }));
   const own = [...words, ...requests.flatMap((place, i) => (place ? { ...place, node: asked[i] } : []))];
-  const faults = [...collisions(layout, [...own, ...labelled.map(({ area }) => area)])];
+  const marks = placed.map(({ trip, pose }) => ({ ...pose, ...lookSize(trip, pose.look) }));
+  const faults = [...collisions(layout, [...own, ...marks, ...(counter ? [counter] : [])])];
   const check = (holds, fault) => holds || faults.push(fault);
   check(!requests.includes(undefined), 'a request has no label');
   check(placed.length + counted === messages.length, 'a message is neither drawn nor counted');
@@ -95,15 +107,18 @@ function faultsOf({ plan, layout, requests, words, messages, counted }, asked, s
   for (const { arrow } of requests.filter(Boolean))
     check(Math.hypot(arrow.to.x - arrow.from.x, arrow.to.y - arrow.from.y) < 130, 'a request is far away');
   for (const { flight, pose } of placed) check(!isWaiting(flight) || pose.look !== 'sign', 'a waiting message has no label');
-  for (const { trip, pose } of layout.rows ? placed : [])
-    check(!trip.endsAtWall || Math.abs(pose.y - trip.line.to.y) < 1, 'a cross stands among the arrows, not on its wall');
+  check(counted === 0 || counter !== undefined, 'the count has no place');
+  for (const { flight, trip } of trips.filter((each) => each.trip.endsAtWall)) {
+    const owner = labelled.find((each) => each.flight.id === (trip.drawnBy ?? flight.id));
+    check(owner && receiversIn(owner.trip.cards[owner.pose.look].lines[0]).includes(flight.message.to), 'a wall does not name a receiver');
+  }
   for (const { flight, trip, pose, area } of labelled) {
     const { from, to } = flight.message;
     const name = `the label of ${from}→${to}`;
     if (sideOf(from) === sideOf(to)) check(isInBand(from, area), `${name} is outside its band`);
     else
       check(
-        layout.walls.some(([{ y }]) => Math.abs(y - area.y) < 1) && trip.cards[pose.look].lines[0].endsWith(`${to}`),
+        layout.walls.some(({ from: { y } }) => Math.abs(y - area.y) < 1),
         `${name} is not on a wall`,
       );
     // Messages that follow each other on one link share an arrow.

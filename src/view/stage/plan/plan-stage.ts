@@ -3,12 +3,21 @@ import { range } from 'd3';
 import { nodeCount, ringAreas, type StageContent, widthOf } from './areas.ts';
 import type { StagePlan } from './plan.ts';
 import { bandsPlan, isRingLegible, wholeRingPlan } from './ring-plan.ts';
-import { rowsPlan } from './rows-plan.ts';
+import { insetRowsHeight, rowsPlan } from './rows-plan.ts';
 
 /** Larger clusters always have one ring. */
 export const MOST_IN_BANDS = 9;
 /** A narrower stage has no room for a ring above its logs. */
 const LEAST_UPRIGHT_WIDTH = 340;
+
+/** The height of a large cluster's ring under another view. */
+const INSET_RING = { whole: 112, divided: 144 };
+
+/** Returns the height that the nodes need under another view. */
+export function insetHeight(sides: StageContent['sides'], hasLogs: boolean): number {
+  if (sides.flat().length <= MOST_IN_BANDS) return insetRowsHeight(sides, hasLogs);
+  return sides.length > 1 ? INSET_RING.divided : INSET_RING.whole;
+}
 
 export function planStage(content: StageContent): StagePlan {
   const areas = ringAreas(content);

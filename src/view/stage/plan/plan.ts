@@ -51,7 +51,10 @@ export function obstaclesOf({ headings, walls }: BandParts): Pick<StageLayout, '
   // A heading's letters fill only the middle of its line.
   const letters = headings.flatMap((box) => (box === undefined ? [] : { ...box, top: box.top + 3, bottom: box.bottom - 4 }));
   return {
-    walls: walls.map(({ left, right, top, bottom }) => [left, right].map((x) => ({ x, y: (top + bottom) / 2 }))),
+    walls: walls.map(({ left, right, top, bottom }) => {
+      const y = (top + bottom) / 2;
+      return { from: { x: left, y }, to: { x: right, y } };
+    }),
     reserved: [...letters, ...buttons].map(areaOf),
   };
 }

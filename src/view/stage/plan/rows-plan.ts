@@ -17,6 +17,12 @@ const WIDEST_HEADS = 420;
 
 const clamp = (value: number, least: number, most: number): number => Math.round(Math.max(least, Math.min(most, value)));
 
+/** Returns the height at which the rows under another view need no scrolling. */
+export function insetRowsHeight(sides: StageContent['sides'], hasLogs: boolean): number {
+  const perBand = 2 * PADDING + WALL + (hasLogs ? TALLY_LINE : 0);
+  return sides.flat().length * LEAST_ROW.head + sides.length * perBand - WALL + (hasLogs ? INDEX_ROW : PADDING);
+}
+
 /** Three or more sides get tight spacing if that avoids scrolling. */
 export function rowsPlan(content: StageContent): StagePlan {
   const usual = stackRows(content, false);
@@ -78,7 +84,7 @@ function headColumns({ width, hasLogs, hasPanel }: StageContent, box: Box, detai
   const { extent } = NODE_SIZE[detail];
   const shared = hasLogs ? width : Math.min(1.5 * width, 1.5 * WIDEST_HEADS);
   const left = hasLogs || hasPanel ? PADDING : Math.max(PADDING, (widthOf(box) - WIDEST_HEADS) / 2);
-  const lane = clamp(0.23 * shared, shared < 340 ? 92 : 104, 170);
+  const lane = clamp((hasLogs || width < 340 ? 0.23 : 0.3) * shared, shared < 340 ? 92 : 104, 170);
   const wordsStart = left + lane + 2 * extent + 3;
   const roomyWords = clamp(0.17 * shared, 68, 150);
   // The shapes show the roles too, so the words give way to the logs.

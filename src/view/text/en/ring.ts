@@ -18,9 +18,11 @@ export const RING_EN = {
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
   commit: (index: Index) => `commit ${index}`,
   /** A message that ends at a wall. */
-  to: (name: string, node: NodeId) => `${name} to ${node}`.trimStart(),
+  to: (name: string, receivers: string) => `${name} to ${receivers}`.trimStart(),
   moreWaiting: (count: number) => `+${count} waiting`,
-  moreWaitingName: (count: number) => `${count} more waiting ${count === 1 ? 'message' : 'messages'}: open their list`,
+  moreInFlight: (count: number) => `+${count} in flight`,
+  moreName: (count: number, areWaiting: boolean) =>
+    `${count} more ${areWaiting ? 'waiting ' : ''}${count === 1 ? 'message' : 'messages'}: open their list`,
   wall: 'Partition',
   wallHeals: 'Heal the partition',
   writing: 'writing…',

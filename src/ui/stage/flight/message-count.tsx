@@ -1,12 +1,15 @@
-/** The label that stands for the waiting messages without room of their own. It opens the list of all messages in flight. */
+/** The label that stands for the messages without room of their own. It opens the list of all messages in flight. */
 import type { ReactNode } from 'react';
-import type { Area } from '#view/stage';
+import { type Overflow, textWidth } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
 import { openTab } from '../../tabs.ts';
 import styles from './flight-mark.module.css';
 
-export function WaitingCount({ count, place: { x, y, width, height } }: { readonly count: number; readonly place: Area }): ReactNode {
+export function MessageCount({ count, areAllWaiting, place }: Overflow): ReactNode {
   const { ring } = useFirstPageText();
+  if (place === undefined) return null;
+  const { x, y, width, height } = place;
+  const words = areAllWaiting ? ring.moreWaiting(count) : ring.moreInFlight(count);
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
@@ -14,13 +17,13 @@ export function WaitingCount({ count, place: { x, y, width, height } }: { readon
       transform={`translate(${x} ${y})`}
       role="button"
       tabIndex={0}
-      aria-label={ring.moreWaitingName(count)}
+      aria-label={ring.moreName(count, areAllWaiting)}
       data-counted={count}
       onClick={() => openTab('network')}
       onKeyDown={(event) => event.key === 'Enter' && openTab('network')}
     >
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
-      <text dy="0.36em">{ring.moreWaiting(count)}</text>
+      <text dy="0.36em">{textWidth(words, 12) <= width ? words : `+${count}`}</text>
     </g>
   );
 }
