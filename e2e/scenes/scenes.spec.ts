@@ -45,6 +45,9 @@ const SAMPLE = [
   '07-majority-is-not-enough page 390',
   'fifty page 390',
   '02-stored-on-a-majority present 1280',
+  '12f-inside-a-restart page 390',
+  'region-forgotten page 390',
+  'figure-7 page 390',
 ];
 
 function walks() {

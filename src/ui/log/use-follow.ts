@@ -37,8 +37,11 @@ export function useFollow(box: ScrollBox, target: number, end: number): Follow {
   const [chosen, setChosen] = useState<number>();
   if (chosen !== undefined && end === 0) setChosen(undefined);
   const isFollowing = chosen === undefined;
+  // The box is the grid's parent, so React sets its ref only after the grid's first layout effect.
+  const [isAttached, setAttached] = useState(false);
   useLayoutEffect(() => {
     const element = box.current;
+    if (end > 0 && element === null && !isAttached) setAttached(true);
     if (element === null || end === 0) return undefined;
     if (isFollowing) element.scrollLeft = target;
     const onScroll = (): void => {
@@ -48,7 +51,7 @@ export function useFollow(box: ScrollBox, target: number, end: number): Follow {
     };
     element.addEventListener('scroll', onScroll);
     return () => element.removeEventListener('scroll', onScroll);
-  }, [box, target, end, isFollowing]);
+  }, [box, target, end, isFollowing, isAttached]);
   return { left: Math.min(end, chosen ?? target), resume: isFollowing ? undefined : () => setChosen(undefined) };
 }
 
