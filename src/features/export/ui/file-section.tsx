@@ -89,7 +89,7 @@ export function FileSection() {
           ref={editor}
           label={words.label}
           value={content}
-          findings={lint.source === content ? lint.findings : undefined}
+          findings={lint.source === content && content !== '' ? lint.findings : undefined}
           onChange={show}
         />
       </div>
