@@ -89,7 +89,11 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ term }) => term))),
     lastIndex: axis.last,
     commandLetters,
-    labelLetters: Math.max(0, ...(setup.given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
+    // A shared row of a hundred nodes has a longer count.
+    labelLetters: Math.max(
+      Number(frame.nodes.length >= 100),
+      ...(setup.given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2)),
+    ),
     prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
     isGiven: setup.given !== undefined,

@@ -19,7 +19,7 @@ export function InboxPanel() {
   const [asked, setAsked] = useState<MessageId>(0);
   return (
     <>
-      {boxes.every((box) => box.flights.length === 0) && <p className={styles.hint}>{words.empty}</p>}
+      {frame.flights.length === 0 && <p className={styles.hint}>{words.empty}</p>}
       {boxes.map((box) => (
         <NodeInbox key={box.node} box={box} asked={asked} onAsk={setAsked} />
       ))}

@@ -13,7 +13,6 @@ import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import { useSelectMessage } from './flight/choose-message.ts';
 import { RequestMark } from './flight/client-layer.tsx';
-import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
 import { useFadeAfterGlide } from './glide.ts';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
@@ -38,6 +37,7 @@ import { useStageLayout } from './zoom/use-layout.ts';
 import { useLook } from './zoom/zoom.ts';
 
 // The first picture has none of these.
+const FlightCanvas = lazy(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas, 'page');
 const FocusBar = lazy(async () => (await import('./zoom/focus-bar.tsx')).FocusBar, 'nowhere');
 const ZoomButtons = lazy(async () => (await import('./zoom/zoom-buttons.tsx')).ZoomButtons, 'nowhere');
 const ManyLayer = lazy(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');

@@ -106,13 +106,15 @@ function placeSector(sector: Sector, stretches: readonly Stretch[], seating: Sea
   const spans = stretches.map(({ first, last }) => ({ from: fractionAt(seating, first), to: fractionAt(seating, last) }));
   const [{ from, to } = { from: 0, to: 0 }] = [...spans].sort((a, b) => b.to - b.from - (a.to - a.from));
   const middle = (from + to) / 2;
+  const thickness = depth + 2 * extent + 4;
+  const withinWalls = (point: Point): Point => inside(box, point, { width: thickness - MARGIN, height: thickness - MARGIN });
   return {
     ...sector,
     // The band of messages ends away from the words.
     middle: inside(box, at((from + middle) / 2, depth + extent + 2), ANCHOR),
     words: inside(box, at(middle, depth + extent + Math.min(16, room / 2)), ANCHOR),
-    outlines: spans.map((span) => lineAlong(at, span.from, span.to, depth / 2)),
-    thickness: depth + 2 * extent + 4,
+    outlines: spans.map((span) => lineAlong(at, span.from, span.to, depth / 2).map(withinWalls)),
+    thickness,
   };
 }
 

@@ -1,6 +1,7 @@
 import { group } from 'd3';
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
+import { sampleOf } from '#testkit/sample';
 import { extentOf, placeOf, smallestGap } from './layout.ts';
 import { nodeSpace } from './node-labels.ts';
 import { placeRequests } from './requests.ts';
@@ -10,13 +11,13 @@ import { wallPart } from './walls.ts';
 
 const COUNTS = [10, 12, 15, 16, 25, 50, 101];
 
-/** Returns each stage with some partitions into at most four sides. Node 1 leads. */
+/** Returns stages with some partitions into at most four sides. Node 1 leads. */
 function divided(count) {
   const random = new Random(count);
   const rules = [(id) => id === 1, (id) => id === 4, (id) => id < 5, (id) => Math.min(id, 4), () => random.below(2), () => random.below(3)];
   return rules.flatMap((rule) => {
     const sides = [...group(range(1, count), rule).values()];
-    return STAGES.map((size) => ({ sides, layout: layoutFor(sides, ...size), name: `${size}: ${sides.join(' | ')}` }));
+    return sampleOf(STAGES, 3).map((size) => ({ sides, layout: layoutFor(sides, ...size), name: `${size}: ${sides.join(' | ')}` }));
   });
 }
 

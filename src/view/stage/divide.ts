@@ -29,6 +29,8 @@ interface Division<Ring> extends Pick<StageLayout, 'places' | 'walls'> {
 
 /** Pixels between a wall and the nearest node. */
 const CLEARANCE = 4;
+/** Further pixels before the largest side, so that labels on the wall pass its nodes. */
+const WALL_LABELS = 5;
 /** Fractions of the stage: the room for the smaller sides' labels, and the most that all vertical walls take. */
 const SHARE = { labels: 0.1, walls: 0.3 };
 /** A lower stage needs that room for its nodes. */
@@ -68,7 +70,7 @@ export function divideRing<Ring extends Seats>(sides: readonly Side[], size: Siz
   };
 
   const shift = { x: spread / 2, y: isAbove ? 0 : gap.y };
-  const y = seatAt(byHeight[largest.length - 1]).y + shift.y + direction * margin;
+  const y = seatAt(byHeight[largest.length - 1]).y + shift.y + direction * (margin + Math.min(labels, WALL_LABELS));
   const above = { ...stage, bottom: y };
   const below = { ...stage, top: y };
   const parts = [seat({ nodes: largest, box: isAbove ? above : below, shift }, byHeight.slice(0, largest.length), byHeight.at(-1))];

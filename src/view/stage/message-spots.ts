@@ -197,7 +197,9 @@ function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
   }
   const every = traveller.isMoving && look !== 'sign' ? ROUGH : 1;
   const offsets = ASIDE[look === 'sign' ? 'sign' : 'label'].slice(0, traveller.trailTo ? undefined : OFFSETS_IN_ROWS);
-  for (const aside of offsets.filter((_, i) => i % every === 0)) {
+  // Beside a short link, a waiting label would seem to belong to the next link.
+  const reach = traveller.waitsIn === undefined ? Number.POSITIVE_INFINITY : lengthOf(line) / 3;
+  for (const aside of offsets.filter((each, i) => i % every === 0 && Math.abs(each) <= reach)) {
     for (const part of fractions(wanted, lengthOf(line) / every, least, most)) yield { part, aside, look };
   }
 }

@@ -16,8 +16,12 @@ export function nodeSpace(layout: StageLayout, padding: number = 0): Space {
   const space = new Space(layout.bounds);
   for (const [i, place] of layout.places.entries()) space.takeDisc(place, extentOf(layout, i + 1) + padding);
   for (const area of layout.reserved) space.take(area);
-  // Without bands, nothing else keeps labels off the walls.
+  // Labels keep off the walls. Between bands, a horizontal wall stays free for the messages that end there.
   if (layout.bands.length === 0) for (const wall of layout.walls) space.takeLine(wall);
+  for (const { box } of layout.bands) {
+    const isAtWall = layout.walls.some(({ from, to }) => from.x === box.left && to.x === box.left);
+    if (isAtWall) space.takeLine({ from: { x: box.left, y: box.top }, to: { x: box.left, y: box.bottom } });
+  }
   if (layout.rows === undefined) return space;
   const { wordsStart, wordsEnd, height } = layout.rows;
   for (const { y } of layout.places) space.take({ x: (wordsStart + wordsEnd) / 2, y, width: wordsEnd - wordsStart, height: height - 12 });

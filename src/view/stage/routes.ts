@@ -1,7 +1,7 @@
 /** The way of a message: straight across a ring, in a bracket between two rows, or up to a wall. */
 import { range } from 'd3';
 import type { NodeId } from '#raft';
-import { near } from './candidates.ts';
+import { inside, near } from './candidates.ts';
 import { bandOf, extentOf, linkCurve, type Point, placeOf, radiusOf, type StageLayout, wayBetween } from './layout.ts';
 import type { MessageLook, Traveller } from './message-spots.ts';
 import { slotsBeside, TRUNK, waitingSlots } from './row-labels.ts';
@@ -48,9 +48,13 @@ function wallSlots({ bounds }: StageLayout, { x, y }: Point, { width }: Size): r
 }
 
 /** A message that cannot cross ends on the wall at height `y`. */
-export function wallRoute(layout: StageLayout, sender: NodeId, y: number): Route {
+export function wallRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, y: number): Route {
   const centre = placeOf(layout, sender);
-  const slots: Route['slots'] = (_, size) => wallSlots(layout, { x: centre.x, y }, size);
+  // Where several sides lie behind the wall, the label stands before that of its receiver.
+  const slots: Route['slots'] = (_, size) => {
+    const facing = inside(bandOf(layout, receiver).box, centre, size);
+    return wallSlots(layout, { x: inside(bandOf(layout, sender).box, facing, size).x, y }, size);
+  };
   const arrowhead = (): number => 180;
   if (layout.rows !== undefined) {
     // Upward arrows also take the line nearest to the heads, because waiting labels cover the other.

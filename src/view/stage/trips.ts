@@ -88,7 +88,7 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
   const connection = pipeline && { from: pipeline.points[1], to: pipeline.points[2] };
   const open = (): Route =>
     layout.rows ? rowRoute(layout, from, to, messageShape(type) === 'reply') : ringRoute(layout, from, to, connection);
-  const route = wall === undefined ? open() : wallRoute(layout, from, wall);
+  const route = wall === undefined ? open() : wallRoute(layout, from, to, wall);
   const plain = isFaint || layout.isInset ? {} : cardsOf(layout, content, waits, isSelected);
   const band = bandOf(layout, from);
   const stopsEarly = isLost && flight.waypoint === undefined && wall === undefined;

@@ -26,19 +26,23 @@ test('on a wall with room, each message has its own label', () => {
 });
 
 test('on a full wall, a broadcast shares one label, which belongs to the selected message or else the newest', () => {
-  expect(labelsOf(BROADCAST, 378)).toEqual({ 4: 'AppendEntries to 4–6, 9' });
-  expect(labelsOf(BROADCAST, 378, 2)).toEqual({ 2: 'AppendEntries to 4–6, 9' });
+  expect(labelsOf(BROADCAST, 254)).toEqual({ 4: 'AppendEntries to 4–6, 9' });
+  expect(labelsOf(BROADCAST, 254, 2)).toEqual({ 2: 'AppendEntries to 4–6, 9' });
 });
 
 test('a label for different kinds of message names none of them', () => {
-  expect(labelsOf([...BROADCAST, ...sent('Heartbeat', 1, [7, 10])], 300)).toEqual({ 6: 'to 4–7, 9, 10' });
+  expect(labelsOf([...BROADCAST, ...sent('Heartbeat', 1, [7, 10])], 176)).toEqual({ 6: 'to 4–7, 9, 10' });
 });
 
 test('many senders share one label for each direction', () => {
   const replies = range(4, 10).flatMap((from) => sent('success', from, [1]));
-  expect(Object.values(labelsOf([...BROADCAST, ...replies], 378))).toEqual(['AppendEntries to 4–6, 9', 'to 1']);
+  expect(Object.values(labelsOf([...BROADCAST, ...replies], 254))).toEqual(['AppendEntries to 4–6, 9', 'to 1']);
+});
+
+test('a label for both directions counts its messages', () => {
+  expect(labelsOf([...BROADCAST, ...sent('RequestVote', 8, [1, 2, 3])], 176)).toEqual({ 7: '7 lost, to 1–6, 9' });
 });
 
 test('a message that is lost within its side has no label on the wall', () => {
-  expect(labelsOf(sent('Heartbeat', 1, [2]), 378)).toEqual({});
+  expect(labelsOf(sent('Heartbeat', 1, [2]), 254)).toEqual({});
 });

@@ -46,7 +46,8 @@ export function wallLabels(
   text: FirstPageCatalogue,
 ): ReadonlyMap<MessageId, WallLabel> {
   const lost = messages.filter(({ flight }) => flight.status === 'lost');
-  const room = FILL * (Math.min(layout.bounds.right, (layout.walls[0]?.to.x ?? 0) - HEAL_WIDTH) - layout.bounds.left);
+  const heal = layout.reserved.length > 0 ? HEAL_WIDTH : 0;
+  const room = FILL * (Math.min(layout.bounds.right, (layout.walls[0]?.to.x ?? 0) - heal) - layout.bounds.left);
   const widthOf = (group: readonly StagedMessage[]): number => (cardsOf(layout, group, text).addressed?.width ?? 0) + CROSS_WIDTH;
   const byWall = groups(lost, ({ flight: { message } }) => wallBetween(layout, message.from, message.to));
   const sharing = byWall.flatMap(([wall, blocked]) => {
@@ -65,18 +66,20 @@ export function wallLabels(
 }
 
 /** A label says only what holds for all of its messages. Rows share their arrows, so there a short label names the sender too. */
-function cardsOf({ rows }: StageLayout, group: readonly StagedMessage[], { ring }: FirstPageCatalogue): MessageCards {
+function cardsOf(layout: StageLayout, group: readonly StagedMessage[], { ring }: FirstPageCatalogue): MessageCards {
   const distinct = <Value>(valueIn: (message: StagedMessage) => Value): Value[] => [...new Set(group.map(valueIn))];
   const ids = distinct(({ flight }) => flight.message.to).sort((a, b) => a - b);
   const receivers = idRanges(ids, 0).join(', ');
   const [senders, names] = [distinct(senderOf), distinct(nameOf)];
   const short = card([ring.to('', receivers)]);
+  // Without the count, messages in both directions would read as one broadcast.
+  if (distinct((each) => bandOf(layout, senderOf(each))).length > 1) return { addressed: card([ring.lostTo(group.length, receivers)]) };
   if (senders.length > 1) return { addressed: short };
   const addressed = card([`${senders[0]}→${receivers}`]);
   const isNamed = names.length === 1 && group.some((each) => rankOf(each) > 0);
   return {
     ...(isNamed && { label: card([ring.to(names[0] ?? '', receivers)]) }),
-    short: rows === undefined ? short : addressed,
+    short: layout.rows === undefined ? short : addressed,
     addressed,
   };
 }

@@ -50,7 +50,7 @@ export function FlightCanvas({ frame, flightsOf, layout, space, found }: FlightC
       const way = ways.get(pairKey(from, to)) ?? wayOf(layout, from, to);
       ways.set(pairKey(from, to), way);
       const { part, opacity, crossed } = flightPose(flight, now, { still, lostAt: way.lostAt });
-      const { x, y } = curvePoint(way.curve, part);
+      const { x, y } = curvePoint(way.curve, crossed ? (way.lostAt ?? part) : part);
       places.set(flight.id, { x, y });
       const [kind, shape, isLit] = [messageKind(type), crossed ? 'cross' : messageShape(type), lit.has(flight.id)] as const;
       const sprite = sprites.get(`dot ${kind} ${shape} ${isLit}`, () =>

@@ -33,6 +33,8 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<Mes
   readonly arrowhead: Arrowhead;
   readonly addressedArrowhead: Arrowhead;
   readonly selected: boolean;
+  /** The message that a click selects. A shared label goes through its messages. */
+  readonly selects: number;
   readonly lit: boolean;
   readonly cause: Cause;
   /** It is no longer in flight, and is drawn only while it moves out of the picture. */
@@ -43,8 +45,12 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<Mes
 }
 
 export const FlightMark = memo(function FlightMark(props: FlightMarkProps): ReactNode {
-  const { tripKey, flight, carries, degrees, selected, arrived, register, onSelect } = props;
+  const { tripKey, flight, carries, degrees, selected, selects, arrived, register, onSelect } = props;
   const { message, status } = flight;
+  const select = ({ parentElement }: Element): void => {
+    if (selects !== flight.id) parentElement?.querySelector<SVGElement>(`[data-message="${selects}"]`)?.focus({ preventScroll: true });
+    onSelect(selects);
+  };
   const body = { shape: messageShape(message.type), degrees, isLost: status === 'lost' };
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
@@ -71,14 +77,14 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       data-mark={`message ${flight.id}`}
       onClick={(event) => {
         event.stopPropagation();
-        onSelect(flight.id);
+        select(event.currentTarget);
       }}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') onSelect(flight.id);
+        if (event.key === 'Enter') select(event.currentTarget);
       }}
     >
       <g data-face="sign">
-        <circle className={styles.target} r={8} />
+        <circle className={styles.target} r={11} />
         <Sign {...body} carries={carries} />
       </g>
       {CARD_LOOKS.map(

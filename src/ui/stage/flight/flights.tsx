@@ -54,6 +54,8 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
     return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight, carries: content.carries };
   });
   const { register, overflow } = useTraffic(traffic, space, trips, counter);
+  const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
+  const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
   return (
     <>
       <g data-part="trails">
@@ -74,6 +76,7 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
             arrowhead={arrowhead('label')}
             addressedArrowhead={arrowhead('addressed')}
             selected={isSelected}
+            selects={isSelected ? nextSharing : flight.id}
             lit={!hasArrived && lit.messages.has(flight.id)}
             cause={hasArrived ? 'none' : causeOf(flight.sentIn)}
             canDrop={!playing && canChooseMessage(session, 'drop', flight.id)}

@@ -102,7 +102,7 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
 
 function stepped(trip: DrawnTrip, before: Pose | undefined, after: Pose | undefined, step: Step, waits: boolean): Pose | undefined {
   const move = { line: trip.line, before, after, isLost: trip.flight.status === 'lost', isForwards: step.isForwards, waits };
-  // Of the messages that are drawn neither before nor after the step, only a delivered one travels.
+  // A message that is hidden both before and after the step travels only if the step delivers it.
   if (before === undefined && after === undefined && (move.isLost || !trip.hasArrived)) return undefined;
   const pose = stepPose(move, step.progress);
   const { look = 'sign', crossed = false } = after ?? before ?? {};

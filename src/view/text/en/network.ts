@@ -140,7 +140,7 @@ export const NETWORK_EN = {
   inbox: {
     of: (id: NodeId, count: number) => `Node ${id}: ${count === 0 ? 'nothing in flight' : count === 1 ? '1 message' : `${count} messages`}`,
     empty: 'No messages in flight.',
-    lost: 'Lost on the way',
+    lost: 'Lost messages',
     list: (id: NodeId) => `Messages to node ${id}`,
     from: (id: NodeId) => `from ${id}`,
     due: (time: string) => `in ${time}`,

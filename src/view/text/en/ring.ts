@@ -19,6 +19,7 @@ export const RING_EN = {
   commit: (index: Index) => `commit ${index}`,
   /** A message that ends at a wall. */
   to: (name: string, receivers: string) => `${name} to ${receivers}`.trimStart(),
+  lostTo: (count: number, receivers: string) => `${count} lost, to ${receivers}`,
   moreWaiting: (count: number) => `+${count} waiting`,
   moreInFlight: (count: number) => `+${count} in flight`,
   moreName: (count: number, areWaiting: boolean) =>

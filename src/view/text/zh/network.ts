@@ -29,7 +29,7 @@ const INBOX: Words<typeof NETWORK_EN>['inbox'] = {
   delay: '延迟 10 ms',
   more: (count) => `还有 ${count} 条`,
   next: '投递下一条',
-  lost: '途中丢失',
+  lost: '丢失的消息',
   nextOf: (id) => `向节点 ${id} 投递下一条消息`,
   actOn: (act, type, from, to) => `${act}：${type}，从节点 ${from} 到节点 ${to}`,
 };

@@ -17,6 +17,7 @@ export const RING_ZH: Catalogue['ring'] = {
   following: (count, upToDate) => `×${count} 跟随中，${upToDate} 个已同步`,
   commit: (index) => `提交至 ${index}`,
   to: (name, receivers) => `${name} 发往 ${receivers}`.trimStart(),
+  lostTo: (count, receivers) => `${count} 条，发往 ${receivers}`,
   moreWaiting: (count) => `另 ${count} 条等待`,
   moreInFlight: (count) => `另 ${count} 条在途`,
   moreName: (count, areWaiting) => `另有 ${count} 条消息${areWaiting ? '在等待' : ''}：打开列表`,
