@@ -278,7 +278,7 @@ export function placeMessages(
     travellers.filter((each) => !spots.has(each.key) && each.waitsIn === undefined && isLabelled(each));
   for (const look of ['short', 'addressed'] as const) {
     const unplaced = unplacedIn(placement);
-    if (unplaced.length === 0) break;
+    if (unplaced.length === 0 || (look === 'addressed' && !travellers.some(({ endsAtWall }) => endsAtWall))) break;
     const retry = new Placement(space, kept);
     const atWalls = look === 'addressed' || unplaced.some(({ endsAtWall }) => endsAtWall) ? packedAtWalls(travellers) : [];
     for (const traveller of atWalls) retry.place(traveller, traveller.cards[look] ? look : 'addressed');
