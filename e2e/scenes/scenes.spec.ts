@@ -46,8 +46,8 @@ const SAMPLE = [
   'fifty page 390',
   '02-stored-on-a-majority present 1280',
   '12f-inside-a-restart page 390',
-  'region-forgotten page 390',
-  'figure-7 page 390',
+  'region-split page 390',
+  'full-disk page 390',
 ];
 
 function walks() {

@@ -71,13 +71,7 @@ export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): Reac
       {level === 'lane' && (
         <span className={styles.owner} style={{ left: view.left, width: view.width }} data-tone={tone} data-part="tag-frame" />
       )}
-      <span
-        className={styles.passing}
-        style={style}
-        data-level={level}
-        data-replaces-values={level === 'end' && to > room.valuesStart}
-        aria-hidden="true"
-      >
+      <span className={styles.passing} style={style} data-level={level} aria-hidden="true">
         {tags.map((tag) => (
           <Tag key={tag.column} tag={tag} lines={linesOf(tag, level, isBrief)} />
         ))}
