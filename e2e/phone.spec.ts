@@ -30,11 +30,14 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button(/^Write: /).tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
-  for (const name of ['More', 'Partition']) await cluster.button(name).tap();
+  // An outcome has a link of the same name.
+  const more = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'More', exact: true });
+  await more.tap();
+  await cluster.button('Partition').tap();
   await page.getByRole('dialog', { name: 'Partition' }).getByRole('button', { name: 'Isolate the leader' }).tap();
   const next = page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader, `) });
   await playUntil(() => expect(next).toBeVisible(), true);
-  await cluster.button('More').tap();
+  await more.tap();
   await page.getByRole('dialog').getByRole('button', { name: 'Heal' }).tap();
   await playUntil(shows(cluster.node(leader), /follower/), true);
 
