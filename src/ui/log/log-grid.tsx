@@ -94,6 +94,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       data-heads={hasHeads}
       data-centred={place === 'main' && !isShared && plan === undefined}
       data-playing={playing}
+      data-tally-lines={geometry.tallyLines}
       data-low-cells={geometry.isOneLine}
       data-compact={geometry.isCompact}
       data-content={!geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both'}

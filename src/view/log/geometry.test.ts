@@ -173,3 +173,10 @@ test.each([
 ])('in a narrow column, %s with a lane of %i fits under a lost entry: %s', (command, lane, fits) => {
   expect(fitsUnderLost({ row: 32 + lane, lane, column: 48, isOneLine: false }, command)).toBe(fits);
 });
+
+test('tall rows keep their height when the logs begin to scroll', () => {
+  const box = { width: 560, height: 440 };
+  const [short, long] = [5, 80].map((columns) => logGeometry('main', box, content(columns, 5)));
+  expect([short.width > box.width, long.width > box.width]).toEqual([false, true]);
+  expect([long.row, long.tallyHeight]).toEqual([short.row, short.tallyHeight]);
+});

@@ -150,7 +150,9 @@ export function logGeometry(place: LogPlace, box: Size, content: LogContent): Lo
   if (fitting !== undefined) return fitting;
   // In a grid that scrolls, the snapshots get room of their own, so that they stay in sight.
   const pinned = content.snapshotColumns === undefined ? content : { ...content, snapshotColumns: 0 };
-  return measure(place, { ...box, height: box.height - SCROLLBAR }, pinned);
+  // The scrollbar takes its room from a third line of tallies if there is one, so that the rows stay in place.
+  const scrolling = measure(place, box, pinned);
+  return scrolling.tallyLines === 3 ? scrolling : measure(place, { ...box, height: box.height - SCROLLBAR }, pinned);
 }
 
 /** The most entries of one step for which the columns of tags give way. */
