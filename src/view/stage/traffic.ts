@@ -57,6 +57,7 @@ export class Traffic {
     if (count === 0) return undefined;
     const place = counter === undefined && pace === 'paused' ? this.#counterPlace(space) : undefined;
     if (place === undefined) return { count, areAllWaiting: count === waiting, place: counter };
+    // The count takes room itself, so the messages are placed once more around it.
     const rest = space.fork();
     rest.take(place);
     this.#tracks = previous;
@@ -120,7 +121,7 @@ function keptTrack(track: Track | undefined, traveller: Traveller, pace: Pace): 
   const hasSameLook = look === 'sign' ? isLabelled(traveller) === isLabelled(track.traveller) : traveller.cards[look] !== undefined;
   if (!hasSameLook) return undefined;
   if (traveller.waitsIn !== undefined) return { ...track, traveller };
-  // A shared label grows with its receivers, and a wall may have got room.
+  // A label on a wall is placed again if it had no room, or if more receivers have made it wider.
   if (traveller.endsAtWall && (track.isCrowded || lookSize(traveller, look).width > lookSize(track.traveller, look).width))
     return undefined;
   const hasSameLine = traveller.line.from.x === track.traveller.line.from.x && traveller.line.to.y === track.traveller.line.to.y;

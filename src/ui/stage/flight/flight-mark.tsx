@@ -29,6 +29,7 @@ export const Trail = memo(function Trail({ tripKey, flight: { message }, isFaint
 
 interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<MessageContent, 'carries'> {
   readonly degrees: number;
+  /** The message whose label stands for this one, if they share it. */
   readonly drawnBy: number | undefined;
   readonly arrowhead: Arrowhead;
   readonly addressedArrowhead: Arrowhead;
