@@ -2,11 +2,10 @@
  * How much the store of the etcd feature does alone: entries as they stand in the log, without a network, a disk or a Raft core. Beside it a real
  * etcd, which has all of that: it takes as many puts in one txn as it allows, so that its store has the most of the work.
  */
-import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { EtcdProcess, freePorts, isEtcdInstalled } from '#testkit/features/etcd/core/real/etcd-process';
 import { type EntryRequest, encodeEntry, Replica, WATCH, WatchStream } from '../src/features/etcd/core/index.ts';
 import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
@@ -61,44 +60,32 @@ const AT_ONCE = 8;
 
 /** Puts a second that a member alone takes over its JSON gateway, 128 in a txn; undefined: no etcd is installed. */
 export async function measureRealStore(count: number): Promise<number | undefined> {
-  if (spawnSync('etcd', ['--version']).error !== undefined) return undefined;
+  if (!isEtcdInstalled()) return undefined;
   const folder = mkdtempSync(join(tmpdir(), 'bench-etcd-'));
-  const [client, peer] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`];
-  const listens = ['--listen-client-urls', client, '--advertise-client-urls', client, '--listen-peer-urls', peer];
-  const starts = ['--initial-advertise-peer-urls', peer, '--initial-cluster', `default=${peer}`, '--data-dir', folder];
-  const server = spawn('etcd', [...listens, ...starts], { stdio: 'ignore' });
+  const server = new EtcdProcess({ name: 'default', ports: await freePorts(), folder });
   const base64 = (text: string) => Buffer.from(text).toString('base64');
-  const isTaken = async (from: number, puts: number) => {
+  const put = (from: number, puts: number) => {
     const success = Array.from({ length: puts }, (_, i) => ({ requestPut: { key: base64(keyOf(from + i)), value: base64(VALUE) } }));
-    const answer = await fetch(`${client}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) }).catch(() => undefined);
-    return answer?.ok === true;
+    return server.call('kv/txn', { success });
   };
   try {
-    while (!(await isTaken(0, 1))) if (server.exitCode !== null) return undefined;
+    server.launch([], [server]);
+    await server.serving();
     const began = performance.now();
     let next = 0;
     const work = async () => {
       while (next < count) {
         const from = next;
         next += MOST_OPERATIONS;
-        if (!(await isTaken(from, MOST_OPERATIONS))) throw new Error('a real etcd has refused a txn');
+        await put(from, MOST_OPERATIONS);
       }
     };
     await Promise.all(Array.from({ length: AT_ONCE }, work));
     return (next * 1_000) / (performance.now() - began);
   } finally {
-    server.kill('SIGKILL');
+    await server.stop();
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    });
-  });
 }
 
 export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {

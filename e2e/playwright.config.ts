@@ -3,9 +3,8 @@ import { defineConfig } from 'playwright/test';
 import { launchOptions, shortLived, windowlessOptions } from '../scripts/testing/find-browser.mjs';
 import './support/scenario-text.mjs';
 
-/** Fixed, because the server is started here; E2E_PORT where two runs share a machine. */
-const PORT = Number(process.env.E2E_PORT ?? 8_091);
-const ADDRESS = `http://127.0.0.1:${PORT}/`;
+/** The server takes the first free port from this one on. */
+const FIRST_PORT = Number(process.env.E2E_PORT ?? 8_091);
 
 /** In the tags of a journey that opens a window beside the first, or looks at where the pointer is. */
 const WINDOWS = /@windows/;
@@ -25,7 +24,7 @@ export default defineConfig({
   forbidOnly: true,
   reporter: [['list'], ['json', { outputFile: '../test-results/e2e.json' }]],
   use: {
-    baseURL: ADDRESS,
+    baseURL: process.env.E2E_ADDRESS,
     // A control that never appears fails its step, not the whole test's timeout.
     actionTimeout: 60_000,
     // Each journey is a first visit; offline.spec.ts lets them be.
@@ -40,8 +39,8 @@ export default defineConfig({
     { name: 'windows', grep: WINDOWS, use: { browserName: 'chromium', launchOptions: shortLived(launchOptions()) } },
   ],
   webServer: {
-    command: `node ../scripts/start.mjs --no-open --no-build --strict-port --port=${PORT}`,
-    url: ADDRESS,
-    reuseExistingServer: false,
+    command: `node ../scripts/start.mjs --no-open --no-build --port=${FIRST_PORT}`,
+    // Playwright stores the group as a variable for its workers. Polling a fixed address could reach somebody else's server.
+    wait: { stdout: /runs at (?<E2E_ADDRESS>\S+) / },
   },
 });

@@ -1,7 +1,7 @@
 /** A screen in WebKitGTK's MiniBrowser, driven by WebKitWebDriver on an X server without a display. */
-import { once } from 'node:events';
-import { createServer } from 'node:net';
+
 import { Builder, Capabilities, error, type WebDriver, type WebElement } from 'selenium-webdriver';
+import { freePort } from '../../src/free-port.testkit.ts';
 import { startXServer, tied } from '../support/x-server.ts';
 import type { Role, Screen } from './engines.ts';
 import { BREACH, breachesOfThisPage, candidatesOfThisPage, marksOfThisPage, noteBreaches, placesInThisPage } from './in-page.ts';
@@ -29,15 +29,6 @@ export async function openWebKit(driverProgram: string, screenProgram: string): 
     await close();
     throw error;
   }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as { port: number };
-  server.close();
-  await once(server, 'close');
-  return port;
 }
 
 /** A page as large as in the other journeys. */

@@ -1,11 +1,9 @@
 /** A real etcd cluster on free loopback ports, with the operations that staged incidents and their repairs need. */
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { EtcdProcess, eventually, freePorts, type MemberPorts, runProgram } from '#testkit/features/etcd/core/real/etcd-process';
 
 export interface Installation {
   /** The folder that holds `etcd` and `etcdctl`. */
@@ -14,92 +12,26 @@ export interface Installation {
   readonly isText: boolean;
 }
 
-/** Go's own resolver rejects a malformed name without asking a name server. */
-const ENV = { ETCDCTL_API: '3', ETCD_UNSUPPORTED_ARCH: 'arm64', GODEBUG: 'netdns=go' };
-const TIMEOUT = 90_000;
-const takenPorts = new Set<number>();
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  if (takenPorts.has(port)) return freePort();
-  takenPorts.add(port);
-  return port;
-}
-
-export async function eventually(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
-  for (const end = Date.now() + TIMEOUT; !(await isDone()); await sleep(200)) if (Date.now() > end) throw new Error(`timed out: ${what}`);
-}
-
 /** Flags by name. They replace the member's usual ones. */
 export type Flags = Readonly<Record<string, string>>;
 
-export class Member {
-  readonly name: string;
-  readonly clientPort: number;
-  readonly peerPort: number;
-  readonly dataDir: string;
-  log = '';
+export class Member extends EtcdProcess {
   readonly #installation: Installation;
-  #process: ChildProcess | undefined;
 
-  constructor(name: string, clientPort: number, peerPort: number, folder: string, installation: Installation) {
-    this.name = name;
-    this.clientPort = clientPort;
-    this.peerPort = peerPort;
-    this.dataDir = join(folder, name);
+  constructor(name: string, ports: MemberPorts, folder: string, installation: Installation) {
+    super({ name, ports, folder, programs: resolve(installation.folder) });
     this.#installation = installation;
   }
 
-  get clientUrl(): string {
-    return `http://127.0.0.1:${this.clientPort}`;
-  }
-
-  get peerUrl(): string {
-    return `http://127.0.0.1:${this.peerPort}`;
-  }
-
-  get isRunning(): boolean {
-    return this.#process?.exitCode === null && this.#process.signalCode === null;
-  }
-
-  /** The flags that `etcd` and `snapshot restore` share. */
-  identity(members: readonly Member[]): Flags {
-    const list = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
-    return { name: this.name, 'data-dir': this.dataDir, 'initial-advertise-peer-urls': this.peerUrl, 'initial-cluster': list };
-  }
-
   start(members: readonly Member[], flags: Flags = {}): void {
-    const { folder, isText } = this.#installation;
-    const urls = { 'listen-client-urls': this.clientUrl, 'advertise-client-urls': this.clientUrl, 'listen-peer-urls': this.peerUrl };
-    const all = { ...this.identity(members), ...urls, ...(isText ? {} : { logger: 'zap' }), ...flags };
-    this.#process = spawn(join(folder, 'etcd'), argumentsOf(all), { env: ENV });
-    for (const stream of [this.#process.stdout, this.#process.stderr]) {
-      stream?.on('data', (text) => {
-        this.log += text;
-      });
-    }
-  }
-
-  signal(signal: NodeJS.Signals): void {
-    this.#process?.kill(signal);
+    const logger = this.#installation.isText ? {} : { logger: 'zap' };
+    this.launch(argumentsOf({ ...logger, ...flags }), members);
   }
 
   /** Makes every write beyond this offset of a file fail, until the process ends. */
   async limitFileSize(bytes: number): Promise<void> {
-    const printed = await output('/usr/bin/prlimit', [`--pid=${this.#process?.pid}`, `--fsize=${bytes}`]);
+    const printed = await output('/usr/bin/prlimit', [`--pid=${this.pid}`, `--fsize=${bytes}`]);
     if (printed === undefined) throw new Error('prlimit failed');
-  }
-
-  async stop(signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL'): Promise<void> {
-    this.signal(signal);
-    await this.exited();
-  }
-
-  exited(): Promise<void> {
-    return eventually(`${this.name} exits`, () => !this.isRunning);
   }
 
   logs(words: RegExp): Promise<void> {
@@ -111,41 +43,43 @@ export class Member {
   }
 
   /** Resolves with the standard output, or with undefined if the command fails. */
-  tryCtl(...args: readonly string[]): Promise<string | undefined> {
-    return output(join(this.#installation.folder, 'etcdctl'), [`--endpoints=127.0.0.1:${this.clientPort}`, ...args]);
+  async tryCtl(...args: readonly string[]): Promise<string | undefined> {
+    const { stdout, exit } = await this.etcdctl(args);
+    return exit === 0 ? stdout : undefined;
   }
 
   /** Repeats the command until it succeeds: etcd refuses a membership change for some seconds after a member has connected. */
   async ctl(...args: readonly string[]): Promise<string> {
     let printed: string | undefined;
-    await eventually(`etcdctl ${args.join(' ')} at ${this.name}`, async () => {
-      printed = await this.tryCtl(...args);
-      return printed !== undefined;
-    });
+    await eventually(
+      `etcdctl ${args.join(' ')} at ${this.name}`,
+      async () => {
+        printed = await this.tryCtl(...args);
+        return printed !== undefined;
+      },
+      200,
+    );
     return printed ?? '';
   }
 
   async restore(snapshot: string, members: readonly Member[], ...flags: readonly string[]): Promise<void> {
     this.wipe();
-    const args = ['snapshot', 'restore', snapshot, ...argumentsOf(this.identity(members)), ...flags];
+    const args = ['snapshot', 'restore', snapshot, ...this.identity(members), ...flags];
     const etcdutl = join(this.#installation.folder, 'etcdutl');
     if ((await (existsSync(etcdutl) ? output(etcdutl, args) : this.tryCtl(...args))) === undefined) throw new Error('the restore failed');
   }
 
   /** Calls the JSON gateway, and returns whether it succeeded. */
-  async call(path: string, request: object): Promise<boolean> {
-    const response = await fetch(`${this.clientUrl}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) });
-    await response.arrayBuffer();
-    return response.ok;
+  tryCall(path: string, request: object): Promise<boolean> {
+    return this.call(path, request).then(Boolean, () => false);
   }
 }
 
 const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
 
-export function output(program: string, args: readonly string[]): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    execFile(program, args, { env: ENV, timeout: TIMEOUT }, (error, stdout) => resolve(error === null ? stdout : undefined));
-  });
+export async function output(program: string, args: readonly string[]): Promise<string | undefined> {
+  const { stdout, exit } = await runProgram(program, args);
+  return exit === 0 ? stdout : undefined;
 }
 
 export class Cluster {
@@ -162,7 +96,7 @@ export class Cluster {
   }
 
   async create(): Promise<Member> {
-    const member = new Member(`m${this.all.length + 1}`, await freePort(), await freePort(), this.folder, this.#installation);
+    const member = new Member(`m${this.all.length + 1}`, await freePorts(), this.folder, this.#installation);
     this.all.push(member);
     return member;
   }

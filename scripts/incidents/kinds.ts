@@ -85,7 +85,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       const [leader, follower] = await cluster.start(3);
       const member = await cluster.create();
       await cluster.add(member, leader);
-      await startsInVain(cluster, member, { ...member.identity([leader, follower, member]), ...EXISTING });
+      await startsInVain(cluster, member, { ...member.identityFlags([leader, follower, member]), ...EXISTING });
       return { about: [member], repair: async () => member.start(cluster.members, EXISTING) };
     },
   },
@@ -127,9 +127,9 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     async stage(cluster) {
       const [member] = await cluster.start(1);
       const puts = (batch: number) => Array.from({ length: 120 }, (_, i) => ({ requestPut: { key: base64(`n/${batch}/${i}`) } }));
-      for (let batch = 0; batch < 100; batch++) await member.call('kv/txn', { success: puts(batch) });
+      for (let batch = 0; batch < 100; batch++) await member.tryCall('kv/txn', { success: puts(batch) });
       const requestRange = { key: base64('n/'), range_end: base64('n0'), sort_target: 'MOD', sort_order: 'DESCEND', limit: 1 };
-      for (let i = 0; i < 6; i++) await member.call('kv/txn', { success: Array.from({ length: 60 }, () => ({ requestRange })) });
+      for (let i = 0; i < 6; i++) await member.tryCall('kv/txn', { success: Array.from({ length: 60 }, () => ({ requestRange })) });
       return { about: [member] };
     },
   },
@@ -309,7 +309,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     cause: 'no-space',
     async stage(cluster) {
       const [member] = await cluster.start(1, { 'quota-backend-bytes': '2000000' });
-      while (await member.call('kv/put', { key: base64('large'), value: base64('x'.repeat(200_000)) })) await sleep(150);
+      while (await member.tryCall('kv/put', { key: base64('large'), value: base64('x'.repeat(200_000)) })) await sleep(150);
       const repair = async () => {
         await member.ctl('compact', '--physical', /"revision":(\d+)/.exec(await member.ctl('endpoint', 'status', '-w=json'))?.[1] ?? '');
         await member.ctl('defrag');
@@ -336,7 +336,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       const [leader, member] = await cluster.start(3);
       await member.stop('SIGTERM');
       await cluster.remove(member, leader);
-      await startsInVain(cluster, member, member.identity(cluster.all));
+      await startsInVain(cluster, member, member.identityFlags(cluster.all));
       return { about: [member], repair: () => addAgain(cluster, [member], leader) };
     },
   },

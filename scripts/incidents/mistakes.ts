@@ -83,7 +83,7 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
     async stage(cluster) {
       const [leader] = await cluster.start(3);
       const member = await cluster.create();
-      await startsInVain(cluster, member, { ...member.identity(cluster.all), ...EXISTING });
+      await startsInVain(cluster, member, { ...member.identityFlags(cluster.all), ...EXISTING });
       return { about: [member], repair: () => addAgain(cluster, [member], leader) };
     },
   },

@@ -66,7 +66,7 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
     cause: 'no-space',
     async stage(cluster) {
       const [leader] = await cluster.start(3, { 'quota-backend-bytes': '2000000' });
-      while (await leader.call('kv/put', { key: base64('large'), value: base64('x'.repeat(200_000)) })) await sleep(150);
+      while (await leader.tryCall('kv/put', { key: base64('large'), value: base64('x'.repeat(200_000)) })) await sleep(150);
       const repair = async () => {
         await leader.ctl('alarm', 'list');
         for (const member of cluster.members) {

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
@@ -10,6 +11,13 @@ const matching = (pattern) => TESTS.filter((path) => !path.endsWith('tiers.test.
 test('the default tier leaves out only files that exist, and every test of a real etcd', () => {
   expect(SLOW_TESTS.filter((path) => !existsSync(path))).toEqual([]);
   expect(matching(/skipsRealEtcd/).filter((path) => !SLOW_TESTS.some((slow) => path.endsWith(slow)))).toEqual([]);
+});
+
+test('only the launcher runs a real etcd or etcdctl', () => {
+  const runsEtcd = /\b(?:spawn|exec|execFile)(?:Sync)?\((?:join\([^)]*)?['`]etcd(?:ctl)?[ '`]/;
+  const files = ['src', 'scripts', 'bench', 'e2e'].flatMap((folder) => filesUnder(folder, /\.(ts|mjs)$/));
+  const launchers = files.filter((path) => runsEtcd.test(readFileSync(path, 'utf8')));
+  expect(launchers.map((path) => basename(path))).toEqual(['etcd-process.testkit.ts']);
 });
 
 test.each(['src/raft/', 'src/wal/', 'src/sim/', 'src/scenario/link/', 'src/view/step/'])(

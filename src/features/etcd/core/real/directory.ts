@@ -21,9 +21,16 @@ export function localUrl(node: NodeId, port: 'client' | 'peer'): string {
   return `http://127.0.0.1:${PORTS[port] + (node === 1 ? 0 : node * (node <= LAST_APART ? PORTS.apart : PORTS.near))}`;
 }
 
+type MemberUrl = typeof localUrl;
+
 /** Undefined: the log has a change of several members at once, which no etcd server makes. */
-export function realDirectory(node: NodeId, log: readonly Entry[], state: HardState): readonly DirectoryFile[] | undefined {
-  const entries = log.map(asReal);
+export function realDirectory(
+  node: NodeId,
+  log: readonly Entry[],
+  state: HardState,
+  urlOf: MemberUrl = localUrl,
+): readonly DirectoryFile[] | undefined {
+  const entries = log.map((entry) => asReal(entry, urlOf));
   if (!entries.every((entry) => entry !== undefined)) return undefined;
   const size = entries.reduce((sum, { data }) => sum + (data?.length ?? 0) + 64, PAGE);
   const disk = new Disk();
@@ -38,7 +45,7 @@ export function realDirectory(node: NodeId, log: readonly Entry[], state: HardSt
  * The same entry with the small numbers of our nodes as member ids, which a restart takes from the log. What a member says of itself, and the
  * cluster's version, are left empty: each real member says its own when it starts, and older ones write them otherwise.
  */
-function asReal(entry: Entry): Entry | undefined {
+function asReal(entry: Entry, urlOf: MemberUrl): Entry | undefined {
   const change = decodeConfChange(entry);
   if (change === undefined) {
     const content = entry.data === undefined ? undefined : decodeEntry(entry.data);
@@ -49,7 +56,7 @@ function asReal(entry: Entry): Entry | undefined {
   if (single === undefined || more !== undefined) return undefined;
   const context = change.context && decodeContext(change.context);
   const renamed =
-    context && encodeContext({ ...context, id: BigInt(single.nodeId), peerUrls: [bytesOfText(localUrl(single.nodeId, 'peer'))] });
+    context && encodeContext({ ...context, id: BigInt(single.nodeId), peerUrls: [bytesOfText(urlOf(single.nodeId, 'peer'))] });
   return { ...entry, ...encodeConfChange({ ...change, context: renamed }, true) };
 }
 
@@ -61,14 +68,14 @@ function wholeFile(disk: Disk, path: string): Uint8Array {
 }
 
 /** How to start the members whose directories stand in this folder, and a first question. */
-export function startCommands(nodes: readonly NodeId[]): readonly string[] {
-  const cluster = nodes.map((node) => `n${node}=${localUrl(node, 'peer')}`).join(',');
+export function startCommands(nodes: readonly NodeId[], urlOf: MemberUrl = localUrl): readonly string[] {
+  const cluster = nodes.map((node) => `n${node}=${urlOf(node, 'peer')}`).join(',');
   const starts = nodes.map((node) => {
-    const [client, peer] = [localUrl(node, 'client'), localUrl(node, 'peer')];
+    const [client, peer] = [urlOf(node, 'client'), urlOf(node, 'peer')];
     return [
       `etcd --name n${node} --data-dir n${node} --initial-cluster ${cluster}`,
       `--listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --listen-client-urls ${client} --advertise-client-urls ${client} &`,
     ].join(' ');
   });
-  return [...starts, `ETCDCTL_API=3 etcdctl --endpoints ${localUrl(nodes[0] ?? 1, 'client')} get --prefix ""`];
+  return [...starts, `ETCDCTL_API=3 etcdctl --endpoints ${urlOf(nodes[0] ?? 1, 'client')} get --prefix ""`];
 }
