@@ -15,7 +15,7 @@ concurrency:
 jobs:
   # The README's command, on the oldest and the newest supported Node.
   default:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     strategy:
       fail-fast: false
@@ -30,7 +30,7 @@ jobs:
       - run: npm ci && npm test
 
   every-test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
@@ -43,8 +43,8 @@ jobs:
           node-version: 24
           cache: npm
       # With CI set, a missing etcd or SVG renderer fails its tests. The runner already has Chrome and Firefox.
+      # The tests start their own etcd, so the package's service is masked.
       - run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-install-recommends etcd-server etcd-client librsvg2-bin fonts-inter fonts-jetbrains-mono \
-            xvfb openbox xdotool webkit2gtk-driver
+          sudo systemctl mask etcd.service
+          sudo "$(command -v node)" scripts/testing/system-packages.mjs etcd desktop svg webkit
       - run: npm ci && npm test -- --shard=${{ matrix.shard }}/6

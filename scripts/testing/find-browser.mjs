@@ -10,6 +10,7 @@ import { delimiter, join, resolve, win32 } from 'node:path';
 import { isatty } from 'node:tty';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright';
+import { installGroups } from './system-packages.mjs';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'];
 
@@ -127,8 +128,7 @@ export function shortLived(options) {
 
 function run(command, args) {
   console.log(`$ ${command} ${args.join(' ')}`);
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  return spawnSync(command, args, { stdio: 'inherit', env }).status === 0;
+  return spawnSync(command, args, { stdio: 'inherit' }).status === 0;
 }
 
 const INSTALL_YOURSELF = 'Install Chromium, Chrome or Edge, or name one with FLOTILLA_CHROMIUM=/path/to/chromium.';
@@ -137,10 +137,9 @@ const canUseApt = () => process.getuid?.() === 0 && onPath(['apt-get']) !== unde
 
 function installChromium() {
   if (canUseApt()) {
-    // A partly failed update may still leave a usable package list, so only the install's result counts.
-    run('apt-get', ['update']);
-    const installs = (...packages) => run('apt-get', ['install', '-y', '--no-install-recommends', ...packages]);
-    if (installs('chromium', 'chromium-headless-shell') || installs('chromium')) return;
+    const problem = installGroups(['chromium', 'headless-shell']).get('chromium');
+    if (problem === undefined) return;
+    console.log(problem);
   }
   run(process.execPath, [resolve(import.meta.dirname, '../../node_modules/playwright/cli.js'), 'install', 'chromium']);
 }
