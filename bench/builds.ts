@@ -3,6 +3,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** Benchmark code that the tests share, and that is therefore outside bench/. */
+const BENCHMARK_HELPERS = ['src/free-port.testkit.ts', 'src/features/etcd/core/real/etcd-process.testkit.ts'];
+
 export function isBuilt(dist: string): boolean {
   return existsSync(join(dist, 'index.html')) && existsSync(join(dist, 'assets'));
 }
@@ -19,6 +22,7 @@ export function checkOut(root: string, commit: string, folder: string): void {
   execFileSync('tar', ['-xf', '-'], { cwd: folder, input: archive, stdio: 'pipe' });
   rmSync(join(folder, 'bench'), { recursive: true, force: true });
   cpSync(join(root, 'bench'), join(folder, 'bench'), { recursive: true });
+  for (const path of BENCHMARK_HELPERS) cpSync(join(root, path), join(folder, path));
   // Vite sets NODE_ENV to production while it bundles this command, and npm would then omit the build tools without --include=dev.
   const lockOf = (checkout: string): string => readFileSync(join(checkout, 'package-lock.json'), 'utf8');
   if (lockOf(root) === lockOf(folder)) symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');

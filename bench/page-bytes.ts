@@ -1,45 +1,64 @@
-/** What a first visit downloads: the page, and every script and style that it names. */
+/** What a browser downloads for a link, and what the service worker fetches afterwards for offline use. All sizes are gzipped bytes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import type { Browser } from 'playwright';
 import { type Context, type Figure, figure } from './benchmark.ts';
+import { inBrowser } from './in-browser.ts';
+
+const LINK = '#leader-crash?step=116';
+/** The page has loaded when it has requested nothing for this many milliseconds. */
+const QUIET_TIME = 2_000;
 
 export interface PageBytes {
-  /** The page with what it names; gzip. */
-  readonly first: number;
-  /** Its scripts alone; gzip. */
+  /** Every script that the link requests, including those of workers. */
   readonly script: number;
-  /** Each worker's script; gzip. Fetched at the first play, once for all machines. */
+  /** Every file that the link requests. */
+  readonly link: number;
+  /** The files of the offline copy that the link has not requested. */
+  readonly offline: number;
+  /** The script of a node's worker, which is fetched once when the run first plays. */
   readonly worker: number;
 }
 
-/** Undefined when nothing has been built. */
-export function measurePage(dist: string): PageBytes | undefined {
-  try {
-    const html = readFileSync(join(dist, 'index.html'), 'utf8');
-    const named = [...html.matchAll(/(?:src|href)="\.\/([^"]+\.(?:js|css))"/g)].map((match) => match[1] as string);
-    const workers = readdirSync(join(dist, 'assets')).filter((file) => /^worker-.*\.js$/.test(file));
-    const files = [...new Set(named)].map((file) => join(dist, file));
-    return {
-      first: sum([join(dist, 'index.html'), ...files]),
-      script: sum(files.filter((file) => file.endsWith('.js'))),
-      worker: sum(workers.map((file) => join(dist, 'assets', file))),
-    };
-  } catch {
-    return undefined;
-  }
+/** Opens the link in a new profile without prefetching, and returns the requested files as paths in the build. */
+async function requestedFiles(browser: Browser, address: string): Promise<readonly string[]> {
+  const context = await browser.newContext({ viewport: { width: 1_366, height: 768 }, locale: 'en-US', serviceWorkers: 'block' });
+  const files = new Set<string>();
+  context.on('request', (request) => {
+    if (request.url().startsWith(address)) files.add(new URL(request.url()).pathname.slice(1) || 'index.html');
+  });
+  await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true }, configurable: true }));
+  const page = await context.newPage();
+  await page.goto(address + LINK);
+  await page.waitForSelector('[data-settled="true"][data-frame="116"] [data-part="sentence"] h2');
+  for (let seen = 0; seen < files.size; await page.waitForTimeout(QUIET_TIME)) seen = files.size;
+  await context.close();
+  return [...files];
 }
 
-function sum(files: readonly string[]): number {
-  return files.reduce((bytes, file) => bytes + gzipSync(readFileSync(file), { level: 9 }).length, 0);
+/** `address` serves the build in `dist`. */
+export async function measurePage(browser: Browser, address: string, dist: string): Promise<PageBytes> {
+  const requested = await requestedFiles(browser, address);
+  const built = readdirSync(dist, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
+  const serviceWorker = readFileSync(join(dist, 'service-worker.js'), 'utf8');
+  const offlineCopy = ['service-worker.js', ...built.filter((path) => serviceWorker.includes(`"${path}":`))];
+  const sizeOf = (paths: readonly string[]): number =>
+    paths.reduce((bytes, path) => bytes + gzipSync(readFileSync(join(dist, path)), { level: 9 }).length, 0);
+  return {
+    script: sizeOf(requested.filter((path) => path.endsWith('.js'))),
+    link: sizeOf(requested),
+    offline: sizeOf(offlineCopy.filter((path) => !requested.includes(path))),
+    worker: sizeOf(built.filter((path) => /^assets\/worker-.*\.js$/.test(path))),
+  };
 }
 
-export function benchmark({ dist }: Context): readonly Figure[] {
-  const bytes = measurePage(dist);
-  if (bytes === undefined) throw new Error(`${dist} holds no built page.`);
+export async function benchmark({ root, dist }: Context): Promise<readonly Figure[]> {
+  const bytes = await inBrowser(root, dist, (browser, address) => measurePage(browser, address, dist));
   return [
-    figure('first page, gzipped', bytes.first / 1_000, 'kB'),
-    figure('its scripts, gzipped', bytes.script / 1_000, 'kB'),
+    figure("a link's scripts, gzipped", bytes.script / 1_000, 'kB'),
+    figure("all of a link's files, gzipped", bytes.link / 1_000, 'kB'),
+    figure('fetched afterwards for offline use, gzipped', bytes.offline / 1_000, 'kB'),
     figure("a node's worker, gzipped", bytes.worker / 1_000, 'kB'),
   ];
 }

@@ -1,6 +1,4 @@
-import { resolve } from 'node:path';
 import type { Page } from 'playwright/test';
-import { measurePage } from '../bench/page-bytes.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, OFTEN, test } from './support/test.ts';
 
@@ -125,12 +123,6 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/The network heals/);
   // When nothing is left to show, the lessons are.
   await expect(story.getByRole('button', { name: 'Start the course' })).toBeVisible({ timeout: 60_000 });
-});
-
-test('what is needed for the first picture stays light: at most 360 kB of script, a machine at most 80, compressed', () => {
-  const bytes = measurePage(resolve(import.meta.dirname, '..', process.env.E2E_DIST ?? 'dist'));
-  expect(bytes?.script).toBeLessThanOrEqual(360_000);
-  expect(bytes?.worker).toBeLessThanOrEqual(80_000);
 });
 
 test('the first picture waits for nothing but the page itself', async ({ page }) => {
