@@ -4,10 +4,11 @@
  * A failed stage counts as at least one failure, even if it has no tests or all of them passed (a file may fail to load).
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
+import { TIMES_FILE } from './testing/long-tests.mjs';
 import { measureMachine } from './testing/machine.mjs';
 import { LIMIT, SLOW_TESTS, unlistedSlowFiles, updateSlowTests } from './testing/slow-tests.mjs';
 import { STAGES, selectStages } from './testing/stages.mjs';
@@ -30,12 +31,14 @@ If no browser is found, runs the other stages and then installs Chromium; on a t
 
 Options:
   --all              run every test, with the chaos campaigns at ten times their size, as before a release
+  --ci               run every test except the long ones in scripts/testing/long-tests.txt, as .ci/run does
+  --folder PATH      run every test in a folder of src, scripts or e2e
   --only STAGE       run every test of one stage (unit includes slow; e2e builds first)
   --shard I/N        run the I-th of N parts of every test; N is at most ${MAX_SHARDS}
   --quick            run only check and the fast unit tests
   --update-slow      afterwards, write the list of slow unit test files from this run's times
   --no-install       never install a browser; fail if a stage needs one and there is none
-  --install-engines  try to install Firefox and WebKit with apt-get, and run every test, as CI does
+  --install-engines  try to install Firefox and WebKit with apt-get, and run every test unless another option selects fewer
   --whole-campaigns  another name for --all
   -h, --help         print this text
 
@@ -52,6 +55,8 @@ function readOptions() {
     options: {
       only: { type: 'string' },
       shard: { type: 'string' },
+      folder: { type: 'string' },
+      ci: flag,
       all: flag,
       'update-slow': flag,
       quick: flag,
@@ -70,7 +75,21 @@ function readOptions() {
   if (values['no-install'] && values['install-engines']) throw new Error('--no-install and --install-engines contradict each other.');
   if (values['update-slow'] && ![undefined, 'unit', 'slow'].includes(values.only))
     throw new Error('--update-slow needs a run of unit tests.');
-  return { ...values, all, isUnfiltered };
+  const isNarrowed = values.quick || values.only !== undefined || values.shard !== undefined;
+  if (values.ci && (all || isNarrowed || values.folder !== undefined))
+    throw new Error('--ci cannot be combined with --all, --folder, --only, --quick or --shard.');
+  if (values.folder !== undefined && isNarrowed) throw new Error('--folder cannot be combined with --only, --quick or --shard.');
+  const folder = values.folder === undefined ? undefined : testFolder(values.folder);
+  const runsEveryTest = isUnfiltered && !isNarrowed && !values.ci && folder === undefined;
+  return { ...values, folder, all, isUnfiltered, runsEveryTest };
+}
+
+/** Returns the folder as a path from the project's root. */
+function testFolder(given) {
+  const path = relative(root, resolve(root, given)).replaceAll('\\', '/');
+  const isFolder = statSync(resolve(root, path), { throwIfNoEntry: false })?.isDirectory();
+  if (!isFolder || !/^(src|scripts|e2e)(\/|$)/.test(path)) throw new Error(`${given} is not a folder of src, scripts or e2e.`);
+  return path;
 }
 
 function isShard(text) {
@@ -149,6 +168,12 @@ function reportSlowFiles(outcomes, workload, isUpdating) {
   console.log(unlisted.map(timeLine).join('\n'));
 }
 
+/** Stores the times from which long-tests.mjs writes its list. */
+function storeTimes(outcomes, workload) {
+  const outcomeOf = (stage) => outcomes.find(({ name }) => name === stage);
+  writeFileSync(TIMES_FILE, JSON.stringify({ workload, slowFiles: outcomeOf('slow').files, endToEndTests: outcomeOf('e2e').tests ?? [] }));
+}
+
 function summary(outcomes) {
   const total = (key) => outcomes.reduce((sum, outcome) => sum + outcome[key], 0);
   console.log('');
@@ -182,11 +207,13 @@ async function runStages(options) {
   }
   reportTimes(outcomes, machine.description);
   reportSlowFiles(outcomes, machine.workload, options['update-slow']);
+  // With --all, sampled tests take longer than they do in CI.
+  if (options.runsEveryTest && !options.all) storeTimes(outcomes, machine.workload);
   console.log(`\nall stages: ${minutes(BEGAN)}`);
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');
   }
-  if (!options.isUnfiltered) console.log('This was a selection. `npm test -- --all` runs every test.');
+  if (!options.isUnfiltered || options.ci) console.log('This was a selection. `npm test -- --all` runs every test.');
   process.exitCode = summary(outcomes) > 0 ? 1 : 0;
 }
 

@@ -1,14 +1,20 @@
 /** Reads Playwright's JSON report into counts of tests and the time of each file, as vitest-reporter.mjs writes them. */
 
-/** Returns the tests of a report or suite, including those of nested suites. */
-function specsOf({ specs = [], suites = [] }) {
-  return [...specs, ...suites.flatMap(specsOf)];
+const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
+
+/** Returns the tests of a suite that were not skipped, including those of nested suites. `groups` are the titles of the suites around them. */
+function testsOf({ specs = [], suites = [] }, groups = []) {
+  const own = specs
+    .filter(({ tests }) => tests.some(({ status }) => status !== 'skipped'))
+    .map(({ file, title, tags, tests }) => {
+      const millis = sum(tests.flatMap(({ results }) => results.map(({ duration }) => duration)));
+      return { file, titles: [...groups, title], tags, millis };
+    });
+  return [...own, ...suites.flatMap((suite) => testsOf(suite, [...groups, suite.title].filter(Boolean)))];
 }
 
 export function readPlaywright({ stats, suites }) {
-  const files = suites.map((suite) => {
-    const results = specsOf(suite).flatMap(({ tests }) => tests.flatMap((test) => test.results));
-    return { path: `e2e/${suite.file}`, millis: results.reduce((sum, { duration }) => sum + duration, 0) };
-  });
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped, files };
+  const files = suites.map((suite) => ({ path: `e2e/${suite.file}`, millis: sum(testsOf(suite).map(({ millis }) => millis)) }));
+  const tests = suites.flatMap((suite) => testsOf(suite));
+  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped, files, tests };
 }

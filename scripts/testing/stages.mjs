@@ -1,5 +1,7 @@
 /** The stages of `npm test`, and which of them a set of options selects. */
+import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { LONG_TESTS_FILE } from './long-tests.mjs';
 import { readPlaywright } from './reports.mjs';
 
 const node = (script, ...args) => [process.execPath, resolve(import.meta.dirname, '../..', script), ...args];
@@ -42,8 +44,25 @@ export const STAGES = [
 
 const withArguments = (stage, args) => ({ ...stage, command: [...stage.command, ...args] });
 
+function withoutLongTests(stage) {
+  if (stage.name === 'slow') return { ...stage, env: { ...stage.env, FLOTILLA_SLOW: 'without-long' } };
+  return stage.name === 'e2e' ? withArguments(stage, [`--test-list-invert=${LONG_TESTS_FILE}`]) : stage;
+}
+
+/** Returns the stages that have a test in a folder, each limited to it. `folder` is a path from the project's root. */
+function stagesOfFolder(folder) {
+  const files = readdirSync(resolve(import.meta.dirname, '../..', folder), { recursive: true });
+  const fileNames = { unit: /(?<!\.browser)\.test\.ts$/, browser: /\.browser\.test\.ts$/, build: /\.spec\.ts$/, e2e: /\.spec\.ts$/ };
+  const stages = STAGES.filter(({ name }) => files.some((file) => fileNames[name]?.test(file)));
+  if (stages.length === 0) throw new Error(`${folder} has no tests.`);
+  // Without its variable, the unit stage includes the slow files.
+  return stages.map((stage) => (stage.report === undefined ? stage : withArguments({ ...stage, env: {} }, [`${folder}/`])));
+}
+
 /** Returns the stages to run, each with its whole command. */
-export function selectStages({ quick, only, shard, isUnfiltered }) {
+export function selectStages({ quick, only, shard, ci, folder, isUnfiltered }) {
+  if (ci) return STAGES.map(withoutLongTests);
+  if (folder !== undefined) return stagesOfFolder(folder);
   if (quick) return STAGES.filter(({ name }) => name === 'check' || name === 'unit');
   if (!isUnfiltered) return STAGES.filter(({ byDefault }) => byDefault).map((stage) => withArguments(stage, stage.byDefault));
   const stages = STAGES.filter(({ name, servesOnly }) => only === undefined || only === name || only === servesOnly);

@@ -4,11 +4,15 @@ import { selectStages } from './stages.mjs';
 
 /** Each stage's name, with the arguments that narrow it. */
 const selected = (options) =>
-  selectStages(options).map(({ name, command }) => [name, ...command.filter((word) => /^(--shard|e2e\/)/.test(word))].join(' '));
+  selectStages(options).map(({ name, command }) => [name, ...command.filter((word) => /^(--shard|e2e\/|src\/)/.test(word))].join(' '));
 
 test.each([
   [{}, ['check', 'unit', 'build', 'e2e e2e/smoke/']],
   [{ quick: true }, ['check', 'unit']],
+  [{ ci: true }, ['check', 'unit', 'slow', 'build', 'browser', 'e2e']],
+  [{ folder: 'src/raft/step' }, ['unit src/raft/step/']],
+  [{ folder: 'src/scenario/link' }, ['unit src/scenario/link/', 'browser src/scenario/link/']],
+  [{ folder: 'e2e/storage' }, ['build', 'e2e e2e/storage/']],
   [{ isUnfiltered: true }, ['check', 'unit', 'slow', 'build', 'browser', 'e2e']],
   [{ isUnfiltered: true, only: 'unit' }, ['unit', 'slow']],
   [{ isUnfiltered: true, only: 'e2e' }, ['build', 'e2e']],
@@ -19,6 +23,12 @@ test.each([
   [{ isUnfiltered: true, shard: '2/2' }, ['unit --shard=2/2', 'slow --shard=2/2', 'build', 'browser --shard=2/2', 'e2e --shard=2/2']],
 ])('%j selects %j', (options, stages) => {
   expect(selected(options)).toEqual(stages);
+});
+
+test('only --ci leaves out the long tests', () => {
+  const shortened = (options) => selectStages(options).filter((stage) => /without-long|long-tests/.test(JSON.stringify(stage)));
+  expect(shortened({ ci: true }).map(({ name }) => name)).toEqual(['slow', 'e2e']);
+  expect(shortened({ isUnfiltered: true })).toEqual([]);
 });
 
 test('the GitHub workflow runs every shard', () => {

@@ -20,6 +20,8 @@ test('--help lists the options and runs nothing', () => {
   expect(status).toBe(0);
   expect(stdout.match(/--[a-z-]+(?= .* )/g)).toEqual([
     '--all',
+    '--ci',
+    '--folder',
     '--only',
     '--shard',
     '--quick',
@@ -38,6 +40,10 @@ test.each([
   [['--quick', '--only=unit'], '--quick cannot be combined'],
   [['--shard=3/2'], '--shard is I/N'],
   [['--update-slow', '--only=e2e'], '--update-slow needs a run of unit tests.'],
+  [['--ci', '--all'], '--ci cannot be combined'],
+  [['--folder=src/raft', '--only=unit'], '--folder cannot be combined'],
+  [['--folder=src/rafts'], 'src/rafts is not a folder'],
+  [['--folder=src/scenario/course/lessons'], 'has no tests'],
   [['--fast'], "'--fast'"],
 ])('--no-install with %j fails before the first stage', (args, message) => {
   expect(runTestCommand('--no-install', ...args)).toMatchObject({

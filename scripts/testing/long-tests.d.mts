@@ -1,0 +1,1 @@
+export const LONG_UNIT_FILES: readonly string[];
