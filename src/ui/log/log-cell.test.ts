@@ -1,7 +1,12 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { expect, test } from 'vitest';
-import { LogCellView } from './log-cell.tsx';
+import { expect, test, vi } from 'vitest';
+
+// The page's modules read the address while they load.
+vi.stubGlobal('location', new URL('http://127.0.0.1/'));
+vi.stubGlobal('navigator', { languages: ['en'] });
+vi.stubGlobal('document', { documentElement: {} });
+const { LogCellView } = await import('./log-cell.tsx').finally(vi.unstubAllGlobals);
 
 test.each([
   ['unstable', false],
