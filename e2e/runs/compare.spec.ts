@@ -155,6 +155,26 @@ test('a change of timing offers an experiment with both variants', async ({ page
     await expect(page.getByRole('row', { name: new RegExp(variant) })).toBeVisible();
 });
 
+test('the menu leaves timing to the experiments', async ({ page }) => {
+  const cluster = await open(page, '#leader-crash?step=60');
+  await cluster.button('Compare').first().click();
+  await cluster.button('Another option or rule…').click();
+  await cluster.button(/^Timeouts, latency and disk speed/).click();
+  await expect(page).toHaveURL(/#experiment/);
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('added nodes join the largest side of a partition, and the page says so', async ({ page }) => {
+  await showOutcomes(await open(page, '#minority-partition?versus=voters+7'));
+  await expect(captions(page).getByText('The largest side of the partition also has nodes 6 and 7.')).toBeInViewport();
+});
+
+test('a partition with equal sides allows no conclusion about a larger cluster', async ({ page }) => {
+  await showOutcomes(await open(page, '#rule-majority?versus=voters+5'));
+  await expect(headline(page)).toHaveText('No conclusion: a command cannot be carried over.');
+  await expect(words(page)).toContainText('has equal sides');
+});
+
 test('a kept comparison is a slide of a lecture, and a picture of its handout', async ({ page }) => {
   const cluster = await open(page, '#figure-8?versus=brokenRules');
   await showOutcomes(cluster);

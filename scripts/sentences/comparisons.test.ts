@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { PRESETS, readScenarioFile, readVersus, runScenarioFile } from '#scenario';
 import { firstDifference, lastIndexOf } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { compareOutcomes } from '#view/compare';
+import { compareOutcomes, secondRunNotes } from '#view/compare';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
 
@@ -76,4 +76,82 @@ test('the first difference is the no-op of the first leader, not a later event',
   const { frames, isAfterFirstCommand } = firstDifference(played.alignment, played.second.firstCommands, 50_000);
   const lengths = played.runs.map((run, side) => lastIndexOf(run.frame(frames[side]).nodes[0].log));
   expect([lengths, isAfterFirstCommand]).toEqual([[0, 1], false]);
+});
+
+const contrastOf = ({ contrast }) => contrast?.sentences.map(({ text }) => text);
+const FIVE = ['voters: 5', 'firstTimeouts: 155 295 295 295 295'];
+const WRITE = 'put x = 1 at 1';
+
+test.each([
+  [THREE, 'partition 3 | rest', 'voters 5', 'also has nodes 4 and 5'],
+  [THREE, 'partition 1 2', 'voters 4', 'also has node 4'],
+  [THREE, 'topology 1 -> 3 2 -> 3 3 -> 1 3 -> 2', 'voters 5', 'also has nodes 4 and 5'],
+  [FIVE, 'partition 3 | rest', 'voters 3', 'lacks nodes 4 and 5'],
+  [FIVE, 'topology 1 -> 3 2 -> 3 4 -> 3 5 -> 3', 'voters 4', 'lacks node 5'],
+])('in %j, “%s” cuts off only node 3 with %s too', async (cluster, fault, change, note) => {
+  const { played, remark } = await compare(fileOf(cluster, [`at 400ms: ${fault}`, WRITE]), change);
+  const { nodes, links } = played.runs[1].frame(played.frames[1]);
+  expect(links.filter(({ cut, to }) => cut && to === 3)).toHaveLength(nodes.length - 1);
+  expect(links.filter(({ from, to }) => from !== 3 && to !== 3)).toEqual([]);
+  expect(nodes[0].pairs.get('x')).toBe('1');
+  expect(secondRunNotes(EN, played.transfer)[0]).toBe(`The largest side of the partition ${note}.`);
+  expect(remark?.type).not.toBe('inconclusive');
+});
+
+test.each([
+  [['voters: 4'], ['partition 1 2 | 3 4'], 'voters 5', 'has equal sides, so there is no largest side for node 5 to join'],
+  [THREE, ['cut 1 <-> 2', 'cut 1 <-> 3'], 'voters 5', '1 ⇄ 3”, the two sides are still connected through nodes 4 and 5'],
+  [THREE, ['add-machine', 'conf-change at 1 add 4'], 'voters 5', 'concerns node 4'],
+  [[...THREE, 'learners: 1'], ['crash 4'], 'voters 5', 'concerns node 4'],
+  [FIVE, ['transfer-leader 1 to 5'], 'voters 3', 'concerns node 5'],
+  [FIVE, ['partition 1 2 | 3 4 5'], 'voters 3', 'there is no such node'],
+  [FIVE, ['crash 5'], 'voters 3', 'there is no such node'],
+  [THREE, ['transfer-leader 1 to 2'], 'algorithm paper', 'the paper’s algorithm has no such command'],
+])('in %j, the commands %j allow no conclusion about %s', async (cluster, commands, change, reason) => {
+  const { contrast, remark, played } = await compare(fileOf(cluster, ['at 400ms: wait', ...commands, WRITE]), change);
+  expect(contrast).toBeUndefined();
+  expect(remark).toMatchObject({ type: 'inconclusive', reason: expect.stringContaining(reason) });
+  const beforeCommands = played.second.firstCommands.map((frame) => frame - 1);
+  expect(compareOutcomes(played, beforeCommands, EN).remark?.type).not.toBe('inconclusive');
+});
+
+test('a restart that an omitted crash makes needless does not prevent a conclusion', async () => {
+  const outcome = await compare(fileOf(THREE, ['at 400ms: crash 1', 'at 900ms: restart 1']), 'without 1');
+  expect(contrastOf(outcome)[0]).toBe('The leader of term 1, node 1, crashed.');
+});
+
+test('a write keeps its time although only the second run has events before it', async () => {
+  const outcome = await compare(fileOf([...THREE, 'flushLatency: 100ms'], [`at 250ms: ${WRITE}`]), 'flushLatency 1ms');
+  const { runs, second } = outcome.played;
+  expect(runs[1].frame(second.firstCommands[1]).time).toBe(250_000);
+  expect(contrastOf(outcome)[1]).toBe('x=1 is committed.');
+});
+
+test('a stale leader is named with its term', async () => {
+  const outcome = await compare(fileOf(THREE, ['when agreed: partition 1 | rest', 'after 600ms: put x = 1 at leader']), 'checkQuorum on');
+  expect(contrastOf(outcome)[0]).toBe('Node 1 still acts as the leader of term 1.');
+});
+
+test('the loss of a majority is no detail, even without a request', async () => {
+  const outcome = await compare(fileOf(THREE, ['at 400ms: crash 2', 'crash 3']), 'voters 5');
+  expect(contrastOf(outcome)[0]).toMatch(/cannot commit|majority/);
+});
+
+test.each([
+  ['brokenRules M01', 'No difference in this run.'],
+  ['latency 6ms', 'The runs differ only in details.'],
+  ['heartbeatTick 40', 'The runs differ only in details.'],
+  ['without 1', 'Apart from the omitted command, the runs differ only in details.'],
+])('one write versus %s gives “%s”', async (change, text) => {
+  const { contrast, remark } = await compare(fileOf(THREE, [`at 400ms: ${WRITE}`]), change);
+  expect([contrast, remark.text]).toEqual([undefined, text]);
+});
+
+test.each([
+  ['leader-crash', 'preVote on'],
+  ['minority-partition', 'voters 7'],
+])('the first difference of %s versus %s is not a command that both runs share', async (preset, change) => {
+  const { played } = await compare(PRESETS.find(({ id }) => id === preset).text, change);
+  const { frames } = firstDifference(played.alignment, played.second.firstCommands, 75_000);
+  expect(played.runs.map((run, side) => run.frame(frames[side]).event.type)).not.toEqual(['command', 'command']);
 });

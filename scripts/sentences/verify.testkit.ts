@@ -4,12 +4,13 @@ import { compareOutcomes } from '#view/compare';
 import { describeOutcome } from '#view/step';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
+import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { HISTORY_CHECKS } from './history-checks.testkit.ts';
 import { REQUEST_CHECKS } from './request-checks.testkit.ts';
 import { STATE_CHECKS } from './state-checks.testkit.ts';
 
-export const CHECKS = [...REQUEST_CHECKS, ...HISTORY_CHECKS, ...STATE_CHECKS].map(([keys, pattern, passes]) => ({
+export const CHECKS = [...REQUEST_CHECKS, ...HISTORY_CHECKS, ...STATE_CHECKS, ...CONTRAST_CHECKS].map(([keys, pattern, passes]) => ({
   keys: keys.split(' '),
   pattern: new RegExp(`^${pattern}$`, 'i'),
   passes,
@@ -78,9 +79,7 @@ export async function problemsOfComparison(first, change) {
       Object.assign(evidence, { subjects: own, linesWithLabel: other.length });
       return cells[side] ? problemsOfText(evidence, cells[side].text.text).map((problem) => `${problem} (${label})`) : [];
     });
-    // A contrast that quotes a line has been checked with it.
-    const isQuoted = contrast === undefined || contrast.label !== undefined;
-    const ofContrast = isQuoted ? [] : problemsOfText(evidence, contrast.sentences[side].text);
+    const ofContrast = contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text);
     return [...problemsOfText(evidence, headlines[side].text), ...ofContrast, ...ofLines].map((problem) => `side ${side + 1}: ${problem}`);
   });
   const areIdentical = identityOf(sides[0]) === identityOf(sides[1]);

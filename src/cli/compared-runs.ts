@@ -45,5 +45,5 @@ export async function playComparison(first: PlayedRun, versus: Versus): Promise<
   const find = outcomeFinder(searched, alignment);
   let found = find();
   for (; typeof found === 'number'; found = find()) worlds[found].step();
-  return { runs, alignment, isTimed: changesTiming(...clusters), frames: found, second };
+  return { runs, alignment, isTimed: changesTiming(...clusters), transfer: second.transfer, frames: found, second };
 }

@@ -1,9 +1,8 @@
 /** The two outcomes of a scenario file with `versus`. */
 import { type PlayedRun, readVersus } from '#scenario';
 import { mapPair, type Pair } from '#sim';
-import { type ComparedOutcome, compareOutcomes } from '#view/compare';
+import { type ComparedOutcome, compareOutcomes, secondRunNotes } from '#view/compare';
 import { fileProblemText } from '#view/export';
-import { transferSentences } from '#view/step';
 import { EN } from '#view/text';
 import { playComparison } from './compared-runs.ts';
 
@@ -13,9 +12,9 @@ interface SideResult {
   readonly lines: readonly { readonly label: string; readonly text: string; readonly differs: boolean }[];
 }
 
-/** `notes` name the commands that the second run could not repeat. */
+/** `notes` name the commands that the second run adapted or could not repeat. `remark` is set if no important difference can be stated. */
 export type VersusResult = { readonly change: string } & (
-  | { readonly outcomes: Pair<SideResult>; readonly differs: boolean; readonly notes: readonly string[] }
+  | { readonly outcomes: Pair<SideResult>; readonly differs: boolean; readonly notes: readonly string[]; readonly remark?: string }
   | { readonly error: string }
 );
 
@@ -25,8 +24,8 @@ export async function compareWith(first: PlayedRun, change: string): Promise<Ver
   const played = await playComparison(first, read.versus);
   const { second } = played;
   const outcome = compareOutcomes(played, played.frames, EN);
-  const notes = second.transfer === undefined ? [] : transferSentences(EN, second.transfer);
-  return { change, outcomes: sidesOf(outcome), differs: outcome.differs, notes };
+  const notes = second.transfer === undefined ? [] : secondRunNotes(EN, second.transfer);
+  return { change, outcomes: sidesOf(outcome), differs: outcome.differs, notes, ...(outcome.remark && { remark: outcome.remark.text }) };
 }
 
 function sidesOf({ headlines, hasViolation, lines }: ComparedOutcome): Pair<SideResult> {
@@ -47,5 +46,5 @@ export function versusLines(result: VersusResult): readonly string[] {
     `${side === 0 ? 'as written' : change}: ${headline}`,
     ...lines.map(({ label, text, differs }) => `${differs ? '≠' : ' '} ${label}: ${text}`),
   ]);
-  return [...sides, ...result.notes, ...(result.differs ? [] : [EN.compare.noDifference])];
+  return [...sides, ...result.notes, ...(result.remark === undefined ? [] : [result.remark])];
 }

@@ -70,7 +70,7 @@ export const BREAKS = {
   M22: breaks('mayRead', () => true),
   /** A lease without the quorum check that makes it one. TiKV #964. */
   M23: breaks('mayTrustLease', () => true),
-  /** Reads are answered without asking anybody. Xraft. */
+  /** One reply confirms a read, in place of a majority. Xraft. */
   M24: breaks('confirmedReads', (_quorumAcked, newest) => newest),
   /** An old echo confirms newer reads too, as up to v3.6. etcd #20418. */
   M25: breaks('ackedReads', (_echoed, newest) => newest),

@@ -56,7 +56,7 @@ export function ruleSource(rule: CatalogueRule): string {
 }
 
 export function ruleWithSwitch(name: string): CatalogueRule | undefined {
-  return RULE_CATALOGUE.find(({ switches }) => switches.some((each) => each === name));
+  return RULE_CATALOGUE.find(({ switches, relatedBreaks = [] }) => [...switches, ...relatedBreaks].some((each) => each === name));
 }
 
 /** Returns a rule that only one of two clusters has. */

@@ -80,7 +80,8 @@ export const ELECTION_RULES = {
   },
   'random-timeouts': {
     group: 'elections',
-    switches: ['electionSpread', 'M42'],
+    switches: ['electionSpread'],
+    relatedBreaks: ['M42'],
     course: 'timeouts',
     paper: '5.2',
     dissertation: '9.2',

@@ -87,7 +87,8 @@ export const LOG_RULES = {
   },
   'follower-commit': {
     group: 'logs',
-    switches: ['M12', 'M11'],
+    switches: ['M12'],
+    relatedBreaks: ['M11'],
     paper: '5.3',
     pair: {
       cluster: ETCD,
@@ -130,7 +131,8 @@ export const LOG_RULES = {
   },
   'saved-vote': {
     group: 'disks',
-    switches: ['vote-in-memory', 'M02', 'M14'],
+    switches: ['vote-in-memory', 'M02'],
+    relatedBreaks: ['M14'],
     course: 'persistence',
     paper: '5.2',
     dissertation: '3.8',

@@ -26,7 +26,10 @@ export interface RulePair {
 
 export interface RuleDefinition {
   readonly group: RuleGroup;
+  /** The change that the pair makes, and the same change in the other algorithm. */
   readonly switches: readonly RuleSwitch[];
+  /** Other ways to break the rule. They lead to the pair, but the pair does not demonstrate them. */
+  readonly relatedBreaks?: readonly BreakId[];
   /** The id of the course's section that teaches the rule. */
   readonly course?: string;
   /** Sections of the extended paper, and of Ongaro's dissertation. */

@@ -29,7 +29,8 @@ export const SERVICE_RULES = {
   },
   learners: {
     group: 'members',
-    switches: ['M33'],
+    switches: [],
+    relatedBreaks: ['M33'],
     course: 'learners',
     paper: '6',
     dissertation: '4.2.1',
@@ -79,7 +80,8 @@ export const SERVICE_RULES = {
   },
   'read-index': {
     group: 'members',
-    switches: ['M24', 'M23', 'M25'],
+    switches: ['M23'],
+    relatedBreaks: ['M24', 'M25'],
     course: 'read-index',
     paper: '8',
     dissertation: '6.4',
@@ -122,7 +124,8 @@ export const SERVICE_RULES = {
   },
   'pre-vote': {
     group: 'etcd',
-    switches: ['preVote', 'M34'],
+    switches: ['preVote'],
+    relatedBreaks: ['M34'],
     dissertation: '9.6',
     pair: {
       cluster: [...ETCD, 'voters: 3', 'preVote: on'],
@@ -143,7 +146,8 @@ export const SERVICE_RULES = {
   },
   'check-quorum': {
     group: 'etcd',
-    switches: ['checkQuorum', 'M35'],
+    switches: ['checkQuorum'],
+    relatedBreaks: ['M35'],
     dissertation: '6.2',
     pair: {
       cluster: [...TIMED, 'preVote: on', 'checkQuorum: on'],

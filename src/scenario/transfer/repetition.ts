@@ -14,6 +14,7 @@ import {
 } from '#sim';
 import { replayInSteps } from '../run.ts';
 import type { Act, Scenario } from '../scenario.ts';
+import { resizeCommand } from './cluster-size.ts';
 import type { NotRepeatedReason, PlayedRun, Transfer, TransferOptions, TransferredCommand } from './types.ts';
 
 /** The changed run's frames between two commands, and how much later than the original's they are. */
@@ -113,12 +114,12 @@ export class Repetition {
     const run = this.#run;
     const source = this.#sourceFrame(last);
     const due = (run.due() ?? Number.POSITIVE_INFINITY) - this.#segment.delay;
-    if (!this.#hasParted && run.head.number === last) return false;
+    const isAtSameEvent = !this.#hasParted && run.head.number === last;
     // A user can give a command while the one before it still has events to make.
-    if (run.head.manual !== undefined) return run.head.manual === 'busy' && !this.#isInterrupted(source);
+    if (run.head.manual !== undefined) return !isAtSameEvent && run.head.manual === 'busy' && !this.#isInterrupted(source);
     if (due !== time) return due < time;
-    // Commands that were given together stay together.
-    return source.time === time && last !== this.#segment.sourceFrame;
+    const isGivenWithPrevious = source.time === time && last === this.#segment.sourceFrame;
+    return !isAtSameEvent && !isGivenWithPrevious;
   }
 
   #isInterrupted(source: Frame): boolean {
@@ -138,7 +139,13 @@ export class Repetition {
     const source = this.#sourceFrame(sourceFrame);
     const before = inRegionOf(command, this.#sourceFrame(sourceFrame - 1));
     const here = inRegionOf(command, this.#run.head);
-    const bound = this.#hasParted ? withSameMessage(command, before, here) : command;
+    const resized = resizeCommand(
+      command,
+      { setup: this.#source.scenario.cluster, frame: before },
+      { setup: this.#run.setup, frame: here },
+    );
+    this.#hasParted ||= resized.command !== command;
+    const bound = this.#hasParted ? withSameMessage(resized.command, before, here) : command;
     const given = this.#acts.length;
     let notRepeated: NotRepeatedReason | undefined;
     if (isLeftOut) notRepeated = 'left-out';
@@ -148,7 +155,9 @@ export class Repetition {
     const frame = this.#run.head;
     this.#hasParted ||= frame.number !== sourceFrame;
     const isLeaderHere = notRepeated === undefined ? leadershipChange(command, before, here) : undefined;
-    this.#commands.push({ command, sourceFrame, frame: frame.number, isGiven: this.#acts.length > given, notRepeated, isLeaderHere });
+    const sizeEffect = notRepeated === undefined ? resized.effect : undefined;
+    const isGiven = this.#acts.length > given;
+    this.#commands.push({ command, sourceFrame, frame: frame.number, isGiven, notRepeated, isLeaderHere, sizeEffect });
     // Time passes in manual mode too, and by different amounts in the two runs.
     const delay = before.manual === undefined ? this.#segment.delay : frame.time - source.time;
     this.#segments.push({ sourceFrame, first: frame.number, delay });
@@ -159,7 +168,9 @@ export class Repetition {
     const { number: after, time, manual } = this.#run.head;
     const at = manual === undefined ? source.time + this.#segment.delay : time;
     const timed = at > time ? { after, command, at } : { after, command };
-    const act = this.#hasParted ? timed : original;
+    // An act can ask for a later time than it got, because the next event was due first. That event may be due later here.
+    const wouldBeLate = manual === undefined && Math.min(original.at ?? 0, this.#run.due() ?? Number.POSITIVE_INFINITY) > at;
+    const act = this.#hasParted || wouldBeLate ? timed : original;
     const frame = this.#run.act(command, act.at);
     this.#acts.push(act);
     this.#compare(frame);

@@ -2,10 +2,11 @@
  * Repeats the commands of a run on a changed cluster. A scenario binds commands to event numbers and message ids, which shift with
  * any change, so each command is bound again by its meaning:
  *
- * - While the two runs are equal, it keeps its event number, which also orders events of the same microsecond.
- * - After that it keeps its time, or in manual mode its order.
+ * - It keeps its time, or in manual mode its order.
+ * - While the two runs are equal, it also keeps its place among the events of the same microsecond. After that it follows those events,
+ *   as a command at that time in a scenario file does.
  * - A message is found by its type, sender and receiver, and by its place among such messages.
- * - Nodes keep their numbers, so both runs have the same faults.
+ * - Nodes keep their numbers, so both runs have the same faults. Added nodes join the largest side of a partition.
  */
 import type { NodeId } from '#raft';
 import { type ClusterSetup, type FrameNumber, leaderOf, type RunOptions, type VirtualTime } from '#sim';

@@ -12,6 +12,20 @@ export interface PlayedRun {
 /** `left-out`: the caller asked for that. `too-long`: the changed run reached a limit first. Otherwise the note of the command's frame. */
 export type NotRepeatedReason = CommandNote | 'left-out' | 'too-long';
 
+/**
+ * What another cluster size means for a command:
+ * - `joined`, `left`: the largest side of its partition has gained or lost these nodes.
+ * - `equal-sides`: its partition has no largest side for these added nodes.
+ * - `bridged`: it cuts the last link between two sides, which these added nodes still connect.
+ * - `other-node`: it concerns these nodes, which are missing or whose numbers belong to other nodes.
+ *
+ * In the last three cases the command is given unchanged, but no longer means the same.
+ */
+export interface SizeEffect {
+  readonly type: 'joined' | 'left' | 'equal-sides' | 'bridged' | 'other-node';
+  readonly nodes: readonly NodeId[];
+}
+
 export interface TransferredCommand {
   /** The command as the original run has it. */
   readonly command: Command;
@@ -24,6 +38,8 @@ export interface TransferredCommand {
   readonly notRepeated: NotRepeatedReason | undefined;
   /** Set if the command's node is a leader in only one of the runs: whether it is one in the changed run. */
   readonly isLeaderHere: boolean | undefined;
+  /** Set only if the command was repeated. */
+  readonly sizeEffect: SizeEffect | undefined;
 }
 
 export interface Transfer extends PlayedRun {

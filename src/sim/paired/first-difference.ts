@@ -53,8 +53,9 @@ export function firstDifference(
   firstCommands: Pair<FrameNumber> | undefined,
   tolerance: VirtualTime,
 ): Difference | undefined {
+  const [ourSize, theirSize] = mapPair(alignment.runs, (run) => run.frame(0).nodes.length);
   const search = (from: Pair<FrameNumber>, tolerances: readonly VirtualTime[]): Difference | undefined => {
-    const traces = mapPair(alignment.runs, (run, side) => tracesOf(run, from[side]));
+    const traces = mapPair(alignment.runs, (run, side) => tracesOf(run, from[side], ourSize !== theirSize));
     const starts = mapPair(alignment.runs, (run, side) => run.frame(from[side] - 1));
     for (const side of SIDES) dropCatchingUp(traces[side], starts[side], starts[otherSide(side)]);
     return tolerances.map((each) => earliestMismatch(alignment, traces, each)).find((found) => found !== undefined);
@@ -84,10 +85,10 @@ function dropCatchingUp(traces: Traces, own: Frame, other: Frame): void {
   }
 }
 
-function tracesOf(run: GrowingRun, from: FrameNumber): Traces {
+function tracesOf(run: GrowingRun, from: FrameNumber, sizesDiffer: boolean): Traces {
   const traces: Traces = new Map();
   for (let number = from; number <= run.head(); number += 1) {
-    for (const [aspect, node, value] of changesIn(run.frame(number - 1), run.frame(number))) {
+    for (const [aspect, node, value] of changesIn(run.frame(number - 1), run.frame(number), sizesDiffer)) {
       const trace = traces.get(aspect) ?? [];
       trace.push({ frame: number, node, value });
       traces.set(aspect, trace);
@@ -96,14 +97,20 @@ function tracesOf(run: GrowingRun, from: FrameNumber): Traces {
   return traces;
 }
 
-function* changesIn(previous: Frame, frame: Frame): Generator<readonly [aspect: string, node: NodeId, value: string]> {
+function* changesIn(
+  previous: Frame,
+  frame: Frame,
+  sizesDiffer: boolean = false,
+): Generator<readonly [aspect: string, node: NodeId, value: string]> {
   const { event, nodes, calls, violations } = frame;
-  if (event.type === 'command' && event.note === undefined) yield ['command', event.node, commandKey(event.command, previous)];
+  if (event.type === 'command' && event.note === undefined) yield ['command', event.node, commandKey(event.command, previous, sizesDiffer)];
   for (const [position, node] of nodes.entries()) {
     const before = previous.nodes[position];
     // The algorithms start their nodes with different internal states.
     if (before === node || before === undefined || before.incarnation === 0) continue;
     for (const [aspect, read] of Object.entries(ASPECTS)) {
+      // A crash sets the commit index back to the saved one, which depends only on when the node last synced its log.
+      if (aspect === 'commit' && before.health !== node.health) continue;
       const value = read(node);
       if (read(before) !== value) yield [`${aspect} ${node.id}`, node.id, value];
     }
@@ -116,7 +123,9 @@ function* changesIn(previous: Frame, frame: Frame): Generator<readonly [aspect: 
 }
 
 /** Message ids differ between runs, so a message stands for its type and its ends. */
-function commandKey(command: Command, before: Frame): string {
+function commandKey(command: Command, before: Frame, sizesDiffer: boolean): string {
+  // The same partition names more nodes in the larger cluster.
+  if (sizesDiffer && (command.type === 'partition' || command.type === 'topology')) return command.type;
   if (!('message' in command)) return JSON.stringify(command, withSortedKeys);
   const { type, from, to } = before.flights.find(({ id }) => id === command.message)?.message ?? {};
   return `${command.type} ${type} ${from} ${to}`;

@@ -1,7 +1,7 @@
 /** The narration of each run, under its stage. At the harm and at the outcomes, its result takes that place. */
 import type { ReactNode } from 'react';
 import type { Side } from '#sim';
-import { transferSentences } from '#view/step';
+import { secondRunNotes } from '#view/compare';
 import { useView } from '../current-view.ts';
 import { SessionContext, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
@@ -27,7 +27,7 @@ export function Captions({ open, position, sides, isSlide }: CaptionsProps): Rea
   // Stacked diagrams are not in line with the columns, so a column must name its run.
   const showsTitles = useView().name === 'space-time' && sides.length > 1;
   const { transfer, rule } = open;
-  const note = transfer === undefined || rule !== undefined ? '' : text.screen.sentences(transferSentences(text, transfer));
+  const note = transfer === undefined || rule !== undefined ? '' : text.screen.sentences(secondRunNotes(text, transfer));
   const { open: lesson } = useLesson();
   // Present and lessons have their own places for the notice.
   const hasNotice = useHasReplacedCommands() && !isSlide && lesson === null;

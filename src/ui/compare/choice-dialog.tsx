@@ -1,5 +1,6 @@
 /** The first dialog of Compare: the catalogue of rules, and beside it the changes to the open run. */
 import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus } from '#scenario';
 import type { Branch } from '#session';
 import { fileProblemText } from '#view/export';
@@ -123,6 +124,7 @@ function RunChanges({ query, showsAll, onShowAll, onBranch, onClose }: RunChange
       .filter((choice) => choice.group === group)
       .map(({ versus, title, about }) => <MenuItem key={versus} title={title} about={about} onClick={() => choose(versus)} />),
     ...(group === 'history' && query === '' ? branchItems : []),
+    ...(group === 'options' && showsAll ? [<TimingItem key="timing" onClose={onClose} />] : []),
   ];
   return (
     <section className={styles.changes} aria-label={words.changeRun}>
@@ -176,6 +178,15 @@ function Group({ title, items }: { readonly title: string; readonly items: reado
       <div>{items}</div>
     </section>
   );
+}
+
+function TimingItem({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const { timing: words } = useText().compare;
+  const openExperiments = (): void => {
+    onClose();
+    navigate({ screen: 'experiment' });
+  };
+  return <MenuItem title={words.title} about={words.about} onClick={openExperiments} />;
 }
 
 function StopButton({ onClose }: { readonly onClose: () => void }): ReactNode {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { ruleById } from '#scenario';
+import { RULE_CATALOGUE, readVersus, ruleById, ruleSource } from '#scenario';
 import { sampleOf } from '#testkit/sample';
+import { SAME_CHANGE } from '#view/step';
 import { EN } from '#view/text';
 import { choicesFor, matchingChoices, switchOfRule } from './choices.ts';
-import { openCompared } from './comparison.testkit.ts';
+import { compare, openCompared, outcomesOf, playedFile, scenarioOf } from './comparison.testkit.ts';
 import { sideTitles } from './titles.ts';
 
 const choicesAt = async (fragment) => choicesFor(EN, (await openCompared({ fragment })).session);
@@ -57,4 +58,29 @@ test.each([
   const found = matchingChoices(EN, await choicesAt('#calm-election'), query);
   expect(found.map((choice) => choice.versus)).toContain(versus);
   expect(found.length).toBeLessThan(6);
+});
+
+test.each(RULE_CATALOGUE.filter(({ switches }) => switches.length > 0))('the switch of $id makes the change of its pair', (rule) => {
+  const scenario = playedFile(ruleSource(rule));
+  const clusterWith = (versus) => readVersus(versus, scenario).versus.cluster;
+  expect(clusterWith(switchOfRule(EN, rule, scenario))).toEqual(clusterWith(rule.pair.versus));
+  const [own, ...inOtherAlgorithm] = rule.switches;
+  expect(inOtherAlgorithm.filter((id) => SAME_CHANGE[id] !== own)).toEqual([]);
+});
+
+test('trying a broken rule restores only that rule', () => {
+  expect(switchOfRule(EN, ruleById('read-index'), scenarioOf([], ['brokenRules: M04 M24']))).toBe('brokenRules M04');
+});
+
+test('without the rule about reads, an isolated leader returns a stale value', async () => {
+  const steps = ['when agreed: put x = 1 at 1', 'after 100ms: partition 1 | rest', 'when established not 1: put x = 2 at leader'];
+  const scenario = scenarioOf([...steps, 'after 100ms: get x at 1'], ['voters: 3', 'firstTimeouts: 155 295 295']);
+  const { contrast } = await outcomesOf(await compare(scenario, switchOfRule(EN, ruleById('read-index'), scenario)));
+  expect(contrast.sentences.map(({ text }) => text)).toEqual(['No violation.', expect.stringContaining('stale')]);
+});
+
+test.each(['electionTick 600', 'latency 150ms', 'flushLatency 150ms'])('%s is not offered, but its link opens', async (versus) => {
+  const { session } = await openCompared({ fragment: `#log-replication?versus=${versus.replace(' ', '+')}` });
+  expect(session.store.getState()).toMatchObject({ versus, notice: null });
+  expect(choicesFor(EN, session).filter((choice) => choice.versus.startsWith(versus.split(' ')[0]))).toEqual([]);
 });

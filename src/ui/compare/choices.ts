@@ -25,6 +25,8 @@ const FAULTS: readonly CommandType[] = ['crash', 'partition', 'topology', 'cut',
 const COMMON_COMMANDS = 3;
 /** Longer runs list only their latest commands. */
 const MAX_COMMANDS = 40;
+/** The pair of the rule about entries in flight raises the limit to this number. */
+const LIFTED_INFLIGHT_LIMIT = 64;
 
 export function choicesFor(text: Catalogue, run: TitledRun): readonly Choice[] {
   const scenario = run.scenario();
@@ -37,13 +39,18 @@ function clusterChoices(text: Catalogue, scenario: Scenario): readonly Choice[] 
   return all.filter(({ versus }) => readVersus(versus, scenario).ok);
 }
 
-/** Returns the `versus` that switches a rule in a run; undefined if the run's cluster has no such switch. */
-export function switchOfRule(text: Catalogue, { switches }: CatalogueRule, scenario: Scenario): string | undefined {
+/**
+ * Returns the `versus` that makes the change of a rule's pair in a run, or that restores the rule if the run has broken it.
+ * Returns undefined if the run's cluster has no such switch.
+ */
+export function switchOfRule(text: Catalogue, rule: CatalogueRule, scenario: Scenario): string | undefined {
   const { change, brokenRules } = scenario.cluster;
   const choices = clusterChoices(text, scenario);
-  const isSwitched = switches.some((name) => name === change || brokenRules.some((id) => id === name));
-  if (isSwitched) return choices.find(({ group }) => group === 'restore')?.versus;
-  return switches.flatMap((name) => choices.filter(({ subject }) => subject === name))[0]?.versus;
+  if (choices.length === 0) return undefined;
+  if (change !== undefined && ruleWithSwitch(change) === rule) return 'change';
+  const otherBreaks = brokenRules.filter((id) => ruleWithSwitch(id) !== rule);
+  if (otherBreaks.length < brokenRules.length) return ['brokenRules', ...otherBreaks].join(' ');
+  return choices.find(({ subject }) => rule.switches.some((name) => name === subject))?.versus;
 }
 
 function restoring(text: Catalogue, cluster: ClusterSetup): readonly Choice[] {
@@ -93,8 +100,9 @@ function options(text: Catalogue, scenario: Scenario): readonly Choice[] {
   });
 }
 
+/** Slower timeouts, messages and disks are left to experiments: most commands would arrive before the first leader is elected. */
 function otherValues(cluster: ClusterSetup): readonly (readonly [name: string, value: unknown])[] {
-  const { voters, tick, electionTick, electionSpread } = cluster;
+  const { voters, electionTick, electionSpread } = cluster;
   const switches = ['leaseReads', 'asyncStorageWrites', 'disableProposalForwarding', 'stepDownOnRemoval', 'reorder'] as const;
   return [
     ['preVote', !cluster.preVote],
@@ -102,14 +110,13 @@ function otherValues(cluster: ClusterSetup): readonly (readonly [name: string, v
     ['electionSpread', electionSpread === 0 ? electionTick : 0],
     ['algorithm', cluster.algorithm === undefined ? 'paper' : 'etcd'],
     ...[voters - 2, voters - 1, voters + 1, voters + 2].map((count) => ['voters', count] as const),
-    ['electionTick', 4 * electionTick],
     ['heartbeatTick', electionTick - 1],
-    ['latency', electionTick * tick],
-    ['flushLatency', electionTick * tick],
     ['loss', cluster.loss === 0 ? 200 : 0],
     ['duplicate', cluster.duplicate === 0 ? 200 : 0],
     ['maxSizePerMsg', cluster.maxSizePerMsg === 0 ? DEFAULT_SETUP.maxSizePerMsg : 0],
-    ['maxInflightMsgs', cluster.maxInflightMsgs > 1 ? 1 : DEFAULT_SETUP.maxInflightMsgs],
+    // The first of these two is the switch of the rule.
+    ['maxInflightMsgs', cluster.maxInflightMsgs < LIFTED_INFLIGHT_LIMIT ? LIFTED_INFLIGHT_LIMIT : DEFAULT_SETUP.maxInflightMsgs],
+    ['maxInflightMsgs', 1],
     ['clientRetries', cluster.clientRetries === 0 ? 3 : 0],
     ['membership', cluster.membership === undefined ? 'paper' : 'etcd'],
     ...switches.map((name) => [name, !cluster[name]] as const),

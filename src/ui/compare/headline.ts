@@ -14,12 +14,16 @@ export function ruleHeadline(rule: CatalogueRule, { language }: Catalogue): Head
   return { text: rule[language].consequence, detail: rule[language].situation };
 }
 
-/** Returns undefined if the summaries do not differ. */
-export function contrastHeadline({ contrast }: ComparedOutcome, titles: Pair<string>, { compare: words }: Catalogue): Headline | undefined {
+/** Returns undefined if the runs differ at most in details. */
+export function contrastHeadline(
+  { contrast, remark }: ComparedOutcome,
+  titles: Pair<string>,
+  { compare: words }: Catalogue,
+): Headline | undefined {
+  if (remark?.reason !== undefined) return { text: remark.text, detail: remark.reason };
   if (contrast === undefined) return undefined;
-  const { side, label, sentences } = contrast;
-  const stated = (own: Side): string =>
-    sentences[own].text && words.inRun(label === undefined ? titles[own] : `${titles[own]} · ${label}`, sentences[own].text);
+  const { side, sentences } = contrast;
+  const stated = (own: Side): string => words.inRun(titles[own], sentences[own].text);
   return { text: stated(side), detail: stated(side === 0 ? 1 : 0) };
 }
 
@@ -28,7 +32,11 @@ export function outcomeHeadline(open: OpenComparison, outcome: ComparedOutcome, 
   const { compare: words, screen } = text;
   const { comparison } = open;
   const headline = contrastHeadline(outcome, titles, text);
-  if (headline === undefined) return { text: words.noDifference, detail: comparison.difference() === undefined ? '' : words.sameOutcome };
+  const { remark, differs } = outcome;
+  if (headline === undefined) {
+    const detail = differs ? words.seeSummaries : words.sameOutcome;
+    return remark?.type === 'details' ? { text: remark.text, detail } : { text: words.noDifference, detail: '' };
+  }
   const [first, second] = [comparison.sessions[0].setup(), comparison.sessions[1].setup()];
   const sharesRule =
     first.brokenRules.some((id) => second.brokenRules.includes(id)) || (first.change !== undefined && first.change === second.change);

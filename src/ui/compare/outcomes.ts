@@ -8,12 +8,13 @@ import type { OpenComparison } from '../state/comparison.ts';
 import { runWithoutScenes } from './controller.ts';
 
 export function outcomesAt(
-  { comparison: { sessions }, versus, alignment }: OpenComparison,
+  { comparison: { sessions }, versus, alignment, transfer }: OpenComparison,
   frames: Pair<FrameNumber>,
   text: Catalogue,
 ): ComparedOutcome {
   const isTimed = versus.type === 'options' && changesTiming(sessions[0].setup(), versus.cluster);
-  return compareOutcomes({ runs: mapPair(sessions, runWithoutScenes), alignment, isTimed }, frames, text);
+  const runs = mapPair(sessions, runWithoutScenes);
+  return compareOutcomes({ runs, alignment, isTimed, transfer: versus.type === 'branch' ? undefined : transfer }, frames, text);
 }
 
 export function cursorOf(session: Session): FrameNumber {

@@ -55,6 +55,11 @@ test.each([
   expect(struckOut(await openCompared({ fragment: `#rule-${id}` }))).toEqual(copies);
 });
 
+test('the second run of removed-servers gets the write at its time', async () => {
+  const { second } = await openCompared({ fragment: '#rule-removed-servers' });
+  expect(second.frame(second.scenario().acts.at(-1).after + 1).time).toBe(200_000);
+});
+
 test('both sides show the client of the write that one of them loses', async () => {
   const desk = await openCompared({ fragment: '#rule-commit-majority' });
   const requests = [0, 1].map((side) => marksOf(marksAtHarm(desk, side), 'request').map(({ call, state }) => [call.op.value, state]));

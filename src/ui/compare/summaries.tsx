@@ -1,8 +1,7 @@
 /** The two summaries side by side, line by line. Lines that differ are stressed, and each cell leads to its step. */
 import type { ReactNode } from 'react';
 import { mapPair, SIDES, type Side } from '#sim';
-import type { ComparedLine } from '#view/compare';
-import { transferSentences } from '#view/step';
+import { type ComparedLine, secondRunNotes } from '#view/compare';
 import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf, outcomesAt } from './outcomes.ts';
@@ -21,7 +20,7 @@ export function ComparedSummaries({ open, onSeek }: ComparedSummariesProps): Rea
   const { outcome } = usePosition(open);
   const { comparison, transfer, rule } = open;
   const { lines, headlines } = outcome ?? outcomesAt(open, mapPair(comparison.sessions, cursorOf), text);
-  const note = transfer === undefined ? '' : text.screen.sentences(transferSentences(text, transfer));
+  const note = transfer === undefined ? '' : text.screen.sentences(secondRunNotes(text, transfer));
   const seek = (side: Side, step: number): void => {
     onSeek?.();
     void comparison.seek(side, step);

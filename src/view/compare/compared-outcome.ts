@@ -1,7 +1,7 @@
 /** Sets the summaries of two runs side by side, line by line, and says which lines differ. */
 import { type Alignment, type FrameNumber, followsRaft, mapPair, type Pair, paceOf, SIDES, type Side } from '#sim';
 import { describeOutcome, lineOf, type OutcomeLine, type OutcomeText } from '../step/outcome/describe.ts';
-import { LINE_KINDS, type LineKind, RANKS, requestLine } from '../step/outcome/history-lines.ts';
+import { LINE_KINDS, type LineKind, requestLine } from '../step/outcome/history-lines.ts';
 import type { Outcome } from '../step/outcome/outcome.ts';
 import { outcomeAt } from '../step/outcome/outcome-at.ts';
 import { stateOutcome } from '../step/outcome/settled.ts';
@@ -13,6 +13,7 @@ import { type Sentence, sentenceOf, withReferences } from '../text/references.ts
 import { type Contrast, type ContrastedRun, contrastOf } from './contrast.ts';
 import { leaderlessTime } from './leaderless-time.ts';
 import { pairRequests, type RequestPair } from './request-pairs.ts';
+import { obstacleToConclusion, type SecondRunReport } from './second-run-notes.ts';
 
 export interface ComparedLine {
   readonly key: string;
@@ -20,8 +21,6 @@ export interface ComparedLine {
   /** Undefined where a run has nothing to say. */
   readonly cells: Pair<{ readonly text: Sentence; readonly step: FrameNumber } | undefined>;
   readonly differs: boolean;
-  /** Where not all lines fit, those with the lowest numbers are shown. */
-  readonly priority: number;
 }
 
 export interface ComparedOutcome {
@@ -32,9 +31,20 @@ export interface ComparedOutcome {
   /** In reading order. */
   readonly lines: readonly ComparedLine[];
   readonly differs: boolean;
-  /** The most important difference; undefined if nothing differs. */
+  /** The most important difference; undefined if there is a `remark` instead. */
   readonly contrast: Contrast | undefined;
+  readonly remark: Remark | undefined;
 }
+
+/** Says why there is no contrast: the runs cannot be compared, differ only in details, or are the same. */
+export interface Remark {
+  readonly type: 'inconclusive' | 'details' | 'same';
+  readonly text: string;
+  /** Names the command that makes the comparison inconclusive. */
+  readonly reason?: string;
+}
+
+type ComparedSummaries = Omit<ComparedOutcome, 'remark'>;
 
 export interface ComparedRuns {
   /** They must have no scenes. */
@@ -42,6 +52,8 @@ export interface ComparedRuns {
   readonly alignment: Alignment;
   /** The change is one of timing, so any difference in the time without a leader counts. */
   readonly isTimed: boolean;
+  /** Undefined if the second run is a branch, which has commands of its own. */
+  readonly transfer: SecondRunReport | undefined;
 }
 
 interface Described {
@@ -51,11 +63,22 @@ interface Described {
   readonly text: OutcomeText;
 }
 
-/** Equal lines get room only after all that differ. */
-const EQUAL = 100;
-
 /** Both summaries begin at the start, and end at `frames`. */
 export function compareOutcomes(compared: ComparedRuns, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
+  const { runs, transfer } = compared;
+  const { compare: words } = text;
+  const summaries = compareSummaries(compared, frames, text);
+  const reason = transfer && obstacleToConclusion(text, transfer, frames[0]);
+  if (reason !== undefined)
+    return { ...summaries, contrast: undefined, remark: { type: 'inconclusive', text: words.noConclusion, reason } };
+  if (summaries.contrast !== undefined) return { ...summaries, remark: undefined };
+  const hasSameSteps = runs[0].frame(frames[0]).hash === runs[1].frame(frames[1]).hash;
+  if (hasSameSteps && !summaries.differs) return { ...summaries, remark: { type: 'same', text: words.noDifference } };
+  const omitsCommand = transfer?.commands.some(({ notRepeated }) => notRepeated === 'left-out');
+  return { ...summaries, remark: { type: 'details', text: omitsCommand ? words.onlyDetailsBesidesCommand : words.onlyDetails } };
+}
+
+function compareSummaries(compared: ComparedRuns, frames: Pair<FrameNumber>, text: Catalogue): ComparedSummaries {
   const { runs } = compared;
   const stated = mapPair(runs, (run, side) => outcomeUpTo(run, frames[side]));
   const steps = mapPair(stated, ({ to }) => to);
@@ -63,7 +86,7 @@ export function compareOutcomes(compared: ComparedRuns, frames: Pair<FrameNumber
   // Only Raft gets the analysis of a failed election, which must not count as a difference.
   const areAlike = followsRaft(runs[0].setup()) === followsRaft(runs[1].setup());
   const comparable = areAlike ? outcomes : mapPair(outcomes, (outcome, side) => withoutAnalysis(runs[side], outcome));
-  const describe = (described: Pair<Outcome>): ComparedOutcome => ({
+  const describe = (described: Pair<Outcome>): ComparedSummaries => ({
     ...setSideBySide(compared, described, statesDiffer(comparable), text),
     steps,
   });
@@ -79,7 +102,7 @@ function setSideBySide(
   outcomes: Pair<Outcome>,
   differsNow: boolean,
   text: Catalogue,
-): Omit<ComparedOutcome, 'steps'> {
+): Omit<ComparedSummaries, 'steps'> {
   const { runs, alignment } = compared;
   const summaries = mapPair(runs, (run, side) => summarize(run, 0, outcomes[side].to));
   const electionsFrom = beforeFirstCommand(summaries, alignment);
@@ -91,8 +114,7 @@ function setSideBySide(
     const label = (found[0] ?? found[1])?.label ?? text.summary.label.safety;
     const cells = mapPair(found, (line, side) => line ?? absentCell(key, outcomes[side].to, text));
     const differs = key === 'now' ? differsNow : cells[0]?.text.text !== cells[1]?.text.text;
-    const priority = priorityOf(key, found, sides);
-    return { key, label, cells, differs, priority: differs ? priority : EQUAL + priority };
+    return { key, label, cells, differs };
   };
   const keys = new Set(['safety', ...sides.flatMap((side) => side.text.lines.map(({ key }) => key))]);
   // A run with a violation says nothing about catching up, which is no difference.
@@ -118,31 +140,16 @@ function setSideBySide(
     // Only Raft gets a forecast, which would look like a difference between equal outcomes.
     lines: differs ? all : all.filter(({ cells }) => !cells.includes(undefined)),
     differs,
-    contrast: differs ? (contrastOf(mapPair(sides, contrasted), paired, text) ?? contrastInLines(all)) : undefined,
+    contrast: differs ? contrastOf(mapPair(sides, contrasted), paired, text) : undefined,
   };
 }
 
 function contrasted({ run, outcome, summary, text }: Described): ContrastedRun {
-  return { summary, frame: run.frame(outcome.to), headline: text.headline };
-}
-
-/** Quotes the most important line that differs. */
-function contrastInLines(lines: readonly ComparedLine[]): Contrast | undefined {
-  const [line] = lines.filter(({ differs }) => differs).sort((a, b) => a.priority - b.priority);
-  if (line === undefined) return undefined;
-  const { label, cells } = line;
-  return { side: cells[1] === undefined ? 0 : 1, label, sentences: mapPair(cells, (each) => each?.text ?? sentenceOf('')) };
+  return { summary, frame: run.frame(outcome.to), headline: text.headline, state: outcome.state };
 }
 
 function lineIn({ text }: Described, key: string): OutcomeLine | undefined {
   return text.lines.find((line) => line.key === key);
-}
-
-function priorityOf(key: string, lines: Pair<OutcomeLine | undefined>, sides: Pair<Described>): number {
-  // The headline and the side's title have already told of a violation.
-  if (key === 'safety') return RANKS.indexOf('now');
-  const isRestated = key === 'now' && sides[0].outcome.state?.type === sides[1].outcome.state?.type;
-  return isRestated ? EQUAL - 1 : Math.min(...lines.map((line) => line?.priority ?? EQUAL));
 }
 
 /** A run that has settled earlier keeps that outcome, as long as no key event has followed. */
@@ -176,8 +183,7 @@ function requestLines(sides: Pair<Described>, pair: RequestPair, text: Catalogue
   if (listed.every((line) => line === undefined)) return undefined;
   return mapPair(pair, (fate, side) => {
     const { run, outcome } = sides[side];
-    const line = fate && lineOf({ ...requestLine(fate, run.frame(outcome.to), false, withReferences(text)), rank: 'request' });
-    return line && { ...line, priority: listed[side]?.priority ?? line.priority };
+    return fate && lineOf({ ...requestLine(fate, run.frame(outcome.to), false, withReferences(text)), rank: 'request' });
   });
 }
 
@@ -204,7 +210,7 @@ function leaderlessLine({ alignment, isTimed }: ComparedRuns, sides: Pair<Descri
   const cells = mapPair(last, ({ number }, side) => ({ text: sentenceOf(compare.leaderless.total(times[side])), step: number }));
   const isLarge = Math.abs(times[0] - times[1]) > paceOf(sides[0].run.setup()).election;
   if (cells[0].text.text === cells[1].text.text || !(isTimed || isLarge)) return [];
-  return [{ key: 'leaderless', label: compare.leaderless.label, cells, differs: true, priority: isTimed ? 1 : EQUAL - 1 }];
+  return [{ key: 'leaderless', label: compare.leaderless.label, cells, differs: true }];
 }
 
 function kindOf(key: string): LineKind {

@@ -1,5 +1,6 @@
 /** Chooses the one difference that the headline of a comparison states. */
 import { type Frame, mapPair, type Pair, type Side } from '#sim';
+import type { SettledState } from '../step/outcome/outcome.ts';
 import { requestClause } from '../step/outcome/request-text.ts';
 import type { Leadership, Summary } from '../summary/facts.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -11,20 +12,31 @@ export interface Contrast {
   readonly side: Side;
   /** The result of each run for this difference. */
   readonly sentences: Pair<Sentence>;
-  /** The label of the summary's line, if the sentences are its cells and need it. */
-  readonly label?: string;
 }
 
 export interface ContrastedRun {
   readonly summary: Summary;
   readonly frame: Frame;
   readonly headline: Sentence;
+  readonly state: SettledState | undefined;
 }
 
-/** Prefers the consequence of a violation, then a request whose fate differs, then the leaders. Returns undefined if those are alike. */
+const WITHOUT_MAJORITY: readonly SettledState['type'][] = ['majority-down', 'majority-cut', 'leader-alone'];
+
+/**
+ * Prefers the consequence of a violation, then a request whose fate differs, then the leaders, and then a majority that only one run has
+ * lost. Returns undefined if all of these are alike.
+ */
 export function contrastOf(runs: Pair<ContrastedRun>, requests: readonly RequestPair[], catalogue: Catalogue): Contrast | undefined {
   const text = withReferences(catalogue);
-  return ofViolation(runs, text) ?? ofRequests(runs, requests, text) ?? ofLeaders(runs, text);
+  return ofViolation(runs, text) ?? ofRequests(runs, requests, text) ?? ofLeaders(runs, text) ?? ofMajority(runs);
+}
+
+/** A leader that can commit in only one of the runs is more than a detail, even if no client has asked it to. */
+function ofMajority([first, second]: Pair<ContrastedRun>): Contrast | undefined {
+  if (first.state === undefined || second.state === undefined) return undefined;
+  if (WITHOUT_MAJORITY.includes(first.state.type) === WITHOUT_MAJORITY.includes(second.state.type)) return undefined;
+  return first.headline.text === second.headline.text ? undefined : { side: 1, sentences: [first.headline, second.headline] };
 }
 
 function ofViolation(runs: Pair<ContrastedRun>, { compare }: Catalogue): Contrast | undefined {
@@ -44,7 +56,7 @@ function ofRequests(runs: Pair<ContrastedRun>, requests: readonly RequestPair[],
 }
 
 /** States the first leadership that began or ended differently. */
-function ofLeaders(runs: Pair<ContrastedRun>, { summary: words }: Catalogue): Contrast | undefined {
+function ofLeaders(runs: Pair<ContrastedRun>, { summary: words, compare }: Catalogue): Contrast | undefined {
   const all = mapPair(runs, ({ summary }) => summary.leaders);
   for (let position = 0; position < Math.max(all[0].length, all[1].length); position += 1) {
     const [ours, theirs] = mapPair(all, (leaders) => leaders[position]);
@@ -57,7 +69,7 @@ function ofLeaders(runs: Pair<ContrastedRun>, { summary: words }: Catalogue): Co
     }
     if (ours.end?.cause === theirs.end?.cause) continue;
     const endOf = ({ node, term, end }: Leadership): string =>
-      end === undefined ? words.headline.sentence([words.headline.leads(node)]) : words.leaders.ended(node, term, end);
+      end === undefined ? compare.stillLeads(node, term) : words.leaders.ended(node, term, end);
     return { side: theirs.end === undefined ? 0 : 1, sentences: mapPair([ours, theirs], (leader) => sentenceOf(endOf(leader))) };
   }
   return undefined;

@@ -3,3 +3,4 @@ export { type ComparedLine, type ComparedOutcome, type ComparedRuns, compareOutc
 export { findHarm, type Harm, type HarmSubject, harmMarks } from './harm.ts';
 export { outcomeFinder, type SearchedRun } from './outcome-finder.ts';
 export { plainRun } from './plain-run.ts';
+export { secondRunNotes } from './second-run-notes.ts';

@@ -301,7 +301,7 @@ const BREAK: Readonly<Record<BreakId, BreakText>> = {
   M21: { does: 'omits the configuration from snapshots', who: 'canonical/raft and RethinkDB 2.2.3' },
   M22: { does: 'serves reads before an entry of the current term is committed', who: 'etcd (2017)' },
   M23: { does: 'uses lease-based reads without CheckQuorum', who: 'TiKV and Nebula' },
-  M24: { does: 'serves reads without confirming its leadership', who: 'Xraft and Redis-Raft' },
+  M24: { does: 'confirms reads with one reply instead of a majority', who: 'Xraft and Redis-Raft' },
   M25: {
     does: 'lets the reply to an old heartbeat confirm newer reads',
     who: 'etcd-io/raft up to 3.6, and Dgraph',

@@ -203,7 +203,7 @@ const BREAK: Rulebook['break'] = {
   M21: { does: '快照不包含配置', who: 'canonical/raft 和 RethinkDB 2.2.3' },
   M22: { does: '尚未提交当前任期的条目就响应读请求', who: 'etcd（2017）' },
   M23: { does: '未启用 CheckQuorum 就使用租约读', who: 'TiKV 和 Nebula' },
-  M24: { does: '不确认领导者身份就响应读请求', who: 'Xraft 和 Redis-Raft' },
+  M24: { does: '只凭一个响应就确认读请求，不等多数派', who: 'Xraft 和 Redis-Raft' },
   M25: { does: '用旧心跳的响应确认之后的读请求', who: 'etcd-io/raft 3.6 及更早版本，以及 Dgraph' },
   M26: { does: '恢复旧快照', who: 'hashicorp/raft' },
   M27: { does: '快照不包含客户端会话', who: 'etcd 3.5，状态与已应用索引不一致' },

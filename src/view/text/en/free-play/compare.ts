@@ -1,6 +1,8 @@
 /** English: two runs side by side, and the choice of what the second changes. */
-import type { NodeId } from '#raft';
+import type { NodeId, Term } from '#raft';
 import type { VirtualTime } from '#sim';
+import { ref } from '../names.ts';
+import { some } from '../reasons.ts';
 import { duration } from './summary.ts';
 
 export const COMPARE_EN = {
@@ -26,6 +28,7 @@ export const COMPARE_EN = {
     },
   },
   showAll: 'Another option or rule…',
+  timing: { title: 'Timeouts, latency and disk speed…', about: 'Compare them over many runs, in an experiment' },
   stop: 'Stop comparing',
   correctRaft: 'Correct Raft',
   noOp: { on: 'With a no-op', off: 'Without a no-op' },
@@ -106,6 +109,21 @@ export const COMPARE_EN = {
     label: 'No leader',
     total: (micros: VirtualTime): string => `For ${duration(micros)} since the start. A leader that cannot commit still counts as one.`,
   },
+  stillLeads: (node: NodeId, term: Term): string => `${ref.Node(node)} still acts as the leader of term ${term}.`,
+  sizeEffects: {
+    joined: (ids: readonly NodeId[]): string => `The largest side of the partition also has ${some(ids)}.`,
+    left: (ids: readonly NodeId[]): string => `The largest side of the partition lacks ${some(ids)}.`,
+    'equal-sides': (ids: readonly NodeId[], command: string): string =>
+      `“${command}” has equal sides, so there is no largest side for ${some(ids)} to join.`,
+    bridged: (ids: readonly NodeId[], command: string): string =>
+      `After “${command}”, the two sides are still connected through ${some(ids)}.`,
+    'other-node': (ids: readonly NodeId[], command: string): string =>
+      `“${command}” concerns ${some(ids)}, which the second cluster lacks or numbers differently.`,
+  },
+  noConclusion: 'No conclusion: a command cannot be carried over.',
+  onlyDetails: 'The runs differ only in details.',
+  onlyDetailsBesidesCommand: 'Apart from the omitted command, the runs differ only in details.',
+  seeSummaries: 'The full summaries show what differs.',
   noDifference: 'No difference in this run.',
   sameOutcome: 'The steps differ, but the outcomes are the same.',
   sameRule: 'Both runs have the changed rule.',

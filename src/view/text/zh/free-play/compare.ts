@@ -1,5 +1,7 @@
 /** Chinese: two runs side by side, and the choice of what the second changes. */
 import type { COMPARE_EN } from '../../en/free-play/compare.ts';
+import { ref } from '../names.ts';
+import { some } from '../reasons.ts';
 import { duration } from './summary.ts';
 
 export const COMPARE_ZH: typeof COMPARE_EN = {
@@ -25,6 +27,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
     },
   },
   showAll: '其他选项或规则…',
+  timing: { title: '超时、延迟与磁盘速度…', about: '在实验中通过多次运行来对比' },
   stop: '结束对比',
   correctRaft: '正确的 Raft',
   noOp: { on: '有 no-op', off: '没有 no-op' },
@@ -101,6 +104,18 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
     steady: '没有持续写入。',
   },
   leaderless: { label: '无领导者', total: (micros) => `从开始算起，共 ${duration(micros)}。无法提交的领导者也算领导者。` },
+  stillLeads: (node, term) => `${ref.node(node)} 仍在充当任期 ${term} 的领导者。`,
+  sizeEffects: {
+    joined: (ids) => `分区中最大的一侧加入了${some(ids)}。`,
+    left: (ids) => `分区中最大的一侧少了${some(ids)}。`,
+    'equal-sides': (ids, command) => `“${command}”中有几侧大小相同，没有最大的一侧可供${some(ids)} 加入。`,
+    bridged: (ids, command) => `执行“${command}”后，两侧仍通过${some(ids)} 相连。`,
+    'other-node': (ids, command) => `“${command}”涉及${some(ids)}，而第二个集群没有相应的节点，或其编号不同。`,
+  },
+  noConclusion: '无法得出结论：有一条命令不能沿用到第二次运行。',
+  onlyDetails: '两次运行只在细节上不同。',
+  onlyDetailsBesidesCommand: '除了去掉的那条命令，两次运行只在细节上不同。',
+  seeSummaries: '不同之处见完整摘要。',
   noDifference: '本次运行中没有差异。',
   sameOutcome: '步骤有所不同，但结果相同。',
   sameRule: '两次运行都使用更改后的规则。',
