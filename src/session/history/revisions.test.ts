@@ -26,6 +26,13 @@ test('something new after an undo leaves nothing to redo', () => {
   expect(redo(record(undone?.revisions ?? NO_REVISIONS, revision(1)), revision(5))).toBeUndefined();
 });
 
+test('a command after two undos keeps the newest undone revision as the branch', () => {
+  const recorded = record(record(NO_REVISIONS, revision(1)), revision(2));
+  const once = undo(recorded, revision(3));
+  const twice = undo(once.revisions, once.target);
+  expect(record(twice.revisions, twice.target).lost).toEqual([revision(3)]);
+});
+
 test('only the last 200 revisions are kept', () => {
   let revisions = NO_REVISIONS;
   for (let i = 0; i < 250; i += 1) revisions = record(revisions, revision(i));
