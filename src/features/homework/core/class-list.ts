@@ -1,6 +1,6 @@
 /** Recognises an export of Canvas, Moodle, Blackboard or Brightspace, or another class list, and finds its students. */
 import { studentKey } from './documents.ts';
-import { listOfNames, nameAt, nameColumnsOf, withIds } from './name-columns.ts';
+import { guessName, listOfNames, nameAt, nameColumnsOf, withIds } from './name-columns.ts';
 import { isSameName } from './name-index.ts';
 import { type Cell, range, readTable, type Table, type TableProblem, textAt } from './table.ts';
 
@@ -50,6 +50,8 @@ export interface ClassList {
   readonly students: readonly ListedStudent[];
   /** True for a Moodle worksheet with hidden identities. Each `name` is then the participant's number. */
   readonly isAnonymous?: boolean;
+  /** No heading identifies a column of names, so each `name` is a guess, and may be any other text of the row. */
+  readonly hasGuessedNames?: boolean;
   /** The columns in which typed ids are looked up; none in a list of names. */
   readonly idColumns: readonly number[];
   /** The columns before this one describe the student. */
@@ -282,11 +284,11 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
   const id = chosen === undefined ? best : requireColumn(header ?? matched[0] ?? [], chosen);
   if (counts[id] === 0) throw new ClassListError({ code: 'no-ids' });
   const names = nameColumnsOf(header);
-  const nameOf = (row: Row): string =>
-    nameAt(row, names) || (row.find(({ text }, column) => column !== id && /\p{L}/u.test(text))?.text ?? '');
+  const hasGuessedNames = names.length === 0;
+  const nameOf = (row: Row): string => (hasGuessedNames ? guessName(row, header, id) : nameAt(row, names));
   const students = rows
     .slice(header === undefined ? 0 : rows.indexOf(header) + 1)
     .filter((row) => (textAt(row, id) === '' ? nameAt(row, names) !== '' : textAt(row, id) !== textAt(header, id)))
     .map((row) => ({ row, id: textAt(row, id), name: nameOf(row) }));
-  return { system: 'other', table, header, students: withIds(students, header), idColumns: [id], firstScoreColumn: 0 };
+  return { system: 'other', table, header, students: withIds(students, header), hasGuessedNames, idColumns: [id], firstScoreColumn: 0 };
 }

@@ -201,7 +201,7 @@ export class Gradebook {
   #assignRows(roster: Roster, list: ClassList, assigned: Readonly<Record<string, string>>): readonly Note[] {
     const chosen = this.#assignByIds(roster, list).map((note) => this.#applyChoice(note, assigned, list));
     // A name alone, or an id beside another name, gives way to the lecturer's choices.
-    return chosen.flatMap((note): readonly Note[] => {
+    const notes = chosen.flatMap((note): readonly Note[] => {
       if (note.kind !== 'by-name' && note.kind !== 'by-id') return [note];
       const { row, result } = note;
       if (this.listed.has(row)) return [{ result, kind: 'ambiguous-row' }];
@@ -210,9 +210,33 @@ export class Gradebook {
       const isExpected = list.idColumns.length === 0 && (result.name === '' || names.some((name) => isSameName(name, row.name)));
       return note.kind === 'by-name' && isExpected ? [] : [note];
     });
+    this.#sortListed(chosen);
+    return notes;
   }
 
-  #assignByIds(roster: Roster, { isAnonymous }: ClassList): readonly Note[] {
+  /** `grade --json` lists the rows that were found by an id, then those that the lecturer chose, and then those found by a name. */
+  #sortListed(notes: readonly Note[]): void {
+    const resultsWith = (kind: Note['kind']): readonly GradedResult[] => notes.flatMap((note) => (note.kind === kind ? note.result : []));
+    const withoutId = new Set([...resultsWith('assigned'), ...resultsWith('by-name')]);
+    const withId = this.results.filter((result) => !withoutId.has(result));
+    const rows = new Map([...this.listed].map(([row, result]) => [result, row]));
+    this.listed.clear();
+    for (const result of [...withId, ...withoutId]) {
+      const row = rows.get(result);
+      if (row !== undefined) this.listed.set(row, result);
+    }
+  }
+
+  /** A guessed column is known to hold names only if at least half of the typed names equal their row's. */
+  #hasNames(roster: Roster, { isAnonymous, hasGuessedNames }: ClassList): boolean {
+    if (!hasGuessedNames) return !isAnonymous;
+    const named = this.results.filter(({ name }) => name !== '');
+    const confirming = named.filter(({ student, name }) => roster.withTypedId(student).some((row) => isSameName(name, row.name)));
+    return 2 * confirming.length >= named.length;
+  }
+
+  #assignByIds(roster: Roster, list: ClassList): readonly Note[] {
+    const hasNames = this.#hasNames(roster, list);
     const claims = groupBy([...this.#attributions.values()], ({ rows }) => (rows.length === 1 ? rows[0] : undefined));
     // A worksheet may have no column with the ids that students type. Then an unknown id is no disagreement.
     const hasTypedIds = 2 * this.results.filter(({ student }) => roster.withTypedId(student).length > 0).length >= this.results.length;
@@ -224,7 +248,7 @@ export class Gradebook {
       if (strongestOf(claims.get(row) ?? []) !== attribution) return [{ result, kind: 'ambiguous-row' }];
       if (basis === 'name') return [{ result, kind: 'by-name', row }];
       const hasOnlyTypedId = basis === 'id' && clues.every(({ kind }) => kind === 'id');
-      if (hasOnlyTypedId && !isAnonymous && areUnrelatedNames(result.name, row.name)) return [{ result, kind: 'by-id', row }];
+      if (hasOnlyTypedId && hasNames && areUnrelatedNames(result.name, row.name)) return [{ result, kind: 'by-id', row }];
       this.listed.set(row, result);
       const owners = roster.withTypedId(result.student);
       return owners.includes(row) || (owners.length === 0 && !hasTypedIds)

@@ -27,6 +27,15 @@ export const nameAt = (row: Row, columns: readonly number[]): string =>
     .join(' ')
     .trim();
 
+/** These columns describe a student's class or grade. */
+const COURSE_HEADING = /^(?:section|group|class|course|team|lab|tutor(?:ial)?|marks?|grade|score|班级|小组|专业|成绩)$/i;
+
+/** For a list without a known heading for names: returns the first cell with letters that could be a name, or an empty string. */
+export function guessName(row: Row, header: Row | undefined, idColumn: number): string {
+  const candidates = row.filter((_, column) => column !== idColumn && !COURSE_HEADING.test(textAt(header, column)));
+  return candidates.find(({ text }) => /\p{L}/u.test(text))?.text ?? '';
+}
+
 /** Gives each student without an id one that the lecturer can tell apart: an email address or username, or else the name. */
 export function withIds(students: readonly ListedStudent[], header: Row | undefined): readonly ListedStudent[] {
   const counts = new Map<string, number>();

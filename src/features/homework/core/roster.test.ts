@@ -222,7 +222,7 @@ test('in a class without mistakes, with namesakes and nicknames, every cell is f
       return [scheme(person, pathWith(person.id, mentions)), person.id, habits[at].name(person)[0]];
     });
     const book = grade(files, kind, { people: CLASS });
-    expect([...book.listed].map(([row, { student }]) => [personIn(row).id, student]).sort()).toEqual(CLASS.map(({ id }) => [id, id]));
+    expect([...book.listed].map(([row, { student }]) => [personIn(row).id, student])).toEqual(CLASS.map(({ id }) => [id, id]));
     // Only a nickname without any word of the student's name is listed.
     const isNickname = ({ result }) =>
       !fullName(CLASS.find(({ id }) => id === result.student)).includes(result.name) && !result.name.includes(' ');
@@ -384,4 +384,39 @@ test('in a list of names, namesakes and nicknames wait for the lecturer’s choi
 
 test('a student without an id in the list is compared too', () => {
   expect(gradeWith('Id,Name\n1001,Ann Lee\n,Bo Chen', [['r.json', '1001', 'Bo Chen']])).toMatchObject({ rows: [], notes: ['other-name'] });
+});
+
+test('rows found by an id are listed in the order of the results, also beside a nickname, and before rows found by a name', () => {
+  const files = [
+    ['a.json', '0001', 'May van der Berg'],
+    ['b.json', '1001', 'Bob'],
+    ['c.json', '1004', 'Amy van der Berg'],
+  ];
+  expect(filled(grade(files, 'plain'))).toEqual(['1001', '1004', '1005']);
+});
+
+function gradeTwoWith(listText) {
+  const entries = entriesOf([
+    ['a.json', 'al1', 'Ann Lee'],
+    ['b.json', 'bc2', 'Bobby'],
+  ]);
+  return new Gradebook(sheet, entries, {}, classListFor(entries, strToU8(listText), {}));
+}
+
+test.each([
+  ['sections', 'Login,Section,Marks\nal1,Tuesday,\nbc2,Friday,', []],
+  ['an unknown column', 'Login,Weekday\nal1,Tuesday\nbc2,Friday', []],
+  ['no headings', 'al1,Tuesday\nbc2,Friday', []],
+  ['email addresses', 'Login,Email\nal1,ann.lee@example.org\nbc2,bo.chen@example.org', []],
+  ['tutors', 'Login,Tutor\nal1,Max Roe\nbc2,Ann Lee', []],
+  ['an empty name', 'Login,Name,Weekday\nal1,Ann Lee,Tuesday\nbc2,,Friday', []],
+  ['names under an unknown heading', 'Login,Naam\nal1,Ann Lee\nbc2,Bo Chen', ['by-id']],
+])('a typed name is compared only with a listed name: a list with %s', (_name, listText, kinds) => {
+  const book = gradeTwoWith(listText);
+  expect([book.listed.size, book.notes.map(({ kind }) => kind)]).toEqual([2, kinds]);
+});
+
+test('a section is not shown as the name of a student', () => {
+  const book = gradeTwoWith('Login,Section,Marks\nal1,Tuesday,\nbc2,Friday,');
+  expect(book.results.map((result) => book.nameOf(result))).toEqual(['Ann Lee', 'Bobby']);
 });
