@@ -61,6 +61,8 @@ export class Keeper {
   #left: Scenario | undefined;
   /** Set while the address bar shows a link that cannot be read. `place` is the first place that was noted since. */
   #held: { place?: Place; isLeft?: boolean } | undefined;
+  /** The address that is being opened, until its run has a link. That run must not be stored under the name of the previous one. */
+  #followed: string | undefined;
 
   /** `refused`: the run is too long for a link, and the storage does not take it; the address stays at what was kept last. */
   constructor(address: AddressBar, slot: SaveSlot, links: Links, refused: () => void) {
@@ -104,13 +106,15 @@ export class Keeper {
   /** Leaves a link that cannot be read in the address bar, where it can be corrected, until the user changes the run or opens another. */
   hold(fragment: string): void {
     this.#held = {};
+    this.#followed = undefined;
     // A reload must try the link again instead of restoring the run that is shown.
     this.#addresses = this.#addresses.filter((address) => address !== fragment);
     if (this.#address.read() !== fragment) this.#address.write(fragment);
   }
 
-  /** Ends `hold`, because the address bar shows another link. */
-  release(): void {
+  /** Ends `hold`, because the address bar shows another link, `fragment`. */
+  release(fragment: string): void {
+    this.#followed = fragment;
     this.#held = undefined;
   }
 
@@ -163,9 +167,10 @@ export class Keeper {
 
   async #encode(place: Place): Promise<void> {
     const { scenario, region, view, versus, breakpoints, bookmarks, lesson } = place;
+    const followed = this.#followed;
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const [original] = place.original ? await this.#links.encodeBranches([place.original]).catch(() => []) : [];
-    const at = this.#turns(place) ? '' : (this.#link?.fragment ?? this.#address.read());
+    const at = this.#turns(place) ? '' : (followed ?? this.#link?.fragment ?? this.#address.read());
     const fragment = await this.#links
       .encodeAddress({ scenario, step: undefined, region, view, versus, breakpoints, bookmarks, lesson }, this.#slot.runs, at)
       .catch(() => {
@@ -178,6 +183,7 @@ export class Keeper {
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
     this.#link = { of: place, fragment, original };
+    if (followed === this.#followed) this.#followed = undefined;
     // The timer may have fired during the encoding, when there was nothing to write.
     if (this.#turns(this.#place)) this.flush();
     else this.#scheduleFlush();

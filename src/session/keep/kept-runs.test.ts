@@ -133,6 +133,21 @@ test('a reload comes back to a long run, at its position; so does the back butto
   expect(second.session.store.getState()).toMatchObject({ cursor: 1_250, notice: null });
 });
 
+test('going back from one long run to another leaves both stored under their names', async () => {
+  const storage = memoryStorage();
+  const { session, address } = await openDesk({ storage });
+  const addresses: string[] = [];
+  for (const name of ['first', 'second']) {
+    await session.openScenario({ ...longRun(), name }, 10);
+    await session.settled();
+    addresses.push(address.read());
+  }
+  address.back();
+  await session.settled();
+  expect(session.scenario().name).toBe('first');
+  expect(addresses.map((each) => decodePlace(each, storage, presetScenario).value.scenario.name)).toEqual(['first', 'second']);
+});
+
 test('a storage that has no room leaves the address as it was, and says so once', async () => {
   const { session, address, hide } = await onLongRun(smallStorage(50_000));
   expect(session.store.getState().notice).toEqual({ code: 'run-not-kept', detail: '' });

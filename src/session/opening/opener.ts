@@ -186,7 +186,7 @@ export class Opener {
   followAddress(fragment: string, isRevisit = false): Promise<void> {
     return this.#request(async () => {
       const { keeper, publish } = this.#context;
-      keeper.release();
+      keeper.release(fragment);
       // Coming back from a screen that hid the run must not reopen it, which would drop its selection and its later frames.
       if (isRevisit && (await keeper.describes(fragment))) return;
       let isOpen = false;
