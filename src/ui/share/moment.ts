@@ -16,8 +16,8 @@ export interface View {
   readonly names?: string;
 }
 
-/** Mail and chat programs carry links of this many characters whole. */
-export const LONG_LINK = 8_000;
+/** A link with more characters than this gets a warning. It is the length of a message in Discord. */
+export const LONG_LINK = 2_000;
 
 /**
  * In full, as people send it. `notes`: what who presents wants to say goes with it. `preview`: by way of the page that tells a chat what the

@@ -22,7 +22,7 @@ interface ShareProps {
 }
 
 export function ShareDialog({ onClose, part }: ShareProps) {
-  const { share } = useText();
+  const { share, screen } = useText();
   const session = useSession();
   // The link is that of one step. A command that was still pending may start playback after the dialog has opened.
   const isMoving = useSessionState(({ playing, lookingFor }) => playing || lookingFor !== null);
@@ -67,7 +67,9 @@ export function ShareDialog({ onClose, part }: ShareProps) {
       </p>
       {link.length > LONG_LINK && (
         <div className={styles.linkRow}>
-          <p className={styles.muted}>{isTooLong(link) ? share.tooLong(link.length, FRAGMENT_LIMIT) : share.long(link.length)}</p>
+          <p className={styles.muted}>
+            {isTooLong(link) ? share.tooLong(link.length, FRAGMENT_LIMIT) : screen.sentences([share.long, share.sendFile])}
+          </p>
           {!isTooLong(link) && <SaveFile link={link} />}
         </div>
       )}

@@ -129,7 +129,6 @@ export const CREATE_EN = {
     copied: 'Link copied.',
     byHand: 'Select the link and copy it.',
     linkAbout: 'The link contains the lecture as it is now, with its speaker notes. An edit needs a new link.',
-    longLink: 'It is long, and some mail and chat programs will cut it.',
     editCopy: 'Edit a copy',
     refused: {
       'cut-off': 'This link to a lecture is incomplete. Copy it again from its source.',

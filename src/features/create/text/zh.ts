@@ -122,7 +122,6 @@ export const CREATE_ZH: CreateWords = {
     copied: '链接已复制。',
     byHand: '请选中链接后复制。',
     linkAbout: '链接包含的是讲座当前的内容（含演讲者备注），修改后需要重新获取链接。',
-    longLink: '链接较长，部分邮件和聊天软件会将其截断。',
     editCopy: '编辑副本',
     refused: {
       'cut-off': '此讲座链接不完整，请从来源处重新复制。',

@@ -6,7 +6,7 @@ import { linkForStudents } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
-import { copyText, LocalAddress } from '#ui/kit/links.ts';
+import { copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { joined, type RealLog } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { linkOf } from './log-link.ts';
@@ -15,9 +15,12 @@ import styles from './real-run.module.css';
 export function LogWays({ log, index, hasDatabase }: { readonly log: RealLog; readonly index: number; readonly hasDatabase: boolean }) {
   const { realLog: words, storeFiles } = useWords(ETCD_WORDS);
   const [said, setSaid] = useState('');
+  const [copiedLink, setCopiedLink] = useState<string>();
   const copy = async () => {
-    const link = await linkOf(log, index);
-    const isCopied = link !== undefined && (await copyText(linkForStudents(new URL(link, new URL('.', currentUrl())).href)));
+    const fragment = await linkOf(log, index);
+    const link = fragment && linkForStudents(new URL(fragment, new URL('.', currentUrl())).href);
+    const isCopied = link !== undefined && (await copyText(link));
+    setCopiedLink(isCopied ? link : undefined);
     const copied = hasDatabase ? storeFiles.linkWithoutDatabase : words.copied;
     setSaid(link === undefined ? words.tooLong : isCopied ? copied : words.notCopied);
   };
@@ -27,7 +30,10 @@ export function LogWays({ log, index, hasDatabase }: { readonly log: RealLog; re
   };
   return (
     <div className={styles.ways}>
-      <span role="status">{said}</span>
+      <span role="status">
+        {said}
+        <LongLinkWarning link={copiedLink} />
+      </span>
       <Button onClick={() => void copy()}>{words.copyLink}</Button>
       <Button onClick={() => void keep()}>{words.save}</Button>
       {said !== '' && <LocalAddress />}

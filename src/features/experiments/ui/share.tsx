@@ -7,7 +7,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DownloadHint, save } from '#ui/kit/files.ts';
-import { addressOf, copyText, embedHtml, LocalAddress } from '#ui/kit/links.ts';
+import { addressOf, copyText, embedHtml, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { pngOf } from '#ui/kit/pictures.ts';
 import { BYTE_ORDER_MARK, fileStem } from '#view/export';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
@@ -57,7 +57,10 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
           <Button onClick={() => save(`${fileStem(title)}.raft`, report.open.source)}>{words.save('.raft')}</Button>
         </div>
         <DownloadHint />
-        <p role="status">{message}</p>
+        <p role="status">
+          {message}
+          <LongLinkWarning link={link} />
+        </p>
       </div>
     </Dialog>
   );

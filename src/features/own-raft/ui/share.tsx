@@ -8,7 +8,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
-import { addressOf, copyText, LocalAddress } from '#ui/kit/links.ts';
+import { addressOf, copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
 import { nameOfChange, withoutName } from '../core/paper/diff.ts';
 import { OWN_WORDS } from '../text/index.ts';
@@ -29,14 +29,15 @@ export function Share() {
   const [ofRun, selected] = [sourceOfRun(setup), useSelectedSource()];
   // A change may have got its name after its run.
   const source = ofRun !== undefined && withoutName(ofRun) === withoutName(selected) ? selected : ofRun;
-  const [result, setResult] = useState<{ readonly of: object; readonly text: string; readonly link?: string }>();
+  const [result, setResult] = useState<{ readonly of: object; readonly text: string; readonly link?: string; readonly isCopied?: true }>();
   const copy = async (included: string | undefined) => {
     const scenario = withSource(session.portableScenario(), included);
     const { cursor: step, bookmarks } = session.store.getState();
     const fragment = await encodeLink({ scenario, step, bookmarks }, () => undefined);
     if (fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT) return setResult({ of: setup, text: words.tooLong });
     const link = linkForStudents(addressOf(fragment, {}));
-    if (await copyText(link)) setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
+    if (await copyText(link))
+      setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode, link, isCopied: true });
     else setResult({ of: setup, text: words.copyByHand, link });
   };
   const makeLesson = async () => {
@@ -69,8 +70,11 @@ export function Share() {
       <ManualLink page="own-raft">{words.manual}</ManualLink>
       <span role="status" className={styles.status}>
         {shown?.text}
+        <LongLinkWarning link={shown?.link} />
       </span>
-      {shown?.link && <input readOnly aria-label={words.copyLink} value={shown.link} onFocus={({ target }) => target.select()} />}
+      {shown?.link && !shown.isCopied && (
+        <input readOnly aria-label={words.copyLink} value={shown.link} onFocus={({ target }) => target.select()} />
+      )}
       {shown !== undefined && <LocalAddress />}
     </div>
   );

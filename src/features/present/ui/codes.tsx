@@ -4,7 +4,7 @@ import { currentUrl } from '#page/address.ts';
 import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
-import { copyText, momentAddress, QrCode } from '#ui/kit/links.ts';
+import { copyText, LONG_LINK, momentAddress, QrCode } from '#ui/kit/links.ts';
 import type { DeckPart, DeckPlace } from '#ui/kit/slides.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import type { HallScene } from './hall.ts';
@@ -14,6 +14,7 @@ import styles from './present.module.css';
 const READABLE = 240;
 
 export function MomentCode(): ReactNode {
+  const { share } = useText();
   const { card } = useText().present;
   const session = useSession();
   const [link, setLink] = useState('');
@@ -32,6 +33,7 @@ export function MomentCode(): ReactNode {
   return (
     <Code link={link} footer={link !== '' && <CopyLink key={link} link={link} />}>
       {link.length <= READABLE ? link : ''}
+      {link.length > LONG_LINK && <small>{share.long}</small>}
       {link !== '' && isLocalAddress(new URL(link)) && <small>{card.localLink}</small>}
     </Code>
   );

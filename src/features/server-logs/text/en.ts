@@ -257,7 +257,6 @@ export const SERVER_LOGS_EN = {
     about: 'The link contains the events, their times and the text of fatal errors, but no other log lines.',
     neutral: 'Anonymize names and addresses',
     link: 'Link to this report',
-    long: (length: number) => `${length.toLocaleString('en')} characters: some email and chat apps truncate links this long.`,
     tooLong: 'Too many events for a link. Open only the hours around the incident.',
     noText: 'This report was read from the page’s address, which does not contain the log lines. Open the log files to see them.',
   },

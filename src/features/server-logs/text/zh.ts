@@ -230,7 +230,6 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     about: '链接包含发生的事件、时间和致命错误的文字，不包含其他日志原文。',
     neutral: '将名称和地址匿名化',
     link: '此报告的链接',
-    long: (length) => `${length} 个字符：有些邮件和聊天程序会截断这么长的链接。`,
     tooLong: '事件太多，无法放入链接。请只打开事故前后几小时的日志。',
     noText: '此报告读取自页面地址，其中没有日志原文。打开日志文件即可查看。',
   },

@@ -6,7 +6,7 @@ import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { encodeLink, openingScenario, presetScenario } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { copyText, LONG_LINK, LocalAddress } from '#ui/kit/links.ts';
+import { copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { ask } from './incident.ts';
 import styles from './server-logs.module.css';
@@ -55,8 +55,7 @@ export function Share() {
         </div>
       )}
       <p role="status" className={styles.hint}>
-        {isCopied !== undefined && (isCopied ? text.share.copied : text.share.copyByHand)}{' '}
-        {link.length > LONG_LINK && words.long(link.length)}
+        {isCopied !== undefined && (isCopied ? text.share.copied : text.share.copyByHand)} <LongLinkWarning link={link} />
       </p>
       <LocalAddress />
     </div>

@@ -47,7 +47,8 @@ export const SHARE_EN = {
     skipped: (paths: readonly string[]) =>
       `Skipped: ${paths.slice(0, 10).join(', ')}${paths.length > 10 ? ` and ${paths.length - 10} more` : ''}.`,
   },
-  long: (length: number) => `${length} characters: some email and chat apps truncate links this long. Send the file instead.`,
+  long: 'This link is too long for some email and chat apps.',
+  sendFile: 'Sending the file is safer.',
   panel: (name: string) => `Opens with the ${name} panel`,
   language: (name: string) => `Opens in ${name}, regardless of the browser’s language`,
   notes: 'Include speaker notes',

@@ -6,7 +6,7 @@ import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
-import { copyText, LONG_LINK, LocalAddress } from '#ui/kit/links.ts';
+import { copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { fileStem } from '#view/export';
 import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
@@ -67,8 +67,8 @@ export function LectureLink({ lecture }: { readonly lecture: Lecture }): ReactNo
         </Button>
       </div>
       <p role="status" className={styles.muted}>
-        {current?.isCopied !== undefined && (current.isCopied ? words.copied : words.byHand)} {words.linkAbout}{' '}
-        {link.length > LONG_LINK && words.longLink}
+        {current?.isCopied !== undefined && (current.isCopied ? words.copied : words.byHand)} {words.linkAbout}
+        <LongLinkWarning link={link} />
       </p>
       <LocalAddress />
     </>
