@@ -176,7 +176,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await courseButton(page).click();
   await cluster.button('Reset my progress').click();
   await expect(page.getByRole('link', { name: /in progress/ })).toHaveCount(0);
-  expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toBe('{}');
+  expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toBeNull();
   await cluster.button('Undo').click();
   await expect(page.getByRole('link', { name: /Leader election.*in progress/ })).toBeVisible();
 });

@@ -115,7 +115,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await expect(work(page)).toHaveText([/^Who leads/, /^Changed/, /^Week 2/, /^Week 3/]);
 
   await page.getByText('Browsers may delete stored work.').click();
-  const later = Buffer.from(BACKUP.replace('"version": 1', '"version": 3'));
+  const later = Buffer.from(BACKUP.replace('"version": 1', '"version": 4'));
   await page.locator('details input[type="file"]').setInputFiles({ name: 'later.json', mimeType: 'text/plain', buffer: later });
   await expect(page.getByText('The file was made by a newer version of Flotilla. Nothing was restored.')).toBeVisible();
 });

@@ -9,24 +9,7 @@ import { COMMANDS } from '../../src/features/etcd/core/shell/etcdctl/etcdctl.ts'
 import { PROGRAMS } from '../../src/features/etcd/core/shell/programs.ts';
 import { CODES } from '../../src/features/server-logs/core/index.ts';
 import { complaintsAbout } from './fence.ts';
-import { filesUnder } from './literals.ts';
-
-/** Returns the text between a second-level heading and the next one. */
-function section(page: string, heading: string): string {
-  const sections = readFileSync(`docs/${page}.md`, 'utf8').split(/^## /m);
-  return sections.find((text) => text.startsWith(`${heading}\n`)) ?? expect.fail(`docs/${page}.md has no section "${heading}"`);
-}
-
-/** Returns the cells of the body rows of a section's table; `position` counts its tables from 0. */
-function tableRows(page: string, heading: string, position = 0): readonly (readonly string[])[] {
-  const table = section(page, heading).match(/^(?:\|.*\n)+/gm)?.[position] ?? '';
-  const rows = table.trim().split('\n').slice(2);
-  return rows.map((row) => row.split('|').slice(1, -1));
-}
-
-function codeSpans(text = ''): readonly string[] {
-  return [...text.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
-}
+import { codeSpans, section, tableRows } from './manual-tables.testkit.ts';
 
 test('etcd.md lists every etcdctl command with its subcommands, and marks those that are refused', () => {
   const documented = tableRows('etcd', 'etcdctl commands').flatMap(([names, subcommands, support]) =>
@@ -50,14 +33,6 @@ test('server-logs.md lists every diagnosis, in order of precedence', () => {
 
 test('regions.md lists every heartbeat mode', () => {
   expect(tableRows('regions', 'Options').flatMap(([mode]) => codeSpans(mode))).toEqual(HEARTBEAT_WAYS);
-});
-
-test('formats.md lists every key in browser storage', () => {
-  const sources = filesUnder('src', /(?<!\.test|\.testkit)\.tsx?$/).map((path) => readFileSync(path, 'utf8'));
-  const declarations = sources.flatMap((source) => [...source.matchAll(/(?:const (\w+) =|key:) '(flotilla\/[^']+)'/g)]);
-  const keys = declarations.filter(([, name]) => name !== 'CHANNEL').map(([, , key]) => key);
-  const documented = tableRows('formats', 'Browser storage').flatMap(([key]) => codeSpans(key));
-  expect(documented.map((key) => key.replace('NAME', '')).sort()).toEqual(keys.sort());
 });
 
 test('the panel and the view of contributing.md compile and obey the import rules', () => {

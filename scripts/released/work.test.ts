@@ -4,10 +4,12 @@ import { LECTURE, packLecture, readLectureFile, sourceOf, unpackLecture, writeLe
 import { StoredGradings } from '#features/homework/ui/stored-grading.ts';
 import { restoreBackup, writeBackup } from '#page/work/backup.ts';
 import { titleOf } from '#page/work/drafts.ts';
+import { PROGRESS, PROGRESS_KEY } from '#page/work/progress.ts';
 import { fragmentParameters, questionsOf, runLesson } from '#scenario';
 import { FakeStorage } from '#testkit/page/storage';
 import { KINDS, openTab } from '#testkit/page/work/tab';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { savedAttempt } from '#ui/lesson/stored-attempts.ts';
 import { browserProfile, golden, storedText, testFormats } from './released.testkit.ts';
 
 const { localStorage: STORED_WORK } = browserProfile('c46ae4a2');
@@ -28,11 +30,11 @@ function storedLecture(id) {
 function restore(name) {
   const file = storedText(`src/page/work/golden/${name}`);
   const storage = new FakeStorage({ 'flotilla/theme': 'dark' });
-  const { progress, ...report } = restoreBackup(openTab(storage).store, KINDS, file);
+  const report = restoreBackup(openTab(storage).store, KINDS, file);
   const tab = openTab(storage);
   expect(report).toMatchObject({ ok: true, hasCopies: false, hasDropped: false, hasUnsaved: false });
-  expect(writeBackup(tab.store, KINDS, false, progress)).toBe(file);
-  return { ...tab, progress };
+  expect(writeBackup(tab.store, KINDS)).toBe(file);
+  return { ...tab, progress: tab.store.read(PROGRESS, PROGRESS_KEY) };
 }
 
 testFormats([
@@ -132,5 +134,14 @@ testFormats([
     format: 'backup, version 2',
     open: () => restore('work-v2.json').progress,
     means: { 'unit-election': -1, 'round/voter': 1, 'voter-1': 3, 'voter-1/1': 2, 'decision/grant': 1 },
+  },
+  {
+    format: 'backup, version 3',
+    async open() {
+      const { store, progress } = restore('work-v3.json');
+      const { scenario, step } = await savedAttempt('24-elect-a-short-log', store);
+      return { progress, command: scenario.acts.at(-1).command, step };
+    },
+    means: { progress: { '24-elect-a-short-log': 0 }, command: expect.objectContaining({ node: 4 }), step: 8 },
   },
 ]);

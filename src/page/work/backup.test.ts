@@ -60,7 +60,7 @@ test.each([
   ['text', 'hello', { code: 'not-backup' }],
   ['other JSON', 'null', { code: 'not-backup' }],
   ['a cut file', GOLDEN.slice(0, -20), { code: 'not-json' }],
-  ['a later file', changed({ version: 3, items: {} }), { code: 'later-version' }],
+  ['a later file', changed({ version: 4, items: {} }), { code: 'later-version' }],
   ['damaged progress', changed({ version: 2, progress: { a: 'b' } }), { code: 'damaged', part: 'progress.a' }],
   ['a later item', withItem('flotilla/draft/z', '{"version":2}'), { code: 'later-version' }],
   ['a missing field', changed({ items: undefined }), { code: 'damaged', part: 'items' }],

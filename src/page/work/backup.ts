@@ -1,6 +1,7 @@
 /** All work of a browser as one file, and restoring it. docs/formats.md describes the file. */
 import * as v from 'valibot';
 import { parseItem } from '../storage.ts';
+import { PROGRESS, PROGRESS_KEY } from './progress.ts';
 import { type AnyWorkKind, DAMAGED_PREFIX, isLaterVersion, type WorkStore } from './store.ts';
 
 export const BACKUP_FORMAT = 'flotilla-work';
@@ -8,17 +9,18 @@ export const BACKUP_FORMAT = 'flotilla-work';
 /** Several times what a browser's local storage holds. */
 export const BACKUP_BYTES = 67_108_864;
 
+const NEWEST_VERSION = 3;
+
 const TEXTS = v.array(v.strictObject({ key: v.string(), text: v.string() }));
-const PROGRESS = v.record(v.string(), v.pipe(v.number(), v.integer()));
 const BACKUP = v.strictObject({
   format: v.literal(BACKUP_FORMAT),
-  version: v.picklist([1, 2]),
+  version: v.pipe(v.number(), v.integer(), v.minValue(1)),
   items: TEXTS,
   unreadable: TEXTS,
-  progress: v.optional(PROGRESS),
+  progress: v.optional(v.record(v.string(), v.pipe(v.number(), v.integer()))),
 });
 
-type Progress = v.InferOutput<typeof PROGRESS>;
+type Backup = v.InferOutput<typeof BACKUP>;
 
 export type BackupProblem =
   | { readonly code: 'not-backup' | 'not-json' | 'later-version' }
@@ -27,11 +29,9 @@ export type BackupProblem =
 
 export interface RestoreReport {
   readonly items: number;
-  /** The file's course progress, which the caller restores. */
-  readonly progress: Progress | undefined;
   /** Some work differed from this browser's, and was added as a copy. */
   readonly hasCopies: boolean;
-  /** Some answers differed from this browser's, and were left out. */
+  /** Some answers or attempts differed from this browser's, and were left out. */
   readonly hasDropped: boolean;
   /** The browser refused some writes. */
   readonly hasUnsaved: boolean;
@@ -43,10 +43,10 @@ export type RestoreResult = ({ readonly ok: true } & RestoreReport) | { readonly
  * Returns the text of the file. It includes work that this tab could not save, and stored values that this version cannot read.
  * `omitsOverQuota` leaves out the unsaved values that exceed their quota, for a file that would otherwise be too large to restore.
  */
-export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omitsOverQuota = false, progress: Progress = {}): string {
+export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omitsOverQuota = false): string {
   store.refresh();
   const isSkipped = (key: string): boolean => store.isSaved(key) || (omitsOverQuota && store.isOverQuota(key));
-  const backup: v.InferOutput<typeof BACKUP> = { format: BACKUP_FORMAT, version: 1, items: [], unreadable: [] };
+  const backup: Backup = { format: BACKUP_FORMAT, version: 1, items: [], unreadable: [] };
   for (const kind of kinds) {
     const stored = store.storedTexts((key) => kind.owns(key));
     const unsaved = store.list(kind).flatMap(([key, value]) => (isSkipped(key) ? [] : [[key, kind.codec.format(value)] as const]));
@@ -54,9 +54,18 @@ export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omi
     for (const [key, text] of [...unsaved, ...stored]) backup[isValid(kind, key, text) ? 'items' : 'unreadable'].push({ key, text });
   }
   for (const [key, text] of store.storedTexts((each) => each.startsWith(DAMAGED_PREFIX))) backup.unreadable.push({ key, text });
-  // Without progress, earlier releases can open the file.
-  if (Object.keys(progress).length > 0) Object.assign(backup, { version: 2, progress });
-  return `${JSON.stringify(backup, null, 1)}\n`;
+  return `${JSON.stringify(inLowestVersion(backup, kinds), null, 1)}\n`;
+}
+
+/** Earlier releases can then open the file if they know all of its work. They expect the progress in a field of its own, since version 2. */
+function inLowestVersion(backup: Backup, kinds: readonly AnyWorkKind[]): Backup {
+  const progressItem = backup.items.find(({ key }) => key === PROGRESS_KEY);
+  const progress = parseItem(PROGRESS.codec, progressItem?.text ?? null) ?? {};
+  const hasProgress = Object.keys(progress).length > 0;
+  const items = backup.items.filter(({ key }) => key !== PROGRESS_KEY);
+  const listedKinds = kinds.filter((kind) => [...items, ...backup.unreadable].some(({ key }) => kind.owns(key)));
+  const version = Math.max(hasProgress ? 2 : 1, ...listedKinds.map(({ backupVersion = 1 }) => backupVersion));
+  return { ...backup, version, items, ...(hasProgress && { progress }) };
 }
 
 function isValid(kind: AnyWorkKind, key: string, text: string): boolean {
@@ -70,12 +79,13 @@ export function restoreBackup(store: WorkStore, kinds: readonly AnyWorkKind[], f
   const found = parseItem({ parse: (text) => Object(JSON.parse(text)) }, fileText);
   if (found === undefined) return refuse({ code: fileText.includes(`"${BACKUP_FORMAT}"`) ? 'not-json' : 'not-backup' });
   if (found.format !== BACKUP_FORMAT) return refuse({ code: 'not-backup' });
-  if (found.version > 2) return refuse({ code: 'later-version' });
+  if (found.version > NEWEST_VERSION) return refuse({ code: 'later-version' });
   const parsed = v.safeParse(BACKUP, found, { abortEarly: true });
   if (!parsed.success) return refuse({ code: 'damaged', part: v.getDotPath(parsed.issues[0]) ?? '' });
 
   const kindOf = (key: string): AnyWorkKind | undefined => kinds.find((kind) => kind.owns(key));
   const { items, unreadable, progress } = parsed.output;
+  if (progress !== undefined) items.push({ key: PROGRESS_KEY, text: PROGRESS.codec.format(progress) });
   const stray = unreadable.find(({ key }) => kindOf(key) === undefined && !key.startsWith(DAMAGED_PREFIX));
   if (stray !== undefined) return refuse({ code: 'damaged', part: stray.key });
   const values: (readonly [AnyWorkKind, string, unknown])[] = [];
@@ -95,7 +105,6 @@ export function restoreBackup(store: WorkStore, kinds: readonly AnyWorkKind[], f
   return {
     ok: true,
     items: items.length,
-    progress,
     hasCopies: conflicts.includes('copied'),
     hasDropped: conflicts.includes('dropped'),
     hasUnsaved: store.unsavedKeys().length > 0 || kept.includes(false),

@@ -1,5 +1,6 @@
 /**
- * The store for users' work: lesson drafts, assignments, answers and programs. Each feature describes its values as a `WorkKind`.
+ * The store for users' work: lesson drafts, assignments, answers, programs, course progress and attempts at challenges.
+ * A `WorkKind` describes the values of each.
  *
  * - A write replaces only the text that this tab has read. Otherwise the two values are merged, and a conflicting one becomes a copy.
  * - A value of a later version stays in place, and a damaged one is moved aside.
@@ -28,6 +29,10 @@ export interface WorkKind<T> {
   readonly version?: number;
   /** The most UTF-16 units that the values of this kind may take in storage together. A value that exceeds it stays unsaved. */
   readonly quota?: number;
+  /** The first version of the backup file that can list this kind; 1 by default. */
+  readonly backupVersion?: number;
+  /** Taking a lesson is enough to create such work. A page that has no storage at all, such as an embed, lets it go without asking. */
+  readonly isCourseWork?: boolean;
   owns(key: string): boolean;
   /** Converts a value of an earlier version that refers to other work, which `textAt` reads. Returns a current value unchanged. */
   upgrade?(value: T, textAt: (key: string) => string | null): T;
@@ -94,6 +99,14 @@ export class WorkStore {
   write<T>(kind: WorkKind<T>, key: string, value: T): void {
     this.#stage(kind, key, value);
     this.#flush();
+  }
+
+  /** Applies `change` to the latest value that any tab has stored. A result of undefined removes the value. */
+  update<T>(kind: WorkKind<T>, key: string, change: (latest: T | undefined) => T | undefined): void {
+    this.#refreshKey(kind, key);
+    const value = change(this.read(kind, key));
+    if (value === undefined) this.remove(kind, key);
+    else this.write(kind, key, value);
   }
 
   /** Leaves a stored value that this tab has not read, and shows that instead. */
@@ -168,6 +181,12 @@ export class WorkStore {
     return [...this.#unsaved.keys()];
   }
 
+  /** Returns true if the browser should ask before it leaves the page. */
+  warnsOnLeaving(): boolean {
+    const hasStorage = this.#storage() !== undefined;
+    return [...this.#unsaved.values()].some(({ kind }) => hasStorage || !kind.isCourseWork);
+  }
+
   /** Returns true if work is unsaved because a later version's value has its key. */
   isBlockedByLaterVersion(): boolean {
     return [...this.#unsaved].some(([key, { kind }]) => isLaterVersion(readItem(this.#storage(), key), kind));
@@ -185,13 +204,7 @@ export class WorkStore {
 
   /** Reads what other tabs have stored. The next write may replace that, so do not call this between reading a value and writing it. */
   refresh(): void {
-    for (const [key, { kind }] of this.#seen) this.#load(kind, key);
-    for (const [key, unsaved] of this.#unsaved) {
-      const text = readItem(this.#storage(), key);
-      const merged = this.#merge(unsaved, text);
-      // A conflicting edit stays on screen until it can be saved as a copy.
-      if (merged !== undefined && merged.conflict !== 'copied') this.#unsaved.set(key, { ...unsaved, value: merged.value, base: text });
-    }
+    for (const [key, { kind }] of new Map<string, Pick<Unsaved, 'kind'>>([...this.#seen, ...this.#unsaved])) this.#refreshKey(kind, key);
     this.#notify();
   }
 
@@ -202,6 +215,16 @@ export class WorkStore {
 
   /** Grows with every change. */
   readonly revision = (): number => this.#revision;
+
+  #refreshKey(kind: AnyWorkKind, key: string): void {
+    this.#load(kind, key);
+    const unsaved = this.#unsaved.get(key);
+    if (unsaved === undefined) return;
+    const text = readItem(this.#storage(), key);
+    const merged = this.#merge(unsaved, text);
+    // A conflicting edit stays on screen until it can be saved as a copy.
+    if (merged !== undefined && merged.conflict !== 'copied') this.#unsaved.set(key, { ...unsaved, value: merged.value, base: text });
+  }
 
   #load(kind: AnyWorkKind, key: string): void {
     const text = readItem(this.#storage(), key);
@@ -310,7 +333,7 @@ export const workStore = new WorkStore(
 );
 onOtherTabWrite(() => workStore.refresh());
 globalThis.addEventListener?.('beforeunload', (event) => {
-  if (workStore.unsavedKeys().length > 0) event.preventDefault();
+  if (workStore.warnsOnLeaving()) event.preventDefault();
 });
 
 /** Renders the component again whenever work changes, in this tab or in another. */

@@ -6,7 +6,6 @@ import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
 import { useText } from '../session-context.tsx';
-import { storedProgress } from '../state/stored-progress.ts';
 import { UpdateOffer } from '../text/update-offer.tsx';
 import { DownloadHint, savedText } from './download-hint.tsx';
 import styles from './files.module.css';
@@ -23,10 +22,9 @@ export function StoredWork(): ReactNode {
   const download = async (): Promise<void> => {
     const name = `flotilla-work-${new Date().toLocaleDateString('sv')}.json`;
     const kinds = await loadWorkKinds();
-    const progress = storedProgress.get();
-    const whole = writeBackup(store, kinds, false, progress);
+    const whole = writeBackup(store, kinds);
     const isTooLarge = new Blob([whole]).size > BACKUP_BYTES;
-    save(name, isTooLarge ? writeBackup(store, kinds, true, progress) : whole, 'application/json');
+    save(name, isTooLarge ? writeBackup(store, kinds, true) : whole, 'application/json');
     say(text.screen.sentences([savedText(text.exports.file, name), ...(isTooLarge ? [words.lacksGrading] : [])]), isTooLarge);
   };
   const restore = (picked: File): Promise<void> => run(() => withOneFile(text, picked, say, (file) => restoreWork(file, text, say)));

@@ -1,7 +1,7 @@
 /** Progress in a user's own lesson or in a round of decisions. It belongs to one opening of the lesson; the tab stores the latest, so that it survives a reload. */
 import { json, tabValue } from '#page/storage.ts';
+import { type Progress, validProgress } from '#page/work/progress.ts';
 import type { OpenLesson } from '../state/open-lesson.ts';
-import { type Progress, validProgress } from '../state/stored-progress.ts';
 
 const KEY = 'flotilla/own-lesson';
 

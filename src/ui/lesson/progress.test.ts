@@ -19,7 +19,7 @@ test('progress and key bindings that another tab has stored survive a change in 
   storage.setItem('flotilla/keys', '{"goTo":"Shift q"}');
   reach(lesson, 3, false);
   bind('crash', 'q');
-  expect([...storage.items.values()].map((text) => JSON.parse(text))).toEqual([
+  expect(['flotilla/course', 'flotilla/keys'].map((key) => JSON.parse(storage.getItem(key)))).toEqual([
     { theirs: 2, mine: 3 },
     { goTo: 'Shift q', crash: 'q' },
   ]);

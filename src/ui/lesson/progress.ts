@@ -4,9 +4,10 @@
  * and by `decision/KIND` that this kind was right at the first try. By `edition/name` the edition in which it was first finished, unless that is 1.
  */
 
+import { DONE, EDITION_PREFIX, type Progress } from '#page/work/progress.ts';
 import type { Choice, CourseId, Decision } from '#scenario';
 import { type DecisionKind, ROLE_KINDS, type RoundRole, type RoundTopic, readRoundId } from '#scenario';
-import { storedProgress as course, DONE, EDITION_PREFIX, type Progress } from '../state/stored-progress.ts';
+import { storedProgress as course } from '../state/stored-progress.ts';
 import { ownProgress, writeOwnProgress } from './own-progress.ts';
 
 /** A release that adds activities to a chapter raises this, and gives them that number as `since`. Edition 1 ended with version 1.3.0. */
@@ -110,5 +111,5 @@ export function nextRound(progress: Progress, topic: RoundTopic): CourseId {
 }
 
 export function forgetProgress(): void {
-  course.set({});
+  course.set(undefined);
 }

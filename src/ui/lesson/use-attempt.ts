@@ -19,7 +19,7 @@ import { hasLinkedRun, type OpenLesson, setOtherRun } from '../state/open-lesson
 import { type OpenRun, openLessonRun } from './course-run.ts';
 import { isGradedChallenge } from './own-progress.ts';
 import { isBegun, reach } from './progress.ts';
-import { saveAttempt, savedAttempt } from './stored-attempts.ts';
+import { AttemptSaver, type SavedAttempt, type ShownAttempt, savedAttempt } from './stored-attempts.ts';
 
 export interface Attempt {
   /** The stage shows the challenge's run, and no longer the previous one. */
@@ -39,6 +39,7 @@ export interface Attempt {
 const firstRuns = new WeakMap<OpenLesson, Scenario>();
 /** The opened challenges that continue the player's unfinished attempt, as after a reload. */
 const continued = new WeakSet<OpenLesson>();
+const savers = new WeakMap<OpenLesson, AttemptSaver>();
 
 export function useAttempt(run: OpenRun): Attempt {
   const session = useSession();
@@ -72,7 +73,8 @@ export function useAttempt(run: OpenRun): Attempt {
   useEffect(() => {
     if (hasMoved && keepsAttempt(of)) reach(of, 0, false);
   }, [of, hasMoved]);
-  useSavedAttempt(of, isOpen && acts !== undefined ? scenario : undefined, cursor, acts?.length !== 0 && solvedAt === undefined);
+  const status = solvedAt !== undefined ? 'solved' : acts?.length === 0 ? 'empty' : 'unfinished';
+  useSavedAttempt(of, isOpen && acts !== undefined ? scenario : undefined, cursor, status);
   useEffect(() => {
     // A solution that came in a link may be another player's.
     const isLinked = session.scenario() === firstRuns.get(of) && !continued.has(of);
@@ -92,18 +94,21 @@ export function useAttempt(run: OpenRun): Attempt {
   };
 }
 
-/** Saves the player's own attempt after each command, at each pause and on leaving. `scenario` is undefined while another run is open. */
-function useSavedAttempt(of: OpenLesson, scenario: Scenario | undefined, step: FrameNumber, isUnfinished: boolean): void {
+/** Saves the player's changes after each command, at each pause and on leaving. `scenario` is undefined while another run is open. */
+function useSavedAttempt(of: OpenLesson, scenario: Scenario | undefined, step: FrameNumber, status: ShownAttempt['status']): void {
+  const runId = useSessionState((state) => state.runId);
   const pausedAt = useSessionState(({ playing }) => (playing ? undefined : step));
   const save = useRef<() => void>(undefined);
   useEffect(() => {
     if (scenario === undefined || !savesAttempt(of)) return;
-    // A run that came in a link replaces the saved attempt only once the player changes it.
-    const isOwn = save.current !== undefined || continued.has(of) || scenario !== firstRuns.get(of);
-    if (isOwn) save.current = () => void saveAttempt(of.id, isUnfinished ? { scenario, step } : undefined);
-  }, [of, scenario, step, isUnfinished]);
+    const saver = savers.get(of) ?? new AttemptSaver(of.id);
+    savers.set(of, saver);
+    const shown = { runId, scenario, step, status };
+    if (save.current === undefined) saver.open(shown);
+    save.current = () => saver.save(shown);
+  }, [of, runId, scenario, step, status]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the dependencies are the occasions to save.
-  useEffect(() => save.current?.(), [scenario, pausedAt, isUnfinished]);
+  useEffect(() => save.current?.(), [scenario, pausedAt, status]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: saves when this challenge closes.
   useEffect(
     () => () => {
@@ -151,9 +156,8 @@ async function restart(session: Session, run: OpenRun): Promise<void> {
   if (!firstRuns.has(run.of)) firstRuns.set(run.of, session.scenario());
 }
 
-async function resumeOrRestart(session: Session, run: OpenRun): Promise<void> {
+async function resumeOrRestart(session: Session, run: OpenRun, saved: SavedAttempt | undefined): Promise<void> {
   const { of, start = 0 } = run;
-  const saved = savesAttempt(of) && isBegun(of) ? await savedAttempt(of.id) : undefined;
   if (saved === undefined || attemptOf(run, saved.scenario) === undefined) return restart(session, run);
   await openLessonRun(session, { ...run, scenario: saved.scenario }, saved.step ?? start);
   continued.add(of);
@@ -162,14 +166,17 @@ async function resumeOrRestart(session: Session, run: OpenRun): Promise<void> {
 
 async function begin(session: Session, run: OpenRun): Promise<void> {
   const { of, start = 0 } = run;
+  const saved = savesAttempt(of) && isBegun(of) ? await savedAttempt(of.id) : undefined;
   const attempt = attemptOf(run, session.scenario());
   // The challenge says that such a run has another setup, and offers a new start.
   if (attempt === undefined && hasLinkedRun(session, of, run.scenario)) return;
   const isLinkedStep = attempt !== undefined && of.hasStep === true;
-  if (!firstRuns.has(of) && hasUnfinishedAttempt(session, run)) continued.add(of);
+  // Such a run came in a link, or the player has continued in another tab.
+  const differsFromSaved = saved !== undefined && !isSameRun(saved.scenario, session.scenario());
+  if (!firstRuns.has(of) && !differsFromSaved && hasUnfinishedAttempt(session, run)) continued.add(of);
   const keepsMoves = of.resumes === true || firstRuns.has(of) || continued.has(of);
   const continues = isLinkedStep || (attempt !== undefined && attempt.length > 0 && keepsMoves);
-  if (!continues) await resumeOrRestart(session, run);
+  if (!continues) await resumeOrRestart(session, run, saved);
   else if (!isLinkedStep && session.store.getState().cursor < start) await session.runTo(start);
   if (!firstRuns.has(of)) firstRuns.set(of, session.scenario());
 }

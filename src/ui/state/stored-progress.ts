@@ -1,38 +1,23 @@
-/** Stores the course's progress, and merges that of a backup into it. lesson/progress.ts describes the keys. */
-import { browserStorage, json, preference, readItem, type StoredValue } from '#page/storage.ts';
+/** Reads and changes the course's progress in the work store. lesson/progress.ts describes its entries. */
+import { useSyncExternalStore } from 'react';
+import type { StoredValue } from '#page/storage.ts';
+import { PROGRESS, PROGRESS_KEY, type Progress } from '#page/work/progress.ts';
+import { workStore } from '#page/work/store.ts';
 
-const KEY = 'flotilla/course';
-export const DONE = -1;
-/** The start of the key that holds the edition of the course in which an activity was first finished. Edition 1 stored none. */
-export const EDITION_PREFIX = 'edition/';
+const NO_PROGRESS: Progress = {};
 
-export type Progress = Readonly<Record<string, number>>;
+const readProgress = (): Progress => workStore.read(PROGRESS, PROGRESS_KEY) ?? NO_PROGRESS;
+const useProgress = (): Progress => useSyncExternalStore(workStore.subscribe, readProgress);
 
-/** Drops the entries of stored progress that are not integers. */
-export function validProgress(found: unknown): Progress {
-  return Object.fromEntries(Object.entries<number>(Object(found)).filter(([, value]) => Number.isInteger(value)));
-}
+export const storedProgress: Omit<StoredValue<Progress>, 'subscribe'> = {
+  get: readProgress,
+  set: (progress) => workStore.update(PROGRESS, PROGRESS_KEY, () => progress),
+  update: (change) => workStore.update(PROGRESS, PROGRESS_KEY, (latest) => change(latest ?? NO_PROGRESS)),
+  use: useProgress,
+};
 
-export const storedProgress: StoredValue<Progress> = preference(KEY, json(validProgress), {});
-
-/** Keeps this browser's answers, what either has finished in the earlier edition, and otherwise the later step. */
-function merged(own: Progress, incoming: Progress): Progress {
-  const kept = Object.entries(own).map(([key, value]) => {
-    if (key.includes('/') || value <= DONE) return [key, value];
-    const other = incoming[key] ?? 0;
-    return [key, other <= DONE ? DONE - value : Math.max(value, other)];
-  });
-  const entries = Object.entries<number>({ ...incoming, ...Object.fromEntries(kept) }).flatMap(([key, value]) => {
-    if (!key.startsWith(EDITION_PREFIX)) return [[key, value]];
-    const finishers = [own, incoming].filter((progress) => (progress[key.slice(EDITION_PREFIX.length)] ?? 0) <= DONE);
-    const edition = Math.min(value, ...finishers.map((progress) => progress[key] ?? 1));
-    return edition > 1 ? [[key, edition]] : [];
-  });
-  return Object.fromEntries(entries);
-}
-
-/** Returns false if the browser refuses to store the result. */
+/** Adds to the stored progress, as a backup does. Returns false if the browser refuses to store the result. */
 export function restoreProgress(incoming: Progress): boolean {
-  storedProgress.update((own) => merged(own, incoming));
-  return readItem(browserStorage('local'), KEY) === JSON.stringify(storedProgress.get());
+  workStore.import(PROGRESS, PROGRESS_KEY, incoming);
+  return workStore.isSaved(PROGRESS_KEY);
 }

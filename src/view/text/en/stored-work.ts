@@ -2,8 +2,8 @@
 export const STORED_WORK_EN = {
   summary: 'Browsers may delete stored work. Keep a backup.',
   about:
-    'Your lessons, lectures, assignments, answers, results to grade and programs are stored only in this browser. Safari deletes them after seven days without a visit, and other browsers may when space is low.',
-  lacks: 'A backup holds all of these and your course progress, but not settings or the open run.',
+    'Your course progress, unfinished challenges, lessons, lectures, assignments, answers, results to grade and programs are stored only in this browser. Safari deletes them after seven days without a visit, and other browsers may when space is low.',
+  lacks: 'A backup holds all of these, but not settings or the open run.',
   lacksGrading: 'It lacks the results and class lists that this browser could not keep, because they are too large. Keep their files.',
   unsaved: 'This browser could not save your work. It is lost when you close or reload the page.',
   editing: {
@@ -21,7 +21,8 @@ export const STORED_WORK_EN = {
   restored: 'The work in the file is now in this browser.',
   restoredUnsaved: 'This browser could not save all of the work. Keep the file.',
   restoredCopies: 'Lessons, lectures, assignments and programs that differ from those here were added as copies.',
-  restoredAnswers: 'Where the file has a different answer to a question, the answer in this browser was kept.',
+  restoredAnswers:
+    'Where the file has a different answer to a question or a different attempt at a challenge, the one in this browser was kept.',
   empty: 'The file contains no work that this version can open.',
   problems: {
     'not-backup': 'This file was not made by “Download all work”.',

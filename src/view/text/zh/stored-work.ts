@@ -5,8 +5,8 @@ import type { STORED_WORK_EN } from '../en/stored-work.ts';
 export const STORED_WORK_ZH: Words<typeof STORED_WORK_EN> = {
   summary: '浏览器可能会删除已保存的内容，请保留备份。',
   about:
-    '你的课程、讲座、作业、答案、待评分的结果和程序只保存在此浏览器中。连续七天未访问时 Safari 会删除它们；其他浏览器在空间不足时也可能删除。',
-  lacks: '备份包含以上全部内容和学习进度，但不含设置和当前的运行。',
+    '你的学习进度、未完成的挑战、课程、讲座、作业、答案、待评分的结果和程序只保存在此浏览器中。连续七天未访问时 Safari 会删除它们；其他浏览器在空间不足时也可能删除。',
+  lacks: '备份包含以上全部内容，但不含设置和当前的运行。',
   lacksGrading: '此浏览器未能保存的结果和班级名单过大，没有包含在内。请保留它们的原文件。',
   unsaved: '此浏览器未能保存你的内容。关闭或刷新页面后，内容将会丢失。',
   editing: {
@@ -24,7 +24,7 @@ export const STORED_WORK_ZH: Words<typeof STORED_WORK_EN> = {
   restored: '文件中的内容已恢复到此浏览器。',
   restoredUnsaved: '此浏览器未能保存全部内容。请保留该文件。',
   restoredCopies: '与现有内容不同的课程、讲座、作业和程序已作为副本添加。',
-  restoredAnswers: '同一问题在文件中有不同答案时，保留了此浏览器中的答案。',
+  restoredAnswers: '文件中的答案或挑战进度与此浏览器中的不同时，保留了此浏览器中的版本。',
   empty: '文件中没有此版本能打开的内容。',
   problems: {
     'not-backup': '此文件不是由“下载全部内容”生成的。',
