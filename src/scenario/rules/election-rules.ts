@@ -45,7 +45,9 @@ export const ELECTION_RULES = {
   },
   'one-vote': {
     group: 'elections',
-    switches: ['vote-twice', 'M06'],
+    switches: ['vote-twice'],
+    // Under M06 a node still denies a second vote once it knows the leader, as node 2 does in this pair.
+    relatedBreaks: ['M06'],
     course: 'election-safety',
     paper: '5.2',
     protects: 'election-safety',

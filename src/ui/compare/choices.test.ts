@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RULE_CATALOGUE, readVersus, ruleById, ruleSource } from '#scenario';
+import { PRESETS, RULE_CATALOGUE, readVersus, ruleById, ruleSource } from '#scenario';
 import { sampleOf } from '#testkit/sample';
 import { SAME_CHANGE } from '#view/step';
 import { EN } from '#view/text';
@@ -36,7 +36,8 @@ test.each(['#lease-read', '#split-vote'])('the rule about leases gives %s leases
 
 test.each([
   ['one-vote', '#paper-figure-8', 'change vote-twice'],
-  ['one-vote', '#split-vote', 'brokenRules M06'],
+  ['one-vote', '#split-vote', undefined],
+  ['saved-vote', '#split-vote', 'brokenRules M02'],
   ['one-vote', '#double-vote', 'brokenRules'],
   ['pre-vote', '#leader-crash', 'preVote on'],
   ['odd-size', '#calm-election', 'voters 4'],
@@ -67,6 +68,29 @@ test.each(RULE_CATALOGUE.filter(({ switches }) => switches.length > 0))('the swi
   const [own, ...inOtherAlgorithm] = rule.switches;
   expect(inOtherAlgorithm.filter((id) => SAME_CHANGE[id] !== own)).toEqual([]);
 });
+
+/** etcd's algorithm cannot begin with a given leader, so node 1 is elected before the pair's commands. */
+function inEtcdAlgorithm(source: string): string {
+  const plain = source.replace(/^(versus:.*| {2}algorithm: paper)\n/gm, '');
+  if (!plain.includes('; leader')) return plain;
+  return plain
+    .replace('; leader', '')
+    .replace(/at (\d+)ms/g, (_, millis) => `at ${100 + 2 * Number(millis)}ms`)
+    .replace('steps:', 'steps:\n  at 10ms: campaign 1');
+}
+
+// In etcd's algorithm, the no-op and the pipelining of entries make the commands of two pairs harmless. Presets show their harm instead.
+const ETCD_PRESETS = { 'own-term-commit': 'figure-8', 'conflicts-only': 'old-append' };
+
+test.each(RULE_CATALOGUE.filter(({ switches }) => switches.length > 1))(
+  'the switch of $id does harm in etcd’s algorithm too',
+  async (rule) => {
+    const preset = PRESETS.find(({ id }) => id === ETCD_PRESETS[rule.id]);
+    const scenario = playedFile(preset?.text ?? inEtcdAlgorithm(ruleSource(rule)));
+    const { hasViolation } = await outcomesOf(await compare(scenario, switchOfRule(EN, rule, scenario)));
+    expect(hasViolation).toEqual(preset === undefined ? [false, true] : [true, false]);
+  },
+);
 
 test('trying a broken rule restores only that rule', () => {
   expect(switchOfRule(EN, ruleById('read-index'), scenarioOf([], ['brokenRules: M04 M24']))).toBe('brokenRules M04');
