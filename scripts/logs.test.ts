@@ -156,3 +156,23 @@ test('a question that is not understood gets a sentence and exit code 2', async 
   expect(await logs('--pattern={time} {text}', '.')).toMatchObject({ complaints: expect.stringContaining('{member}'), code: 2 });
   expect(await logs('no/such/folder')).toMatchObject({ complaints: expect.stringContaining('no/such/folder does not exist.'), code: 2 });
 });
+
+test.each(['m1', 'm2', 'm3'])('the log of %s alone shows no outage while that member restarts', (member) => {
+  const { files } = readIncident(join(FOLDER, 'rolling-restart'));
+  const run = observedRun(readFiles(files.filter(({ name }) => name === member)));
+  const { leaderless } = summaryOf(run, diagnose(run));
+  // The only real gap is a leadership transfer, which takes a few milliseconds.
+  expect(leaderless.filter(({ from, to }) => to === null || Date.parse(to) - Date.parse(from) > 10)).toEqual([]);
+});
+
+test('a member whose log is missing is printed as ended, and stays `killed` in JSON', async () => {
+  const file = join(FOLDER, 'rolling-restart', 'm3.log');
+  expect((await logs(file)).out).toContain('m2 ended, back at');
+  expect((await logs('--json', file)).out).toMatch(/"how": ?"killed"/);
+});
+
+test('the log of a paused leader alone does not make the outage last until it wakes', () => {
+  const { files } = readIncident(join(FOLDER, 'leader-frozen'));
+  const run = observedRun(readFiles(files.filter(({ name }) => name === 'm1')));
+  expect(summaryOf(run, diagnose(run)).leaderless).toEqual([]);
+});

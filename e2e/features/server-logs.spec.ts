@@ -195,7 +195,7 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
 
   const real = page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' });
   const said = real.getByRole('region', { name: 'What just happened' });
-  await expect(said).toContainText('m1 ended without a final log line');
+  await expect(said).toContainText('m1 ended, and the logs do not say why');
   await expect(said.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP/ })).toBeVisible();
   await expect(real.getByRole('button', { name: 'm1: crashed, term 2' })).toBeVisible();
   await expect(real, 'how far a log is committed is unknown').not.toContainText('c0/0');

@@ -68,8 +68,11 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
     if (['stepped-down', 'transfer', 'outage', 'alarm', 'disarmed', 'learner-added', 'promoted'].includes(event.type))
       lines.push(`${clock(event.at)} ${eventText(TEXT, event)}`);
   }
-  for (const { member, gone, range, how, back } of summary.restarts)
-    lines.push(`${when(gone, range)} ${member} ${how}${back === null ? '' : `, back at ${at(back)}`}`);
+  for (const { member, gone, range, how, back } of summary.restarts) {
+    // `killed` means only that no given line explains the end, which is also true of a planned stop whose log is missing.
+    const verb = how === 'killed' ? 'ended' : how;
+    lines.push(`${when(gone, range)} ${member} ${verb}${back === null ? '' : `, back at ${at(back)}`}`);
+  }
   return lines.filter(Boolean);
 }
 

@@ -16,7 +16,10 @@ export function withLateLosses(run: ObservedRun, findings: readonly DatedFinding
     const onset = onsets.find((at) => at < reign.from && at >= reign.from - run.electionTimeout);
     if (onset === undefined || onset <= before.from) return [reign];
     const loss: Reign = { from: onset, leader: undefined, fact: reign.fact, isEstimated: true };
-    return reign.leader === undefined ? [loss] : [loss, reign];
+    if (reign.leader === undefined) return [loss];
+    // If the old leader is the first to log its successor, that successor may have been elected long before.
+    const isOnlyWitness = reign.leader.files.length === 0 && run.members.of(reign.fact?.by ?? '') === before.leader;
+    return [isOnlyWitness ? { ...loss, isUnknown: true } : loss, reign];
   });
   return { ...run, reigns, leaderless: leaderlessOf(reigns) };
 }

@@ -155,8 +155,11 @@ export function reignsOf(
   const following = new Following(incumbentOf(members), voters[0]?.fact === undefined && !knowsAllVoters(members));
   const reigns: { -readonly [Key in keyof Reign]: Reign[Key] }[] = [];
   const changes = changesOf(members, lives, voters);
+  // The members that have been running, with a log, ever since the last reign began.
+  let witnesses: readonly Member[] = [];
   for (const [i, change] of changes.entries()) {
     following.apply(change);
+    witnesses = witnesses.filter((member) => following.isWitness(member));
     if (change.at === Number.NEGATIVE_INFINITY && changes[i + 1]?.at === change.at) continue;
     const separate = following.separateLeader();
     const state = following.inCharge();
@@ -172,7 +175,8 @@ export function reignsOf(
       // A leader never regains its leadership within a term, so it had not lost it.
       reigns.pop();
     } else {
-      if (last?.isUnknown && change.at < last.from + ONE_ELECTION) last.isUnknown = false;
+      if (last?.isUnknown && witnesses.length > 0 && change.at < last.from + ONE_ELECTION) last.isUnknown = false;
+      witnesses = members.all.filter((member) => following.isWitness(member));
       const isSeparate = separate !== undefined && separate === last?.leader;
       reigns.push({
         from: change.at,
@@ -284,6 +288,11 @@ class Following {
     this.#leaders.set(member, leader);
     if (isAlive === true) this.#alive.add(member);
     if (isAlive === false) this.#alive.delete(member);
+  }
+
+  /** Returns true if the member is running, and its log covers this time. */
+  isWitness(member: Member): boolean {
+    return this.#alive.has(member) && this.#silences.get(member) !== 'absent';
   }
 
   separateLeader(): Member | undefined {

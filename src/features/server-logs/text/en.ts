@@ -179,7 +179,7 @@ export const SERVER_LOGS_EN = {
     },
     disarmed: (alarm: string) => `The alarm ${alarm} was disarmed.`,
     ended: {
-      killed: (who: string) => `${who} ended without a final log line: it crashed or was killed.`,
+      killed: (who: string) => `${who} ended, and the logs do not say why.`,
       stopped: (who: string) => `${who} was stopped by a signal.`,
       crashed: (who: string) => `${who} crashed.`,
       refused: (who: string) => `${who} refused to start.`,

@@ -159,7 +159,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     },
     disarmed: (alarm) => `告警 ${alarm} 已解除。`,
     ended: {
-      killed: (who) => `${who} 没有留下最后的日志就结束了：崩溃或被终止。`,
+      killed: (who) => `${who} 的进程结束了，日志没有说明原因。`,
       stopped: (who) => `${who} 被信号停止。`,
       crashed: (who) => `${who} 崩溃。`,
       refused: (who) => `${who} 拒绝启动。`,
