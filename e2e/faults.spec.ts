@@ -200,7 +200,7 @@ test('a request that was asked twice is shown as answered from the table of sess
   const cluster = new ClusterPage(page);
   await cluster.open('#exactly-once?step=70');
   await cluster.show('client');
-  await expect(page.getByText('no response yet; attempt 2 of 6, at node 2')).toBeVisible();
+  await expect(page.getByText('waiting; attempt 2 of 6, at node 2')).toBeVisible();
   await page.keyboard.press('End');
   await cluster.settled();
   await expect(page.getByText(/^done after .*, attempt 2 of 6$/)).toBeVisible();

@@ -47,7 +47,7 @@ for (const [width, height] of [
     await page.goto('./#learn?chapter=clients');
     const picture = page.locator('[data-picture="stale-read"]');
     await picture.getByRole('link').click();
-    await expect(page.getByRole('main')).toContainText('A read returns a stale value');
+    await expect(page.getByRole('main')).toContainText('A read returned a stale value');
     await new ClusterPage(page).settled();
     await page.reload();
     await page.getByRole('button', { name: 'Back to the chapter' }).click();

@@ -143,6 +143,13 @@ export class Evidence {
     return this.calls.get(request.call);
   }
 
+  /** Returns true if, by the time of the read's response, a node had applied a later entry and held another value for the key. */
+  isStale({ op, result, endedAt }) {
+    const hasNewerValue = ({ health, applied, pairs }) =>
+      health === 'up' && applied > result.index && (pairs.get(op.key) ?? null) !== result.value;
+    return this.frames.some(({ time, nodes }) => time <= endedAt && nodes.some(hasNewerValue));
+  }
+
   willRetry(request) {
     const call = this.callOf(request);
     return call?.status === 'pending' && call.attempts <= this.setup.clientRetries;

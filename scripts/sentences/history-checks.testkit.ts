@@ -1,9 +1,7 @@
 /** The checks of sentences about leaders, elections, nodes that return, faults and violations. request-checks.testkit.ts explains the rows. */
 import { LIMITS } from '#sim';
 import { EN } from '#view/text';
-import { cellText } from '../../src/view/log/cell-text.ts';
-import { MAX_WRITE_LETTERS } from '../../src/view/step/context.ts';
-import { entryOn, hasCommitted, leads, runs } from './evidence.testkit.ts';
+import { hasCommitted, leads, runs } from './evidence.testkit.ts';
 import { eachNode, exactlyNodes, isDuration, NODE, NODES, NUMBER, numbersIn } from './patterns.testkit.ts';
 
 const latestWin = (run, id) => run.leaders.findLast(({ node }) => node === +id);
@@ -56,7 +54,8 @@ function hasLost(run, id, onlyTerm, times, lastTerm, preVotes, denial) {
     (term === undefined || terms.at(-1) === +term) &&
     terms.length >= timesIn(times) &&
     lost.length - terms.length >= timesIn(preVotes) &&
-    isDenied
+    isDenied &&
+    (denial === undefined || (onlyTerm ? 1 : timesIn(times)) + timesIn(preVotes) === 1)
   );
 }
 
@@ -86,6 +85,14 @@ function sinceReturn(run, node, passes) {
     /^(restart|resume)$/.test(command.type) ? command.node === node.id : run.frames[step].links !== run.frames[step - 1].links;
   return run.commands.some((each) => each.step > run.from && touches(each) && passes(each.step));
 }
+
+/** Asks the running nodes that have committed the most. */
+function isMember({ last }, { id }) {
+  const running = last.nodes.filter(({ health }) => health === 'up');
+  const highest = Math.max(...running.map(({ commit }) => commit));
+  return running.some(({ commit, conf }) => commit === highest && [...conf.voters, ...conf.votersOutgoing, ...conf.learners].includes(id));
+}
+
 const installs = (run, { id }, since) => run.factsOf('SnapshotInstalled').some(({ node, step }) => node === id && step >= since);
 const wasBehind = (run, { id }, step) => lacksSome(run.node(id, step), committedBy(run, step));
 const caughtUp = (passes) => (run, ids) =>
@@ -141,58 +148,6 @@ function hasNoFault({ last, setup }) {
 function leaderlessMicros({ frames, end }) {
   return frames.reduce((sum, { time, nodes, number }) => (nodes.some(leads) ? sum : sum + (frames[number + 1]?.time ?? end) - time), 0);
 }
-
-/** Each number of a violation is given as a placeholder, which then becomes a named group. */
-const PLACEHOLDERS = { 9001: 'node', 9002: 'index', 9003: 'term' };
-
-const violationHeadlines = Object.entries(EN.harm.ofProperty).map(([property, words]) => {
-  const sample = words(...Object.keys(PLACEHOLDERS).map(Number));
-  const fields = (sample.match(/900\d/g) ?? []).map((placeholder) => PLACEHOLDERS[placeholder]);
-  const matches = (violation, numbers) => fields.every((field, at) => (violation[field] ?? violation.nodes[0]) === +numbers[at]);
-  const passes = ({ last }, ...numbers) => last.violations.some((each) => each.property === property && matches(each, numbers));
-  return [`harm.ofProperty.${property}`, sample.replace(/900\d/g, NUMBER), passes];
-});
-
-const violationsOf = ({ last }, property, id) => last.violations.filter((each) => each.property === property && each.nodes[0] === +id);
-const commandOn = (run, id, { frame }, index) => cellText(EN, entryOn(run.node(id, frame), +index), MAX_WRITE_LETTERS);
-
-const HARM_CHECKS = [
-  [
-    'harm.twoLeaders',
-    `two leaders in term ${NUMBER}: ${NODE} and ${NODE}`,
-    (run, term, first, second) => first !== second && run.hasWon(+first, +term) && run.hasWon(+second, +term),
-  ],
-  [
-    'harm.leadsWithout',
-    String.raw`${NODE} leads without the committed (\S*=.*)`,
-    (run, id, write) =>
-      violationsOf(run, 'leader-completeness', id).some((each) =>
-        run.frames[each.frame].nodes.some(
-          (node) =>
-            node.commit >= each.index &&
-            entryOn(node, each.index) &&
-            commandOn(run, node.id, each, each.index) === write &&
-            !hasCommitted(run.node(id, each.frame), entryOn(node, each.index)),
-        ),
-      ),
-  ],
-  [
-    'harm.appliedOther',
-    `${NODE} applied (.*) as entry ${NUMBER}, but ${NODE} applied (.*)`,
-    (run, id, own, index, other, theirs) =>
-      violationsOf(run, 'state-machine-safety', id).some(
-        (each) =>
-          [id, other].every((node) => run.node(node, each.frame).applied >= +index) &&
-          commandOn(run, id, each, index) === own &&
-          commandOn(run, other, each, index) === theirs,
-      ),
-  ],
-  [
-    'harm.earlyAcknowledgement',
-    `${NODE} has acknowledged entry ${NUMBER}, which a crash can still erase`,
-    (run, id, index) => violationsOf(run, 'write-ahead', id).some(({ frame }) => run.node(id, frame).durable.last.index < +index),
-  ],
-];
 
 export const HISTORY_CHECKS = [
   ['summary.headline.elected', `${NODE} has won term ${NUMBER}`, (run, id, term) => leadsAfterWin(run, id) && run.node(id).term === +term],
@@ -286,7 +241,6 @@ export const HISTORY_CHECKS = [
   ['compare.leaderless.total', String.raw`for ([\d.]+ m?s) since the start`, (run, time) => isDuration(time, leaderlessMicros(run))],
   ['compare.leaderless.total', 'a leader that cannot commit still counts as one', () => true],
 
-  ['summary.catchUp.current', `${NODES} had missed no committed entry`, caughtUp((run, node, step) => !wasBehind(run, node, step))],
   [
     'summary.catchUp.entries',
     `${NODES} ha(?:s|ve) caught up by entries`,
@@ -296,7 +250,7 @@ export const HISTORY_CHECKS = [
   [
     'summary.catchUp.behind',
     `${NODES} ha(?:s|ve) not caught up`,
-    (run, ids) => eachNode(run, ids, (node) => lacksSome(node, committedBy(run, run.to))),
+    (run, ids) => eachNode(run, ids, (node) => isMember(run, node) && lacksSome(node, committedBy(run, run.to))),
   ],
 
   ['summary.faults.partition', 'partition (.*)', isPartition],
@@ -332,8 +286,6 @@ export const HISTORY_CHECKS = [
   ]),
   ['compare.absent.faults', 'none in effect', hasNoFault],
 
-  ...violationHeadlines,
-  ...HARM_CHECKS,
   [
     'summary.violated',
     'violated: (.*)',

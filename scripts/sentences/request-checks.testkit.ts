@@ -1,9 +1,8 @@
 /** The checks of sentences about requests, as rows of the catalogue's keys, a pattern, and a test of the evidence and the captured words. */
 import { entriesOf } from '#sim';
-import { commandText, shorten } from '../../src/view/log/cell-text.ts';
-import { MAX_WRITE_LETTERS } from '../../src/view/step/context.ts';
+import { commandName, onOneLine } from '../../src/view/log/cell-text.ts';
 import { EN } from '../../src/view/text/en.ts';
-import { isSame, leads, requestIn } from './evidence.testkit.ts';
+import { hasCommitted, isSame, lastEntryOf, leads, requestIn, runs } from './evidence.testkit.ts';
 import { exactlyNodes, NAME, NODE, NODES, NUMBER } from './patterns.testkit.ts';
 
 const isOk = (run, request) => run.callOf(request)?.result?.ok === true;
@@ -36,14 +35,13 @@ const hasLaterTransfer = (run, { step, label }) => run.requests.some((each) => e
 const isNotHandedOver = (run, request) => hasLaterTransfer(run, request) || !isHandedOver(run, request);
 
 function returns(run, request, text) {
-  const { http, violations } = run.frames[request.step];
+  const { http } = run.frames[request.step];
   const result = run.callOf(request)?.result ?? (http?.frame === request.step ? { ok: true, value: http.value ?? null } : undefined);
   const value = text.replace(/^(a stale|the stale value) /, '');
-  const isStale = [...violations, ...run.last.violations].some(({ property }) => property === 'fresh-reads');
   return (
     result?.ok &&
-    value === (result.value === null ? '“not found”' : shorten(result.value, MAX_WRITE_LETTERS)) &&
-    (value === text || isStale)
+    value === (result.value === null ? '“not found”' : onOneLine(result.value)) &&
+    (value === text || run.isStale(run.callOf(request)))
   );
 }
 
@@ -51,7 +49,7 @@ function returns(run, request, text) {
 export function entriesNamed({ last }, name) {
   const isNamed = (entry) => {
     const op = requestIn(entry)?.op;
-    return name.toLowerCase() === `entry ${entry.index}` || (op !== undefined && commandText(EN, op, MAX_WRITE_LETTERS) === name);
+    return name.toLowerCase() === `entry ${entry.index}` || (op !== undefined && commandName(EN, op) === name);
   };
   return last.nodes.flatMap(({ log }) => entriesOf(log)).filter(isNamed);
 }
@@ -76,6 +74,15 @@ const wasAt = (run, { step }, id, passes) => run.frames.slice(step).some(({ node
 const ignoresChange = (run, _, reason) => run.factsOf('ConfChangeIgnored').some(({ fact }) => fact.reason.type === reason);
 const winsLater = (run, { step }, id) => run.leaders.some(({ node, won }) => node === +id && won >= step);
 
+/** Makes a check of a transfer's target and its leader, at the step in which the leader has given up. */
+const timedOut =
+  (passes) =>
+  (run, { step, kind: { to } }) =>
+    run.frames.slice(step + 1).some(({ number, nodes }) => {
+      const leader = nodes.find((node) => leads(node) && node.leadTransferee !== to && run.node(node.id, number - 1).leadTransferee === to);
+      return leader !== undefined && passes(nodes[to - 1], leader);
+    });
+
 /** The reasons after "Refused:" and "Failed:". */
 const REASONS = [
   ['not-running', `${NODE} was not running`, (_, request, id) => request.node === +id && /^node-is-(down|paused)$/.test(request.note)],
@@ -91,10 +98,21 @@ const REASONS = [
   ['impossible', 'the change is impossible, so it was cancelled', (run, request) => hasFact(run, request, undefined, 'ConfCancelled')],
   ['learner', 'a learner cannot lead', (run, request) => hasFact(run, request, undefined, 'TransferToLearnerIgnored')],
   ['already-leader', `${NODE} was the leader already`, (run, request, id) => request.kind.to === +id && wasAt(run, request, id, leads)],
+  ['replaced', 'a later transfer replaced it', (run, request) => hasFact(run, request, undefined, 'TransferReplaced')],
   [
-    'aborted',
-    `${NODE} cancelled the transfer`,
-    (run, request, id) => wasAt(run, request, id, (node) => node.leadTransferee === request.kind.to),
+    'not-voter',
+    'the target was not a voter',
+    (run, request) =>
+      run.leaders.some(({ node }) =>
+        wasAt(run, request, node, (each) => each && leads(each) && !each.conf.voters.includes(request.kind.to)),
+      ),
+  ],
+  ['timed-out', 'the target did not take over within an election timeout', timedOut((target) => !leads(target))],
+  ['target-not-running', 'it timed out while the target was not running', timedOut((target) => !target || !runs(target))],
+  [
+    'target-behind',
+    'the target did not catch up within an election timeout',
+    timedOut((target, leader) => !hasCommitted(target, lastEntryOf(leader))),
   ],
   ['other-winner', `${NODE} won instead`, (run, request, id) => request.kind.to !== +id && winsLater(run, request, id)],
   [
@@ -237,7 +255,7 @@ export const REQUEST_CHECKS = [
     `of ${NUMBER}, ${NUMBER} answered(?:, ${NUMBER} stale)?`,
     (run, total, answered, stale = 0) =>
       counts(run, 'read', total, [answered, (each) => isOk(run, each) || run.frames[each.step].http?.frame === each.step]) &&
-      run.last.violations.filter(({ property }) => property === 'fresh-reads').length >= stale,
+      run.requests.filter((each) => each.kind.type === 'read' && isOk(run, each) && run.isStale(run.callOf(each))).length >= stale,
   ],
   [
     'summary.steady',

@@ -165,8 +165,9 @@ export const STATE_CHECKS = [
   ['outcome.leads', `${NODE} leads term ${NUMBER}`, (run, id, term) => isRunningLeader(run, id) && run.node(id).term === +term],
   [
     'outcome.extra',
-    `${NODES} keeps? (?:an )?${NAME}, which the leader lacks`,
-    (run, ids, name) => entriesNamed(run, name).some((entry) => eachNode(run, ids, holds(entry)) && !hasCommitted(run.leader, entry)),
+    `${NODES} keeps? an entry at index ${NUMBER} that the leader lacks`,
+    (run, ids, index) =>
+      entriesNamed(run, `entry ${index}`).some((entry) => eachNode(run, ids, holds(entry)) && !hasCommitted(run.leader, entry)),
   ],
   [
     'outcome.extraStays',

@@ -98,6 +98,7 @@ export {
   regionSetup,
 } from './setup.ts';
 export { Simulation } from './simulation.ts';
+export { staleReadsIn } from './stale-reads.ts';
 export { hasSteadyClient, isSteadyWrite } from './steady-client.ts';
 export { STREAM, stream } from './streams.ts';
 export { prepareWorld, worldOf } from './world.ts';

@@ -23,6 +23,7 @@ import { LeaderGaps } from './leader-gaps.ts';
 import { entryAt, lastIndexOf } from './log-view.ts';
 import { nodeIn } from './moments/happening.ts';
 import { nodeOf } from './role.ts';
+import { staleReadsIn } from './stale-reads.ts';
 
 type Values = ReadonlyMap<string, string>;
 
@@ -119,7 +120,7 @@ export class RunHistory {
   }
 
   #add(previous: Frame, frame: Frame): void {
-    const { event, number, facts, violations } = frame;
+    const { event, number, facts } = frame;
     const [before, after] = [nodeOf(previous.nodes, nodeIn(frame)), nodeOf(frame.nodes, nodeIn(frame))];
     if (before === undefined || after === undefined) return;
     this.#gaps.add(frame);
@@ -141,8 +142,7 @@ export class RunHistory {
       if (fact.type === 'RequestRepeated') this.#flags.set(`duplicate ${fact.index}`, number, true);
       if (fact.type === 'VoteRejected' && fact.voteType === 'MsgVote' && fact.reason !== 'lower-term')
         this.#denials.set(`${after.id} ${after.term}`, number, fact.candidate);
-      if (fact.type === 'ReadServed' && violations.some((each) => each.frame === number && each.property === 'fresh-reads'))
-        this.#flags.set(`stale ${fact.call}`, number, true);
+      if (fact.type === 'ReadServed' && staleReadsIn(frame).includes(fact.call)) this.#flags.set(`stale ${fact.call}`, number, true);
     }
   }
 

@@ -1,14 +1,37 @@
-/** What the cell of an entry says: its command in a few letters (`x=7`), or a word for an entry without one. */
+/** Names an entry by its command (`x=7`), or by a word if it has none. A cell shortens the name, and a sentence keeps it whole. */
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry, Term } from '#raft';
 import { assertNever } from '#raft';
-import type { ClientCall } from '#sim';
+import { type ClientCall, LIMITS } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import { entryGlyph } from './rows.ts';
 
 /** Letters that a cell has room for. */
 const ROOM = 6;
+/** A key stays whole if that leaves at least this many letters for its value. */
+const MIN_VALUE_LETTERS = 4;
+/** The room of a text that is never shortened. */
+export const UNLIMITED: number = Number.POSITIVE_INFINITY;
+
+/** Names an entry in a sentence. */
+export function entryName(text: FirstPageCatalogue, entry: Entry): string {
+  const request = entry.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data) : undefined;
+  return request === undefined ? cellText(text, entry, UNLIMITED) : commandName(text, request.op);
+}
+
+/**
+ * Names a command in a sentence. Its key and value are whole, so that different writes have different names.
+ * The exception is a value beyond the limit of the key-value store: an etcd server accepts more than a megabyte.
+ */
+export function commandName(text: FirstPageCatalogue, op: ClientCall['op']): string {
+  const isTooLong = 'value' in op && op.value.length > LIMITS.text;
+  return commandText(text, isTooLong ? { ...op, value: shorten(op.value, LIMITS.text) } : op, UNLIMITED);
+}
+
+export function onOneLine(lines: string): string {
+  return lines.replace(/\n/g, '↵');
+}
 
 /** Beside a command, a term is written `t2`. Alone it is a bare number, as in Figure 7. */
 export function termText(term: Term, command: string): string {
@@ -42,15 +65,16 @@ export function commandText({ stage: { cell } }: FirstPageCatalogue, op: ClientC
   }
 }
 
-/** The value matters more than the whole key: `colour=1` and `colour=2` must not look alike. */
+/** Where room is short, the value matters more than the whole key: `colour=1` and `colour=2` must not look alike. */
 function assignment(key: string, value: string, room: number): string {
-  const name = shorten(key, Math.max(2, room - 1 - lettersOf(value)));
+  const keyFits = lettersOf(key) + 1 + MIN_VALUE_LETTERS <= room;
+  const name = keyFits ? onOneLine(key) : shorten(key, Math.max(2, room - 1 - lettersOf(value)));
   return `${name}=${shorten(value, room - 1 - lettersOf(name))}`;
 }
 
 /** On one line, at most so many letters, the last one `…` where something is left out. */
 export function shorten(lines: string, room: number): string {
-  const text = lines.replace(/\n/g, '↵');
+  const text = onOneLine(lines);
   if (lettersOf(text) <= room) return text;
   let short = '';
   for (const letter of text) {

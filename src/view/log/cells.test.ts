@@ -4,7 +4,7 @@ import { settledRun } from '#testkit/sim/run';
 import { lettersOf } from '../drawing/letters.ts';
 import { EN } from '../text/index.ts';
 import { brokenAt } from './broken.ts';
-import { cellText } from './cell-text.ts';
+import { cellText, commandName } from './cell-text.ts';
 
 /** What the cell says in the leader's log after this request. */
 function written(op: Parameters<typeof put>[0]): string {
@@ -47,4 +47,9 @@ test('a broken property marks the cell that is missing or wrong, and the committ
   expect(isBroken(leader, 2)).toBe(false);
   const alike = brokenAt({ ...head, violations: [violation] });
   expect(head.nodes.filter(({ id }) => alike(id, index)).map(({ id }) => id)).toEqual([leader]);
+});
+
+test('a sentence shortens a large value of an etcd server, but not its key', () => {
+  const key = '/registry/services/endpoints/default/kubernetes';
+  expect(commandName(EN, { type: 'put', key, value: 'v'.repeat(10_000) })).toBe(`${key}=${'v'.repeat(63)}…`);
 });

@@ -4,7 +4,7 @@ import type { History } from '#sim';
 import { type Frame, lastIdOf, lastIndexOf } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
-import { cellText, commandText } from './cell-text.ts';
+import { cellText, commandName, commandText } from './cell-text.ts';
 
 export interface SnapshotContent extends EntryId {
   /** Undefined if no frame shows the state at that index. */
@@ -52,8 +52,17 @@ export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame,
 }
 
 /** Returns at most `most` lines: one for each value, or some values, beginning with that of `key`, and the number of the others. */
-export function valueLines(text: FirstPageCatalogue, values: ReadonlyMap<string, string>, most: number, key?: string): readonly string[] {
-  const line = (name: string): string => commandText(text, { type: 'put', key: name, value: values.get(name) ?? '' }, 12);
+export function valueLines(
+  text: FirstPageCatalogue,
+  values: ReadonlyMap<string, string>,
+  most: number,
+  key?: string,
+  isWhole: boolean = false,
+): readonly string[] {
+  const line = (name: string): string => {
+    const op = { type: 'put', key: name, value: values.get(name) ?? '' } as const;
+    return isWhole ? commandName(text, op) : commandText(text, op, 12);
+  };
   const keys = [...values.keys()].sort();
   if (keys.length <= most) return keys.map(line);
   const shown = [...new Set([...(key !== undefined && values.has(key) ? [key] : []), ...keys.slice(0, most)])].slice(0, most - 1);

@@ -5,7 +5,7 @@ import type { Index, Message, NodeId } from '#raft';
 import type { ChangeId, ClusterSetup, Command, Frame, NodeView } from '#sim';
 import { type ClientCall, entryAt, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import type { AnyFact, FactOf } from '../frame/fact-types.ts';
-import { commandText } from '../log/cell-text.ts';
+import { commandName } from '../log/cell-text.ts';
 import type { Catalogue, EventText } from '../text/catalogue.ts';
 import type { EntryRange } from '../text/en/events.ts';
 import { narratedChange, textUnderRules } from './changed-rules.ts';
@@ -94,14 +94,11 @@ export function commitText(context: Context): string | undefined {
     : t.learnsCommit(from, after.commit, after.applied >= after.commit, write);
 }
 
-/** Letters of a write that a sentence has room for. */
-export const MAX_WRITE_LETTERS = 20;
-
 /** Returns a name such as `x=7` if these entries of the node's log are exactly one write. */
 export function writeName({ after, text }: Context, from: Index, to: Index): string | undefined {
   const entry = from === to && after !== undefined ? entryAt(after.log, to) : undefined;
   const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
-  return op?.type === 'put' ? commandText(text, op, MAX_WRITE_LETTERS) : undefined;
+  return op?.type === 'put' ? commandName(text, op) : undefined;
 }
 
 /** Returns the entries that the node has sent in these messages; undefined if the messages differ. */

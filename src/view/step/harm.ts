@@ -1,9 +1,9 @@
-/** Says what a violation has done: the node, the entry and the consequence. The property's name follows elsewhere. */
+/** Says what a violation has done: the node and the entry, in the past tense. The property's name follows elsewhere. */
 import type { Entry, Index } from '#raft';
-import { entryAt, type Frame, firstIndexOf, type NodeView, nodeOf, type PropertyName, type Violation } from '#sim';
-import { cellText } from '../log/cell-text.ts';
+import { entryAt, type Frame, firstIndexOf, type NodeView, nodeOf, type PropertyName, staleReadsIn, type Violation } from '#sim';
+import { entryName } from '../log/cell-text.ts';
+import { isVoter } from '../network/reach.ts';
 import type { Catalogue } from '../text/catalogue.ts';
-import { MAX_WRITE_LETTERS } from './context.ts';
 
 /** Figure 3 and the promises to clients. The other properties are what these rest on. */
 const HARMS: ReadonlySet<PropertyName> = new Set([
@@ -37,11 +37,13 @@ function detailedHarm(text: Catalogue, { property, nodes: [first = 0, second], i
   if (node === undefined) return undefined;
   if (property === 'election-safety' && second !== undefined) return text.harm.twoLeaders(first, second, term);
   if (property === 'write-ahead' && index > 0) return text.harm.earlyAcknowledgement(first, index);
+  if (property === 'fresh-reads' && staleReadsIn(frame).length > 0) return text.harm.staleRead(first);
+  if (property === 'elected-by-quorum' && !isVoter(node.conf, first)) return text.harm.nonVoterWon(first, term);
   if (property === 'state-machine-safety') return appliedConflict(text, node, index, frame);
   if (property !== 'leader-completeness') return undefined;
   const [committed] = frame.nodes.flatMap(({ commit, log }) => (commit >= index && entryAt(log, index)) || []);
   const isMissingWrite = committed !== undefined && isWrite(text, committed) && entryAt(node.log, index)?.term !== committed.term;
-  return isMissingWrite ? text.harm.leadsWithout(first, nameOf(text, committed)) : undefined;
+  return isMissingWrite ? text.harm.wonWithout(first, nameOf(text, committed)) : undefined;
 }
 
 /** Names the first entry, up to `last`, for which another node has applied a different command. */
@@ -56,7 +58,7 @@ function appliedConflict(text: Catalogue, node: NodeView, last: Index, { nodes }
 }
 
 function nameOf(text: Catalogue, entry: Entry | undefined): string {
-  return entry === undefined ? '' : cellText(text, entry, MAX_WRITE_LETTERS);
+  return entry === undefined ? '' : entryName(text, entry);
 }
 
 function isWrite(text: Catalogue, entry: Entry): boolean {

@@ -5,7 +5,7 @@ import { DEFAULT_SETUP, entriesOf, entryAt, LocalRun, lastIndexOf, leaderOf, Mom
 import { sampleOf } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { cellText } from '../log/cell-text.ts';
+import { entryName } from '../log/cell-text.ts';
 import { EN } from '../text/en.ts';
 import { sentenceOf, withReferences } from '../text/references.ts';
 import { ZH } from '../text/zh.ts';
@@ -146,7 +146,7 @@ function readings(shown, frame) {
   const node = nodeOf(frame.nodes, nodeIn(frame));
   const text = shown.replace(/^The leader (?=[a-z])/, `Node ${leaderOf(frame)?.id} `);
   const name = /\S+=[^\s]*[^\s.]/.exec(text)?.[0];
-  const entries = name && node ? entriesOf(node.log).filter((entry) => cellText(EN, entry, 20) === name) : [];
+  const entries = name && node ? entriesOf(node.log).filter((entry) => entryName(EN, entry) === name) : [];
   return entries.length === 0
     ? [text]
     : entries.map(({ index }) => text.replace(name, `${text.startsWith(name) ? 'E' : 'e'}ntry ${index}`));

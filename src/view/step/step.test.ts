@@ -79,7 +79,7 @@ test('a stale lease read with exact clocks is explained by the periodic check', 
   const steps = ['when agreed: let old = leader', 'put x = 1 at old', WRITE[1], 'after 50ms to 350ms: partition old | rest'];
   const read = ['when established not old: put x = 2 at leader', 'when answered 2: get x at old'];
   const text = textOf(stepsOf([...steps, ...read], 'preVote: on', 'checkQuorum: on', 'leaseReads: on').at(-1));
-  expect(text).toMatch(/^A read returns a stale value at node \d\..*checks its quorum only periodically/);
+  expect(text).toMatch(/^A read returned a stale value at node \d\..*checks its quorum only periodically/);
   expect(text).not.toMatch(/drift|fault model/);
 });
 

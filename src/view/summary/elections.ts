@@ -119,11 +119,10 @@ export class Elections {
 }
 
 function lostCampaigns(campaigns: readonly Campaign[], to: FrameNumber): LostCampaigns {
-  const { node, frame } = campaigns.at(-1) as Campaign;
+  const { node, frame, denials } = campaigns.at(-1) as Campaign;
   const terms = campaigns.filter(({ isPreVote }) => !isPreVote).map(({ term }) => term);
-  const denialIn = ({ denials }: Campaign): Denial | undefined => DENIALS.find((each) => (denials[each] ?? Number.POSITIVE_INFINITY) <= to);
-  const denied = campaigns.slice(-2).findLast((campaign) => denialIn(campaign) !== undefined);
-  return { node, frame, terms, preVotes: campaigns.length - terms.length, denial: denied && denialIn(denied) };
+  const denial = campaigns.length === 1 ? DENIALS.find((each) => (denials[each] ?? Number.POSITIVE_INFINITY) <= to) : undefined;
+  return { node, frame, terms, preVotes: campaigns.length - terms.length, denial };
 }
 
 function denialOf(fact: Extract<AnyFact, { readonly type: 'VoteRejected' | 'VoteIgnored' }>): Denial | undefined {

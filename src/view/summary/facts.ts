@@ -38,7 +38,7 @@ export interface LostCampaigns extends AtNode {
   readonly terms: readonly Term[];
   /** The rounds of pre-votes that started no election. */
   readonly preVotes: number;
-  /** From the latest campaign or, if no voter has refused that one, from the one before it. */
+  /** Undefined for several campaigns, because each may have failed for another reason. */
   readonly denial: Denial | undefined;
 }
 
@@ -50,7 +50,8 @@ export type RequestKind =
 export type RefusalReason =
   | ('not-running' | 'no-leader' | 'not-leader' | 'transferring' | 'over-limit' | 'other')
   | ('change-pending' | 'still-joint' | 'not-joint' | 'new-leader' | 'impossible')
-  | ('learner' | 'already-leader' | 'aborted' | 'other-winner' | 'own-election');
+  | ('learner' | 'already-leader' | 'other-winner' | 'own-election' | 'replaced' | 'not-voter')
+  | ('timed-out' | 'target-not-running' | 'target-behind');
 
 export interface Refusal extends AtNode {
   readonly reason: RefusalReason;
@@ -58,6 +59,8 @@ export interface Refusal extends AtNode {
 
 export interface Answer extends AtStep {
   readonly result: ClientResult;
+  /** A read returned a value that a newer write to its key had replaced. */
+  readonly isStale?: boolean;
 }
 
 /** The fate of a request. `frame` and `node` are those of its command. The facts are independent: each is set once it has happened. */
@@ -101,12 +104,11 @@ export interface SteadyCount {
   readonly discarded: readonly RequestFate[];
 }
 
-/** `current`: it had missed no committed entry. `entries` and `snapshot`: it has caught up that way. `behind`: it lacks a committed entry. */
-export type CatchUp = 'current' | 'entries' | 'snapshot' | 'behind';
+/** `entries` and `snapshot`: it has caught up that way. `behind`: it lacks a committed entry. */
+export type CatchUp = 'entries' | 'snapshot' | 'behind';
 
-/** A node that a command has brought back, and its state at the end of the range. */
+/** A member that a command has brought back and that had to catch up, with its state at the end of the range. */
 export interface NodeReturn extends AtNode {
-  readonly cause: 'restart' | 'resume' | 'heal';
   readonly catchUp: CatchUp;
 }
 

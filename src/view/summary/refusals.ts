@@ -1,6 +1,11 @@
-/** Reads from a node's facts why it has turned a request down. */
+/** Tells why a node has turned a request down. */
 import type { AnyFact } from '#node';
+import type { NodeId } from '#raft';
+import { lastIndexOf, nodeOf } from '#sim';
+import { isRunning } from '../network/channels.ts';
+import { isVoter } from '../network/reach.ts';
 import type { RefusalReason } from './facts.ts';
+import { isLeader, type NodeChange } from './node-change.ts';
 
 const PROPOSALS: Partial<Record<AnyFact['type'], RefusalReason>> = {
   ProposalDroppedNoLeader: 'no-leader',
@@ -20,8 +25,20 @@ export function proposalRefusalIn(facts: readonly AnyFact[]): RefusalReason | un
   return facts.map(({ type }) => PROPOSALS[type]).find(Boolean);
 }
 
-export function transferRefusalIn(facts: readonly AnyFact[]): RefusalReason | undefined {
-  return facts.map(({ type }) => TRANSFERS[type]).find(Boolean);
+/** Returns why the node has ignored a request for a transfer. A leader ignores an unknown target without reporting a fact. */
+export function transferRefusalOf({ frame, after }: NodeChange, target: NodeId): RefusalReason | undefined {
+  const reported = frame.facts.map(({ type }) => TRANSFERS[type]).find(Boolean);
+  const isUnknownTarget = isLeader(after) && !after.progress.some(({ id }) => id === target);
+  return reported ?? (isUnknownTarget ? 'not-voter' : undefined);
+}
+
+/** Returns why the leader has given up its transfer in this event. Unless another transfer or a membership change ended it, it timed out. */
+export function abortReasonOf({ frame, before, after }: NodeChange, target: NodeId): RefusalReason {
+  if (frame.facts.some(({ type }) => type === 'TransferReplaced')) return 'replaced';
+  if (!isVoter(after.conf, target)) return 'not-voter';
+  const node = nodeOf(frame.nodes, target);
+  if (!isRunning(node)) return 'target-not-running';
+  return lastIndexOf(node.log) < lastIndexOf(before.log) ? 'target-behind' : 'timed-out';
 }
 
 export function changeRefusalOf({ reason: { type } }: Extract<AnyFact, { readonly type: 'ConfChangeIgnored' }>): RefusalReason {

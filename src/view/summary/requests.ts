@@ -1,11 +1,11 @@
 /** Records the requests of clients and operators, and connects each with its entries, its response and its refusal. */
 import { type AnyFact, decodeRequest } from '#node';
 import type { ConfChangeSingle, Entry, NodeId, Term } from '#raft';
-import { type Command, changesIn, entryAt, type Frame, type FrameNumber, lastIndexOf } from '#sim';
+import { type Command, changesIn, entryAt, type Frame, type FrameNumber, lastIndexOf, staleReadsIn } from '#sim';
 import type { Commits } from './commits.ts';
 import { lastChangeOf, type RefusalReason, type RequestFate, type RequestKind } from './facts.ts';
 import { hasWon, isLeader, type NodeChange, takesHandover } from './node-change.ts';
-import { changeRefusalOf, proposalRefusalIn, transferRefusalIn } from './refusals.ts';
+import { abortReasonOf, changeRefusalOf, proposalRefusalIn, transferRefusalOf } from './refusals.ts';
 import { RequestEntries } from './request-entries.ts';
 import { fateAt, type RequestRecord } from './request-record.ts';
 
@@ -19,6 +19,8 @@ export class Requests {
   readonly #awaited = new Map<number, RequestRecord>();
   /** The membership changes that no leader has taken or refused yet, and the transfers that have not ended. */
   readonly #undecided = new Set<RequestRecord>();
+  /** The transfers that a leader has begun and then given up. */
+  readonly #aborted = new WeakSet<RequestRecord>();
   readonly #entries: RequestEntries;
   /** For each node, the term of the latest election that TimeoutNow has started, and the transfers that asked for it. */
   readonly #handovers = new Map<NodeId, { readonly term: Term; readonly transfers: readonly RequestRecord[] }>();
@@ -135,7 +137,7 @@ export class Requests {
     if (takesHandover(change)) {
       const asked = this.#own.filter(({ kind }) => kind.type === 'transfer' && kind.to === after.id);
       const open = asked.filter((request) => this.#undecided.has(request));
-      const transfers = open.length > 0 ? open : asked.filter(({ refused }) => refused?.reason === 'aborted').slice(-1);
+      const transfers = open.length > 0 ? open : asked.filter((request) => this.#aborted.has(request)).slice(-1);
       this.#handovers.set(after.id, { term: after.term, transfers });
     }
     const handover = this.#handovers.get(after.id);
@@ -157,10 +159,11 @@ export class Requests {
         const isForwarded = message?.type === 'MsgProp' && message.entries.some((entry) => this.#requestOf(entry) === request);
         if (isOwnEvent || isForwarded) this.#refuse(request, proposalRefusalIn(frame.facts), change);
       } else if (hasWon(change)) this.#refuse(request, after.id === kind.to ? 'own-election' : 'other-winner', change);
-      else if (before.leadTransferee === kind.to && after.leadTransferee !== kind.to && isLeader(after))
-        this.#refuse(request, 'aborted', change);
-      else if (isOwnEvent || (message?.type === 'MsgTransferLeader' && message.from === kind.to))
-        this.#refuse(request, transferRefusalIn(frame.facts), change);
+      else if (before.leadTransferee === kind.to && after.leadTransferee !== kind.to && isLeader(after)) {
+        this.#aborted.add(request);
+        this.#refuse(request, abortReasonOf(change, kind.to), change);
+      } else if (isOwnEvent || (message?.type === 'MsgTransferLeader' && message.from === kind.to))
+        this.#refuse(request, transferRefusalOf(change, kind.to), change);
     }
   }
 
@@ -170,14 +173,15 @@ export class Requests {
     this.#undecided.delete(request);
   }
 
-  #addResponses({ calls, event, number: frame }: Frame): void {
+  #addResponses(current: Frame): void {
+    const { calls, event, number: frame } = current;
     for (const [call, request] of this.#awaited) {
       const shown = calls.findLast((each) => each.call === call);
       // A frame lists only the latest calls.
       const hasTimedOut = event.type === 'call-timeout' && event.call === call;
       if ((shown?.status ?? 'pending') === 'pending' && !hasTimedOut) continue;
       if (shown?.result === undefined) request.abandoned = { frame };
-      else request.answered = { frame, result: shown.result };
+      else request.answered = { frame, result: shown.result, isStale: staleReadsIn(current).includes(call) };
       this.#awaited.delete(call);
     }
   }

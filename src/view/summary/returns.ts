@@ -3,6 +3,7 @@ import type { EntryId, NodeId } from '#raft';
 import { type ClusterSetup, entryAt, type Frame, type FrameNumber, type LinkView, type NodeView, nodeOf } from '#sim';
 import { type LinkFault, linkFaultsOf } from '../faults/link-faults.ts';
 import { isRunning, linkBetween } from '../network/channels.ts';
+import { configurationOf, isVoter } from '../network/reach.ts';
 import type { Commits } from './commits.ts';
 import type { CatchUp, NodeReturn } from './facts.ts';
 
@@ -13,7 +14,6 @@ export const WRITES_UNDER_WAY = 2;
 
 interface ReturnRecord {
   readonly frame: FrameNumber;
-  readonly cause: NodeReturn['cause'];
   /** It lacked a committed entry when it returned. */
   readonly wasBehind: boolean;
   /** The step at which it next installed a snapshot. */
@@ -35,35 +35,38 @@ export class Returns {
     const { event, facts, number } = frame;
     if (event.type === 'command' && event.note === undefined) {
       const { command } = event;
-      if (command.type === 'restart' || command.type === 'resume') this.#addReturn(frame, command.node, command.type);
-      else if (frame.links !== previous.links) for (const node of this.#reconnected(previous, frame)) this.#addReturn(frame, node, 'heal');
+      if (command.type === 'restart' || command.type === 'resume') this.#addReturn(frame, command.node);
+      else if (frame.links !== previous.links) for (const node of this.#reconnected(previous, frame)) this.#addReturn(frame, node);
     }
     if (event.type === 'origin' || !facts.some(({ type }) => type === 'SnapshotInstalled')) return;
     const latest = this.#byNode.get(event.node)?.at(-1);
     if (latest !== undefined) latest.installed ??= number;
   }
 
-  /** Returns the latest return in the range of each node that runs at its end. */
+  /** Returns the latest return in the range of each member that runs at its end, unless it had nothing to catch up on. */
   between(from: FrameNumber, to: Frame): readonly NodeReturn[] {
-    return to.nodes.filter(isRunning).flatMap((node) => {
+    const conf = configurationOf(to);
+    const members = to.nodes.filter(({ id }) => isVoter(conf, id) || conf.learners.includes(id));
+    return members.filter(isRunning).flatMap((node) => {
       const record = this.#byNode.get(node.id)?.findLast(({ frame }) => frame <= to.number);
       if (record === undefined || record.frame <= from) return [];
-      return { frame: record.frame, node: node.id, cause: record.cause, catchUp: this.#catchUpOf(node, record, to) };
+      const catchUp = this.#catchUpOf(node, record, to);
+      return catchUp === undefined ? [] : { frame: record.frame, node: node.id, catchUp };
     });
   }
 
-  #catchUpOf(node: NodeView, record: ReturnRecord, { number, steady }: Frame): CatchUp {
+  #catchUpOf(node: NodeView, record: ReturnRecord, { number, steady }: Frame): CatchUp | undefined {
     const slack = steady?.every ? WRITES_UNDER_WAY : 0;
     if (!covers(node, this.#commits.highestAt(record.frame)) || !covers(node, this.#commits.highestAt(number, slack))) return 'behind';
     if (record.installed !== undefined && record.installed <= number) return 'snapshot';
-    return record.wasBehind ? 'entries' : 'current';
+    return record.wasBehind ? 'entries' : undefined;
   }
 
-  #addReturn(frame: Frame, id: NodeId, cause: NodeReturn['cause']): void {
+  #addReturn(frame: Frame, id: NodeId): void {
     const node = nodeOf(frame.nodes, id);
     if (!isRunning(node)) return;
     const records = this.#byNode.get(id) ?? [];
-    records.push({ frame: frame.number, cause, wasBehind: !covers(node, this.#commits.highestAt(frame.number)) });
+    records.push({ frame: frame.number, wasBehind: !covers(node, this.#commits.highestAt(frame.number)) });
     this.#byNode.set(id, records);
   }
 

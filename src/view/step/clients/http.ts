@@ -1,7 +1,7 @@
 /** The requests and responses of raftexample's HTTP API. */
 
 import type { HttpExchange } from '#sim';
-import { shorten } from '../../log/cell-text.ts';
+import { shorten, UNLIMITED } from '../../log/cell-text.ts';
 import type { FirstPageCatalogue } from '../../text/catalogue.ts';
 import { type Clauses, type Context, factOf, say, sentences, withOutcomes } from '../context.ts';
 import { factSentences } from '../fact-sentences.ts';
@@ -9,6 +9,7 @@ import { type Mark, note, type RequestLines, type RequestState } from '../mark.t
 import { pointsAt } from '../run.ts';
 import type { MarkContext, Topic } from '../topic.ts';
 
+/** The letters of a key or a value in the client's label. */
 const MAX_LETTERS = 12;
 
 export const HTTP_API: Topic = {
@@ -34,7 +35,7 @@ function narrateRead(context: Context): Clauses | undefined {
   if (http?.frame !== number || http.method !== 'GET') return undefined;
   const words = context.text.reasons.http;
   const stale = http.newerAt === undefined ? undefined : words.stale(http.newerAt);
-  return say(words.answers(http.node, requestText(http), responseText(http)), sentences(context, words.local, stale));
+  return say(words.answers(http.node, requestText(http, UNLIMITED), responseText(http, UNLIMITED)), sentences(context, words.local, stale));
 }
 
 /** A forwarded proposal that waits has not reached the core, so the general narration of its message does not apply. */
@@ -51,13 +52,13 @@ function clientOutcome({ frame: { http, number }, text }: Context): string | und
   return http.status === 204 ? words.accepted : words.blocked;
 }
 
-function requestText({ method, path, value = '' }: HttpExchange): string {
-  const request = `${method} /${shorten(path, MAX_LETTERS)}`;
-  return method === 'PUT' ? `${request} ${shorten(value, MAX_LETTERS)}` : request;
+function requestText({ method, path, value = '' }: HttpExchange, letters: number): string {
+  const request = `${method} /${shorten(path, letters)}`;
+  return method === 'PUT' ? `${request} ${shorten(value, letters)}` : request;
 }
 
-function responseText({ status, value }: HttpExchange): string {
-  return status === 200 && value ? shorten(value, MAX_LETTERS) : `${status}`;
+function responseText({ status, value }: HttpExchange, letters: number): string {
+  return status === 200 && value ? shorten(value, letters) : `${status}`;
 }
 
 function stateOf({ status, newerAt, endedIn }: HttpExchange): RequestState {
@@ -66,15 +67,15 @@ function stateOf({ status, newerAt, endedIn }: HttpExchange): RequestState {
   return status === 404 ? 'failed' : 'done';
 }
 
-function outcomeLine(http: HttpExchange, { marks: { request } }: FirstPageCatalogue): string {
+function outcomeLine(http: HttpExchange, { marks: { request } }: FirstPageCatalogue, letters: number): string {
   if (http.status === 0) return http.endedIn === undefined ? request.silence : `→ ${request.failed}`;
-  return `→ ${http.newerAt === undefined ? responseText(http) : request.stale(responseText(http))}`;
+  return `→ ${http.newerAt === undefined ? responseText(http, letters) : request.stale(responseText(http, letters))}`;
 }
 
 /** Returns the latest exchange as the client's request. */
 export function httpMark(http: HttpExchange, { frame, event, scene }: MarkContext): Mark {
   const state = stateOf(http);
-  const lines = (text: FirstPageCatalogue): RequestLines => [requestText(http), outcomeLine(http, text)];
+  const lines = (text: FirstPageCatalogue, letters: number): RequestLines => [requestText(http, letters), outcomeLine(http, text, letters)];
   const isFresh = (http.endedIn ?? http.frame) === (event?.frame ?? frame).number || pointsAt(scene, 'client');
   const response = isFresh && http.status !== 0 ? 'response' : undefined;
   return {
@@ -82,7 +83,7 @@ export function httpMark(http: HttpExchange, { frame, event, scene }: MarkContex
     node: http.node,
     state,
     arrow: state === 'waiting' ? 'request' : response,
-    wordings: (text) => [lines(text)],
-    describe: (text) => text.marks.request.at(http.node, lines(text).join(' ')),
+    wordings: (text) => [lines(text, MAX_LETTERS)],
+    describe: (text) => text.marks.request.at(http.node, lines(text, UNLIMITED).join(' ')),
   };
 }

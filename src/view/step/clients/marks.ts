@@ -4,7 +4,7 @@ import { decodeRequest } from '#node';
 import type { Entry } from '#raft';
 import { type ClientCall, entryAt, type Frame, lastIndexOf, type NodeView, nodeIn, nodeOf, paceOf } from '#sim';
 import { messageKind } from '../../frame/looks.ts';
-import { commandText, shorten } from '../../log/cell-text.ts';
+import { commandText, shorten, UNLIMITED } from '../../log/cell-text.ts';
 import { valueLines } from '../../log/contents.ts';
 import type { FirstPageCatalogue } from '../../text/catalogue.ts';
 import { factOf } from '../context.ts';
@@ -55,16 +55,16 @@ export function requestMarks(context: MarkContext, lostCall?: number): readonly 
       subject.requests.includes(call.call) || pointsAt(scene, 'client') || frame.time - call.endedAt < paceOf(setup).flight / 2;
     const arrow =
       call.status === 'pending' && call.result === undefined ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
-    const wordings = (text: FirstPageCatalogue): readonly RequestLines[] =>
-      requestWordings(text, own, call, state, isRetry(call, calls), further);
+    const wordings = (text: FirstPageCatalogue, letters: number): readonly RequestLines[] =>
+      requestWordings(text, own, call, state, isRetry(call, calls), further, letters);
     return {
       shape: 'request',
       node: call.node,
       state,
       call,
       arrow: isShown ? arrow : undefined,
-      wordings,
-      describe: (text) => text.marks.request.at(call.node, wordings(text)[0]?.join(' ') ?? ''),
+      wordings: (text) => wordings(text, REQUEST_LETTERS),
+      describe: (text) => text.marks.request.at(call.node, wordings(text, UNLIMITED)[0]?.join(' ') ?? ''),
     };
   });
 }
@@ -86,10 +86,11 @@ function requestWordings(
   state: RequestState,
   isRepeated: boolean,
   further: number,
+  letters: number,
 ): readonly RequestLines[] {
   const words = text.marks.request;
   const { op, result } = call;
-  const request = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, REQUEST_LETTERS) : shorten(op.key, REQUEST_LETTERS)}`;
+  const request = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, letters) : shorten(op.key, letters)}`;
   const own = isRepeated ? words.retry(request) : request;
   const name = further === 0 ? own : `${own} (+${further})`;
   if (state === 'waiting')
@@ -98,8 +99,7 @@ function requestWordings(
       [`${name}:`, words.waits],
     ];
   if (state === 'failed' || state === 'unknown' || state === 'lost') return [[name, `→ ${words[state]}`]];
-  const value =
-    op.type !== 'get' ? words.ok : result?.ok && result.value !== null ? shorten(result.value, REQUEST_LETTERS) : words.notFound;
+  const value = op.type !== 'get' ? words.ok : result?.ok && result.value !== null ? shorten(result.value, letters) : words.notFound;
   return [[name, `→ ${state === 'stale' ? words.stale(value) : value}`]];
 }
 
@@ -113,7 +113,7 @@ function waitText(
   const isOwn = ({ type, data }: Entry): boolean => type === 'EntryNormal' && data !== undefined && decodeRequest(data)?.call === call;
   const asked = nodeOf(nodes, id);
   const leader = asked?.health === 'up' ? nodeOf(nodes, asked.lead) : undefined;
-  if (asked === undefined || leader?.state !== 'StateLeader' || leader.health !== 'up') return words.silence;
+  if (asked === undefined || leader?.state !== 'StateLeader' || leader.health !== 'up') return words.waits;
   for (let index = asked.applied + 1; index <= lastIndexOf(leader.log); index += 1) {
     const entry = entryAt(leader.log, index);
     if (entry === undefined || !isOwn(entry)) continue;
@@ -124,7 +124,7 @@ function waitText(
       status !== 'lost' &&
       (op.type === 'get' ? messageKind(type) === 'read' && (from === id || to === id) : type === 'MsgProp' && entries.some(isOwn)),
   );
-  return isForwarded ? words.leader : words.silence;
+  return isForwarded ? words.leader : words.waits;
 }
 
 /** Once any node has a value, each running node gets a tag. The value that the step has changed or returned is marked. */
@@ -143,10 +143,11 @@ export function valueMarks({ frame, event, scene, subject, history }: MarkContex
       id === local?.node
         ? local.newerAt !== undefined
         : id === read?.node && history.isStale(read.call) && read.result?.ok && read.result.value === (pairs.get(read.op.key) ?? null);
-    const lines = (text: FirstPageCatalogue): readonly string[] =>
-      pairs.size === 0 ? [text.marks.noValues] : valueLines(text, pairs, 2, key);
-    const describe: Mark['describe'] = (text) => text.marks.values(id, (isMarked ? text.marks.changed : String)(lines(text).join(' ')));
-    return tag(id, 'values', lines, { tone: isStale ? 'bad' : isMarked ? 'subject' : undefined, describe, legend });
+    const lines = (text: FirstPageCatalogue, isWhole: boolean): readonly string[] =>
+      pairs.size === 0 ? [text.marks.noValues] : valueLines(text, pairs, 2, key, isWhole);
+    const describe: Mark['describe'] = (text) =>
+      text.marks.values(id, (isMarked ? text.marks.changed : String)(lines(text, true).join(' ')));
+    return tag(id, 'values', (text) => lines(text, false), { tone: isStale ? 'bad' : isMarked ? 'subject' : undefined, describe, legend });
   });
 }
 

@@ -1,8 +1,8 @@
 /** The store of an etcd member, and the results of commands. They become the headline; the Raft event that carried them is the reason. */
 
 import { type StoreChange, storeChanges } from '#sim';
-import { shorten } from '../../log/cell-text.ts';
-import { type Context, factOf, MAX_WRITE_LETTERS, sentences } from '../context.ts';
+import { onOneLine, shorten } from '../../log/cell-text.ts';
+import { type Context, factOf, sentences } from '../context.ts';
 import type { Topic } from '../topic.ts';
 
 export const ETCD_STORE: Topic = {
@@ -50,6 +50,13 @@ export function outputText({ frame, id, text: { story } }: Context): string | un
   return headline.endsWith('…') ? headline : story.sentence(headline);
 }
 
+const MAX_LISTED_KEYS = 3;
+
+function keyList(keys: readonly string[]): string {
+  const listed = keys.slice(0, MAX_LISTED_KEYS).map(onOneLine).join(', ');
+  return keys.length > MAX_LISTED_KEYS ? `${listed}, …` : listed;
+}
+
 function changeText(context: Context, change: StoreChange): string {
   const { id, text, after, previous } = context;
   const words = text.reasons.store;
@@ -61,11 +68,11 @@ function changeText(context: Context, change: StoreChange): string {
       return words.grant(id, change.lease.ttl);
     case 'expiry':
     case 'revoke':
-      return words[change.kind](id, shorten(change.lease.keys.join(', '), 2 * MAX_WRITE_LETTERS));
+      return words[change.kind](id, keyList(change.lease.keys));
     case 'store-compaction':
       return words.compaction(id, change.revision);
     case 'watch-start':
-      return words.watchStarts(shorten(change.key, 2 * MAX_WRITE_LETTERS), change.from);
+      return words.watchStarts(onOneLine(change.key), change.from);
     case 'watch-event':
       return change.isReplay ? words.watchReplays(change.from, change.to) : words.watchReceives(change.to);
     case 'revision': {

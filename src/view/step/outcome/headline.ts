@@ -10,7 +10,7 @@ import { harmSentence, mainViolation } from '../harm.ts';
 import type { NarratedRun } from '../run.ts';
 import type { SettledState } from './outcome.ts';
 import { hasSucceeded, requestClause, requestName, statusOf, steadyCount } from './request-text.ts';
-import { type ReturnClause, returnClauses } from './return-text.ts';
+import { returnClauses } from './return-text.ts';
 
 /** These only move a run on, so their consequences count as those of the command before them. */
 const CONTINUATIONS: ReadonlySet<CommandType> = new Set(['deliver', 'deliver-all', 'release', 'drop', 'drop-all', 'manual'] as const);
@@ -88,7 +88,7 @@ function changeOfLeader(scope: Scope): Headline | undefined {
   const clause = newLeaderClause(scope, since);
   if (clause === undefined) return undefined;
   const returned = returnClause(scope);
-  if (wins < MANY && returned !== undefined && returned.catchUp !== 'current') return { text: words.sentence([clause, returned.text]) };
+  if (wins < MANY && returned !== undefined) return { text: words.sentence([clause, returned]) };
   const request = summary.requests.findLast((fate) => fate.kind.type !== 'read' && hasSucceeded(statusOf(fate, frame)));
   const won = summary.leaders.at(-1)?.frame ?? 0;
   if (wins >= MANY || request === undefined || !hasTakenEffect(request)) return { text: words.sentence([clause]) };
@@ -102,7 +102,7 @@ function hasTakenEffect({ kind, answered }: RequestFate): boolean {
 }
 
 /** Speaks of the nodes that have returned, if the latest command has brought one back. */
-function returnClause({ summary, since, text }: Scope): ReturnClause | undefined {
+function returnClause({ summary, since, text }: Scope): string | undefined {
   return summary.returns.some(({ frame }) => frame === since) ? returnClauses(summary, text)[0] : undefined;
 }
 
@@ -137,15 +137,14 @@ function survival(scope: Scope): Headline {
   if (request !== undefined)
     return { text: words.sentence([...(isServing ? [leader] : []), requestClause(request, frame, text)]), request };
   const returned = returnClause(scope);
-  if (returned !== undefined && returned.catchUp !== 'current') return { text: words.sentence([leader, returned.text]) };
+  if (returned !== undefined) return { text: words.sentence([leader, returned]) };
   if (summary.steady?.acknowledged) return { text: words.withWrites(leader, steadyCount(summary.steady, frame, text)) };
   const winners = summary.leaders.filter((each) => each.frame >= since).map(({ node }) => node);
   const rivals = summary.campaigns
     .filter((campaign) => campaign.frame >= since && campaign.node !== leadership.node && !winners.includes(campaign.node))
     .map(({ node }) => node);
   if (rivals.length > 0 && summary.commands.length > 0) return { text: words.sentence([leader, words.notElected(rivals)]) };
-  const isOwnNode = summary.returns.some(({ frame: step, cause }) => step === since && cause !== 'heal');
-  return { text: words.sentence([leader, ...(returned !== undefined && isOwnNode ? [returned.text] : [])]) };
+  return { text: words.sentence([leader]) };
 }
 
 function hasLeader({ nodes }: Frame): boolean {

@@ -1,6 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { SettlingRun } from './outcome.testkit.ts';
-import { crash, DELIVER_ALL, DROP_ALL, deliver, led, linesAtOutcome, MANUAL, PAPER, partition, timeout } from './staging.testkit.ts';
+import {
+  crash,
+  DELIVER_ALL,
+  DROP_ALL,
+  deliver,
+  led,
+  linesAtOutcome,
+  MANUAL,
+  PAPER,
+  partition,
+  remove,
+  timeout,
+} from './staging.testkit.ts';
 
 describe('a sentence claims no more than its record', () => {
   const request = (op) => ({ type: 'request', node: 1, op });
@@ -82,7 +94,6 @@ describe.each([{}, PAPER])('a node that returns in %o', (options) => {
 
   test.each([
     ['has caught up by entries', () => missing().give(restart)],
-    ['had missed no committed entry', () => led(options).give(crash(2), restart)],
     [
       'has caught up by entries',
       () =>
@@ -115,4 +126,46 @@ test('a node that returns after a compaction has caught up by a snapshot', () =>
 test.each([{}, PAPER, { checkQuorum: true }])('a single voter of %o gets an outcome', (options) => {
   const run = new SettlingRun({ ...options, voters: 1 }, 1).wait(400_000).write('7');
   expect(linesAtOutcome(run)[0]).toBe('Node 1 led throughout, and x=7 is committed.');
+});
+
+const HEAL = { type: 'heal-all' };
+const catchUpOf = (run) => linesAtOutcome(run).filter((line) => line.startsWith('Catch-up'));
+
+test('a node whose log is long enough, but ends in a conflicting entry, has not caught up', () => {
+  const run = led()
+    .give(partition([2, 3, 4, 5]))
+    .write('7', 1)
+    .wait(600_000)
+    .give(crash(1), HEAL);
+  run.give(MANUAL, { type: 'restart', node: 1 }, DROP_ALL);
+  expect(run.world.head.nodes.map(({ log }) => log.length)).toEqual([2, 2, 2, 2, 2]);
+  expect(catchUpOf(run)).toEqual(['Catch-up: Node 1 has not caught up.']);
+});
+
+test('nothing is claimed of a node that missed an entry only before its latest return', () => {
+  const restart = { type: 'restart', node: 2 };
+  const run = led().give(crash(2)).write('7').wait(100_000).give(restart).wait(300_000);
+  expect(catchUpOf(run.give(crash(2), restart))).toEqual([]);
+});
+
+test('a removed node is not expected to catch up', () => {
+  const run = led({ checkQuorum: true })
+    .give(partition([1, 2, 3, 4]), remove(5))
+    .wait(200_000);
+  expect(catchUpOf(run.give(HEAL))).toEqual([]);
+});
+
+test('several campaigns are not given the reason of the latest', () => {
+  const run = led()
+    .give(MANUAL, DELIVER_ALL, partition([1, 2, 3, 4]))
+    .write('7')
+    .give(DELIVER_ALL, timeout(5), DROP_ALL, HEAL, timeout(5));
+  expect(linesAtOutcome(run)).toContain('Elections: Node 5 campaigned twice up to term 3, without success.');
+});
+
+test('the leader is not said to lack a write that it has committed after a retry', () => {
+  const run = led({ checkQuorum: true, preVote: true, clientRetries: 2 })
+    .give(partition([2, 3, 4, 5]))
+    .write('7', 1);
+  expect(linesAtOutcome(run).join(' ')).toMatch(/x=7 is committed.*Node 1 keeps an entry at index 2 that the leader lacks\./);
 });

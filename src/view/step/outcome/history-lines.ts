@@ -149,7 +149,7 @@ export function returnsLine(summary: Summary, text: Catalogue): TaggedLine | und
   const words = text.summary;
   const clauses = returnClauses(summary, text);
   if (clauses.length === 0) return undefined;
-  const all = sentences({ text }, ...clauses.map((clause) => words.headline.sentence([clause.text]))) ?? '';
+  const all = sentences({ text }, ...clauses.map((clause) => words.headline.sentence([clause]))) ?? '';
   const step = Math.max(...summary.returns.map(({ frame }) => frame));
   const isLatest = step === summary.commands.at(-1);
   return { key: 'returns', label: words.label.returns, text: all, step, rank: isLatest ? 'failed' : 'request' };

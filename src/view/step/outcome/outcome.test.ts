@@ -109,7 +109,7 @@ describe.each([{}, PAPER])('%o', (options) => {
 
 test.each([
   [2, / x=7 is on a majority, but .* from term 1, and the leader is in term 2.* A new write/],
-  [3, / Nodes 1 and 2 keep x=7, which the leader lacks/],
+  [3, / Nodes 1 and 2 keep an entry at index \d that the leader lacks/],
 ])('an entry reaches only node 2, and node %i wins', (winner, expected) => {
   const run = deliver(led(PAPER).give(MANUAL, DELIVER_ALL).write('7'), 1, 2);
   expect(textOf(run.give(DROP_ALL, crash(1), timeout(winner), DELIVER_ALL, timeout(winner)))).toMatch(expected);

@@ -24,7 +24,8 @@ export function remedyText(state: SettledState, frame: Frame, requests: readonly
   const advice = words.repair(remedy, frame.manual !== undefined, GOALS[type] ?? 'commit');
   const isReached = (id: number): boolean => isRunning(frame.nodes[id - 1]);
   const doomed = requests.findLast(
-    ({ superseded, holders, kind }) => superseded && kind.type === 'write' && holders.length > 0 && holders.every(isReached),
+    ({ superseded, isRetrying, holders, kind }) =>
+      superseded && !isRetrying && kind.type === 'write' && holders.length > 0 && holders.every(isReached),
   );
   return doomed && type === 'stale-leader' ? text.screen.sentences([advice, words.discards(requestName(doomed, text))]) : advice;
 }

@@ -1,10 +1,10 @@
 /** Words what became of a request. */
 import { type Frame, hasMajority, leaderOf } from '#sim';
-import { commandText, shorten } from '../../log/cell-text.ts';
+import { commandName, onOneLine } from '../../log/cell-text.ts';
 import { configurationOf } from '../../network/reach.ts';
 import type { RequestFate, SteadyCount } from '../../summary/facts.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
-import { MAX_WRITE_LETTERS, sentences } from '../context.ts';
+import { sentences } from '../context.ts';
 
 /**
  * - `missed`: it is committed, but a later leader lacked it. `lost`: in addition, a copy is gone, and the present leader does not have it.
@@ -19,10 +19,7 @@ export type RequestStatus =
 export function statusOf(fate: RequestFate, frame: Frame): RequestStatus {
   const { kind, answered, committed, refused } = fate;
   if (fate.missed !== undefined) return isLost(fate, frame) ? 'lost' : 'missed';
-  if (kind.type === 'read' && answered?.result.ok) {
-    const isStale = frame.violations.some((each) => each.property === 'fresh-reads' && each.frame === answered.frame);
-    return isStale ? 'stale' : 'done';
-  }
+  if (kind.type === 'read' && answered?.result.ok) return answered.isStale ? 'stale' : 'done';
   if (fate.completed !== undefined) return 'done';
   if (answered?.result.ok === false && answered.result.reason === 'cas-mismatch') return 'mismatch';
   if (refused !== undefined || (answered?.result.ok === false && committed === undefined)) return 'refused';
@@ -45,7 +42,7 @@ export function requestLabel({ kind }: RequestFate, text: Catalogue): string {
   if (kind.type === 'transfer') return words.transfer(kind.to);
   if (kind.type === 'change') return words.change(kind.changes);
   const { op } = kind;
-  const operand = 'value' in op ? commandText(text, { ...op, type: 'put' }, MAX_WRITE_LETTERS) : shorten(op.key, MAX_WRITE_LETTERS);
+  const operand = 'value' in op ? commandName(text, { ...op, type: 'put' }) : onOneLine(op.key);
   return `${op.type} ${operand}`;
 }
 
@@ -55,8 +52,8 @@ export function requestName({ kind }: RequestFate, text: Catalogue): string {
   if (kind.type === 'transfer') return words.transfer(kind.to);
   if (kind.type === 'change') return words.change(kind.changes);
   const { op } = kind;
-  if (op.type === 'get' || op.type === 'delete') return words[op.type](shorten(op.key, MAX_WRITE_LETTERS));
-  return commandText(text, { ...op, type: 'put' }, MAX_WRITE_LETTERS);
+  if (op.type === 'get' || op.type === 'delete') return words[op.type](onOneLine(op.key));
+  return commandName(text, { ...op, type: 'put' });
 }
 
 /** The clause of a headline, such as "x=7 is not committed". */
@@ -128,5 +125,5 @@ export function steadyCount({ acknowledged, missed }: SteadyCount, frame: Frame,
 
 function returnedValue({ answered }: RequestFate): string | null {
   const value = answered?.result.ok ? answered.result.value : null;
-  return value === null ? null : shorten(value, MAX_WRITE_LETTERS);
+  return value === null ? null : onOneLine(value);
 }

@@ -2,9 +2,8 @@
 import { decodeRequest } from '#node';
 import type { Index } from '#raft';
 import { decides, entryAt, type Frame, lastIdOf, type NodeView } from '#sim';
-import { commandText } from '../../log/cell-text.ts';
+import { commandName } from '../../log/cell-text.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
-import { MAX_WRITE_LETTERS } from '../context.ts';
 import { type ElectionFinding, type Evidence, hasFlowingWrites, type LeaderFinding, type SettledState } from './outcome.ts';
 
 export interface StateParts {
@@ -58,13 +57,13 @@ function leaderParts(state: LeaderFinding & Evidence, frame: Frame, text: Catalo
     case 'uncommitted':
     case 'change-stuck': {
       const { type, index, copies } = state;
-      const headline = type === 'change-stuck' ? words.changeStuck(index) : words.uncommitted(index, writeAt(leader, index, text));
+      const headline = type === 'change-stuck' ? words.changeStuck(index) : words.uncommitted(index, writeAt(frame, leader, index, text));
       return { headline, facts: [words.copies(copies), cause], rule: decides(copies) ? words.unacknowledged : undefined };
     }
     case 'older-term':
     case 'commit-unknown': {
       const { type, index } = state;
-      const write = writeAt(leader, index, text);
+      const write = writeAt(frame, leader, index, text);
       const headline = type === 'older-term' ? words.older(index, write) : words.commitUnknown(leader.id, index, write);
       const term = entryAt(leader.log, index)?.term ?? 0;
       if (term === leader.term) return { headline, facts: [] };
@@ -73,9 +72,9 @@ function leaderParts(state: LeaderFinding & Evidence, frame: Frame, text: Catalo
     case 'leader-alone':
       return { headline: words.alone(leader.id), facts: [words.replicates(state.reached, leader.id)], rule: words.noCommit };
     case 'extra-entry': {
-      const { index, holder } = state;
+      const { index } = state;
       const facts = [cause ?? words.leads(leader.id, leader.term)];
-      return { headline: words.extra(nodes, index, writeAt(holder, index, text)), facts, rule: words.extraStays(index) };
+      return { headline: words.extra(nodes, index), facts, rule: words.extraStays(index) };
     }
     case 'behind':
       return { headline: words.behind(leader.id, state.all), facts: [words.lag(nodes, state.cause, state.lacksEntries, leader.commit)] };
@@ -93,8 +92,10 @@ function leaderParts(state: LeaderFinding & Evidence, frame: Frame, text: Catalo
   }
 }
 
-function writeAt({ log }: NodeView, index: Index, text: Catalogue): string | undefined {
+/** A write that its client has retried can have several entries with different fates, so only the index names such an entry. */
+function writeAt({ calls }: Frame, { log }: NodeView, index: Index, text: Catalogue): string | undefined {
   const entry = entryAt(log, index);
-  const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
-  return op?.type === 'put' ? commandText(text, op, MAX_WRITE_LETTERS) : undefined;
+  const request = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data) : undefined;
+  const isRetried = calls.some(({ call, attempts }) => call === request?.call && attempts > 1);
+  return request?.op.type === 'put' && !isRetried ? commandName(text, request.op) : undefined;
 }

@@ -3,7 +3,7 @@
 import type { ReadView } from '#node';
 import { type Message, RULES } from '#raft';
 import { entryAt, halvesOf, type NodeView, nodeOf } from '#sim';
-import { commandText } from '../../log/cell-text.ts';
+import { commandName } from '../../log/cell-text.ts';
 import { opText, resultText } from '../../log/request-text.ts';
 import {
   answeredCalls,
@@ -11,7 +11,6 @@ import {
   type Context,
   factOf,
   isFigure2,
-  MAX_WRITE_LETTERS,
   type RunEvent,
   say,
   sentences,
@@ -145,9 +144,6 @@ function withResult(context: Context, clauses: Clauses): Clauses {
   if (call?.result?.ok !== true || clauses.result !== undefined) return clauses;
   const { op, result } = call;
   const { t, text, id } = context;
-  const value =
-    result.value === null
-      ? resultText(text, op, result)
-      : commandText(text, { type: 'put', key: op.key, value: result.value }, MAX_WRITE_LETTERS);
+  const value = result.value === null ? resultText(text, op, result) : commandName(text, { type: 'put', key: op.key, value: result.value });
   return { ...clauses, result: t.returns(id, value) };
 }

@@ -2,9 +2,8 @@
 import { decodeRequest, nameRequest } from '#node';
 import type { Entry } from '#raft';
 import { type ClientCall, entriesOf, entryAt, type Frame, type LogView, lastIndexOf, type NodeView, nodeIn, nodeOf } from '#sim';
-import { cellText } from '../../log/cell-text.ts';
+import { entryName } from '../../log/cell-text.ts';
 import type { Catalogue, FirstPageCatalogue } from '../../text/catalogue.ts';
-import { MAX_WRITE_LETTERS } from '../context.ts';
 
 export interface DiscardedWrite {
   readonly entry: Entry;
@@ -66,7 +65,7 @@ function isSameData(a: Entry, b: Entry): boolean {
 }
 
 export function discardedHeadline(text: FirstPageCatalogue, [first, ...others]: readonly DiscardedWrite[]): string | undefined {
-  return first && text.story.headline.discarded(cellText(text, first.entry, MAX_WRITE_LETTERS), others.length);
+  return first && text.story.headline.discarded(entryName(text, first.entry), others.length);
 }
 
 /** Says whether the writes were committed, and what their clients know. */

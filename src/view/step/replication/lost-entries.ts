@@ -2,9 +2,8 @@
 
 import type { Entry, Index, NodeId } from '#raft';
 import { entryAt, nodeIn, nodeOf } from '#sim';
-import { cellText } from '../../log/cell-text.ts';
+import { entryName } from '../../log/cell-text.ts';
 import type { FirstPageCatalogue } from '../../text/catalogue.ts';
-import { MAX_WRITE_LETTERS } from '../context.ts';
 import type { Mark } from '../mark.ts';
 import type { MarkContext } from '../topic.ts';
 import { removedEntries } from './discarded.ts';
@@ -44,5 +43,5 @@ export function lostText(text: FirstPageCatalogue, node: NodeId, entries: readon
   const [first] = entries;
   if (first === undefined) return '';
   if (entries.length > 1) return marks.lost(node, marks.lostRange(entries.length, first.index));
-  return marks.lost(node, marks.lostEntry(first.index, first.term, cellText(text, first, MAX_WRITE_LETTERS)));
+  return marks.lost(node, marks.lostEntry(first.index, first.term, entryName(text, first)));
 }

@@ -3,9 +3,9 @@
 import type { Index, NodeId } from '#raft';
 import { entryAt, lastIndexOf, nodeOf } from '#sim';
 import { waitsForDisk } from '../../frame/news.ts';
-import { commandText } from '../../log/cell-text.ts';
+import { commandName } from '../../log/cell-text.ts';
 import { refer } from '../../text/references.ts';
-import { committedAsLeader, MAX_WRITE_LETTERS, type RunEvent } from '../context.ts';
+import { committedAsLeader, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { outputSummary } from '../etcd/topic.ts';
 import { type Mark, marksOf, note, tag } from '../mark.ts';
@@ -106,7 +106,7 @@ function limitNotes({ event }: MarkContext): readonly Mark[] {
 }
 
 function writeOf({ text, first: { op, index } }: StepGroup): string {
-  return op === undefined ? '' : refer('entry', [index], commandText(text, op, MAX_WRITE_LETTERS));
+  return op === undefined ? '' : refer('entry', [index], commandName(text, op));
 }
 
 /** Returns the nodes that have the group's entry on disk by now, including the leader. */

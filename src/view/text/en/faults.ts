@@ -292,7 +292,7 @@ const SESSION_EN = {
   repeated: (index: Index, first: Index, what: string) =>
     `${ref.Entry(index)} is a retry of a request${first === 0 ? '' : ` that took effect at ${ref.entry(first)}`} (${what}): the stored response is returned, and the request is not executed again.`,
   attempt: (attempts: number, most: number) => `attempt ${attempts} of ${most}`,
-  retrying: (attempts: number, most: number, node: NodeId) => `no response yet; attempt ${attempts} of ${most}, at ${ref.node(node)}`,
+  retrying: (attempts: number, most: number, node: NodeId) => `waiting; attempt ${attempts} of ${most}, at ${ref.node(node)}`,
   once: 'stored response: the request had already taken effect, exactly once',
   firstAt: (index: Index) => `at ${ref.entry(index)}`,
   unknown: (attempts: number, isRead: boolean) => {

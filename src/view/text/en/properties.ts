@@ -29,7 +29,7 @@ export const PROPERTIES_EN = {
   'indexes-ordered': 'Snapshot index ≤ applied index ≤ commit index ≤ last index, and the commit index never decreases.',
   recovered: 'A restart recovers everything that was durable.',
   'no-panic': 'No node reaches a state that Raft rules out.',
-  'fresh-reads': 'A read returns the result of every write that completed before the read began.',
+  'fresh-reads': 'A read is served at a log index that covers every request completed before the read began.',
   'exactly-once': 'A request takes effect exactly once, even if the client retries it.',
   'same-table': 'Nodes that have applied the same entries have the same key-value store.',
   'one-owner': 'Every key belongs to a region, a region holds only keys in its range, and no two regions on a node overlap.',

@@ -22,7 +22,7 @@ const BROKEN: Partial<Record<PropertyName, string>> = {
   'committed-kept': 'A committed entry is overwritten',
   'state-machine-safety': 'Nodes have applied different entries',
   'one-vote': 'A node has voted twice in one term',
-  'fresh-reads': 'A read returns a stale value',
+  'fresh-reads': 'A read is served at an outdated index',
   'exactly-once': 'A write has taken effect twice',
 };
 

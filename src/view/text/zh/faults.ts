@@ -234,7 +234,7 @@ const SESSION: Faults['session'] = {
   repeated: (index, first, what) =>
     `${ref.entry(index)} 是${first === 0 ? '某个' : `已在${ref.entry(first)} 生效的`}请求的重试（${what}）：直接返回保存的响应，不再重复执行。`,
   attempt: (attempts, most) => `第 ${attempts} 次尝试，最多 ${most} 次`,
-  retrying: (attempts, most, node) => `尚无响应；第 ${attempts} 次尝试，最多 ${most} 次，在${ref.node(node)}`,
+  retrying: (attempts, most, node) => `等待中；第 ${attempts} 次尝试，最多 ${most} 次，在${ref.node(node)}`,
   once: '返回保存的响应：该请求此前已生效，且恰好一次',
   firstAt: (index) => `在${ref.entry(index)}`,
   unknown: (attempts, isRead) =>

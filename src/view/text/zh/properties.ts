@@ -25,7 +25,7 @@ export const PROPERTIES_ZH: Words<typeof PROPERTIES_EN> = {
   'indexes-ordered': '快照索引 ≤ 已应用索引 ≤ 提交索引 ≤ 最后索引，且提交索引从不减小。',
   recovered: '重启能恢复所有已持久化的内容。',
   'no-panic': '任何节点都不会进入 Raft 不允许的状态。',
-  'fresh-reads': '读请求能看到在它开始之前完成的所有写入。',
+  'fresh-reads': '读请求所依据的日志索引涵盖在它开始之前完成的所有请求。',
   'exactly-once': '即使客户端重试，请求也恰好生效一次。',
   'same-table': '应用了相同条目的节点具有相同的键值存储。',
   'one-owner': '每个键都属于某个 Region，Region 只包含其范围内的键，且同一节点上的 Region 互不重叠。',

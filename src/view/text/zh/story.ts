@@ -16,7 +16,7 @@ const BROKEN: Partial<Record<PropertyName, string>> = {
   'committed-kept': '已提交的条目被覆盖',
   'state-machine-safety': '节点应用了不同的条目',
   'one-vote': '一个节点在同一任期投了两次票',
-  'fresh-reads': '读请求返回了过期的值',
+  'fresh-reads': '读请求使用了过时的索引',
   'exactly-once': '一次写入生效了两次',
 };
 

@@ -75,8 +75,8 @@ export const OUTCOME_EN = {
     `The leader can get acknowledgements from ${share(halves)}${ownCopy(halves, leader)}; ${majority(halves)}.`,
   noCommit: 'It cannot commit a new write.',
   leads: (node: NodeId, term: Term): string => `${ref.Node(node)} leads term ${term}.`,
-  extra: (ids: readonly NodeId[], index: Index, write: string | undefined): string =>
-    `${capitalized(ids)} ${verb(ids, 'keeps', 'keep')} ${write ?? `an ${ref.entry(index)}`}, which the leader lacks.`,
+  extra: (ids: readonly NodeId[], index: Index): string =>
+    `${capitalized(ids)} ${verb(ids, 'keeps', 'keep')} an ${refer('entry', [index], `entry at index ${index}`)} that the leader lacks.`,
   extraStays: (index: Index): string => `The entry is not committed, and stays until another one arrives for index ${index}.`,
   behind: (leader: NodeId, ids: readonly NodeId[]): string =>
     `${ref.Node(leader)} leads, and ${some(ids)} ${verb(ids, 'is', 'are')} behind.`,

@@ -70,7 +70,7 @@ export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
   replicates: (halves, leader) => `${ownCopy(halves, leader)}领导者能得到 ${share(halves)}的确认；${majority(halves)}。`,
   noCommit: '它无法提交新的写入。',
   leads: (node, term) => `${ref.node(node)} 是任期 ${term} 的领导者。`,
-  extra: (ids, index, write) => tight(`${some(ids)} 保留着领导者没有的${write ? ` ${write}` : ref.entry(index)}。`),
+  extra: (ids, index) => tight(`${some(ids)} 在${refer('entry', [index], `索引 ${index}`)} 处保留着一个领导者没有的条目。`),
   extraStays: (index) => `该条目未提交，会一直保留到索引 ${index} 的另一个条目到达。`,
   behind: (leader, ids) => tight(`${ref.node(leader)} 是领导者，${some(ids)} 落后。`),
   lag: (ids, cause, lacksEntries, commit) =>
