@@ -38,6 +38,7 @@ export function abortReasonOf({ frame, before, after }: NodeChange, target: Node
   if (!isVoter(after.conf, target)) return 'not-voter';
   const node = nodeOf(frame.nodes, target);
   if (!isRunning(node)) return 'target-not-running';
+  if (isLeader(node)) return 'already-leader';
   return lastIndexOf(node.log) < lastIndexOf(before.log) ? 'target-behind' : 'timed-out';
 }
 
