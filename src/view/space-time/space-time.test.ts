@@ -180,7 +180,7 @@ test('Mermaid has whole keys and values, although the screen has shortened them 
   const request = (op) => settling.give({ type: 'request', node, op }).wait(100_000);
   request({ type: 'put', key: 'end', value });
   const { run, world } = request({ type: 'get', key: 'end' });
-  expect(linesOf(run, world.head.number)).toContain('put e…=');
+  expect(linesOf(run, world.head.number)).toContain('put end=a-value…');
   const text = mermaidText(run, 0, world.head.number, EN);
   for (const words of [`: put end=${value}\n`, `(end=${value})`, `term 1, end=${value}\n`, `: end = ${value}\n`])
     expect(text).toContain(words);
