@@ -5,10 +5,8 @@ import { defaultView, formatView, isClusterView, isViewAvailable, parseView, typ
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from './session-context.tsx';
-import { sessionState } from './state/run-state.ts';
 import { sceneViewAt, useScenes } from './state/scene.ts';
-
-const lessonView = sessionState<{ readonly view: StageView | undefined }>({ view: undefined });
+import { stageScene, useStageScene } from './state/stage-scene.ts';
 
 /** A comparison has room only for the cluster and the space-time diagram. */
 export function canShowView(session: Session, name: ViewName): boolean {
@@ -18,7 +16,7 @@ export function canShowView(session: Session, name: ViewName): boolean {
 
 /** Returns the view that the lesson or the scenario asks for at a frame, whatever the user has chosen. */
 export function scriptedView(session: Session, frame: FrameNumber = session.store.getState().cursor): StageView {
-  const view = lessonView.get(session).view ?? sceneViewAt(session, frame);
+  const view = stageScene.get(session).view ?? sceneViewAt(session, frame);
   return view !== undefined && canShowView(session, view.name) ? view : defaultView(session.setup());
 }
 
@@ -32,7 +30,7 @@ export function currentView(session: Session): StageView {
 export function useView(): StageView {
   const session = useSession();
   useScenes();
-  lessonView.useValue();
+  useStageScene(({ view }) => view);
   const text = useSessionState(() => formatView(currentView(session)));
   return useMemo(() => parseView(text) ?? { name: 'cluster' }, [text]);
 }
@@ -46,9 +44,4 @@ export function chooseView(session: Session, view: StageView): void {
   const isAlias = view.name === 'cluster' && scripted.name === 'logs' && session.setup().given === undefined;
   const isScripted = (isAlias || view.name === scripted.name) && (view.target ?? scripted.target) === scripted.target;
   session.chooseView(isScripted ? null : view);
-}
-
-/** Sets the view of the current lesson step; undefined when the step names none or the lesson closes. */
-export function setLessonView(session: Session, view: StageView | undefined): void {
-  lessonView.set(session, { view });
 }

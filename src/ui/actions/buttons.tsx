@@ -1,11 +1,12 @@
 /** Buttons that are disabled under the same conditions as menus, the palette and shortcuts. */
+
 import type { ComponentProps, ReactNode } from 'react';
 import type { NodeId } from '#raft';
 import type { Command } from '#sim';
 import { Button } from '../controls/button.tsx';
 import { useSession } from '../session-context.tsx';
 import { useCanGive, useIsForbidden } from '../state/allowed-commands.ts';
-import { useChallengeRule } from '../state/open-lesson.ts';
+import { useChallengeRule } from '../state/stage-scene.ts';
 import { type Action, isEnabled, runAction } from './action.ts';
 import { useActionContext } from './context.ts';
 import { perform } from './perform.ts';

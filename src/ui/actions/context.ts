@@ -1,9 +1,10 @@
 /** Builds the context of actions from the session and the page. */
+
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import { useFrame, useSession, useSessionState } from '../session-context.tsx';
 import { isAllowed } from '../state/allowed-commands.ts';
-import { challengeRule, useChallengeRule } from '../state/open-lesson.ts';
+import { stageScene, useChallengeRule } from '../state/stage-scene.ts';
 import type { ActionContext } from './action.ts';
 import * as page from './page-controls.ts';
 
@@ -16,7 +17,7 @@ export function actionContext(session: Session, node?: NodeId): ActionContext {
     state,
     frame: session.frame(cursor),
     node: node ?? (selection?.type === 'node' ? selection.node : undefined),
-    allows: (command) => isAllowed(command, session.setup(), challengeRule()),
+    allows: (command) => isAllowed(command, session.setup(), stageScene.get(session).challengeRule),
     page,
   };
 }

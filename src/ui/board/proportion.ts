@@ -1,14 +1,15 @@
 /** How the ring and the logs divide the stage. The proportion belongs to the whole scenario, so no scene changes it. */
-import { useContext, useLayoutEffect } from 'react';
+
+import { useContext } from 'react';
 import type { StageView } from '#scenario';
 import { loadedPreset, type Session } from '#session';
 import { logAxis, widthOfWholeLogs } from '#view/log';
 import { useView } from '../current-view.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
-import { runState, sessionState } from '../state/run-state.ts';
+import { runState } from '../state/run-state.ts';
 import { useScenes } from '../state/scene.ts';
-import { SlideContext } from '../state/slide.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 
 /** Percentages of the stage that the ring takes. */
 export const RING_SHARE = { min: 30, besideLargeLogs: 46, compared: 52, normal: 56, max: 70 } as const;
@@ -17,11 +18,10 @@ export const RING_SHARE = { min: 30, besideLargeLogs: 46, compared: 52, normal: 
 const SHRINKS_FROM = 800;
 
 const divider = runState<{ readonly ringShare: number | undefined }>({ ringShare: undefined });
-const lesson = sessionState({ hasLargeLogs: false });
 
 type Scenes = readonly { readonly view?: StageView | undefined }[];
 
-function namesLogsView(scenes: Scenes): boolean {
+export function namesLogsView(scenes: Scenes): boolean {
   return scenes.some(({ view }) => view?.name === 'logs');
 }
 
@@ -34,8 +34,7 @@ export function useRingShare(): number {
     namesLogsView(scenes),
     // A preset's file is known before its scenes have been played.
     useSessionState(({ name }) => loadedPreset(name)?.namesLogsView()),
-    lesson.useValue().hasLargeLogs,
-    useContext(SlideContext)?.hasLargeLogs,
+    useStageScene(({ hasLargeLogs, slide }) => hasLargeLogs || slide?.hasLargeLogs),
   ];
   // Both sides of a comparison have one proportion.
   if (isCompared) return RING_SHARE.compared;
@@ -46,7 +45,7 @@ export function useRingShare(): number {
 export function useChosenShare(stageWidth: number): number | undefined {
   const session = useSession();
   const { ringShare } = divider.useValue();
-  const isSlide = useContext(SlideContext) !== undefined;
+  const isSlide = useStageScene().slide !== undefined;
   const isCompared = useContext(SideContext) !== undefined;
   const logsWidth = useSessionState(({ view, cursor }) =>
     view?.name === 'logs' ? widthOfWholeLogs(logAxis(session.frame(cursor)).columns) : 0,
@@ -61,14 +60,4 @@ export function useChosenShare(stageWidth: number): number | undefined {
 export function setRingShare(session: Session, share: number | undefined): void {
   const ringShare = share === undefined ? undefined : Math.min(RING_SHARE.max, Math.max(RING_SHARE.min, Math.round(share)));
   divider.set(session, { ringShare });
-}
-
-/** Gives the stage the proportion of a lesson while the caller is mounted. */
-export function useLessonProportion(steps: Scenes): void {
-  const session = useSession();
-  const hasLargeLogs = namesLogsView(steps);
-  useLayoutEffect(() => {
-    lesson.set(session, { hasLargeLogs });
-    return () => lesson.set(session, { hasLargeLogs: false });
-  }, [session, hasLargeLogs]);
 }

@@ -1,10 +1,11 @@
 /** Decides which controls the command bar has. This depends on the cluster and the challenge, but never on the step. */
+
 import type { NodeId } from '#raft';
 import type { Command } from '#sim';
 import { readCommand, writeCommand } from '../actions/client-commands.ts';
 import { useSetup } from '../session-context.tsx';
 import { isAllowed } from '../state/allowed-commands.ts';
-import { useChallengeRule } from '../state/open-lesson.ts';
+import { useChallengeRule } from '../state/stage-scene.ts';
 
 /** An example of each kind of command. */
 const EXAMPLES = {

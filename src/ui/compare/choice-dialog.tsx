@@ -1,4 +1,5 @@
 /** The first dialog of Compare: the catalogue of rules, and beside it the changes to the open run. */
+
 import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus } from '#scenario';
@@ -9,7 +10,7 @@ import { Dialog } from '../controls/dialog.tsx';
 import { MenuItem } from '../controls/menu.tsx';
 import type { DialogProps } from '../feature.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
-import { useAllowsComparison } from '../state/comparison.ts';
+import { useAllowsComparison } from '../state/open-lesson.ts';
 import { branchName } from '../time/branch-name.ts';
 import { CompareDialog } from '../time/compare-dialog.tsx';
 import styles from './choice-dialog.module.css';

@@ -1,5 +1,6 @@
 /** Two stages side by side, or two space-time diagrams one above the other. A phone shows one side at a time. */
-import { type ReactNode, Suspense, useContext, useState } from 'react';
+
+import { type ReactNode, Suspense, useState } from 'react';
 import { SIDES, type Side } from '#sim';
 import { Segmented } from '../controls/segmented.tsx';
 import { useBox } from '../controls/use-box.ts';
@@ -7,7 +8,7 @@ import { useView } from '../current-view.ts';
 import { useStackedHeight } from '../layout/stacked-height.ts';
 import { SessionContext, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
-import { SlideContext } from '../state/slide.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { ComparedButtons, ComparedTimeline } from '../timeline/compared-timeline.tsx';
 import { useFollowScenes } from '../views/follow-scenes.ts';
 import { SceneLoader } from '../views/stage.tsx';
@@ -45,7 +46,7 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
   const titles = useTitles(open);
   const position = usePosition(open);
   const [chosen, setChosen] = useState<Side>(1);
-  const isSlide = useContext(SlideContext) !== undefined;
+  const isSlide = useStageScene().slide !== undefined;
   const [box, size] = useBox<HTMLElement>();
   const stacked = useStackedHeight();
   const isTooLow = stacked > 0 && size.height > 0 && size.height < stacked + (hasWords ? WORDS : 0);

@@ -1,9 +1,10 @@
 /** The headline of a comparison, which states how its runs differ, and the actions that lead on. */
+
 import { type ReactNode, useMemo } from 'react';
 import { mapPair } from '#sim';
 import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
-import { useLesson } from '../state/open-lesson.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { ComparisonActions } from './actions.tsx';
 import { contrastHeadline, type Headline, outcomeHeadline, ruleHeadline } from './headline.ts';
@@ -50,7 +51,7 @@ function useHeadline(open: OpenComparison, { sides, difference, outcome }: Posit
   const text = useText();
   const { compare: words } = text;
   const titles = useTitles(open, true);
-  const { isAsking } = useLesson();
+  const { isAsking } = useStageScene();
   const { comparison, rule } = open;
   const [first, second] = mapPair(comparison.sessions, cursorOf);
   const known = comparison.difference()?.frames;

@@ -1,4 +1,5 @@
 /** Connects a session's `Comparison` with the page. A session has one, from its first comparison on. */
+
 import { type FileProblem, framesOfActs } from '#scenario';
 import { type ComparedHarm, type Comparison, loadComparison, type OutcomeFinder, type Session } from '#session';
 import { type Alignment, type FrameNumber, mapPair, type Pair } from '#sim';
@@ -9,6 +10,7 @@ import type { Catalogue } from '#view/text';
 import { comparisonState } from '../state/comparison.ts';
 import { sessionState } from '../state/run-state.ts';
 import { scenesOf } from '../state/scene.ts';
+import { shareScene } from '../state/stage-scene.ts';
 
 /** `text` is the catalogue for notices. */
 const controllers = sessionState<{ readonly comparison?: Promise<Comparison> | undefined; readonly text?: Catalogue }>({});
@@ -43,6 +45,7 @@ async function create(session: Session): Promise<Comparison> {
     session.store.setState({ notice: { code: 'no-comparison', detail: text ? fileProblemText(text, problem) : '' } });
   };
   const comparison = new (await loadComparison())(session, { outcomeFinder: finderOf, findHarm: harmOf, onProblem });
+  shareScene(session, comparison.sessions[1]);
   comparison.store.subscribe(({ runs }) => comparisonState.set(session, { open: runs && { ...runs, comparison } }));
   for (const [position, own] of comparison.sessions.entries()) {
     const other = comparison.sessions[1 - position] as Session;

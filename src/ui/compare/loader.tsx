@@ -1,7 +1,8 @@
 /** Starts the comparison that the session's `versus` asks for. Mount it while there is one. */
+
 import { useEffect } from 'react';
 import { useSession, useText } from '../session-context.tsx';
-import { useAllowsComparison } from '../state/comparison.ts';
+import { useAllowsComparison } from '../state/open-lesson.ts';
 import { comparisonFor } from './controller.ts';
 
 export function ComparisonLoader(): null {

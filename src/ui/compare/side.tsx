@@ -1,4 +1,5 @@
 /** One run of a comparison: its title with its safety verdict, and its picture. */
+
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from 'react';
 import type { StageView } from '#scenario';
 import { followsRaft, mapPair, type Side } from '#sim';
@@ -7,10 +8,10 @@ import { type Mark, mainViolation } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
-import { setLessonView } from '../current-view.ts';
 import { mainView } from '../main-view/view-list.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
+import { stageScene, useSceneAttributes } from '../state/stage-scene.ts';
 import { SelectionAnnouncer } from '../views/stage.tsx';
 import { Views } from '../views/views.tsx';
 import styles from './compare.module.css';
@@ -78,13 +79,13 @@ export function SideStage({ open, side, view, position: { sides, difference, har
     return { open, side, isAtResult, step, node, harmIndex: harm?.subject.index, atHarm };
   }, [open, side, isAtResult, step, node, harm]);
   useLayoutEffect(() => {
-    if (side === 1) setLessonView(session, view);
+    if (side === 1) stageScene.set(session, { view });
   }, [session, side, view]);
   const hasSelection = (): boolean => side === 1 && session.store.getState().selection !== null;
   useEscape('selection', () => session.select(null), hasSelection);
   const { Body } = mainView(view.name);
   return (
-    <div ref={root} className={styles.stage} data-side={side}>
+    <div {...useSceneAttributes()} ref={root} className={styles.stage} data-side={side}>
       <SideContext value={marks}>{Body === undefined ? <Views isEditingLogs={false} /> : <Body />}</SideContext>
       <SelectionAnnouncer />
     </div>

@@ -1,4 +1,5 @@
 /** Where a comparison stands: at its first difference, at its harm, at its outcomes, or elsewhere. */
+
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ComparedHarm, Session } from '#session';
@@ -7,8 +8,8 @@ import type { ComparedOutcome } from '#view/compare';
 import { useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { useMoreDetail } from '../state/layout.ts';
-import { useLesson } from '../state/open-lesson.ts';
 import { scenesOf, useScenes } from '../state/scene.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { cursorOf, outcomeFrames, outcomesAt } from './outcomes.ts';
 import { sideTitles } from './titles.ts';
 
@@ -47,7 +48,7 @@ export function usePosition(open: OpenComparison): Position {
   const { sessions } = comparison;
   const text = useText();
   const isDetailed = useMoreDetail();
-  const { isAsking } = useLesson();
+  const { isAsking } = useStageScene();
   useScenes();
   const playing = useSessionState((state) => state.playing);
   const shownHarm = (): ComparedHarm | undefined => {

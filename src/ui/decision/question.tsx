@@ -1,4 +1,5 @@
 /** A decision in the lesson player. A mistake gets its rule, and the student can try again. */
+
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { type ActionPart, actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../controls/button.tsx';
@@ -6,7 +7,7 @@ import { offerFocus, reveal } from '../controls/offer-focus.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useText } from '../session-context.tsx';
-import { useLesson } from '../state/open-lesson.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { Announcer } from '../text/announcer.tsx';
 import styles from './form.module.css';
 import { DecisionForm } from './form.tsx';
@@ -33,7 +34,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   const [showsRules, setShowsRules] = useState(false);
   const root = useRef<HTMLElement>(null);
   const feedback = useRef<HTMLDivElement>(null);
-  const { isDeciding } = useLesson();
+  const { isDeciding } = useStageScene();
   useEffect(() => {
     // The page removes the stage one render later, which moves the decision.
     if (!isDeciding) return;

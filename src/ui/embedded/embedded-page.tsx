@@ -1,4 +1,5 @@
 /** The laboratory inside another page. The feature supplies the settings and the row of controls. */
+
 import type { ReactNode } from 'react';
 import { type ScreenRoute, startRouter, useRoute } from '#page/route.ts';
 import { openEmbeddedSession, type Session } from '#session';
@@ -10,9 +11,8 @@ import { Workspace } from '../layout/workspace.tsx';
 import { Overlays } from '../overlays/overlays.tsx';
 import { ScreenBody } from '../screens/screen-body.tsx';
 import { LAB_SCREEN, LESSON_SCREEN, SCREENS, screenNamed } from '../screens/screen-list.ts';
-import { useIsOwnRun } from '../state/free-play.ts';
 import { useMoreDetail } from '../state/layout.ts';
-import { followLessonRoute } from '../state/open-lesson.ts';
+import { followLessonRoute, useIsOwnRun } from '../state/open-lesson.ts';
 import { useIsEditorShown } from '../views/editor-shown.ts';
 import styles from './embedded-page.module.css';
 

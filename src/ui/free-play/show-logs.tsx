@@ -1,11 +1,12 @@
 /** A slide without logs keeps its picture after a command, until the presenter asks for the logs. */
+
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
 import { useComparison } from '../state/comparison.ts';
 import { useIsFreePlay } from '../state/free-play.ts';
-import { useHidesLogs } from '../state/open-lesson.ts';
 import { sessionState } from '../state/run-state.ts';
+import { useHidesLogs } from '../state/stage-scene.ts';
 
 const logs = sessionState({ areWanted: false });
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
-import { useLesson } from '../state/open-lesson.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { canSkipToOutcome, skipToOutcome } from '../time/skip.ts';
 
 /** A hidden button keeps its place. */
@@ -10,7 +10,7 @@ export function SkipButton({ isHidden = false }: { readonly isHidden?: boolean }
   const session = useSession();
   const { views } = useFirstPageText();
   // An open question disables the button.
-  useLesson();
+  useStageScene();
   const canSkip = useSessionState(() => canSkipToOutcome(session));
   return (
     <Button

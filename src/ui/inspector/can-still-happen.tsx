@@ -1,4 +1,5 @@
 /** Says whether an entry can still be lost and whether a node can win, from the logs at the step shown. */
+
 import type { ReactNode } from 'react';
 import type { EntryId, NodeId } from '#raft';
 import { candidaciesOf, Explainer, fateOf, logsOfRun } from '#scenario';
@@ -9,6 +10,7 @@ import { commitAt } from '#view/summary';
 import type { Catalogue } from '#view/text';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import { narratedRun } from '../state/step.ts';
 import styles from './panels.module.css';
 
@@ -52,7 +54,8 @@ export function CanWin({ node, frame }: { readonly node: NodeId; readonly frame:
 /** A verdict would answer a challenge or an open question. */
 function useOffersVerdicts(): boolean {
   const session = useSession();
-  const { open, isAsking } = useLesson();
+  const { open } = useLesson();
+  const isAsking = useIsAsking();
   return hasOutcomes(useSetup()) && !isAsking && open?.kind !== 'challenges' && !narratedRun(session).hidesOutcomes;
 }
 

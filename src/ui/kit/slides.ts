@@ -13,4 +13,4 @@ export { slideLayoutOf } from '../slides/slide-layout.ts';
 export { SlideText } from '../slides/slide-text.tsx';
 export { lessonStill, type Still, StillStage } from '../slides/still-stage.tsx';
 export { TextSlide } from '../slides/text-slide.tsx';
-export { SlideContext } from '../state/slide.ts';
+export { useStageScene } from '../state/stage-scene.ts';

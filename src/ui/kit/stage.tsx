@@ -1,8 +1,9 @@
 /** The stage, for a feature that shows a run outside the laboratory. */
+
 import type { ReactNode } from 'react';
 import { EmbeddedPage, type EmbeddedPageProps } from '../embedded/embedded-page.tsx';
 import { SlideStage } from '../layout/slide-stage.tsx';
-import type { SlideLayout } from '../state/slide.ts';
+import type { SlideLayout } from '../state/stage-scene.ts';
 
 export { ComparedWords } from '../layout/comparison-parts.tsx';
 export { ViewSwitch } from '../main-view/view-switch.tsx';

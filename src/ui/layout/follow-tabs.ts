@@ -86,7 +86,7 @@ function showInRun(session: Session, tab: TabName): void {
 function followSelection(session: Session, selection: Selection | null): void {
   const { pane, tool, isOpened } = sidePanel();
   // The bar of actions has Details, which opens the inspector.
-  if (!isOpened && (isPresenting() || (!hasMoreDetail() && barTargetOf(session) !== undefined))) return;
+  if (!isOpened && (isPresenting() || (!hasMoreDetail(session) && barTargetOf(session) !== undefined))) return;
   if (selection === null) {
     if (pane === 'inspector' && tool === null) changeSidePanel({ isOpened: false });
   } else if (!staysOnSelection(session, selection)) changeSidePanel({ isOpened: true, pane: 'inspector', tool: null });

@@ -14,8 +14,8 @@ import { Card, Cell, MessageSample, Sign } from '../stage/flight/message-body.ts
 import { useContents } from '../stage/flight/use-content.ts';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { Tally } from '../stage/node/node-words.tsx';
-import { useHidesLogs } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
+import { useHidesLogs } from '../state/stage-scene.ts';
 import { useMarks } from '../state/step.ts';
 import styles from './legend-panel.module.css';
 import { LegendRow } from './legend-row.tsx';

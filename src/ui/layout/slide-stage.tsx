@@ -1,12 +1,12 @@
 /** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
-import { type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo } from 'react';
+
+import { type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { useBox } from '../controls/use-box.ts';
 import { useSessionState } from '../session-context.tsx';
 import { useComparison } from '../state/comparison.ts';
 import { useIsFreePlay } from '../state/free-play.ts';
 import { useLesson } from '../state/open-lesson.ts';
-import { SlideContext, type SlideLayout } from '../state/slide.ts';
-import { speakToRoom } from '../state/wording.ts';
+import { type SlideLayout, useShowScene } from '../state/stage-scene.ts';
 import { closeSidePanel, useSidePanel } from '../tabs.ts';
 import { Stage } from '../views/stage.tsx';
 import { ComparedStage, InspectedRun } from './comparison-parts.tsx';
@@ -25,8 +25,7 @@ const COMPARED = { width: 1_000, height: 340, captions: 60 };
 const UPRIGHT = 1.2;
 
 export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
-  const slide = useMemo(() => ({ showsProgress, hasLargeLogs }), [showsProgress, hasLargeLogs]);
-  useEffect(speakToRoom, []);
+  useShowScene({ slide: { showsProgress, hasLargeLogs } });
   // A slide shows only a panel that the presenter opens on it.
   useLayoutEffect(closeSidePanel, []);
   const hasPanel = useSidePanel(({ isOpened }) => isOpened);
@@ -52,16 +51,14 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
     <div ref={box} className={styles.frame}>
       {width > 0 && (
         <div className={styles.scaled} data-upright={isUpright} style={{ width: size, height: size, transform: `scale(${scale})` }}>
-          <SlideContext value={slide}>
-            {comparison === undefined ? (
-              <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
-            ) : (
-              <Suspense>
-                <ComparedStage open={comparison} timeline="row" hasCaptions={isOwnRun} />
-              </Suspense>
-            )}
-            {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
-          </SlideContext>
+          {comparison === undefined ? (
+            <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
+          ) : (
+            <Suspense>
+              <ComparedStage open={comparison} timeline="row" hasCaptions={isOwnRun} />
+            </Suspense>
+          )}
+          {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
         </div>
       )}
     </div>

@@ -11,17 +11,20 @@ import { Throttled, useFirstPageText, useSession, useSessionState, useSetup } fr
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { useHasWideAside } from '../state/aside.ts';
 import { useComparison } from '../state/comparison.ts';
-import { allowsFreePlay, useIsFreePlay, useIsOwnRun } from '../state/free-play.ts';
+import { useIsFreePlay } from '../state/free-play.ts';
 import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../state/layout.ts';
-import { useHidesLogs, useLesson } from '../state/open-lesson.ts';
+import { allowsFreePlay, useIsOwnRun, useLesson } from '../state/open-lesson.ts';
+import { useHidesLogs, useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import { changeSidePanel, isLongTool, openTab, sidePanel, useSidePanel } from '../tabs.ts';
 import { Caption } from '../views/caption.tsx';
 import { Stage } from '../views/stage.tsx';
 import { StageBar } from '../views/stage-bar.tsx';
 import { ComparedStage, ComparisonLoader, InspectedRun } from './comparison-parts.tsx';
 import { useFollowTabs } from './follow-tabs.ts';
+import { useOutlinedPanel } from './outlined-panel.ts';
 import { useStateAttributes } from './page-marks.ts';
 import { Events, Side } from './side.tsx';
+import { useViewParameter } from './view-parameter.ts';
 import styles from './workspace.module.css';
 
 const SpaceTime = lazy(async () => (await import('../space-time/space-time.tsx')).SpaceTime);
@@ -43,7 +46,10 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   useFollowTabs(session);
   useFeatureOfRun(mode === 'panels');
   const root = useStateAttributes(session);
-  const { open: lesson, isDeciding } = useLesson();
+  useViewParameter();
+  useOutlinedPanel();
+  const { open: lesson } = useLesson();
+  const isDeciding = useStageScene((scene) => scene.isDeciding);
   const layout = useLayoutName();
   const isNarrow = useIsNarrow();
   useEffect(() => {
@@ -69,6 +75,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   const bar = hasBar && <StageBar withCommands={withCommands} withPanels={mode === 'panels'} />;
   return (
     <main
+      {...useSceneAttributes()}
       ref={root}
       className={mode === 'bare' ? styles.bare : styles.app}
       style={embed?.height === undefined ? undefined : { height: embed.height, minHeight: 0 }}

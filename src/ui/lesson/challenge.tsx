@@ -1,6 +1,6 @@
 /** A challenge: its goal and progress beside the ordinary narration, with Undo, the hint and a new start. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, commandCount, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
@@ -9,8 +9,8 @@ import { Icon } from '../controls/icon.tsx';
 import { focusContent, reveal } from '../controls/offer-focus.ts';
 import { useText } from '../session-context.tsx';
 import { WithRing } from '../stage/with-ring.tsx';
-import { setChallengeRule } from '../state/open-lesson.ts';
 import { openDialog } from '../state/page-dialogs.ts';
+import { type ChallengeRule, useShowScene } from '../state/stage-scene.ts';
 import { BareStrip } from '../story/strip.tsx';
 import { Announcer } from '../text/announcer.tsx';
 import { AlgorithmName } from './algorithm-name.tsx';
@@ -22,18 +22,13 @@ import { EditCopy } from './edit-copy.tsx';
 import { GoalChecklist } from './goal-checklist.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
-import { useHidden, useStepView } from './mark.ts';
 import { Next } from './next.tsx';
 import { type Attempt, useAttempt } from './use-attempt.ts';
 
 export function Challenge({ run }: { readonly run: OpenRun }): ReactNode {
   const { file } = run;
-  useHidden(file.course.hide ?? []);
-  useStepView(file.view ? { view: file.view } : {}, true);
-  useEffect(() => {
-    setChallengeRule((command) => allowsCommand(file.course, command));
-    return () => setChallengeRule(null);
-  }, [file]);
+  const challengeRule = useCallback<ChallengeRule>((command) => allowsCommand(file.course, command), [file]);
+  useShowScene({ view: file.view, hidden: file.course.hide ?? [], isGuided: true, challengeRule });
   const attempt = useAttempt(run);
   return attempt.isOpen && <OpenChallenge run={run} attempt={attempt} />;
 }

@@ -1,10 +1,11 @@
 /** The area above the picture while a lesson or a challenge is open. */
 
 import { courseFile } from '#scenario';
-import { useLessonProportion } from '../board/proportion.ts';
+import { namesLogsView } from '../board/proportion.ts';
 import { Button } from '../controls/button.tsx';
 import { useText } from '../session-context.tsx';
 import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
+import { useShowScene } from '../state/stage-scene.ts';
 import { UpdateOffer } from '../text/update-offer.tsx';
 import { Challenge } from './challenge.tsx';
 import { useCourseRun } from './course-run.ts';
@@ -15,7 +16,7 @@ import { Steps } from './steps.tsx';
 
 export function Lesson({ open }: { readonly open: OpenLesson }) {
   const { run, failure } = useCourseRun(open);
-  useLessonProportion(run?.steps ?? []);
+  useShowScene({ hasLargeLogs: namesLogsView(run?.steps ?? []) });
   if (failure !== undefined) return <Failure open={open} cause={failure} />;
   if (run === undefined) return null;
   return run.start === undefined ? <Steps run={run} /> : <Challenge run={run} />;

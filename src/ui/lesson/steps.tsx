@@ -7,8 +7,8 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { DecisionBoard } from '../decision/board.tsx';
 import { useText } from '../session-context.tsx';
-import { useGuess, useOnPage, usePoints } from '../stage/pointing.ts';
 import { openLesson } from '../state/open-lesson.ts';
+import { useShowScene } from '../state/stage-scene.ts';
 import { openTab } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { Choices } from './choices.tsx';
@@ -21,7 +21,7 @@ import { GoOn, useIsPointing } from './go-on.tsx';
 import { Head } from './head.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
-import { useAsking, useDeciding, useHidden, useStepView, withPreviousScene } from './mark.ts';
+import { useStepScene } from './lesson-scene.ts';
 import { Next } from './next.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { submittedAnswer, type Taking, useTaking } from './use-taking.ts';
@@ -38,14 +38,11 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
   const { place, state, goOn, goTo } = taking;
   const [firstPlace] = useState(place);
   const isHere = state === 'here';
-  useHidden(file.course.hide ?? []);
-  useOnPage('lesson', of.kind);
   // On the way what was said last stays.
   const shown = isHere || place.hasActed ? place.step : Math.max(0, place.step - 1);
   const step = steps[shown];
   const nextCommand = isHere ? wantedAct(run, place)?.command : undefined;
   const nextQuestion = isHere && nextCommand === undefined ? step?.question : undefined;
-  useAsking(nextQuestion !== undefined);
   // After a wrong answer the correction is shown alone, and the next question or command waits until the learner continues.
   const [corrected, setCorrected] = useState<Place>();
   const asked = isHere && !place.hasActed && corrected !== place ? steps[place.step - 1]?.question : undefined;
@@ -54,10 +51,14 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
   const wanted = isCorrecting ? undefined : nextCommand;
 
   const isGraded = of.host?.onAnswer !== undefined;
-  useDeciding(question?.decision !== undefined);
-  useStepView(withPreviousScene(step, steps), isHere);
-  usePoints(wanted !== undefined && 'node' in wanted ? [wanted.node] : step?.points);
-  useGuess(place.guess?.node || undefined);
+  useShowScene({
+    ...useStepScene({ step, scenes: steps, isMoving: !isHere, isAsked: true }),
+    hidden: file.course.hide ?? [],
+    outlined: wanted !== undefined && 'node' in wanted ? [wanted.node] : (step?.points ?? []),
+    guess: place.guess?.node || undefined,
+    isAsking: nextQuestion !== undefined,
+    isDeciding: question?.decision !== undefined,
+  });
   // A rule needs more than its reading time, so rounds and their mistakes always wait.
   const mayGoOn = useIsPointing() && of.kind !== 'decide' && of.kind !== 'harm';
   const [isStaying, setStaying] = useState(false);

@@ -1,11 +1,13 @@
 /** The session follows the lesson: it plays to where the next step rests. A command that the lesson did not ask for starts free play. */
+
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { type Choice, type Place, placeAfter, placeAt, questionsOf, restOf, wantedAct } from '#scenario';
 import { isSameRun } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
-import { allowsFreePlay, continuesFreePlay, freePlayStart, useIsFreePlay, useSlide } from '../state/free-play.ts';
-import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
+import { freePlayStart, useIsFreePlay, useSlide } from '../state/free-play.ts';
+import { allowsFreePlay, leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
+import { continuesFreePlay } from './continued-free-play.ts';
 import { type OpenRun, openLessonRun, playTo, useLessonPace } from './course-run.ts';
 import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 

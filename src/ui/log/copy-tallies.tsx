@@ -1,6 +1,6 @@
 /** The tallies of copies under the logs, each at its entry's column. Their room is reserved, so that no row moves. */
 
-import { type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
 import { leadersOf } from '#view/frame';
 import { cellText, TALLY_LINE } from '#view/log';
@@ -8,7 +8,7 @@ import { copyTallyLines, lineWidth, type RowPlan, TALLY } from '#view/stage';
 import type { MarkOf } from '#view/step';
 import { useFirstPageText } from '../session-context.tsx';
 import { Tally } from '../stage/node/node-words.tsx';
-import { SlideContext } from '../state/slide.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import styles from './log-grid.module.css';
 import { endOf, type GridPlace } from './row-marks.tsx';
 import { WhyNotCommitted } from './why-not-committed.tsx';
@@ -42,7 +42,7 @@ export function Tallies({ plan, ...props }: CopyTalliesProps & { readonly plan: 
 
 function CopyTallies({ tallies, frame, grid, playing, hasQuestion }: CopyTalliesProps & { readonly hasQuestion: boolean }): ReactNode {
   const text = useFirstPageText();
-  const isSlide = useContext(SlideContext) !== undefined;
+  const isSlide = useStageScene().slide !== undefined;
   const { tallyLines, tallyScale: scale, tallyHeight: height } = grid.geometry;
   const { view } = grid;
   const room = (view.width - (isSlide ? MARGIN : LINK.short)) / scale;

@@ -1,6 +1,6 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
 
-import { type CSSProperties, type ReactNode, useContext, useId, useMemo } from 'react';
+import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
 import type { Index } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { shownRole, supersedingTerm } from '#view/frame';
@@ -23,7 +23,7 @@ import { useView } from '../current-view.ts';
 import { useFirstPageText, useSessionState } from '../session-context.tsx';
 import { useChosen } from '../stage/zoom/focus.ts';
 import { useHighlight } from '../state/highlight.ts';
-import { SlideContext } from '../state/slide.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { useMarkFilter, useMarks, useStep } from '../state/step.ts';
 import { arrangeRows } from './arrange-rows.ts';
 import { FOLD_FROM, FOLDED_UPDATE } from './columns.ts';
@@ -183,7 +183,7 @@ function sizesOf(geometry: LogGeometry): CSSProperties {
 
 /** Returns the marks to draw, which include outlines at the index that the view names. */
 function useLogMarks(all: readonly Mark[], frame: Frame): { readonly marks: readonly Mark[]; readonly pointed: Index | undefined } {
-  const slide = useContext(SlideContext);
+  const { slide } = useStageScene();
   const { name, target } = useView();
   const marks = slide?.showsProgress === false ? all.filter(({ isProgress }) => !isProgress) : all;
   if (name !== 'logs' || target === undefined) return { marks, pointed: undefined };

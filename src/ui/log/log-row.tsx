@@ -8,7 +8,7 @@ import { marksOf } from '#view/step';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { termStyle } from '../stage/node/term-style.ts';
-import { useIsAsking } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import { inColumn } from './in-column.ts';
 import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';

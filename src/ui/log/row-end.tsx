@@ -7,7 +7,7 @@ import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
 import { useFirstPageText } from '../session-context.tsx';
-import { useIsAsking } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import styles from './log-marks.module.css';
 import { markTitle } from './row-marks.tsx';
 

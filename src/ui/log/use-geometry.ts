@@ -9,9 +9,8 @@ import { marksOf, pointsAt, type Step } from '#view/step';
 import { useView } from '../current-view.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
-import { useLesson } from '../state/open-lesson.ts';
 import { useScenes } from '../state/scene.ts';
-import { SlideContext } from '../state/slide.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { FOLD_FROM, SHARED_ROWS } from './columns.ts';
 
 export interface BoxSize {
@@ -45,7 +44,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const marks = steps.flatMap((each) => each.marks);
   const longestWrite = Math.max(...steps.map(({ history }) => history.longestWrite));
   const text = useFirstPageText();
-  const slide = useContext(SlideContext);
+  const { slide, hidden, isLesson } = useStageScene();
   const compared = useContext(SideContext);
   const isCompared = compared !== undefined;
   const showsViolation = compared?.atHarm !== undefined && steps.some((each) => each.frame.violations.length > 0);
@@ -62,13 +61,12 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const valuesWidth = Math.max(box.width < NARROW ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
-  const { hidden, open: lesson } = useLesson();
   const hasMembers =
     scenes.some((scene) => pointsAt(scene, 'members')) ||
     tags.some(({ column }) => column === 'members') ||
     steps.some((each) => each.frame.nodes.some((node) => hasNewMembers(node, each.setup)));
   const slideNumbers = slide?.showsProgress ? 'spare' : undefined;
-  const isLaboratory = lesson === null && !isCompared && place === 'main';
+  const isLaboratory = !isLesson && !isCompared && place === 'main';
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
   const hasNumbers = box.width >= PROGRESS_FROM && !isDetailed && setup.logs === undefined;
   const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? TAG_WIDTH.state : TAG_WIDTH.match;

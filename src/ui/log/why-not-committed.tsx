@@ -8,7 +8,7 @@ import { TextButton } from '../controls/button.tsx';
 import { OUTCOME_CODE } from '../language/catalogue.ts';
 import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
-import { useIsAsking } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import { askWhyNot, useHasKnownRules } from '../why/asking.ts';
 import styles from './log-grid.module.css';
 

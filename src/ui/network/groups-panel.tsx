@@ -3,7 +3,7 @@
 import type { Frame } from '#sim';
 import { badgeText, partitionGroups, sideReason } from '#view/network';
 import { useFrame, useSetup, useText } from '../session-context.tsx';
-import { useIsAsking } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import styles from './groups-panel.module.css';
 import { GroupsTable } from './groups-table.tsx';
 

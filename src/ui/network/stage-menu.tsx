@@ -1,4 +1,5 @@
 /** The actions of a node, a message or a link on the stage: all of them as a menu, or the main ones as a bar beside the object. */
+
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Selection } from '#session';
@@ -8,7 +9,7 @@ import { ContextMenu, type MenuItem } from '../controls/context-menu.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useFrame, useText } from '../session-context.tsx';
 import { useIsUprightPhone } from '../state/layout.ts';
-import { useChallengeRule } from '../state/open-lesson.ts';
+import { useChallengeRule } from '../state/stage-scene.ts';
 import { type ObjectMenu, useMessageMenu, useNodeMenu } from './action-menus.ts';
 import { useLinkMenu } from './link-menu.ts';
 import styles from './stage-menu.module.css';

@@ -1,4 +1,5 @@
 /** The actions that match what is typed in the palette, with their keys. */
+
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
@@ -9,7 +10,7 @@ import type { SearchEntry } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { useSession, useText } from '../session-context.tsx';
-import { challengeRule } from '../state/open-lesson.ts';
+import { stageScene } from '../state/stage-scene.ts';
 import { allActions } from './all-actions.ts';
 import { type Matchable, matches } from './matches.ts';
 import styles from './palette.module.css';
@@ -92,7 +93,7 @@ function PaletteResults({
 function rowsOf(session: Session, text: Catalogue, entries: readonly SearchEntry[]): readonly Row[] {
   const rows = allActions(text, actionContext(session).frame, entries).flatMap(({ action, id, node, detail, aliases = [] }) => {
     const context = actionContext(session, node);
-    if (challengeRule() !== null && actionStatus(action, context) === 'forbidden') return [];
+    if (stageScene.get(session).challengeRule !== null && actionStatus(action, context) === 'forbidden') return [];
     const name = node === undefined ? action.label(text) : text.top.command.node(node, (action.menuLabel ?? action.label)(text, context));
     const run = isEnabled(action, context) ? () => runAction(action, node === undefined ? actionContext(session) : context) : undefined;
     return { name, more: action.keywords?.(text) ?? '', detail, aliases, id, run };

@@ -1,9 +1,9 @@
 /** Lets the palette find the rules of the catalogue. */
+
 import { RULE_CATALOGUE } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { openRule } from '../compare/open.ts';
-import { allowsComparison } from '../state/comparison.ts';
-import { openedLesson } from '../state/open-lesson.ts';
+import { allowsComparison, openedLesson } from '../state/open-lesson.ts';
 import type { ListedAction } from './all-actions.ts';
 
 export function ruleActions({ compare: words, language }: Catalogue): readonly ListedAction[] {

@@ -14,10 +14,10 @@ const CONTROLS = `[data-paper="no"], [data-needs-page], [data-moves-run], .${but
  * `label`: the accessible name of the ring, which is exported alone on pages without views. `stamp`: a warning that is written below the
  * picture. Returns undefined when the stage is not on the screen.
  */
-export function stagePicture(label: string, stamp: string | undefined): Picture | undefined {
+export function stagePicture(label: string, stamp: string | undefined, within: ParentNode = document): Picture | undefined {
   const stage =
-    document.querySelector<HTMLElement>('[data-part="picture"]') ??
-    [...document.querySelectorAll('section')].find((section) => section.getAttribute('aria-label') === label);
+    within.querySelector<HTMLElement>('[data-part="picture"]') ??
+    [...within.querySelectorAll('section')].find((section) => section.getAttribute('aria-label') === label);
   if (stage === undefined || stage.offsetWidth === 0 || stage.offsetHeight === 0) return undefined;
   // In a comparison, each side's title names its changed rules.
   return elementPicture(stage, label, 'compared' in stage.dataset ? undefined : stamp);

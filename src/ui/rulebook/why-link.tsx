@@ -3,7 +3,7 @@ import { ruleWithSwitch } from '#scenario';
 import { openRule } from '../compare/open.ts';
 import { TextButton } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
-import { useAllowsComparison } from '../state/comparison.ts';
+import { useAllowsComparison } from '../state/open-lesson.ts';
 import { closeSidePanel } from '../tabs.ts';
 
 /** Opens the pair of the rule that a broken form or a prepared change switches off, if the catalogue has one. */

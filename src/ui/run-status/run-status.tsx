@@ -1,10 +1,11 @@
 /** The row that counts the steady client's writes, and the source of random faults. */
+
 import { type ReactNode, useEffect } from 'react';
 import { startRandomFaults } from '#session';
 import { keepsCommits } from '#view/step';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
-import { useChallengeRule } from '../state/open-lesson.ts';
 import { randomFaults } from '../state/random-faults.ts';
+import { useChallengeRule } from '../state/stage-scene.ts';
 import styles from './run-status.module.css';
 
 function useHasRandomFaults(): boolean {

@@ -1,8 +1,9 @@
 /** Chooses the layout of a slide from what its scene points at. */
+
 import type { LessonStep } from '#scenario';
 import type { Point } from '#sim';
 import { pointsAt, type Scene } from '#view/step';
-import type { SlideLayout } from '../state/slide.ts';
+import type { SlideLayout } from '../state/stage-scene.ts';
 import { mentionsProgress } from './implied-points.ts';
 
 export type SlideScene = Pick<Scene, 'name' | 'note' | 'points'> & Pick<LessonStep, 'view' | 'question'>;

@@ -1,4 +1,4 @@
-/** The stage at one scene, in a session of its own, for a handout or the speaker window. A page shows one at a time. */
+/** The stage at one scene, in a session of its own, for a handout or the speaker window. */
 
 import { type ReactNode, Suspense, useEffect, useEffectEvent, useRef, useState } from 'react';
 import {
@@ -20,18 +20,15 @@ import { DecisionPicture } from '../decision/board.tsx';
 import { useDrawn } from '../files/take.tsx';
 import { features } from '../installed-features.ts';
 import { ComparedStage, ComparisonLoader } from '../layout/comparison-parts.tsx';
-import { useAsking, useHidden, useStepView, withPreviousScene } from '../lesson/mark.ts';
+import { useStepScene } from '../lesson/lesson-scene.ts';
 import type { Picture } from '../picture/picture.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
 import { pictureStamp } from '../picture/stamp.ts';
 import { SessionContext, useFrame, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useDiagramDrawing } from '../space-time/use-drawing.ts';
-import { useOnPage } from '../stage/pointing.ts';
 import { useComparison } from '../state/comparison.ts';
-import { setScenes } from '../state/scene.ts';
-import { SlideContext, type SlideLayout } from '../state/slide.ts';
+import { type SlideLayout, type StageScene, stageScene, WithScene } from '../state/stage-scene.ts';
 import { useMarkFilter, useStep } from '../state/step.ts';
-import { speakToRoom } from '../state/wording.ts';
 import { Stage } from '../views/stage.tsx';
 import { slideLayoutOf } from './slide-layout.ts';
 import styles from './slides.module.css';
@@ -96,14 +93,11 @@ export function useOwnSession(opening: Opening | undefined): Session | undefined
   return opened?.opening === opening ? opened?.session : undefined;
 }
 
-/** Gives the stage the scene's view and subject, and hides what is unexplained. `hidesAnswer` applies if the scene has a question. */
-export function useStillScene({ step, scenes, hidden, secondPoints }: Still, hidesAnswer: boolean): void {
-  useEffect(speakToRoom, []);
-  useOnPage('lesson', 'lessons');
-  useHidden(hidden);
-  useAsking(hidesAnswer && step.question !== undefined);
-  useStepView(withPreviousScene(step, scenes), true, false);
+/** Returns the scene of a still. `hidesAnswer` applies if it has a question. */
+export function useStillScene({ step, scenes, hidden, layout, secondPoints }: Still, hidesAnswer: boolean): Partial<StageScene> {
   usePointsIn(useComparison()?.comparison.sessions[1], secondPoints);
+  const isAsking = hidesAnswer && step.question !== undefined;
+  return { ...useStepScene({ step, scenes }), hidden, isAsking, slide: layout, isLesson: true };
 }
 
 export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
@@ -122,10 +116,10 @@ export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
 const DIAGRAM_WIDTH = 800;
 
 function Scene({ still, onPicture }: StillStageProps): ReactNode {
-  const { scenario, frame, hidden, layout, decision } = still;
+  const { scenario, frame, hidden, decision } = still;
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
-  useStillScene(still, true);
+  const scene = useStillScene(still, true);
   const comparison = useComparison();
   const isOpening = useSessionState(({ versus }) => versus !== null) && comparison === undefined;
   const stageText = usePictureText(!hidden.includes('logs'));
@@ -137,7 +131,9 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
   const drawn = useDrawn();
   // On the stage the diagram may be scrolled, and has no key.
   const take = useEffectEvent(() =>
-    isDiagram ? drawn(draw(undefined, frame, DIAGRAM_WIDTH)) : stagePicture(text.screen.stage.label, pictureStamp(text, scenario.cluster)),
+    isDiagram
+      ? drawn(draw(undefined, frame, DIAGRAM_WIDTH))
+      : stagePicture(text.screen.stage.label, pictureStamp(text, scenario.cluster), box.current ?? document),
   );
   useEffect(() => {
     if (onPicture === undefined || box.current === null || isOpening) return undefined;
@@ -146,7 +142,7 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
   const stage = comparison === undefined ? <Stage /> : <ComparedStage open={comparison} />;
   return (
     <div ref={box} className={styles.still} data-compared={comparison !== undefined} inert>
-      <SlideContext value={layout}>{decision ? <DecisionPicture situation={decision} /> : stage}</SlideContext>
+      <WithScene scene={scene}>{decision ? <DecisionPicture situation={decision} /> : stage}</WithScene>
       <ComparisonLoader />
     </div>
   );
@@ -156,7 +152,7 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
 export function usePointsIn(session: Session | undefined, points: readonly Point[] | undefined): void {
   useEffect(() => {
     if (session === undefined || points === undefined) return undefined;
-    const point = (frame: FrameNumber): void => setScenes(session, { lessonScene: { frame, name: '', points } });
+    const point = (frame: FrameNumber): void => stageScene.set(session, { subject: { frame, name: '', points } });
     point(session.store.getState().cursor);
     return session.store.subscribe(({ cursor }, before) => cursor !== before.cursor && point(cursor));
   }, [session, points]);

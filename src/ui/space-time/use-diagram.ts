@@ -1,4 +1,5 @@
 /** The diagram of the surrounding session up to its current step, and its layout in a box. */
+
 import { useContext, useMemo, useRef } from 'react';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
@@ -21,8 +22,8 @@ import { useFrame, useSession, useSessionState, useText } from '../session-conte
 import { SideContext } from '../state/comparison.ts';
 import { useHeartbeats } from '../state/heartbeats.ts';
 import { useMoreDetail } from '../state/layout.ts';
-import { useLesson } from '../state/open-lesson.ts';
 import { scenesOf, useScenes } from '../state/scene.ts';
+import { stageScene, useStageScene } from '../state/stage-scene.ts';
 import { narratedRun, useStep } from '../state/step.ts';
 import { diagramOptions } from './options.ts';
 import { diagramsOf, usePairedState } from './paired.ts';
@@ -30,14 +31,15 @@ import { diagramsOf, usePairedState } from './paired.ts';
 /** Scenes after the user's change describe a run that has not happened. */
 export function diagramRun(session: Session): NarratedRun {
   const run = narratedRun(session);
-  const { tells, lessonScene } = scenesOf(session);
-  return { ...run, scenes: lessonScene === undefined ? (run.scenes ?? []).filter(({ frame }) => frame <= tells) : [] };
+  const { tells } = scenesOf(session);
+  const { subject } = stageScene.get(session);
+  return { ...run, scenes: subject === undefined ? (run.scenes ?? []).filter(({ frame }) => frame <= tells) : [] };
 }
 
-/** Returns what the user's settings and the open lesson allow the diagram to show. */
+/** Returns what the user's settings and the scene allow the diagram to show. */
 export function useDiagramOptions(): DiagramOptions & { readonly axis: 'order' | 'time' } {
   const { isTrueTime, opened } = diagramOptions.useValue();
-  const { hidden, isAsking } = useLesson();
+  const { hidden, isAsking } = useStageScene();
   const [hasHeartbeats] = useHeartbeats();
   const view = useView();
   const lastCommands = view.name === 'space-time' ? view.target : undefined;
@@ -77,7 +79,7 @@ export function useDiagram(): ShownDiagram {
     // While the second run is made again, the alignment does not fit the first.
     const isPaired = compared?.open.comparison.isCurrent() === true;
     return isPaired ? diagramsOf(compared.open, text, own)[compared.side] : diagramOf(diagramRun(session), 0, frame.number, text, own);
-  }, [session, frame, text, scenes, options, isComplete, compared?.open, pairedState]);
+  }, [session, frame, text, run, options, isComplete, compared?.open, pairedState]);
   if (compared !== undefined) return { diagram, axis: options.axis, isComplete, isFinal: isComplete };
   const hasNextScene = scenes.scenes.some((scene) => scene.frame > frame.number && scene.frame <= scenes.tells);
   const willGrow = options.lastCommands === undefined && (hasNextScene || frame.manual !== undefined);

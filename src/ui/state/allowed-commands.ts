@@ -1,8 +1,9 @@
 /** Decides which commands the user may give. Every control that gives a command asks here. */
+
 import type { Session } from '#session';
 import { type ClusterSetup, type Command, hasManualMode, hasScope, hasSteadyClient, isFigure2Command, isRaftexampleCommand } from '#sim';
 import { useSessionState, useSetup } from '../session-context.tsx';
-import { type ChallengeRule, challengeRule, useChallengeRule } from './open-lesson.ts';
+import { type ChallengeRule, stageScene, useChallengeRule } from './stage-scene.ts';
 
 /** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
 export function isAllowed(command: Command, setup: ClusterSetup, rule: ChallengeRule | null): boolean {
@@ -29,7 +30,7 @@ export function useIsForbidden(): (command: Command | undefined) => boolean {
 
 /** Gives commands as one step, or shows a notice if one is not allowed. Resolves to whether they were given. */
 export async function giveCommand(session: Session, command: Command, ...others: readonly Command[]): Promise<boolean> {
-  const areAllowed = [command, ...others].every((each) => isAllowed(each, session.setup(), challengeRule()));
+  const areAllowed = [command, ...others].every((each) => isAllowed(each, session.setup(), stageScene.get(session).challengeRule));
   if (areAllowed) return session.tryAct(command, ...others);
   reportForbidden(session);
   return false;

@@ -4,7 +4,6 @@ import type { Index, NodeId } from '#raft';
 import type { ComparedRuns, Comparison, Session } from '#session';
 import type { FrameNumber, Side } from '#sim';
 import type { Mark } from '#view/step';
-import { type OpenLesson, useLesson } from './open-lesson.ts';
 import { sessionState } from './run-state.ts';
 
 export interface OpenComparison extends ComparedRuns {
@@ -21,15 +20,6 @@ export function useComparison(): OpenComparison | undefined {
 /** Returns the session of the second run, if this session's run is being compared. */
 export function secondSessionOf(session: Session): Session | undefined {
   return comparisonState.get(session).open?.comparison.sessions[1];
-}
-
-/** A comparison would give away the answer of a challenge, a decision or a graded question. */
-export function allowsComparison(lesson: OpenLesson | null): boolean {
-  return lesson === null || (lesson.kind !== 'challenges' && lesson.kind !== 'decide' && lesson.host?.onAnswer === undefined);
-}
-
-export function useAllowsComparison(): boolean {
-  return allowsComparison(useLesson().open);
 }
 
 /** The drawing options of one side of a comparison. The marks are set only while it is paused. */

@@ -1,9 +1,11 @@
 /** How much the laboratory shows, and how much room the window has for it. */
+
 import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
 import { json, preference } from '#page/storage.ts';
-import { isLessonOpen, useLesson } from './open-lesson.ts';
+import type { Session } from '#session';
+import { stageScene, useStageScene } from './stage-scene.ts';
 
 /** The values of the page parameter `layout`. `lab` turns on More detail, and `debug` also the space-time diagram under the ring. */
 export const LAYOUTS = ['learn', 'lab', 'debug'] as const;
@@ -26,15 +28,15 @@ const useLayoutStore = create<LayoutName>(() => layoutNamed(pageParameter('layou
 /** A lesson always has the default layout, and leaves the user's choice as it is. */
 export function useLayoutName(): LayoutName {
   const name = useLayoutStore();
-  return useLesson().open === null ? name : 'learn';
+  return useStageScene(({ isLesson }) => isLesson) ? 'learn' : name;
 }
 
 export function useMoreDetail(): boolean {
   return useLayoutName() !== 'learn';
 }
 
-export function hasMoreDetail(): boolean {
-  return useLayoutStore.getState() !== 'learn' && !isLessonOpen();
+export function hasMoreDetail(session: Session): boolean {
+  return useLayoutStore.getState() !== 'learn' && !stageScene.get(session).isLesson;
 }
 
 function setLayout(name: LayoutName): void {

@@ -1,20 +1,18 @@
 /**
- * The lesson, challenge or misconception that the route opens, and what it tells the rest of the page.
+ * The lesson, challenge or misconception that the route opens.
  *
  * The route's parameter `lesson` names a built-in one. A user's own is part of the run's link, which the session reads. A lesson that
  * another screen has opened, such as an item of an assignment, has that screen's parameters and its name in `host`.
  */
 
 import { create } from 'zustand';
-import { currentUrl } from '#page/address.ts';
+import { currentUrl, isEmbedded } from '#page/address.ts';
 import { currentRoute, LAB, navigate, onRouteChange, type Route, type RouteParameters } from '#page/route.ts';
 import type { CourseId, LinkedLesson, Scenario } from '#scenario';
 import type { Session } from '#session';
-import type { Command } from '#sim';
 import type { LessonHost } from '../lesson/lesson-host.ts';
-
-/** Returns whether the open challenge allows a command. */
-export type ChallengeRule = (command: Command) => boolean;
+import { useIsFreePlay } from './free-play.ts';
+import { type StageScene, stageScene } from './stage-scene.ts';
 
 export interface OpenLesson extends CourseId {
   /** The feature that opened the lesson and follows the learner's progress. */
@@ -32,15 +30,6 @@ interface State {
   readonly open: OpenLesson | null;
   /** The lesson that was left last, which the laboratory offers to continue. */
   readonly left: OpenLesson | null;
-  /** A question is open. Until it is answered, the picture does not show what follows from the current state. */
-  readonly isAsking: boolean;
-  /** The learner decides for a node. The lesson then replaces the stage and the panels, which show the other nodes. */
-  readonly isDeciding: boolean;
-  /** The concepts that the lesson has not introduced yet. */
-  readonly hidden: readonly string[];
-  /** A lesson's scenes lead through the run. */
-  readonly isGuided: boolean;
-  readonly challengeRule: ChallengeRule | null;
   /** Undo has gone back past the challenge's start, so the stage shows another run. */
   readonly isOtherRun: boolean;
 }
@@ -49,16 +38,7 @@ const SCREEN = 'lesson';
 /** The data of a route that asks a host to open its lesson again, in Present. */
 const RESUME_PRESENTATION = Symbol('resume presentation');
 
-const store = create<State>(() => ({
-  open: null,
-  left: null,
-  isAsking: false,
-  isDeciding: false,
-  hidden: [],
-  isGuided: false,
-  challengeRule: null,
-  isOtherRun: false,
-}));
+const store = create<State>(() => ({ open: null, left: null, isOtherRun: false }));
 
 export function useLesson(): State {
   return store();
@@ -76,48 +56,24 @@ export function showsOtherRun(): boolean {
   return store.getState().isOtherRun;
 }
 
-export function isLessonOpen(): boolean {
-  return store.getState().open !== null;
+/** Rounds of decisions and graded questions have no free play. */
+export function allowsFreePlay({ kind, host }: OpenLesson): boolean {
+  return kind !== 'decide' && host?.onAnswer === undefined;
 }
 
-/** An outcome could answer a lesson's questions or use a concept that it still hides, so only its free play has outcomes. */
-export function lessonHidesOutcomes(isFreePlay: boolean): boolean {
-  const { isAsking, isGuided } = store.getState();
-  return isAsking || (isGuided && !isFreePlay);
+/** A comparison would give away the answer of a challenge, a decision or a graded question. */
+export function allowsComparison(lesson: OpenLesson | null): boolean {
+  return lesson === null || (lesson.kind !== 'challenges' && allowsFreePlay(lesson));
 }
 
-export function useIsAsking(): boolean {
-  return store().isAsking;
+export function useAllowsComparison(): boolean {
+  return allowsComparison(useLesson().open);
 }
 
-export function setAsking(isAsking: boolean): void {
-  store.setState({ isAsking });
-}
-
-export function setDeciding(isDeciding: boolean): void {
-  store.setState({ isDeciding });
-}
-
-export function useHidesLogs(): boolean {
-  return store((state) => state.hidden.includes('logs'));
-}
-
-/** Pass null when the lesson closes. */
-export function setHidden(hidden: readonly string[] | null): void {
-  store.setState({ hidden: hidden ?? [], isGuided: hidden !== null });
-}
-
-/** Null unless a challenge is open. Controls use it to leave out the commands that the challenge forbids. */
-export function useChallengeRule(): ChallengeRule | null {
-  return store((state) => state.challengeRule);
-}
-
-export function challengeRule(): ChallengeRule | null {
-  return store.getState().challengeRule;
-}
-
-export function setChallengeRule(challengeRule: ChallengeRule | null): void {
-  store.setState({ challengeRule });
+/** True if the user sets the pace and gives the commands. A lesson does both itself, until free play begins. */
+export function useIsOwnRun(): boolean {
+  const { open: lesson } = useLesson();
+  return useIsFreePlay() || lesson === null || lesson.kind === 'challenges';
 }
 
 /** Opens a lesson in place of the open screen. In Present, the presentation continues with it. */
@@ -181,6 +137,7 @@ export function followLessonRoute(session: Session): void {
   const show = (open: OpenLesson | null): void => {
     const { open: before, left } = store.getState();
     if (open !== before) store.setState({ open, left: open !== null || before?.host !== undefined ? null : (before ?? left) });
+    stageScene.set(session, sceneOfRoute(currentRoute(), open));
   };
   const link = (open: OpenLesson | null): void => {
     const source = open?.host === undefined ? open?.source : undefined;
@@ -213,6 +170,18 @@ export function followLessonRoute(session: Session): void {
   followRoute(currentRoute());
   // An address without a run restores the tab's last one, which may bring a lesson that is no longer open.
   void session.idle().then(() => showsLesson(currentRoute()) || link(null));
+}
+
+/** Returns the fields of the stage's scene that follow from the route. */
+function sceneOfRoute({ screen, parameters }: Route, lesson: OpenLesson | null): Partial<StageScene> {
+  // Lessons, presentations and embeds show logs as their author set them, and without answers.
+  const hasFixedLogs = lesson !== null || screen === 'present' || isEmbedded();
+  const editedLogs = parameters.draft === undefined ? 'run' : 'draft';
+  return {
+    isLesson: lesson !== null,
+    takesCommands: lesson === null || lesson.kind === 'challenges' || allowsFreePlay(lesson),
+    logsEditor: hasFixedLogs ? 'none' : editedLogs,
+  };
 }
 
 function builtInLesson(name: string): OpenLesson {

@@ -3,8 +3,8 @@
 import type { Bookmark, StageView } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import type { Scene } from '#view/step';
 import { sessionState } from './run-state.ts';
+import { stageScene, useStageScene } from './stage-scene.ts';
 
 interface Scenes {
   readonly scenes: readonly Bookmark[];
@@ -12,13 +12,13 @@ interface Scenes {
   readonly tells: FrameNumber;
   /** The view in the head of the preset's file. */
   readonly openingView: StageView | undefined;
-  /** The scene of the lesson that is shown. The lesson has its own text, so this scene only names a subject. */
-  readonly lessonScene?: Scene | undefined;
 }
 
 const store = sessionState<Scenes>({ scenes: [], tells: -1, openingView: undefined });
 
 export function useScenes(): Scenes {
+  // The host's subject replaces these scenes, so whatever follows them must render again when it changes.
+  useStageScene(({ subject }) => subject);
   return store.useValue();
 }
 
@@ -32,7 +32,10 @@ export function scenesOf(session: Session): Scenes {
 
 /** Returns a function that unsubscribes. */
 export function onScenesChange(session: Session, listener: () => void): () => void {
-  return store.subscribe(session, listener);
+  const stops = [store.subscribe(session, listener), stageScene.subscribe(session, listener)];
+  return () => {
+    for (const stop of stops) stop();
+  };
 }
 
 /** Returns the view of the last scene that names one. Before the first scene, its view applies. */

@@ -22,12 +22,13 @@ import { useSessionState } from '../session-context.tsx';
 import { SideContext } from './comparison.ts';
 import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
-import { isLessonOpen, lessonHidesOutcomes, useLesson } from './open-lesson.ts';
 import { scenesOf, useScenes } from './scene.ts';
 import { shownFrame } from './shown-frame.ts';
+import { type StageScene, stageScene, useStageScene } from './stage-scene.ts';
 
 interface StepCache {
   readonly scenes: object;
+  readonly subject: StageScene['subject'];
   readonly run: NarratedRun;
   /** The steps that were described last. Several components ask for the same ones. */
   recent: readonly { readonly step: Step; readonly frame: Frame; readonly isDetailed: boolean }[];
@@ -39,24 +40,26 @@ const caches = new WeakMap<Session, StepCache>();
 function cacheOf(session: Session): StepCache {
   const [scenes, cached] = [scenesOf(session), caches.get(session)];
   const isFreePlay = freePlayStart(session) !== undefined;
-  const hidesOutcomes = lessonHidesOutcomes(isFreePlay);
-  const changedSlideAt = isFreePlay && isLessonOpen() ? session.store.getState().original?.step : undefined;
+  const { subject, isAsking, isGuided, isLesson } = stageScene.get(session);
+  // An outcome could answer a lesson's questions or use a concept that it still hides, so only its free play has outcomes.
+  const hidesOutcomes = isAsking || (isGuided && !isFreePlay);
+  const changedSlideAt = isFreePlay && isLesson ? session.store.getState().original?.step : undefined;
   const outcomes = OUTCOME_CODE.code();
   const hasSameOptions = cached?.run.hidesOutcomes === hidesOutcomes && cached.run.changedSlideAt === changedSlideAt;
-  if (hasSameOptions && cached.scenes === scenes && cached.run.outcomes === outcomes) return cached;
+  if (hasSameOptions && cached.scenes === scenes && cached.subject === subject && cached.run.outcomes === outcomes) return cached;
   const run: NarratedRun = {
     frame: (number) => session.frame(number),
     keyEvents: () => session.keyEvents(),
     stopEvents: () => session.stopEvents(),
     moments: () => session.moments(),
     setup: () => session.setup(),
-    scenes: scenes.lessonScene === undefined ? scenes.scenes : [scenes.lessonScene],
+    scenes: subject === undefined ? scenes.scenes : [subject],
     hidesOutcomes,
     changedSlideAt,
     outcomes,
     topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
   };
-  const cache = { scenes, run, recent: [] };
+  const cache = { scenes, subject, run, recent: [] };
   caches.set(session, cache);
   return cache;
 }
@@ -66,7 +69,7 @@ export function narratedRun(session: Session): NarratedRun {
 }
 
 /** Describes a step as the stage does. An event of another region stands for the latest one of the region shown, unless a scene is there. */
-export function describeStep(session: Session, number: FrameNumber, isDetailed: boolean = hasMoreDetail()): Step {
+export function describeStep(session: Session, number: FrameNumber, isDetailed: boolean = hasMoreDetail(session)): Step {
   const cache = cacheOf(session);
   const frame = session.frame(number);
   const cached = cache.recent.find((each) => each.frame === frame && each.isDetailed === isDetailed);
@@ -91,7 +94,7 @@ function describedFrame(session: Session, number: FrameNumber): Frame {
 export function useStep(at?: FrameNumber): Step {
   const session = useSession();
   useScenes();
-  useLesson();
+  useStageScene();
   useSyncExternalStore(OUTCOME_CODE.subscribe, OUTCOME_CODE.state);
   const { number } = useSessionState(({ cursor, playing }) =>
     playing ? describedFrame(session, at ?? cursor) : session.frame(at ?? cursor),
@@ -122,9 +125,9 @@ export function useMarks(): readonly Mark[] {
   }, [current, headline, node, atHarm, isAllowed]);
 }
 
-/** Returns a test for the marks that the open lesson and its question allow. */
+/** Returns a test for the marks that the scene and its question allow. */
 export function useMarkFilter(): (mark: Mark) => boolean {
-  const { isAsking, hidden } = useLesson();
+  const { isAsking, hidden } = useStageScene();
   return useCallback(
     ({ revealsAnswer, concepts }) => !(isAsking && revealsAnswer) && !concepts?.some((concept) => hidden.includes(concept)),
     [isAsking, hidden],

@@ -4,9 +4,8 @@ import { useLayoutEffect } from 'react';
 import { loadedPreset } from '#session';
 import type { Point } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
-import { usePoints } from '../stage/pointing.ts';
-import { useLesson } from '../state/open-lesson.ts';
 import { setScenes } from '../state/scene.ts';
+import { useShowScene, useStageScene } from '../state/stage-scene.ts';
 import { roadNow, usePresetBeats } from './preset-beats.ts';
 
 export function SceneLoader() {
@@ -23,11 +22,12 @@ export function SceneLoader() {
   }, [session, key]);
   const points = useSessionState(({ cursor, playing }) => (playing ? undefined : beats.find(({ frame }) => frame === cursor)?.points));
   // A lesson marks its own scenes.
-  return useLesson().open === null && points !== undefined ? <PointedParts points={points} /> : null;
+  const isLesson = useStageScene((scene) => scene.isLesson);
+  return !isLesson && points !== undefined ? <PointedParts points={points} /> : null;
 }
 
 /** Nodes and entries are marked by the step. This marks links and panels. */
 function PointedParts({ points }: { readonly points: readonly Point[] }): null {
-  usePoints(points.filter((point) => typeof point !== 'number'));
+  useShowScene({ outlined: points.filter((point) => typeof point !== 'number') });
   return null;
 }

@@ -7,7 +7,7 @@ import { textView } from '#view/text-view';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
-import { useIsAsking } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import { useMarkFilter, useStep } from '../state/step.ts';
 import { useViewDescription } from '../state/view-description.ts';
 import styles from './text-panel.module.css';

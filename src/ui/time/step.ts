@@ -6,9 +6,9 @@ import { isAllowed } from '../state/allowed-commands.ts';
 import { secondSessionOf } from '../state/comparison.ts';
 import { freePlayStart } from '../state/free-play.ts';
 import { hasMoreDetail } from '../state/layout.ts';
-import { challengeRule } from '../state/open-lesson.ts';
 import { sessionState } from '../state/run-state.ts';
 import { sceneLoading } from '../state/scene.ts';
+import { stageScene } from '../state/stage-scene.ts';
 import { heldStep } from './held-step.ts';
 
 /**
@@ -37,7 +37,7 @@ function nextDelivery(session: Session): Command | undefined {
   // Only Deliver all reaches the messages that the first run of a comparison lacks.
   if (oldest === undefined) return second !== undefined && waitingMessages(second).length > 0 ? { type: 'deliver-all' } : undefined;
   const command: Command = { type: 'deliver', message: oldest.id };
-  return isAllowed(command, session.setup(), challengeRule()) ? command : undefined;
+  return isAllowed(command, session.setup(), stageScene.get(session).challengeRule) ? command : undefined;
 }
 
 export function waitingMessages(session: Session): readonly Flight[] {
@@ -52,7 +52,7 @@ function isWaiting(session: Session): boolean {
 }
 
 async function move(session: Session, direction: 1 | -1): Promise<void> {
-  if (!hasMoreDetail()) await stepToStop(session, direction);
+  if (!hasMoreDetail(session)) await stepToStop(session, direction);
   else if (direction === 1) await session.next();
   else session.previous();
   if (direction === -1 && session.store.getState().cursor <= (freePlayStart(session) ?? -1)) await session.backToSlide();
@@ -68,7 +68,7 @@ async function stepToStop(session: Session, direction: 1 | -1): Promise<void> {
 /** Pauses playback, at the event of the headline if one is held. */
 export function pauseAtHeadline(session: Session): void {
   // Two runs hold two headlines, so neither decides.
-  const step = hasMoreDetail() || secondSessionOf(session) !== undefined ? undefined : heldStep(session);
+  const step = hasMoreDetail(session) || secondSessionOf(session) !== undefined ? undefined : heldStep(session);
   session.pause();
   if (step !== undefined) session.seek(step);
 }

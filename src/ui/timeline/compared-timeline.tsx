@@ -1,4 +1,5 @@
 /** The time row of a comparison: the terms of both runs on one line, the first difference, and the ways to it and to the outcomes. */
+
 import { type ScaleLinear, scaleLinear } from 'd3';
 import type { FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -9,8 +10,8 @@ import { useBox } from '../controls/use-box.ts';
 import { SessionContext, useSession, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { useIsNarrow } from '../state/layout.ts';
-import { useLesson } from '../state/open-lesson.ts';
 import { useRunIndex } from '../state/run-index.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { skipToOutcome } from '../time/skip.ts';
 import styles from './compared-timeline.module.css';
 import { Tape } from './scrubber-lanes.tsx';
@@ -28,7 +29,7 @@ export function ComparedTimeline({ open, isOwnRow = false }: { readonly open: Op
 export function ComparedButtons({ open }: { readonly open: OpenComparison }): ReactNode {
   const session = useSession();
   const { compare: words } = useText();
-  const { isAsking } = useLesson();
+  const { isAsking } = useStageScene();
   const isNarrow = useIsNarrow();
   const hasStart = open.rule !== undefined;
   return (

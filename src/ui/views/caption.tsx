@@ -1,10 +1,13 @@
 /** The text above the picture: the open lesson, or the narration of the run. */
-import { type CSSProperties, type ReactNode, Suspense, useEffect } from 'react';
+
+import { type CSSProperties, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { useBox } from '../controls/use-box.ts';
 import { lazy } from '../loading/lazy.ts';
+import { useSession } from '../session-context.tsx';
 import { WithRing } from '../stage/with-ring.tsx';
 import { useIsUprightPhone } from '../state/layout.ts';
-import { challengeRule, type OpenLesson, setChallengeRule, useLesson } from '../state/open-lesson.ts';
+import { type OpenLesson, useLesson } from '../state/open-lesson.ts';
+import { stageScene } from '../state/stage-scene.ts';
 import { FoldedStrip } from '../story/folded-strip.tsx';
 import { useLongestNote } from '../story/longest-note.ts';
 import { ReplacedNotice, useHasReplacedCommands } from '../story/replaced-notice.tsx';
@@ -60,12 +63,13 @@ export function Caption({ isDetailed, hasSheet, bar }: CaptionProps): ReactNode 
 }
 
 function LessonArea({ lesson }: { readonly lesson: OpenLesson }): ReactNode {
+  const session = useSession();
   // A challenge allows no command until it has loaded and set its own rule.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (lesson.kind !== 'challenges') return undefined;
-    if (challengeRule() === null) setChallengeRule(() => false);
-    return () => setChallengeRule(null);
-  }, [lesson]);
+    if (stageScene.get(session).challengeRule === null) stageScene.set(session, { challengeRule: () => false });
+    return () => stageScene.set(session, { challengeRule: null });
+  }, [session, lesson]);
   return (
     <Suspense>
       <Lesson key={lesson.id} open={lesson} />

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useFirstPageText } from '../session-context.tsx';
-import { useAllowsComparison } from '../state/comparison.ts';
+import { useAllowsComparison } from '../state/open-lesson.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 
 export function CompareButton(): ReactNode {

@@ -1,28 +1,27 @@
 /** Lets the scenes direct the stage: a scene with a new view ends the user's choice. */
 
 import { useEffect } from 'react';
-import { isEmbedded, pageParameter } from '#page/address.ts';
-import { isClusterView, isViewAvailable, parseView, type StageView } from '#scenario';
+import { isClusterView, isViewAvailable, type StageView } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '../current-view.ts';
-import { useSession, useSessionState, useSetup } from '../session-context.tsx';
-import { useLesson } from '../state/open-lesson.ts';
+import { useSession, useSetup } from '../session-context.tsx';
+import { sessionState } from '../state/run-state.ts';
 import { scenesOf } from '../state/scene.ts';
 
-/** The page's `?view=` parameter. Unlike a choice in the link, it stays when the scenes change. */
-const VIEW_PARAMETER = pageParameter('view');
-const FIXED_VIEW = parseView(VIEW_PARAMETER ?? '');
+/** A view that the host has chosen for all scenes. `view` is undefined if `text` names none. */
+export const fixedView = sessionState<{ readonly text?: string | undefined; readonly view?: StageView | undefined }>({});
 
-/** Returns the `?view=` parameter if it names no view of this cluster. */
-export function useRejectedViewParameter(): string | undefined {
+/** Returns the text of the fixed view if it names no view of this cluster. */
+export function useRejectedView(): string | undefined {
   const setup = useSetup();
-  return VIEW_PARAMETER === null || (FIXED_VIEW !== undefined && isViewAvailable(FIXED_VIEW.name, setup)) ? undefined : VIEW_PARAMETER;
+  const { text, view } = fixedView.useValue();
+  return view !== undefined && isViewAvailable(view.name, setup) ? undefined : text;
 }
 
-/** Returns the stage to the scenario's view, unless the page's address fixes the current one. */
+/** Returns the stage to the scenario's view, unless the host has fixed the current one. */
 export function endViewChoice(session: Session): void {
   const { view } = session.store.getState();
-  if (view !== null && view !== FIXED_VIEW) session.chooseView(null);
+  if (view !== null && view !== fixedView.get(session).view) session.chooseView(null);
 }
 
 /** A change between `cluster` and `logs` leaves a choice of either alone, so that the stage keeps its proportion. */
@@ -33,7 +32,6 @@ function endsChoice(choice: StageView, from: StageView, to: StageView): boolean 
 
 export function useFollowScenes(): void {
   const session = useSession();
-  useViewParameter(session);
   useEffect(
     () =>
       session.store.subscribe(({ cursor, view, runId, versus }, before) => {
@@ -46,17 +44,4 @@ export function useFollowScenes(): void {
       }),
     [session],
   );
-}
-
-let isParameterApplied = false;
-
-/** An embed applies the parameter to every run that it opens; the page applies it to the first, or to the lesson of its address. */
-function useViewParameter(session: Session): void {
-  const { open: lesson } = useLesson();
-  const name = useSessionState((state) => (state.status === 'opening' ? undefined : state.name));
-  useEffect(() => {
-    if (FIXED_VIEW === undefined || name === undefined || isParameterApplied) return;
-    isParameterApplied = !isEmbedded() && lesson === null;
-    if (session.store.getState().view === null) session.chooseView(FIXED_VIEW);
-  }, [session, name, lesson]);
 }

@@ -5,11 +5,11 @@ import { isClusterView, isViewAvailable, VIEW_NAMES } from '#scenario';
 import { useView } from '../current-view.ts';
 import { RandomFaults, StatusRow } from '../run-status/status-row.tsx';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
-import { useHidesLogs } from '../state/open-lesson.ts';
+import { useHidesLogs } from '../state/stage-scene.ts';
 import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
 import { OfflineNotice } from '../text/offline-notice.tsx';
 import { StorageNotice } from '../text/storage-notice.tsx';
-import { useRejectedViewParameter } from './follow-scenes.ts';
+import { useRejectedView } from './follow-scenes.ts';
 
 /** Notices about the browser are not for an audience. */
 export function StageNotices({ isPresented }: { readonly isPresented: boolean }) {
@@ -36,7 +36,7 @@ function RejectedView() {
   const { views } = useFirstPageText();
   const setup = useSetup();
   const names = VIEW_NAMES.filter((name) => isViewAvailable(name, setup));
-  const rejected = useRejectedViewParameter();
+  const rejected = useRejectedView();
   const [isDismissed, setDismissed] = useState(false);
   if (rejected === undefined || isDismissed) return null;
   return (

@@ -3,19 +3,20 @@
  * Banners and notices take rows of their own, so that nothing lies over the picture.
  */
 
-import { type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import { isFigureView } from '#scenario';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { useSetup } from '../session-context.tsx';
 import { InsideGestures } from '../stage/zoom/ways-in.ts';
-import { SlideContext } from '../state/slide.ts';
+import { useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import { FeatureBar } from './feature-bar.tsx';
 import { useFollowScenes } from './follow-scenes.ts';
 import { usePaper } from './print.ts';
 import styles from './stage.module.css';
 // A style sheet of its own would cost every link another round trip.
+import '../stage/hidden-concepts.css';
 import '../stage/pointing.css';
 import { StageNotices } from './stage-notices.tsx';
 import { Views, type ViewsProps } from './views.tsx';
@@ -31,12 +32,19 @@ export function Stage(parts: ViewsProps): ReactNode {
   const { brokenRules, change, algorithm, code } = useSetup();
   const paper = usePaper();
   useFollowScenes();
-  const slide = useContext(SlideContext);
+  const { slide } = useStageScene();
   const isEditingLogs = useIsEditingLogs() && name === 'logs';
   // The banner names Figure 2, and would read as the caption of a slide or of another figure.
   const hasPaperBanner = algorithm === 'paper' && (code !== undefined || (slide === undefined && !isFigureView(name)));
   return (
-    <div ref={paper} className={styles.stage} data-part="stage" data-view={name} data-on-slide={slide !== undefined}>
+    <div
+      {...useSceneAttributes()}
+      ref={paper}
+      className={styles.stage}
+      data-part="stage"
+      data-view={name}
+      data-on-slide={slide !== undefined}
+    >
       {brokenRules.length > 0 || change !== undefined ? <RulesBanner /> : hasPaperBanner && <PaperBanner />}
       <StageNotices isPresented={slide !== undefined} />
       <div className={styles.picture} data-part="picture">
@@ -47,7 +55,7 @@ export function Stage(parts: ViewsProps): ReactNode {
       </div>
       <SceneLoader />
       <SelectionAnnouncer />
-      <InsideGestures />
+      <InsideGestures stage={paper} />
     </div>
   );
 }

@@ -1,4 +1,5 @@
 /** The current view: the board of nodes and logs, or another view with the board as its inset. */
+
 import { type CSSProperties, type ReactNode, Suspense, useContext } from 'react';
 import { isFigureView } from '#scenario';
 import { insetHeight } from '#view/stage';
@@ -8,9 +9,8 @@ import { lazy } from '../loading/lazy.ts';
 import { mainView } from '../main-view/view-list.ts';
 import { SideContext } from '../state/comparison.ts';
 import { useIsPhone } from '../state/layout.ts';
-import { useLesson } from '../state/open-lesson.ts';
 import { useSides } from '../state/sides.ts';
-import { SlideContext } from '../state/slide.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import styles from './stage.module.css';
 
 const LogsEditor = lazy(async () => (await import('../given/editor.tsx')).LogsEditor);
@@ -30,8 +30,8 @@ export interface ViewsProps {
 export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEditingLogs: boolean }): ReactNode {
   const { panel, diagram, hasDivider, hasPanels = false, hasSheet } = props;
   const view = mainView(useView().name);
-  const { open: lesson, hidden } = useLesson();
-  const isFixed = [useContext(SlideContext), useContext(SideContext), useIsPhone() || undefined].some((each) => each !== undefined);
+  const { isLesson, hidden, slide } = useStageScene();
+  const isFixed = [slide, useContext(SideContext), useIsPhone() || undefined].some((each) => each !== undefined);
   const sides = useSides();
   const Body = isEditingLogs ? LogsEditor : view.Body;
   const hidesLogs = hidden.includes('logs');
@@ -39,7 +39,7 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
   if (Body === undefined) {
     // The logs take the place of a hidden ring, unless a panel has taken theirs.
     const hasNodes = !hidden.includes('ring') || !hasLogs || hasSheet === true || Boolean(panel);
-    const keepsPanelRoom = hidesLogs && lesson !== null && hasPanels && !isFixed;
+    const keepsPanelRoom = hidesLogs && isLesson && hasPanels && !isFixed;
     return <Board place="main" {...{ hasNodes, hasLogs, hasSheet, hasDivider, keepsPanelRoom, panel, diagram }} />;
   }
   // The ring has nothing to show before the edited run starts. Inside and the figures draw the nodes themselves.

@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'react';
 import { linesOf } from '#view/step';
 import { useSession } from '../context/use-session.ts';
 import { useText } from '../session-context.tsx';
-import { useIsAsking } from '../state/open-lesson.ts';
+import { useIsAsking } from '../state/stage-scene.ts';
 import { describeEvent, useStep } from '../state/step.ts';
 import { type Part, useAsking, useHasKnownRules } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';

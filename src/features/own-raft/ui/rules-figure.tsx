@@ -1,7 +1,7 @@
 /** Figure 2 as a view: all rules in brief. Those that ran in the current step are marked, with their values. */
-import { type ReactNode, useContext, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '#ui/feature-text.ts';
-import { SlideContext } from '#ui/kit/slides.ts';
+import { useStageScene } from '#ui/kit/slides.ts';
 import { useFrame } from '#ui/session-context.tsx';
 import { OWN_WORDS } from '../text/index.ts';
 import { RULE_GROUPS } from '../view/figure-2.ts';
@@ -16,7 +16,7 @@ export function RulesFigure(): ReactNode {
   const { node, ran } = useRulesRun();
   const active = COLUMNS.flat().filter((group) => RULE_GROUPS[group].some((rule) => ran.has(rule)));
   // Beside the logs, a slide's large type leaves space only for the groups in which a rule ran.
-  const columns = useContext(SlideContext) !== undefined && active.length > 0 ? [active] : COLUMNS;
+  const columns = useStageScene().slide !== undefined && active.length > 0 ? [active] : COLUMNS;
   const list = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: on a small stage, each step brings its own rules into view.
   useEffect(() => {

@@ -1,4 +1,5 @@
 /** Plays both runs of a pair over their pictures, from the first command to the pictures' scene. */
+
 import { type ReactNode, Suspense, useEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import { ownLessonId } from '#scenario';
@@ -13,7 +14,7 @@ import { SessionContext, useSession, useSessionState } from '../../session-conte
 import { pictureSource, pictureStill } from '../../slides/pictures/scene.ts';
 import { type Still, useOwnSession, usePointsIn, useStillScene } from '../../slides/still-stage.tsx';
 import { type OpenComparison, useComparison } from '../../state/comparison.ts';
-import { SlideContext } from '../../state/slide.ts';
+import { WithScene } from '../../state/stage-scene.ts';
 import styles from './figure.module.css';
 
 const PLAYED_IN_SECONDS = 10;
@@ -67,7 +68,7 @@ function Scene(props: LivePairProps & Playback): ReactNode {
   const isPlaying = useSessionState(({ playing }) => playing);
   const isOver = useSessionState(({ cursor, versus }) => cursor >= still.frame || versus === null);
   useLessonPace();
-  useStillScene(still, false);
+  const scene = useStillScene(still, false);
   usePointsIn(session, still.secondPoints);
   // Playback stops by itself at a violation, which may come before the scene.
   useEffect(() => {
@@ -78,7 +79,7 @@ function Scene(props: LivePairProps & Playback): ReactNode {
       session.play(still.frame);
     }
   }, [session, still, speed, isOpen, isPaused, isPlaying, isOver, onEnd]);
-  return <SlideContext value={still.layout}>{open && <Sides {...props} open={open} />}</SlideContext>;
+  return <WithScene scene={scene}>{open && <Sides {...props} open={open} />}</WithScene>;
 }
 
 function Sides({ open, spec, ruleBox, harmBox }: LivePairProps & { readonly open: OpenComparison }): ReactNode {

@@ -1,11 +1,12 @@
 /** The stage of a run that plays in its chapter, in a session of its own. It takes no input, so touches scroll the page. */
+
 import { type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { type CourseRun, decisionWords, type Place, situationText } from '#scenario';
 import { DecisionPicture } from '../../decision/board.tsx';
 import { playTo, useLessonPace } from '../../lesson/course-run.ts';
 import { SessionContext, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { lessonStill, useOwnSession, usePictureText, useStillScene } from '../../slides/still-stage.tsx';
-import { SlideContext } from '../../state/slide.ts';
+import { WithScene } from '../../state/stage-scene.ts';
 import { Stage } from '../../views/stage.tsx';
 import styles from './figure.module.css';
 
@@ -46,7 +47,7 @@ function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
     if (notice !== null) session.store.setState({ notice: null });
   }, [session, notice]);
   useLessonPace();
-  useStillScene(shown, isHere);
+  const scene = useStillScene(shown, isHere);
   useEffect(() => {
     session.pause();
     void (jumps ? session.runTo(target.frame) : playTo(session, run, target.frame));
@@ -58,7 +59,7 @@ function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
   }, [isHere, target, stop, onArrive]);
   return (
     <Described label={decision && situationText(decisionWords(language), decision)} hasLogs={!shown.hidden.includes('logs')}>
-      <SlideContext value={shown.layout}>{decision ? <DecisionPicture situation={decision} /> : <Stage />}</SlideContext>
+      <WithScene scene={scene}>{decision ? <DecisionPicture situation={decision} /> : <Stage />}</WithScene>
     </Described>
   );
 }

@@ -4,10 +4,10 @@ import { entryAt, type Frame, lastIdOf } from '#sim';
 import { roleOf } from '#view/frame';
 import type { Chapter } from '../../lesson/chapters.ts';
 import { sceneFrame, usePlayedRun } from '../../slides/pictures/played-run.ts';
+import { useHasBeenNear } from '../../slides/pictures/visibility.ts';
 import { NodeShape } from '../../stage/node/node-shape.tsx';
 import { termStyle } from '../../stage/node/term-style.ts';
 import styles from './figure.module.css';
-import { useHasBeenNear } from './visibility.ts';
 
 const [WIDTH, HEIGHT] = [84, 64];
 

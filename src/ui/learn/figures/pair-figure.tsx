@@ -6,8 +6,8 @@ import { type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../les
 import { lazy } from '../../loading/lazy.ts';
 import { useText } from '../../session-context.tsx';
 import { RunPicture } from '../../slides/pictures/run-picture.tsx';
+import { useLive } from '../../slides/pictures/visibility.ts';
 import styles from './figure.module.css';
-import { useLive } from './visibility.ts';
 
 const LivePair = lazy(async () => (await import('./live-pair.tsx')).LivePair);
 

@@ -1,4 +1,5 @@
 /** A step of the safety proof in its chapter. The learner goes through its sentences, and must answer its questions to go on. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Choice, CourseId } from '#scenario';
 import { countedActivities } from '../../lesson/chapter-progress.ts';
@@ -10,11 +11,11 @@ import type { ProofId } from '../../lesson/unit/pictures.ts';
 import { useText } from '../../session-context.tsx';
 import { usePlayedRun, usePreparedRuns } from '../../slides/pictures/played-run.ts';
 import { pictureFragment } from '../../slides/pictures/scene.ts';
+import { useIsDue } from '../../slides/pictures/visibility.ts';
 import { ProofDrawing } from '../../slides/proof/drawing.tsx';
 import { StatusMark } from '../activity-card.tsx';
 import styles from './figure.module.css';
 import { FigureFrame } from './figure-frame.tsx';
-import { useMayCompute } from './visibility.ts';
 
 /** The figures that were left at their last stop during this visit. Stored progress starts a finished one again. */
 const lastStops = new Set<ProofId>();
@@ -33,7 +34,7 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
     isCorrect: false,
   }));
   const stop = stops[at] as ProofStop;
-  const mayPlay = useMayCompute(element);
+  const mayPlay = useIsDue(element);
   usePreparedRuns(at === 0 ? [] : stops);
   const goTo = (next: number, isAnswer = false): void => {
     setPlace({ at: next, isCorrect: isAnswer });

@@ -23,11 +23,11 @@ import { PICTURE_WIDTH } from '../../lesson/unit/pictures.ts';
 import { lazy } from '../../loading/lazy.ts';
 import { useText } from '../../session-context.tsx';
 import { Poster } from '../../slides/pictures/run-picture.tsx';
+import { useHasBeenNear, useLive } from '../../slides/pictures/visibility.ts';
 import { useIsPhone } from '../../state/layout.ts';
 import { openLesson } from '../../state/open-lesson.ts';
 import { describeActivity, StatusMark } from '../activity-card.tsx';
 import { FigureFrame } from './figure-frame.tsx';
-import { useHasBeenNear, useLive } from './visibility.ts';
 
 const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
 

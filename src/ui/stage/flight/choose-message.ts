@@ -1,11 +1,11 @@
 /** In manual mode, a click on a message delivers it, and a click on its cross drops it. A tap selects it, and its bar offers both. */
+
 import { useCallback, useEffect, useRef } from 'react';
 import type { Session } from '#session';
 import type { MessageId } from '#sim';
 import { useSession } from '../../session-context.tsx';
 import { isAllowed } from '../../state/allowed-commands.ts';
-import { allowsFreePlay } from '../../state/free-play.ts';
-import { challengeRule, openedLesson } from '../../state/open-lesson.ts';
+import { stageScene } from '../../state/stage-scene.ts';
 
 type Choice = 'deliver' | 'drop';
 
@@ -13,10 +13,10 @@ export function canChooseMessage(session: Session, type: Choice, message: Messag
   const { cursor, access } = session.store.getState();
   const { manual, flights } = session.frame(cursor);
   if (manual === undefined || access !== 'write') return false;
-  const lesson = openedLesson();
-  if (lesson !== null && lesson.kind !== 'challenges' && !allowsFreePlay(lesson)) return false;
+  const { takesCommands, challengeRule } = stageScene.get(session);
+  if (!takesCommands) return false;
   return (
-    flights.some(({ id, status }) => id === message && status !== 'lost') && isAllowed({ type, message }, session.setup(), challengeRule())
+    flights.some(({ id, status }) => id === message && status !== 'lost') && isAllowed({ type, message }, session.setup(), challengeRule)
   );
 }
 

@@ -5,7 +5,7 @@ import { type Importance, isWaiting, type MessageContent, messageContent, ownAmo
 import { historyAt, marksOf, pointsAt } from '#view/step';
 import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
-import { useLesson } from '../../state/open-lesson.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
 
 interface Contents {
@@ -55,7 +55,7 @@ export function useContents({ flights, number }: Frame): Contents {
 function useContentOf(): Contents['contentOf'] {
   const session = useSession();
   const text = useFirstPageText();
-  const { hidden } = useLesson();
+  const { hidden } = useStageScene();
   return useMemo(() => {
     const known = new WeakMap<Message, MessageContent>();
     return ({ message, sentIn }) => {

@@ -5,7 +5,7 @@ import { type RequestWording, requestWordings, type StageLayout } from '#view/st
 import { type MarkOf, marksOf, type RequestState } from '#view/step';
 import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../../session-context.tsx';
-import { useLesson } from '../../state/open-lesson.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
 import { useMarks } from '../../state/step.ts';
 import { type ClientRoute, useClientRoute } from './client-route.ts';
 
@@ -23,7 +23,7 @@ export function useRequests(layout: StageLayout): readonly ClientRequest[] {
   const text = useFirstPageText();
   const route = useClientRoute();
   const requests = marksOf(useMarks(), 'request');
-  const { isAsking, hidden } = useLesson();
+  const { isAsking, hidden } = useStageScene();
   if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
   // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
   const isBrief = isAsking || hidden.includes('logs') || hidden.includes('commits');

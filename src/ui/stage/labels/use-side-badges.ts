@@ -1,9 +1,10 @@
 /** The forecast in the heading of each side of a partition. */
+
 import type { NodeId } from '#raft';
 import { badgeWordings, partitionGroups, sidesOf } from '#view/network';
 import { useSetup, useTextIfLoaded } from '../../session-context.tsx';
-import { useIsAsking } from '../../state/open-lesson.ts';
 import { useShownFrame } from '../../state/shown-frame.ts';
+import { useIsAsking } from '../../state/stage-scene.ts';
 import { useStep } from '../../state/step.ts';
 import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 

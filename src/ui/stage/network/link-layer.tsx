@@ -13,6 +13,7 @@ import type { Area, LinkCurve, LinkPair, StageLayout } from '#view/stage';
 import { curvePath, curvePoint, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
 import { wasPointedAt } from '../../controls/pointed-mark.ts';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import { useStageScene } from '../../state/stage-scene.ts';
 import styles from './link-layer.module.css';
 import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
 
@@ -101,6 +102,9 @@ function LinkMark({
 }: LinkMarkProps) {
   const { screen, signs: words } = useFirstPageText();
   const { a, b, cut } = pair;
+  const isOutlined = useStageScene(({ outlined }) =>
+    outlined.some((point) => typeof point === 'object' && 'link' in point && point.link.includes(a) && point.link.includes(b)),
+  );
   const curve = useMemo(() => wholeLink(layout, a, b), [layout, a, b]);
   const whole = curvePath(curve);
   const isOneWay = cut === 'ab' || cut === 'ba';
@@ -117,6 +121,7 @@ function LinkMark({
       aria-label={name}
       aria-haspopup="menu"
       data-link={`${a}-${b}`}
+      data-point={isOutlined ? '' : undefined}
       data-cut={cut}
       data-across={isAcross}
       data-drawn={selected || (!isAcross && (isOfSelectedNode || signs.length > 0))}

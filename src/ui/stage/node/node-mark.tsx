@@ -8,6 +8,7 @@ import type { Detail, NodeWordsPlace, Point } from '#view/stage';
 import { NODE_SIZE, tallyText } from '#view/stage';
 import { wasPointedAt } from '../../controls/pointed-mark.ts';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import { useStageScene } from '../../state/stage-scene.ts';
 import { usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
 import { NodeFace } from './node-face.tsx';
@@ -52,6 +53,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
     event.preventDefault();
     event.stopPropagation();
   };
+  const { outlined, guess } = useStageScene();
   const size = NODE_SIZE[detail];
   const halo = useRef<SVGCircleElement>(null);
   return (
@@ -65,6 +67,8 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       aria-pressed={selected}
       data-node={node.id}
       data-mark="node"
+      data-point={outlined.includes(node.id) ? '' : undefined}
+      data-guess={guess === node.id ? '' : undefined}
       data-role={role}
       data-detail={detail}
       data-selected={selected}

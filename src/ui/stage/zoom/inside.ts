@@ -6,11 +6,10 @@ import type { Session } from '#session';
 import { chooseView, currentView, useView } from '../../current-view.ts';
 import { useSessionState } from '../../session-context.tsx';
 import { runState, sessionState } from '../../state/run-state.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
 
 /** A small step that a lesson explains. */
 export type InsideStep = NonNullable<LessonStep['inside']>;
-
-const lessonStep = sessionState<{ readonly step: InsideStep | undefined }>({ step: undefined });
 
 /** Moves one small step. Returns false if there is none in that direction. */
 type Walk = (by: 1 | -1) => boolean;
@@ -32,12 +31,8 @@ export function nodeInside(session: Session): NodeId {
 
 /** Returns the small step that a lesson shows, unless the user has chosen another view or node. */
 export function useLed(): InsideStep | undefined {
-  const { step } = lessonStep.useValue();
+  const step = useStageScene(({ inside }) => inside);
   return useSessionState(({ view }) => view === null) ? step : undefined;
-}
-
-export function leadInside(session: Session, step: InsideStep | undefined): void {
-  lessonStep.set(session, { step });
 }
 
 export function lookInside(session: Session, node: NodeId): void {

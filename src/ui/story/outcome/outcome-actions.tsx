@@ -1,4 +1,5 @@
 /** The actions of an outcome, apart from its remedy. */
+
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import { type Destination, navigate } from '#page/route.ts';
 import type { Frame } from '#sim';
@@ -6,7 +7,7 @@ import type { OutcomeText } from '#view/step';
 import { chooseView, useView } from '../../current-view.ts';
 import { partOf } from '../../loading/lazy.ts';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
-import { useAllowsComparison } from '../../state/comparison.ts';
+import { useAllowsComparison } from '../../state/open-lesson.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { usePresenting } from '../../state/presenting.ts';
 import styles from './outcome.module.css';

@@ -1,9 +1,10 @@
 /** The whole outcome of the step shown. At a step that states none, it is the summary so far. */
+
 import type { ReactNode } from 'react';
 import { describeOutcome, outcomeAt, outcomeStart } from '#view/step';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
-import { useLesson } from '../../state/open-lesson.ts';
 import { useScenes } from '../../state/scene.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun } from '../../state/step.ts';
 import { canSkipToOutcome } from '../../time/skip.ts';
 import { Sentence } from '../sentence.tsx';
@@ -16,7 +17,7 @@ export function OutcomePanel(): ReactNode {
   const text = useText();
   const { number } = useFrame();
   useScenes();
-  useLesson();
+  useStageScene();
   if (!canSkipToOutcome(session)) return <p className={styles.panel}>{text.summary.unavailable}</p>;
   const run = narratedRun(session);
   const stated = outcomeAt(run, number);

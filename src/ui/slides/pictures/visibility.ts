@@ -1,6 +1,5 @@
-/** Figures work only near the window, and only one at a time has the stage. */
+/** Figures near the window are computed first, and a figure plays only while it is in sight. */
 import { type RefObject, useCallback, useEffect, useState } from 'react';
-import { releaseStage, takeStage, useHasStage, useTurn } from '../../slides/pictures/drawn.ts';
 
 type Figure = RefObject<HTMLElement | null>;
 
@@ -17,12 +16,17 @@ export function useHasBeenNear(figure: Figure): boolean {
   return isNear;
 }
 
-/** True once the figure has been near the window, or has had its turn. A distant figure thus never delays those in sight. */
-export function useMayCompute(figure: Figure): boolean {
-  const isNear = useHasBeenNear(figure);
-  const [hadTurn, setHadTurn] = useState(false);
-  if (useTurn(figure, !isNear && !hadTurn)) setHadTurn(true);
-  return isNear || hadTurn;
+/** Milliseconds by which the figures near the window begin before the others. */
+const HEAD_START = 2_000;
+
+/** True once a figure should be computed. A distant figure waits a moment, but is then ready for printing and for scrolling. */
+export function useIsDue(figure: Figure): boolean {
+  const [hasWaited, setWaited] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setWaited(true), HEAD_START);
+    return () => clearTimeout(timer);
+  }, []);
+  return useHasBeenNear(figure) || hasWaited;
 }
 
 interface Live {
@@ -31,16 +35,15 @@ interface Live {
   readonly stop: () => void;
 }
 
-/** A figure also stops when another starts, and when it leaves the window. */
+/** A figure also stops when it leaves the window. */
 export function useLive(figure: Figure): Live {
-  const isLive = useHasStage(figure);
-  const stop = useCallback(() => releaseStage(figure), [figure]);
+  const [isLive, setLive] = useState(false);
+  const stop = useCallback(() => setLive(false), []);
   useEffect(() => {
     if (!isLive || figure.current === null) return undefined;
     const observer = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || stop());
     observer.observe(figure.current);
     return () => observer.disconnect();
   }, [figure, isLive, stop]);
-  useEffect(() => stop, [stop]);
-  return { isLive, start: () => takeStage(figure), stop };
+  return { isLive, start: () => setLive(true), stop };
 }
