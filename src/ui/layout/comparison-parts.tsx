@@ -5,7 +5,6 @@ import { lazy, partOf } from '../loading/lazy.ts';
 import { SessionContext, useSession, useSessionState } from '../session-context.tsx';
 import { useComparison } from '../state/comparison.ts';
 import { useSidePanel } from '../tabs.ts';
-import { useFollowSelection } from './follow-tabs.ts';
 
 // Prefetched, so that a run can still be changed or compared after the network has gone.
 partOf(loadTransfer);
@@ -19,7 +18,6 @@ export const ComparedWords = lazy(async () => (await import('../compare/compared
 /** Opens the comparison that the session asks for. */
 export function ComparisonLoader(): ReactNode {
   const isWanted = useSessionState(({ versus }) => versus !== null);
-  useFollowSelection(useComparison()?.comparison.sessions[1]);
   return <Suspense>{isWanted && <Loader />}</Suspense>;
 }
 

@@ -1,7 +1,7 @@
 /** A row of the legend: a sample of a mark, its name and its meaning. */
 import type { ReactNode } from 'react';
 import type { Size } from '#view/stage';
-import styles from './legend-panel.module.css';
+import styles from './legend-row.module.css';
 
 interface LegendRowProps {
   readonly name: string;
@@ -13,8 +13,6 @@ interface LegendRowProps {
   /** SVG shapes around the origin. */
   readonly children?: ReactNode;
 }
-
-export const MAX_LEGEND_ROWS = 6;
 
 export function LegendRow({ name, means, topic, size, children }: LegendRowProps): ReactNode {
   const [width, height] = [Math.max(100, (size?.width ?? 0) + 14), Math.max(24, size?.height ?? 0)];

@@ -20,7 +20,7 @@ import { Caption } from '../views/caption.tsx';
 import { Stage } from '../views/stage.tsx';
 import { StageBar } from '../views/stage-bar.tsx';
 import { ComparedStage, ComparisonLoader, InspectedRun } from './comparison-parts.tsx';
-import { useFollowTabs } from './follow-tabs.ts';
+import { useFollowSelection, useFollowTabs } from './follow-tabs.ts';
 import { useOutlinedPanel } from './outlined-panel.ts';
 import { useStateAttributes } from './page-marks.ts';
 import { Events, Side } from './side.tsx';
@@ -57,6 +57,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
     if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
   }, [session, layout, lesson]);
   const comparison = useComparison();
+  useFollowSelection(comparison?.comparison.sessions[1]);
   const parts = useParts(mode === 'panels' && !isDeciding, aside !== undefined, comparison !== undefined);
   const isLarge = useIsLargeCluster();
   const isFreePlay = useIsFreePlay();

@@ -5,7 +5,7 @@ import { MenuItem } from '../controls/menu.tsx';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import { useCanGive, useIsForbidden } from '../state/allowed-commands.ts';
 import { runAndPlay } from '../story/acts.ts';
-import styles from './groups-panel.module.css';
+import styles from './partition-shapes.module.css';
 
 type Shape = Exclude<TopologyName, 'heal'>;
 

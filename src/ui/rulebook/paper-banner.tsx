@@ -1,9 +1,9 @@
 /** Names the algorithm above the stage while the cluster runs the paper's. */
 
 import type { ReactNode } from 'react';
+import { openFeature } from '../actions/open-feature.ts';
 import { Button } from '../controls/button.tsx';
 import { features } from '../installed-features.ts';
-import { openFeature } from '../screens/screen-list.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
 import styles from './rules-banner.module.css';

@@ -1,8 +1,7 @@
 /** All screens of the page: its own, and those that the features declare. */
-import { LAB, navigate, useRoute } from '#page/route.ts';
-import type { FeatureScreen, ScreenFeature } from '../feature.ts';
-import { type FeatureId, features } from '../installed-features.ts';
-import { openTab } from '../tabs.ts';
+import { LAB, useRoute } from '#page/route.ts';
+import type { FeatureScreen } from '../feature.ts';
+import { features } from '../installed-features.ts';
 
 export const LAB_SCREEN: FeatureScreen = {
   name: LAB.screen,
@@ -59,10 +58,4 @@ export function manualPageOf({ manual, parent }: FeatureScreen, language: string
   if (manual === undefined && parent !== undefined) return manualPageOf(screenNamed(parent), language);
   const page = manual ?? 'screen';
   return language === 'zh' && (page === 'screen' || page === 'tour') ? `${page}-zh` : page;
-}
-
-/** Opens the first screen of a feature, or else its panel in the laboratory. */
-export function openFeature({ id, screens: [first] = [] }: ScreenFeature): void {
-  navigate(first === undefined ? LAB : { screen: first.name });
-  if (first === undefined) openTab(id as FeatureId);
 }

@@ -1,10 +1,10 @@
 /** The buttons that lead to the features, in Help. */
 
 import { LAB, navigate } from '#page/route.ts';
+import { openFeature } from '../actions/open-feature.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
-import { openFeature } from '../screens/screen-list.ts';
 import { useFirstPageText, useSession } from '../session-context.tsx';
 
 interface EntryPointsProps {
