@@ -86,7 +86,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] },
-      // One file each for the first page, for links and for outcomes: many small ones compress worse, and each request costs time.
+      // One file each for the first page and for links: many small ones compress worse, and each request costs time.
       output: {
         // The first page lists the names of all later files, and hexadecimal hashes compress better.
         hashCharacters: 'hex',
@@ -94,7 +94,6 @@ export default defineConfig({
           groups: [
             { name: 'first', tags: ['$initial'], priority: 3 },
             { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/scene-loader)\.tsx?$/, priority: 2 },
-            { name: 'outcomes', test: /\/src\/ui\/language\/outcome-code\.ts$/, priority: 1 },
           ],
         },
       },

@@ -127,22 +127,9 @@ test('a newcomer is carried from the first election to a healed partition in six
 
 test('the first picture waits for nothing but the page itself', async ({ page }) => {
   // What only panels and troubles need never comes here, and is not missed.
-  await page.route(/(panel|later|dialog)-?[^/]*\.js$|\?probe=/, (route) => route.abort());
+  await page.route(/(panel|dialog)-?[^/]*\.js$|\?probe=/, (route) => route.abort());
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   await expect(cluster.node(3)).toBeVisible();
   await cluster.playToLeader();
-});
-
-test('the stage does not wait for the full catalogue, and a panel that needs it recovers when it loads', async ({ page }) => {
-  const catalogue = /\/later-[^/]*\.js$|\?probe=/;
-  await page.route(catalogue, (route) => route.abort());
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await cluster.playToLeader();
-  await cluster.show('leader');
-  const alert = page.getByRole('tabpanel').getByRole('alert');
-  await expect(alert).toContainText('could not be loaded');
-  await page.unroute(catalogue);
-  await expect(page.getByRole('region', { name: /^Follower progress/ })).toBeVisible({ timeout: 30_000 });
 });

@@ -7,12 +7,11 @@ try {
 
 // A link needs these files, which the first script would otherwise request only after it has run.
 if (location.hash !== '' && document.currentScript?.dataset.links) {
-  const { links, english, presets, fonts } = document.currentScript.dataset;
+  const { links, presets, fonts } = document.currentScript.dataset;
   const preload = (file, kind) =>
     document.head.appendChild(Object.assign(document.createElement('link'), { ...kind, crossOrigin: '', href: `./assets/${file}` }));
-  const isChinese = (new URLSearchParams(location.search).get('lang') ?? navigator.language).startsWith('zh');
   const preset = presets.split(' ').filter((file) => `#${file.replace(/-\w+\.js$/, '')}` === location.hash.split('?')[0]);
-  const scripts = [...links.split(' '), ...preset, ...(isChinese ? [] : english.split(' '))];
+  const scripts = [...links.split(' '), ...preset];
   const [first] = scripts.map((file) => preload(file, { rel: 'modulepreload' }));
   // Fonts would take bandwidth from the scripts, and can arrive while those run.
   document.documentElement.dataset.preloadsFonts = '';

@@ -14,8 +14,6 @@ import { App } from './ui/app.tsx';
 import { startTheme } from './ui/controls/theme.ts';
 import { features } from './ui/installed-features.ts';
 import { guardComposition } from './ui/keys/composition.ts';
-import { CATALOGUES } from './ui/language/catalogue.ts';
-import { currentLanguage } from './ui/language/language.ts';
 import { guardAgainstTranslation } from './ui/language/translation-guard.ts';
 import { lazy } from './ui/loading/lazy.ts';
 import { restoreFormerScreen } from './ui/screens/former-tab-keys.ts';
@@ -32,9 +30,6 @@ async function screen(): Promise<ReactNode> {
     const FeatureApp = lazy(app.load);
     return <FeatureApp />;
   }
-  // The headline of a linked step needs the complete catalogue.
-
-  if (currentUrl().hash !== '' && currentLanguage() === 'en') void CATALOGUES.en.fetch();
   const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
   followLessonRoute(session);
   restoreFormerScreen();

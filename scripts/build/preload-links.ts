@@ -10,8 +10,7 @@ export function preloadLinks(): Plugin {
       handler(html, { bundle = {} }) {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
         const lists = {
-          links: filesFor(chunks, /\/(keep\/link-codec|story\/scene-loader|story\/preset-beats|language\/outcome-code)\.tsx?$/),
-          english: filesFor(chunks, /\/view\/text\/en\/later\.ts$/),
+          links: filesFor(chunks, /\/(keep\/link-codec|story\/scene-loader|story\/preset-beats)\.tsx?$/),
           presets: filesFor(chunks, /\.raft\?raw&played$/),
           fonts: Object.keys(bundle).filter((name) => name.endsWith('.woff2')),
         };

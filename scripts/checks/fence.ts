@@ -65,6 +65,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
   { of: /^features\/etcd\/core\/real\/database\.ts$/, may: ['@noble/hashes/sha2.js'] },
+  { of: /^features\/etcd\/core\/replica\/ids\.ts$/, may: ['@noble/hashes/legacy.js'] },
   { of: /^features\/homework\/core\/(?:format|documents)\.ts$/, may: ['#scenario', '#sim', 'valibot'] },
   { of: /^features\/homework\/core\/(?:mail|markup)\.ts$/, may: ['#input', 'entities/decode', 'postal-mime'] },
   { of: /^features\/homework\/core\/table\.ts$/, may: ['#input', 'papaparse'] },

@@ -1,6 +1,6 @@
 /** The page: the screen that the route names, under the header, and the dialogs. */
 
-import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { currentRoute, LAB, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
@@ -13,7 +13,7 @@ import { reloadWhenStuck } from './loading/reload-when-stuck.ts';
 import { Overlays } from './overlays/overlays.tsx';
 import { ScreenBody } from './screens/screen-body.tsx';
 import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
-import { useFirstPageText, useSession } from './session-context.tsx';
+import { useSession, useText } from './session-context.tsx';
 import { Shell } from './shell.tsx';
 import { useMoreDetail } from './state/layout.ts';
 import { useIsOwnRun } from './state/open-lesson.ts';
@@ -52,7 +52,7 @@ function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode 
       footer={isOwnRun && <Transport />}
       aside={screen.place === 'beside-stage' ? body : undefined}
     >
-      {screen.place === 'whole-window' && <Suspense>{body}</Suspense>}
+      {screen.place === 'whole-window' && body}
       <ShortcutListener />
     </Workspace>
   );
@@ -68,15 +68,13 @@ function PageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
     <div className={styles.frame}>
       <TopBar screen={screen} />
       <OfflineNotice />
-      <Suspense>
-        <ScreenBody screen={screen} />
-      </Suspense>
+      <ScreenBody screen={screen} />
     </div>
   );
 }
 
 function useDocumentTitle(screen: FeatureScreen): void {
-  const { screen: words, language } = useFirstPageText();
+  const { screen: words, language } = useText();
   const title = screen === LAB_SCREEN ? words.pageTitle : `${screen.title[language]} · ${words.name}`;
   useEffect(() => {
     document.title = title;

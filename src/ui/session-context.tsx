@@ -1,58 +1,34 @@
 /** What every panel can ask for: the session, what panels share, the frame shown, and the words. */
 
 import type { ReactNode } from 'react';
-import { createContext, use, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
+import { createContext, useContext, useMemo } from 'react';
 import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
-import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type MessageNaming, withMessageNames } from '#view/text';
+import { type Catalogue, EN, withMessageNames } from '#view/text';
 import { INTERVALS, throttlePlayback } from './context/throttled-store.ts';
 import { SessionContext, useSession } from './context/use-session.ts';
-import { CATALOGUES, cataloguePromise } from './language/catalogue.ts';
 import { useCatalogue } from './language/language.ts';
 import { useMessageNaming } from './language/message-naming.ts';
 
 export { SessionContext, useSession };
 
-interface Texts {
-  readonly firstPage: FirstPageCatalogue;
-  readonly naming: MessageNaming;
-}
+const TextContext = createContext<Catalogue>(EN);
 
-const TextContext = createContext<Texts>({ firstPage: EN_FIRST, naming: 'paper' });
-
-function loadCatalogue({ firstPage, naming }: Texts): Promise<Catalogue> {
-  return cataloguePromise(firstPage.language, naming);
-}
-
-/** Provides the texts in the reader's language. Renders nothing until the first page's texts have loaded, then loads the rest. */
+/** Provides the texts in the reader's language. Renders nothing until they have loaded. */
 export function WithWords({ children }: { readonly children: ReactNode }) {
   const catalogue = useCatalogue();
   const naming = useMessageNaming();
-  const texts = useMemo(() => catalogue && { firstPage: withMessageNames(catalogue, naming), naming }, [catalogue, naming]);
-  useEffect(() => {
-    if (texts !== undefined) void loadCatalogue(texts);
-  }, [texts]);
-  return texts === undefined ? null : <TextContext value={texts}>{children}</TextContext>;
+  const text = useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
+  return text === undefined ? null : <TextContext value={text}>{children}</TextContext>;
 }
 
-/** Returns the complete catalogue, and suspends until it has loaded. Components of the first page call `useFirstPageText` instead. */
 export function useText(): Catalogue {
-  return use(loadCatalogue(useContext(TextContext)));
+  return useContext(TextContext);
 }
 
-/** Returns the texts that come with the first page. Never suspends. */
-export function useFirstPageText(): FirstPageCatalogue {
-  return useContext(TextContext).firstPage;
-}
-
-/** Returns the complete catalogue, or undefined while it loads. For first-page components that can leave a text out until then. */
-export function useTextIfLoaded(): Catalogue | undefined {
-  const { firstPage, naming } = useContext(TextContext);
-  const part = CATALOGUES[firstPage.language];
-  const catalogue = useSyncExternalStore(part.subscribe, () => part.code());
-  return useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
-}
+/** @deprecated Another name for `useText`. */
+export const useFirstPageText: () => Catalogue = useText;
 
 type Rate = keyof typeof INTERVALS;
 

@@ -1,6 +1,6 @@
 /** What every page with a run has around its screen: a last word when it fails, its words, its session, its colours. */
 
-import { type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import type { Session } from '#session';
 import { useKeepFocus } from './controls/keep-focus.ts';
 import { LanguageMissing } from './loading/not-loaded.tsx';
@@ -15,7 +15,7 @@ export function Shell({ session, children }: { readonly session: Session; readon
     <FailureBoundary>
       <WithWords>
         <SessionContext value={session}>
-          <Suspense>{children}</Suspense>
+          {children}
           <LanguageMissing />
         </SessionContext>
       </WithWords>
@@ -25,9 +25,5 @@ export function Shell({ session, children }: { readonly session: Session; readon
 
 /** The texts and styles of a page that shows no run, such as the speaker window. */
 export function PlainShell({ children }: { readonly children: ReactNode }): ReactNode {
-  return (
-    <WithWords>
-      <Suspense>{children}</Suspense>
-    </WithWords>
-  );
+  return <WithWords>{children}</WithWords>;
 }

@@ -3,7 +3,7 @@
  * `openTab` takes the values of the page parameter `tab`, each of which names a place on the screen.
  */
 import { create } from 'zustand';
-import type { Catalogue, FirstPageCatalogue } from '#view/text';
+import type { Catalogue } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
 
@@ -88,7 +88,7 @@ export function featureOf(tab: TabName): Feature | undefined {
 
 type PageTab = Exclude<TabName, FeatureId>;
 
-export function tabTitle({ layout, language }: FirstPageCatalogue, tab: TabName): string {
+export function tabTitle({ layout, language }: Catalogue, tab: TabName): string {
   return featureOf(tab)?.title[language] ?? layout.tabs[tab as PageTab];
 }
 

@@ -2,7 +2,7 @@
 import { type ReactNode, useContext } from 'react';
 import { type Box, type StagePlan, textWidth, widthOf } from '#view/stage';
 import { TextButton } from '../controls/button.tsx';
-import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import { useSideBadges } from '../stage/labels/use-side-badges.ts';
 import { giveAndPlay, useCanGive } from '../state/allowed-commands.ts';
 import { SideContext } from '../state/comparison.ts';
@@ -44,7 +44,7 @@ export function BandLabels({ plan: { headings, walls, layout } }: { readonly pla
 /** Heal removes every wall, so only the first has the button. The style sheet hides it where a screen takes no commands. */
 function Wall({ box, isFirst }: { readonly box: Box; readonly isFirst: boolean }): ReactNode {
   const session = useSession();
-  const { ring, views } = useFirstPageText();
+  const { ring, views } = useText();
   const isCompared = useContext(SideContext) !== undefined;
   const canHeal = useCanGive()(HEAL) && !isCompared;
   return (

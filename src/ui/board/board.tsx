@@ -1,22 +1,20 @@
 /** The picture of the cluster: its nodes and their logs, as a ring, as bands or as rows. The plan gives each part its place. */
-import { type ReactNode, Suspense, useEffect } from 'react';
+
+import { type ReactNode, useEffect } from 'react';
 import type { LogPlace } from '#view/log';
 import type { StagePlan } from '#view/stage';
 import { useBox } from '../controls/use-box.ts';
-import { lazy } from '../loading/lazy.ts';
 import { Logs } from '../log/log-panel.tsx';
 import { useSessionState } from '../session-context.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { useReportRows } from '../stage/network/drawing-tool.ts';
 import { useStep } from '../state/step.ts';
 import { Tips } from '../tips/tips.tsx';
+import { BandLabels } from './band-labels.tsx';
 import styles from './board.module.css';
 import { boxStyle } from './box-style.ts';
 import { Divider } from './divider.tsx';
 import { usePlan } from './use-plan.ts';
-
-// The first picture has no partition.
-const BandLabels = lazy(async () => (await import('./band-labels.tsx')).BandLabels, 'nowhere');
 
 export interface BoardProps {
   /** `side`: another view fills the stage. */
@@ -68,7 +66,7 @@ export function Board(props: BoardProps): ReactNode {
       )}
       {plan?.diagram && (
         <div className={styles.diagram} style={boxStyle(plan.diagram)} data-part="below" data-paper="no">
-          <Suspense>{diagram}</Suspense>
+          {diagram}
         </div>
       )}
       {plan?.panel && (

@@ -1,7 +1,7 @@
 /** The handle between the ring and the logs, which changes their proportion by dragging or with the arrow keys. */
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import type { StagePlan } from '#view/stage';
-import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import styles from './board.module.css';
 import { RING_SHARE, setRingShare } from './proportion.ts';
 
@@ -10,7 +10,7 @@ const KEY_CHANGES: Readonly<Record<string, number>> = { ArrowLeft: -2, ArrowUp: 
 
 export function Divider({ ring, isUpright: isHorizontal, share }: NonNullable<StagePlan['divider']>): ReactNode {
   const session = useSession();
-  const { divider } = useFirstPageText().views;
+  const { divider } = useText().views;
   const ringShare = Math.round(share);
   const drag = ({ currentTarget, pointerId, clientX, clientY }: PointerEvent): void => {
     if (!currentTarget.hasPointerCapture(pointerId) || currentTarget.parentElement === null) return;

@@ -9,20 +9,18 @@ import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { Menu } from '../controls/menu.tsx';
 import { lazy } from '../loading/lazy.ts';
-import { MayWait } from '../loading/not-loaded.tsx';
-import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool, useIsPicking } from '../stage/network/drawing-tool.ts';
 import { doAct } from '../story/acts.ts';
 import styles from './command-bar.module.css';
 import { useOfferedCommands } from './offered.ts';
+import { SeparateButton } from './separate-button.tsx';
 
 const MENU_ITEMS = {
   client: lazy(async () => (await import('./menu-items.tsx')).ClientItems),
   partition: lazy(async () => (await import('./menu-items.tsx')).PartitionItems),
   faults: lazy(async () => (await import('./menu-items.tsx')).FaultItems),
 };
-
-const SeparateButton = lazy(async () => (await import('./separate-button.tsx')).SeparateButton);
 
 export interface CommandProps {
   /** Starts playback after a command, to show its effect. */
@@ -41,15 +39,15 @@ interface CommandsProps extends CommandProps {
 
 /** `children` follow the commands. */
 export function CommandBar({ children, ...commands }: CommandsProps & { readonly children?: ReactNode }): ReactNode {
-  const { story } = useFirstPageText();
+  const { story } = useText();
   const { armed } = useDrawingTool();
   return (
     // biome-ignore lint/a11y/useSemanticElements: a row of buttons is not a form's fieldset.
     <div className={styles.commands} role="group" aria-label={story.acts.label} data-part="commands" data-drawing={armed}>
       <p className={styles.hint} role="status">
-        <MayWait>{armed && <DrawingHint />}</MayWait>
+        {armed && <DrawingHint />}
       </p>
-      <MayWait>{armed ? <DrawingButtons /> : <Commands {...commands} />}</MayWait>
+      {armed ? <DrawingButtons /> : <Commands {...commands} />}
       {!armed && children}
     </div>
   );
@@ -80,7 +78,7 @@ interface CommandButtonProps extends CommandProps {
 
 function CommandButton({ command, playsOn, applies }: CommandButtonProps): ReactNode {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
   const short = text.views.shortActs[command];
   const status = useSessionState((state) =>
@@ -104,13 +102,11 @@ function CommandButton({ command, playsOn, applies }: CommandButtonProps): React
 }
 
 function CommandMenu({ name, playsOn }: CommandProps & { readonly name: keyof typeof MENU_ITEMS }): ReactNode {
-  const title = useFirstPageText().layout.menus[name];
+  const title = useText().layout.menus[name];
   const Items = MENU_ITEMS[name];
   return (
     <Menu title={title} name={name} face={title} align="end" opensUp hasArrow>
-      <MayWait>
-        <Items playsOn={playsOn} />
-      </MayWait>
+      <Items playsOn={playsOn} />
     </Menu>
   );
 }

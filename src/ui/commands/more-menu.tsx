@@ -1,7 +1,7 @@
 /** The menu that holds whatever does not fit into a phone's row of commands. */
 import { type MouseEvent, type ReactNode, useEffect, useState } from 'react';
 import { Menu, useCloseMenu } from '../controls/menu.tsx';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { useIsEditorShown } from '../views/editor-shown.ts';
 import styles from './more-menu.module.css';
 
@@ -17,7 +17,7 @@ interface MoreMenuProps {
 
 /** Pressing a button closes the menu. */
 export function MoreMenu({ passing, children }: MoreMenuProps): ReactNode {
-  const { more } = useFirstPageText().layout.menus;
+  const { more } = useText().layout.menus;
   return (
     <Menu title={more} name="more" align="end" face={more} opensUp hasArrow>
       <Rows>

@@ -1,6 +1,6 @@
 /** Two stages side by side, or two space-time diagrams one above the other. A phone shows one side at a time. */
 
-import { type ReactNode, Suspense, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { SIDES, type Side } from '#sim';
 import { Segmented } from '../controls/segmented.tsx';
 import { useBox } from '../controls/use-box.ts';
@@ -75,9 +75,7 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
                 {sides.length > 1 && (
                   <SideTitle title={titles[side]} isHarmed={side === harmed} onClose={() => void comparison.close(side)} />
                 )}
-                <Suspense>
-                  <SideStage open={open} side={side} view={view} position={position} />
-                </Suspense>
+                <SideStage open={open} side={side} view={view} position={position} />
               </section>
             </SessionContext>
           ))}

@@ -1,6 +1,6 @@
 /** A decision in the lesson player. A mistake gets its rule, and the student can try again. */
 
-import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type ActionPart, actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { offerFocus, reveal } from '../controls/offer-focus.ts';
@@ -75,7 +75,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
       )}
       <details className={styles.rules} onToggle={({ currentTarget }) => setShowsRules(currentTarget.open)}>
         <summary>{words.showRules}</summary>
-        <Suspense>{showsRules && <RuleList />}</Suspense>
+        {showsRules && <RuleList />}
       </details>
       <Announcer text={isWrong ? words.sentences([words.wrong, ...corrections]) : ''} step={0} />
     </section>

@@ -1,6 +1,6 @@
 /** One view of the run as a picture: each view knows what it is drawn from, and says it when there is nothing to draw. */
 
-import { type ComponentType, Suspense, useRef, useState } from 'react';
+import { type ComponentType, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { isClusterView, type ViewName } from '#scenario';
 import type { FrameNumber } from '#sim';
@@ -75,11 +75,7 @@ export function ViewPicture({ view, from, to, ...take }: ViewPictureProps) {
       return <TimelinePicture {...take} />;
     default: {
       const Picture = PICTURES.get(view);
-      return Picture === undefined ? null : (
-        <Suspense>
-          <Picture {...take} />
-        </Suspense>
-      );
+      return Picture === undefined ? null : <Picture {...take} />;
     }
   }
 }

@@ -5,7 +5,7 @@ import { deliverableFlights } from '#sim';
 import { ActionButton } from '../actions/buttons.tsx';
 import { NETWORK_ACTIONS } from '../actions/network-actions.ts';
 import { Segmented } from '../controls/segmented.tsx';
-import { SessionContext, useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
+import { SessionContext, useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useCanGive, useIsForbidden } from '../state/allowed-commands.ts';
 import { useComparison } from '../state/comparison.ts';
 
@@ -17,7 +17,7 @@ export function useIsManual(): boolean {
 /** Is absent where the mode cannot be changed. */
 export function ModeSwitch(): ReactNode {
   const session = useSession();
-  const { mode } = useFirstPageText().views;
+  const { mode } = useText().views;
   const isManual = useIsManual();
   const command = { type: 'manual', on: !isManual } as const;
   if (!useCanGive()(command)) return null;
@@ -54,7 +54,7 @@ export function WaitingMessageButtons(props: WaitingMessageProps): ReactNode {
 }
 
 function DeliverAndDrop({ only }: WaitingMessageProps): ReactNode {
-  const { mode } = useFirstPageText().views;
+  const { mode } = useText().views;
   const count = deliverableFlights(useFrame()).length;
   const isForbidden = useIsForbidden();
   return (

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useStageScene } from '../state/stage-scene.ts';
 import { canSkipToOutcome, skipToOutcome } from '../time/skip.ts';
 
 /** A hidden button keeps its place. */
 export function SkipButton({ isHidden = false }: { readonly isHidden?: boolean }): ReactNode {
   const session = useSession();
-  const { views } = useFirstPageText();
+  const { views } = useText();
   // An open question disables the button.
   useStageScene();
   const canSkip = useSessionState(() => canSkipToOutcome(session));

@@ -1,6 +1,6 @@
 /** What is wrong with a node now, how each of it ends, the way back for a lost member, and how the node last started. */
 
-import { Suspense, useState } from 'react';
+import { useState } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { machineFaultsOf } from '#view/faults';
 import { replacementOf } from '#view/inspector';
@@ -106,7 +106,7 @@ export function NoticedHere({ node, frame }: StateProps) {
   return (
     <details open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary className={styles.summary}>{noticed.title}</summary>
-      <Suspense>{open && <Noticed frame={frame} />}</Suspense>
+      {open && <Noticed frame={frame} />}
     </details>
   );
 }

@@ -6,9 +6,11 @@
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
 import { oneOf, preference } from '#page/storage.ts';
-import type { FirstPageCatalogue, Language } from '#view/text';
-import { EN_FIRST, LANGUAGES, languageFor } from '#view/text';
-import { CATALOGUES } from './catalogue.ts';
+import { Part } from '#session';
+import type { Catalogue, Language } from '#view/text';
+import { EN, fetchChinese, LANGUAGES, languageFor } from '#view/text';
+
+export const CHINESE: Part<Catalogue> = new Part(fetchChinese);
 
 export const LANGUAGE_CHOICES = ['system', ...LANGUAGES] as const;
 export type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
@@ -19,7 +21,7 @@ const TAGS: Record<Language, string> = { en: 'en', zh: 'zh-CN' };
 
 interface Spoken {
   /** Undefined until the first words are here: the page shows nothing rather than another language. */
-  readonly catalogue: FirstPageCatalogue | undefined;
+  readonly catalogue: Catalogue | undefined;
 }
 
 const chosen = preference(KEY, oneOf(LANGUAGE_CHOICES), 'system', languageOfAddress());
@@ -28,18 +30,13 @@ void speak(chosen.get());
 chosen.subscribe(() => void speak(chosen.get()));
 addEventListener('languagechange', () => void speak(chosen.get()));
 
-export function useCatalogue(): FirstPageCatalogue | undefined {
+export function useCatalogue(): Catalogue | undefined {
   return store((state) => state.catalogue);
 }
 
 /** What is spoken now, for those that cannot use a hook. */
-export function currentCatalogue(): FirstPageCatalogue {
-  return store.getState().catalogue ?? EN_FIRST;
-}
-
-/** The language that is chosen, even if its catalogue has not loaded yet. */
-export function currentLanguage(): Language {
-  return languageOf(chosen.get());
+export function currentCatalogue(): Catalogue {
+  return store.getState().catalogue ?? EN;
 }
 
 export const useLanguageChoice: () => LanguageChoice = chosen.use;
@@ -47,7 +44,7 @@ export const useLanguageChoice: () => LanguageChoice = chosen.use;
 /** Chinese is chosen, and its words are not here yet. */
 export function useIsWaitingForChinese(): boolean {
   const choice = chosen.use();
-  return store(({ catalogue }) => languageOf(choice) === 'zh' && catalogue !== CATALOGUES.zh.code());
+  return store(({ catalogue }) => languageOf(choice) === 'zh' && catalogue !== CHINESE.code());
 }
 
 /** Changes the words in place, once they are here; until then the page stays as it was. */
@@ -56,11 +53,11 @@ export const setLanguage: (choice: LanguageChoice) => void = chosen.set;
 /** A later choice wins over one whose words come late. A page that has no words yet begins in English when its own are missing. */
 async function speak(choice: LanguageChoice): Promise<void> {
   const language = languageOf(choice);
-  if (language === 'en') return show(EN_FIRST, 'en');
-  const stop = CATALOGUES.zh.subscribe(() => {
-    if (CATALOGUES.zh.state() === 'missing' && store.getState().catalogue === undefined) show(EN_FIRST, 'en');
+  if (language === 'en') return show(EN, 'en');
+  const stop = CHINESE.subscribe(() => {
+    if (CHINESE.state() === 'missing' && store.getState().catalogue === undefined) show(EN, 'en');
   });
-  const catalogue = await CATALOGUES.zh.fetch();
+  const catalogue = await CHINESE.fetch();
   stop();
   if (chosen.get() === choice) show(catalogue, language);
 }
@@ -69,7 +66,7 @@ function languageOf(choice: LanguageChoice): Language {
   return choice === 'system' ? languageFor(navigator.languages) : choice;
 }
 
-function show(catalogue: FirstPageCatalogue, language: Language): void {
+function show(catalogue: Catalogue, language: Language): void {
   document.documentElement.lang = TAGS[language];
   document.title = catalogue.screen.pageTitle;
   store.setState({ catalogue });

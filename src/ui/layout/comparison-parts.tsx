@@ -1,5 +1,5 @@
 /** The parts of a comparison that the layouts mount. They load when a comparison opens. */
-import { type ReactNode, Suspense, useSyncExternalStore } from 'react';
+import { type ReactNode, useSyncExternalStore } from 'react';
 import { loadComparison, loadTransfer } from '#session';
 import { lazy, partOf } from '../loading/lazy.ts';
 import { SessionContext, useSession, useSessionState } from '../session-context.tsx';
@@ -10,15 +10,15 @@ import { useSidePanel } from '../tabs.ts';
 partOf(loadTransfer);
 partOf(loadComparison);
 
-const Loader = lazy(async () => (await import('../compare/loader.tsx')).ComparisonLoader);
+const Loader = lazy(async () => (await import('../compare/compared-screen.ts')).ComparisonLoader);
 
-export const ComparedStage = lazy(async () => (await import('../compare/compared-stage.tsx')).ComparedStage);
-export const ComparedWords = lazy(async () => (await import('../compare/compared-words.tsx')).ComparedWords);
+export const ComparedStage = lazy(async () => (await import('../compare/compared-screen.ts')).ComparedStage);
+export const ComparedWords = lazy(async () => (await import('../compare/compared-screen.ts')).ComparedWords);
 
 /** Opens the comparison that the session asks for. */
 export function ComparisonLoader(): ReactNode {
   const isWanted = useSessionState(({ versus }) => versus !== null);
-  return <Suspense>{isWanted && <Loader />}</Suspense>;
+  return isWanted && <Loader />;
 }
 
 /** The inspector shows the run in which something is selected. Every tool works on the first run. */

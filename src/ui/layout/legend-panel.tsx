@@ -9,7 +9,7 @@ import { arcPath, CARD, FOCUS_ABOVE, tallyRow } from '#view/stage';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { LogLegend } from '../log/log-legend.tsx';
-import { useFirstPageText, useSessionState } from '../session-context.tsx';
+import { useSessionState, useText } from '../session-context.tsx';
 import { Card, Cell, MessageSample, Sign } from '../stage/flight/message-body.tsx';
 import { useContents } from '../stage/flight/use-content.ts';
 import { NodeShape } from '../stage/node/node-shape.tsx';
@@ -23,7 +23,7 @@ import { LegendRow } from './legend-row.tsx';
 const DiagramRows = lazy(async () => (await import('../space-time/legend-rows.tsx')).DiagramRows);
 
 export function LegendPanel(): ReactNode {
-  const { legend } = useFirstPageText().layout;
+  const { legend } = useText().layout;
   const view = useView().name;
   const hidesLogs = useHidesLogs();
   return (
@@ -48,7 +48,7 @@ const SAMPLE_DOTS = (['filled', 'empty', 'struck'] as const).map((state, positio
 
 /** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
 function useMessageRows(isWanted: boolean): readonly ReactNode[] {
-  const { layout, ring, screen, messageName } = useFirstPageText();
+  const { layout, ring, screen, messageName } = useText();
   const [frame] = useShownFrame();
   const { contentOf, hasLabel } = useContents(frame);
   if (!isWanted || frame.nodes.length > FOCUS_ABOVE) return [];
@@ -88,7 +88,7 @@ function useNodeRows(): readonly ReactNode[] {
   const {
     layout: { legend },
     screen,
-  } = useFirstPageText();
+  } = useText();
   const [{ nodes }] = useShownFrame();
   const roles = (Object.keys(legend.role) as (keyof typeof legend.role)[]).filter((role) => nodes.some((node) => roleOf(node) === role));
   const follower = roles.find((role) => role === 'follower');
@@ -110,7 +110,7 @@ function useNodeRows(): readonly ReactNode[] {
 const CELL = { width: 50, height: CARD.cell };
 
 function useLogRows(): readonly ReactNode[] {
-  const text = useFirstPageText();
+  const text = useText();
   const { legend } = text.layout;
   const [frame] = useShownFrame();
 
@@ -128,7 +128,7 @@ function useLogRows(): readonly ReactNode[] {
 
 /** One row for each kind of mark on the ring, or in the logs. */
 function useStepRows(isInLogs: boolean): readonly ReactNode[] {
-  const text = useFirstPageText();
+  const text = useText();
   const rows = new Map(
     useMarks().flatMap((mark) =>
       mark.legend === undefined || ['tag', 'progress', 'cell', 'lost'].includes(mark.shape) !== isInLogs

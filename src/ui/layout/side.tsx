@@ -1,5 +1,5 @@
 /** The panel under the logs: the inspector, Events or the legend. On a phone it is a sheet. */
-import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
@@ -7,7 +7,7 @@ import { Segmented } from '../controls/segmented.tsx';
 import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
-import { Throttled, useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { Throttled, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
@@ -16,11 +16,11 @@ import { isMessageGone } from './follow-tabs.ts';
 import styles from './side.module.css';
 import { Tool } from './tools.tsx';
 
-const DetailsPanel = lazy(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel);
-const ClusterPanel = lazy(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel);
-const LegendPanel = lazy(async () => (await import('./legend-panel.tsx')).LegendPanel);
-const EventsPanel = lazy(async () => (await import('../inspector/events-panel.tsx')).EventsPanel);
-const InboxPanel = lazy(async () => (await import('../network/inbox-panel.tsx')).InboxPanel);
+const DetailsPanel = lazy(async () => (await import('./side-panels.ts')).DetailsPanel);
+const ClusterPanel = lazy(async () => (await import('./side-panels.ts')).ClusterPanel);
+const LegendPanel = lazy(async () => (await import('./side-panels.ts')).LegendPanel);
+const EventsPanel = lazy(async () => (await import('./side-panels.ts')).EventsPanel);
+const InboxPanel = lazy(async () => (await import('./side-panels.ts')).InboxPanel);
 
 type Pane = SidePanelState['pane'];
 
@@ -35,7 +35,7 @@ interface SideProps {
 }
 
 export function Side({ isSheet, hasEvents, canClose, hasTabs = true }: SideProps): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const session = useSession();
   const pane = useSidePanel((state) => (hasEvents || state.pane !== 'events' ? state.pane : 'inspector'));
   const tool = useSidePanel((state) => state.tool);
@@ -79,7 +79,7 @@ export function Side({ isSheet, hasEvents, canClose, hasTabs = true }: SideProps
 }
 
 function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonly current: Pane }): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   return (
     <Segmented
       label={text.layout.side.label}
@@ -96,7 +96,7 @@ function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonl
 }
 
 function MoreDetail(): ReactNode {
-  const { side } = useFirstPageText().layout;
+  const { side } = useText().layout;
   const isOn = useMoreDetail();
   const toggle = (): void => {
     // The panel that holds this checkbox stays open.
@@ -114,7 +114,7 @@ function MoreDetail(): ReactNode {
 
 /** The open tool, else the selection, else the cluster as a whole. */
 function Inspector(): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const tool = useSidePanel((state) => state.tool);
   const session = useSession();
   const hasSelection = useSessionState(({ selection }) => selection !== null && !isMessageGone(session));
@@ -145,7 +145,7 @@ function Inspector(): ReactNode {
 
 /** What the inspector shows without a selection: the nodes and options, and the panel of the view's feature. */
 function Overview(): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const view = useView().name;
   const feature = features().list.find((each) => each.view?.name === view);
   return (
@@ -170,7 +170,7 @@ function Legend(): ReactNode {
 
 /** The events of the run, or the messages that are in flight now. */
 export function Events(): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const showsFlights = useSidePanel((state) => state.showsFlights);
   const filter = (
     <label className={styles.check}>
@@ -186,16 +186,14 @@ export function Events(): ReactNode {
   return (
     <div className={styles.events} data-flights={showsFlights}>
       {filter}
-      <Suspense>
-        {showsFlights ? (
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
-          <div className={styles.body} tabIndex={0}>
-            <InboxPanel />
-          </div>
-        ) : (
-          <EventsPanel />
-        )}
-      </Suspense>
+      {showsFlights ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+        <div className={styles.body} tabIndex={0}>
+          <InboxPanel />
+        </div>
+      ) : (
+        <EventsPanel />
+      )}
     </div>
   );
 }

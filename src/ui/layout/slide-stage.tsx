@@ -1,6 +1,6 @@
 /** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
 
-import { type ReactNode, Suspense, useLayoutEffect } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { useBox } from '../controls/use-box.ts';
 import { useSessionState } from '../session-context.tsx';
 import { useComparison } from '../state/comparison.ts';
@@ -54,9 +54,7 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
           {comparison === undefined ? (
             <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
           ) : (
-            <Suspense>
-              <ComparedStage open={comparison} timeline="row" hasCaptions={isOwnRun} />
-            </Suspense>
+            <ComparedStage open={comparison} timeline="row" hasCaptions={isOwnRun} />
           )}
           {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
         </div>

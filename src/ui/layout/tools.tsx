@@ -1,5 +1,5 @@
 /** The components of the tools that open in place of the inspector. Each is fetched when it is first opened. */
-import { type ComponentType, type ReactNode, Suspense } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { followsRaft } from '#sim';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { features } from '../installed-features.ts';
@@ -9,7 +9,7 @@ import { useComparison } from '../state/comparison.ts';
 import type { PageTool, ToolName } from '../tabs.ts';
 
 const RulebookPanel = lazy(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel);
-const ChangeSwitches = lazy(async () => (await import('../rulebook/change-switches.tsx')).ChangeSwitches);
+const ChangeSwitches = lazy(async () => (await import('./side-panels.ts')).ChangeSwitches);
 const PaperRules = lazy(async () => (await features().fetchScreen('own-raft')).Rules ?? Rulebook);
 
 function Rulebook(): ReactNode {
@@ -32,14 +32,14 @@ function Rules(): ReactNode {
   );
 }
 
-const ClientPanel = lazy(async () => (await import('../inspector/client-panel.tsx')).ClientPanel);
+const ClientPanel = lazy(async () => (await import('./side-panels.ts')).ClientPanel);
 
 function Client(): ReactNode {
   return <ClientPanel>{features().list.map(({ id, isInClient }) => isInClient && <Tool key={id} name={id} />)}</ClientPanel>;
 }
 
-const OutcomePanel = lazy(async () => (await import('../story/outcome/outcome-panel.tsx')).OutcomePanel);
-const ComparedSummaries = lazy(async () => (await import('../compare/summaries.tsx')).ComparedSummaries);
+const OutcomePanel = lazy(async () => (await import('./side-panels.ts')).OutcomePanel);
+const ComparedSummaries = lazy(async () => (await import('../compare/compared-screen.ts')).ComparedSummaries);
 
 function Outcome(): ReactNode {
   const open = useComparison();
@@ -51,9 +51,9 @@ const PAGE_TOOLS: Readonly<Record<PageTool, ComponentType>> = {
   outcome: Outcome,
   why: lazy(async () => (await import('../why/why-panel.tsx')).WhyPanel),
   rules: Rules,
-  groups: lazy(async () => (await import('../network/groups-panel.tsx')).GroupsPanel),
-  time: lazy(async () => (await import('../time/time-panel.tsx')).TimePanel),
-  text: lazy(async () => (await import('../text-view/text-panel.tsx')).TextPanel),
+  groups: lazy(async () => (await import('./side-panels.ts')).GroupsPanel),
+  time: lazy(async () => (await import('./side-panels.ts')).TimePanel),
+  text: lazy(async () => (await import('./side-panels.ts')).TextPanel),
 };
 
 const TOOLS: Readonly<Record<string, ComponentType>> = {
@@ -63,5 +63,5 @@ const TOOLS: Readonly<Record<string, ComponentType>> = {
 
 export function Tool({ name }: { readonly name: ToolName }): ReactNode {
   const Body = TOOLS[name];
-  return <Suspense>{Body !== undefined && <Body />}</Suspense>;
+  return Body !== undefined && <Body />;
 }

@@ -5,9 +5,8 @@ import { currentRoute, LAB, navigate, useRoute } from '#page/route.ts';
 import { useView } from '../current-view.ts';
 import { type FeatureId, features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
-import { MayWait } from '../loading/not-loaded.tsx';
 import { mainView } from '../main-view/view-list.ts';
-import { Throttled, useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { Throttled, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { useHasWideAside } from '../state/aside.ts';
 import { useComparison } from '../state/comparison.ts';
@@ -64,11 +63,9 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   const isOwnRun = useIsOwnRun();
   const withCommands = mode === 'panels' && isOwnRun;
   const side = parts.hasSide && (
-    <MayWait>
-      <InspectedRun>
-        <Side isSheet={parts.hasSheet} hasEvents={!parts.hasEventsColumn} canClose={parts.canCloseSide} />
-      </InspectedRun>
-    </MayWait>
+    <InspectedRun>
+      <Side isSheet={parts.hasSheet} hasEvents={!parts.hasEventsColumn} canClose={parts.canCloseSide} />
+    </InspectedRun>
   );
   const isBarInMoreMenu = isNarrow && embed === undefined && isOwnRun;
   const hasBar = (embed?.controls.length !== 0 || mode === 'panels') && !isBarInMoreMenu && !isDeciding;
@@ -98,38 +95,36 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
     >
       {mode !== 'hidden' && (
         <Throttled rate={isLarge ? 'medium' : 'fast'}>
-          <MayWait>{header}</MayWait>
-          <MayWait>
-            <div className={styles.middle} data-part="middle">
-              {hasCaption && <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} bar={bar} />}
-              {!isDeciding && <ViewHeading />}
-              {comparison !== undefined && (
-                <ComparedStage
-                  open={comparison}
-                  bar={!hasCaption && bar}
-                  hasWords={lesson === null || isFreePlay}
-                  timeline={embed !== undefined && (lesson === null || isFreePlay) ? 'buttons' : undefined}
-                />
-              )}
-              {!isDeciding && comparison === undefined && (
-                <Stage
-                  panel={!parts.hasSheet && !parts.hasSideColumn && side}
-                  diagram={parts.hasDiagram && <SpaceTime />}
-                  hasDivider={withCommands}
-                  hasPanels={mode === 'panels'}
-                  hasSheet={parts.hasSheet || (parts.isLong && !parts.hasSideColumn)}
-                />
-              )}
-            </div>
-          </MayWait>
+          {header}
+          <div className={styles.middle} data-part="middle">
+            {hasCaption && <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} bar={bar} />}
+            {!isDeciding && <ViewHeading />}
+            {comparison !== undefined && (
+              <ComparedStage
+                open={comparison}
+                bar={!hasCaption && bar}
+                hasWords={lesson === null || isFreePlay}
+                timeline={embed !== undefined && (lesson === null || isFreePlay) ? 'buttons' : undefined}
+              />
+            )}
+            {!isDeciding && comparison === undefined && (
+              <Stage
+                panel={!parts.hasSheet && !parts.hasSideColumn && side}
+                diagram={parts.hasDiagram && <SpaceTime />}
+                hasDivider={withCommands}
+                hasPanels={mode === 'panels'}
+                hasSheet={parts.hasSheet || (parts.isLong && !parts.hasSideColumn)}
+              />
+            )}
+          </div>
           {(parts.hasSheet || parts.hasSideColumn) && side}
           {parts.hasEventsColumn && (
             <div className={styles.events} data-part="events" data-paper="no">
               <Events />
             </div>
           )}
-          <MayWait>{footer}</MayWait>
-          <MayWait>{aside}</MayWait>
+          {footer}
+          {aside}
         </Throttled>
       )}
       {children}
@@ -140,7 +135,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
 
 /** Names the stage in the page's outline. */
 function ViewHeading(): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   return <h2 className="hidden-text">{text.views.named(mainView(useView().name).title(text))}</h2>;
 }
 

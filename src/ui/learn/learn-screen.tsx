@@ -1,6 +1,6 @@
 /** Learn: the chapters, practice and "Raft in etcd", with the progress stored on this device. */
 
-import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -98,11 +98,7 @@ function Contents({ unknownChapter }: { readonly unknownChapter: string | undefi
 }
 
 function FeatureSections({ first }: { readonly first: boolean }): ReactNode {
-  return FEATURE_SECTIONS.filter(({ isFirst }) => isFirst === first).map(({ id, Section }) => (
-    <Suspense key={id}>
-      <Section />
-    </Suspense>
-  ));
+  return FEATURE_SECTIONS.filter(({ isFirst }) => isFirst === first).map(({ id, Section }) => <Section key={id} />);
 }
 
 interface PartProps {

@@ -1,5 +1,5 @@
 /** The cards of Practice in Learn: a round for each role, and the generated questions of features. */
-import { type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { decisionWords, ROLE_KINDS, ROUND_ROLES, type RoundRole } from '#scenario';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
@@ -22,9 +22,7 @@ export function PracticeCards(): ReactNode {
         <RoundCard key={role} of={role} />
       ))}
       {FEATURE_CARDS.map(({ id, Cards }) => (
-        <Suspense key={id}>
-          <Cards />
-        </Suspense>
+        <Cards key={id} />
       ))}
     </>
   );

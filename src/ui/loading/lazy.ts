@@ -4,7 +4,7 @@
  */
 import { type ComponentType, createElement, Suspense, useEffect, useSyncExternalStore } from 'react';
 import { Part, PrefetchQueue } from '#session';
-import { LaterWords, NotLoaded } from './not-loaded.tsx';
+import { NotLoaded } from './not-loaded.tsx';
 
 const prefetchQueue = new PrefetchQueue();
 
@@ -26,9 +26,7 @@ export function lazy<Props extends object>(
     }, []);
     const at = typeof saidAt === 'function' ? saidAt() : saidAt;
     const Body = part.code();
-    if (state === 'here' && Body !== undefined) {
-      return createElement(Suspense, { fallback: at === 'nowhere' ? null : createElement(LaterWords, { at }) }, createElement(Body, props));
-    }
+    if (state === 'here' && Body !== undefined) return createElement(Suspense, null, createElement(Body, props));
     return state === 'missing' && at !== 'nowhere' ? createElement(NotLoaded, { at, onAgain: part.again }) : null;
   };
 }

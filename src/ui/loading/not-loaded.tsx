@@ -1,11 +1,10 @@
 /** A part of the page could not be fetched: said where it would stand. It is tried again by itself, and by this button. */
-import { type ReactNode, Suspense, useSyncExternalStore } from 'react';
+import { type ReactNode, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { reloadPage } from '#page/address.ts';
 import { stuckParts } from '#session';
 import { Button } from '../controls/button.tsx';
-import { CATALOGUES } from '../language/catalogue.ts';
-import { currentCatalogue, useIsWaitingForChinese } from '../language/language.ts';
+import { CHINESE, currentCatalogue, useIsWaitingForChinese } from '../language/language.ts';
 import styles from './not-loaded.module.css';
 import { createPresence } from './presence.ts';
 
@@ -38,20 +37,9 @@ export function ReloadButton(): ReactNode {
   return <Button onClick={reloadPage}>{currentCatalogue().screen.failed.reload}</Button>;
 }
 
-/** What may need words that come after the first picture: when they are late only this waits for them, and not the page. */
-export function MayWait({ children }: { readonly children: ReactNode }) {
-  return <Suspense fallback={<LaterWords at="place" />}>{children}</Suspense>;
-}
-
-/** In the place of what waits for its words: they are a part of their own. */
-export function LaterWords({ at }: Pick<NotLoadedProps, 'at'>) {
-  const state = useSyncExternalStore(CATALOGUES.en.subscribe, CATALOGUES.en.state);
-  return state === 'missing' ? <NotLoaded at={at} onAgain={CATALOGUES.en.again} /> : null;
-}
-
 /** The language that was chosen cannot be had yet: the page goes on in the one that it has. */
 export function LanguageMissing() {
-  const state = useSyncExternalStore(CATALOGUES.zh.subscribe, CATALOGUES.zh.state);
+  const state = useSyncExternalStore(CHINESE.subscribe, CHINESE.state);
   const isWanted = useIsWaitingForChinese();
-  return isWanted && state === 'missing' ? <NotLoaded at="page" onAgain={CATALOGUES.zh.again} /> : null;
+  return isWanted && state === 'missing' ? <NotLoaded at="page" onAgain={CHINESE.again} /> : null;
 }

@@ -2,7 +2,7 @@
 
 import type { ReactNode, Ref } from 'react';
 import { logAxis, recentCommandLetters } from '#view/log';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { useStep } from '../state/step.ts';
 import { FOLD_FROM, SHARED_ROWS } from './columns.ts';
 import { LogGrid } from './log-grid.tsx';
@@ -15,7 +15,7 @@ const NO_BOX = { current: null };
 
 export function CompleteLogs({ title, ref }: { readonly title: string; readonly ref: Ref<HTMLElement> }): ReactNode {
   const { frame, history } = useStep();
-  const column = SIZE.letter * Math.max(7, recentCommandLetters(useFirstPageText(), frame, history));
+  const column = SIZE.letter * Math.max(7, recentCommandLetters(useText(), frame, history));
   const width = SIZE.margins + Math.max(4, logAxis(frame, history.highestIndex).columns) * column;
   const height = ((frame.nodes.length >= FOLD_FROM ? SHARED_ROWS : frame.nodes.length) + 1.4) * SIZE.row;
   return (

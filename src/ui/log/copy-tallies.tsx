@@ -6,7 +6,7 @@ import { leadersOf } from '#view/frame';
 import { cellText, TALLY_LINE } from '#view/log';
 import { copyTallyLines, lineWidth, type RowPlan, TALLY } from '#view/stage';
 import type { MarkOf } from '#view/step';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { Tally } from '../stage/node/node-words.tsx';
 import { useStageScene } from '../state/stage-scene.ts';
 import styles from './log-grid.module.css';
@@ -41,7 +41,7 @@ export function Tallies({ plan, ...props }: CopyTalliesProps & { readonly plan: 
 }
 
 function CopyTallies({ tallies, frame, grid, playing, hasQuestion }: CopyTalliesProps & { readonly hasQuestion: boolean }): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const isSlide = useStageScene().slide !== undefined;
   const { tallyLines, tallyScale: scale, tallyHeight: height } = grid.geometry;
   const { view } = grid;

@@ -5,7 +5,7 @@ import type { Index, NodeId } from '#raft';
 import { isFolded } from '#view/log';
 import { TextButton } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { inColumn } from './in-column.ts';
 import styles from './log-grid.module.css';
 import { RowEndTitles } from './row-end.tsx';
@@ -27,7 +27,7 @@ interface IndexRowProps {
 const NAMED_FROM = 54;
 
 export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, namedLeader, onFollow, top }: IndexRowProps): ReactNode {
-  const { screen, stage } = useFirstPageText();
+  const { screen, stage } = useText();
   const { geometry, columns, slots } = grid;
   const { labelEvery, showsCommands } = geometry;
   const isNamed = geometry.column >= NAMED_FROM && !isFolded(geometry, 0);

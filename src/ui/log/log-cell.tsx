@@ -5,7 +5,7 @@ import { termLook } from '#view/frame';
 import type { LogCell } from '#view/log';
 import { entryText, termText } from '#view/log';
 import type { Tone } from '#view/step';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './log-cell.module.css';
 
 interface CellProps {
@@ -131,7 +131,7 @@ export const LogCellView = memo(
 );
 
 function useCellName(cell: LogCell, label: string, isSkipped: boolean, lostTerm: number | undefined): string {
-  const text = useFirstPageText();
+  const text = useText();
   const { log } = text.screen;
   const words = text.stage.log;
   if (cell.type === 'compacted') return words.compacted(cell.index);

@@ -8,14 +8,12 @@ import { randomScenario, runScenario } from '#scenario';
 import { RecordedSession } from '#session';
 import { entryAt, leaderOf } from '#sim';
 import { sampleSize } from '#testkit/sample';
-import { CATALOGUES } from '../language/catalogue.ts';
 import { SessionContext } from '../session-context.tsx';
 import { toggleMoreDetail } from '../state/layout.ts';
 import '../styles/tokens.css';
 import { Logs } from './log-panel.tsx';
 
 async function showRandomRun(seed) {
-  await CATALOGUES.en.fetch();
   const scenario = randomScenario(seed);
   const { frames } = runScenario(scenario, 400);
   const session = new RecordedSession({ name: 'random', setup: scenario.cluster, frames });

@@ -20,7 +20,7 @@ import {
 import { entryMarks, type Mark, marksOf, playbackTallies, pointsAt, type Step } from '#view/step';
 import { useThrottled } from '../controls/use-throttled.ts';
 import { useView } from '../current-view.ts';
-import { useFirstPageText, useSessionState } from '../session-context.tsx';
+import { useSessionState, useText } from '../session-context.tsx';
 import { useChosen } from '../stage/zoom/focus.ts';
 import { useHighlight } from '../state/highlight.ts';
 import { useStageScene } from '../state/stage-scene.ts';
@@ -63,7 +63,7 @@ interface LogSheetProps extends LogGridProps {
 
 function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps): ReactNode {
   const { place, size, plan, hasHeads = false } = room;
-  const text = useFirstPageText();
+  const text = useText();
   const { frame, decision, history, scene, subject } = step;
   const id = useId();
   const { marks, pointed } = useLogMarks(allMarks, frame);
@@ -152,7 +152,7 @@ const EXPLAINED_FROM = 370;
 
 /** Says that the logs are empty. In bands and rows, it takes the last line of tallies, if there is one. */
 function EmptyNote({ width, plan }: Pick<GridRoom, 'plan'> & { readonly width: number }): ReactNode {
-  const { log } = useFirstPageText().screen;
+  const { log } = useText().screen;
   if (plan?.tallies.length === 0) return null;
   return (
     <p className={styles.empty} style={plan && { top: plan.tallies.at(-1)?.top }}>

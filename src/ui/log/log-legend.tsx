@@ -1,12 +1,12 @@
 /** Explains the styles of a log cell and the marks of the leader's progress table. */
 import { memo } from 'react';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './log-panel.module.css';
 
 const STATES = ['unstable', 'stable', 'committed'] as const;
 
 export const LogLegend = memo(function LogLegend() {
-  const { screen, views, marks } = useFirstPageText();
+  const { screen, views, marks } = useText();
   return (
     <ul className={styles.legend}>
       {STATES.map((state) => (

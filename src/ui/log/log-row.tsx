@@ -5,7 +5,7 @@ import type { Index } from '#raft';
 import { isLit, roleOf } from '#view/frame';
 import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk } from '#view/log';
 import { marksOf } from '#view/step';
-import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { termStyle } from '../stage/node/term-style.ts';
 import { useIsAsking } from '../state/stage-scene.ts';
@@ -92,7 +92,7 @@ function Row(props: LogRowViewProps): ReactNode {
 }
 
 function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewProps): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { geometry } = grid;
   const outlines = new Map(marksOf(marks, 'cell').map(({ index, tone = 'subject' }) => [index, tone]));
   const lostTerms = new Map(marksOf(marks, 'lost')[0]?.entries.map(({ index, term }) => [index, term]));
@@ -130,7 +130,7 @@ function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewP
 
 /** Where all that a node has lies left of what is seen, its row would look empty. */
 function Earlier({ last }: { readonly last: Index }) {
-  const { log } = useFirstPageText().stage;
+  const { log } = useText().stage;
   return (
     <span className={styles.earlier} aria-hidden="true" title={log.endsAt(last)}>
       {log.earlier(last)}
@@ -139,7 +139,7 @@ function Earlier({ last }: { readonly last: Index }) {
 }
 
 function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role' | 'stale' | 'hasHead'>): ReactNode {
-  const { screen, stage } = useFirstPageText();
+  const { screen, stage } = useText();
   const session = useSession();
   const isAsking = useIsAsking();
   const { node, members } = row;

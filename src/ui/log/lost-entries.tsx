@@ -7,7 +7,7 @@ import { lettersOf } from '#view/drawing';
 import { termLook } from '#view/frame';
 import { entryLabel, lostPlace, REPLACING_WIDTH, termText } from '#view/log';
 import { lostText, type MarkOf } from '#view/step';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './log-marks.module.css';
 import { type GridPlace, isInSight, laneFont, spanOf } from './row-marks.tsx';
 
@@ -23,7 +23,7 @@ interface LostEntriesProps {
 }
 
 export function LostEntries({ mark, last, grid, history }: LostEntriesProps): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { geometry } = grid;
   const smallest = Math.min(laneFont(geometry), geometry.fontSize);
   const largest = geometry.isOneLine ? smallest : geometry.lane;

@@ -4,14 +4,14 @@ import type { Frame } from '#sim';
 import { matchHistogram } from '#view/log';
 import { TextButton } from '../controls/button.tsx';
 import { useBox } from '../controls/use-box.ts';
-import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import styles from './match-histogram.module.css';
 
 const HEIGHT = 44;
 const PADDING = 14;
 
 export function MatchHistogram({ frame }: { readonly frame: Frame }) {
-  const { histogram: words } = useFirstPageText().stage;
+  const { histogram: words } = useText().stage;
   const session = useSession();
   const [box, size] = useBox<HTMLElement>();
   const width = Math.max(120, size.width - 2 * PADDING);

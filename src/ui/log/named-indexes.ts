@@ -3,7 +3,7 @@ import { useContext, useMemo } from 'react';
 import type { Index } from '#raft';
 import { type Mark, marksOf, type Step } from '#view/step';
 import type { Catalogue } from '#view/text';
-import { useTextIfLoaded } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
 
 /**
@@ -11,11 +11,11 @@ import { SideContext } from '../state/comparison.ts';
  * `useComparedSteps`; at the harm of a comparison, only its subject counts.
  */
 export function useNamedIndexes(steps: readonly Step[], marks: readonly Mark[], playing: boolean): readonly Index[] {
-  const text = useTextIfLoaded();
+  const text = useText();
   const compared = useContext(SideContext);
   const [first, second] = steps;
   const inSentences = useMemo(
-    () => [first, second].flatMap((step) => (step === undefined || text === undefined || playing ? [] : indexesInSentences(step, text))),
+    () => [first, second].flatMap((step) => (step === undefined || playing ? [] : indexesInSentences(step, text))),
     [first, second, text, playing],
   );
   if (compared?.harmIndex !== undefined) return [compared.harmIndex];

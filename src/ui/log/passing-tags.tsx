@@ -5,7 +5,7 @@ import type { Index } from '#raft';
 import { columnLeft, type LogGeometry, type TagLevel, tagPlace } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf } from '#view/step';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './log-marks.module.css';
 import { hasTwoLines, Tag, tagIn } from './row-end.tsx';
 import { endOf, type GridPlace } from './row-marks.tsx';
@@ -32,7 +32,7 @@ interface PassingTagsProps {
 }
 
 export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { geometry, view } = grid;
   const linesOf = (tag: MarkOf<'tag'>, level: TagLevel, isBrief: boolean): readonly string[] => {
     const lines = tag.lines(text).slice(0, isBrief ? 1 : undefined);

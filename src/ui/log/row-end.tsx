@@ -6,7 +6,7 @@ import type { NodeView } from '#sim';
 import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { useIsAsking } from '../state/stage-scene.ts';
 import styles from './log-marks.module.css';
 import { markTitle } from './row-marks.tsx';
@@ -28,7 +28,7 @@ function membersFont({ tags, tagFont, cell }: LogGeometry): number {
 }
 
 export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly lines: readonly string[] }): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   // The node whose value has just changed may be the answer to a lesson's question.
   const tone = useIsAsking() && tag.tone === 'subject' ? undefined : tag.tone;
   return (
@@ -54,7 +54,7 @@ interface RowEndTitlesProps {
 }
 
 export function RowEndTitles({ geometry, hasMembers, namedLeader }: RowEndTitlesProps): ReactNode {
-  const { marks, views } = useFirstPageText();
+  const { marks, views } = useText();
   const { tags, numbers } = geometry;
   const isShort = (tags.state ?? 0) < LONG_TITLE_FROM;
   const unnamed = isShort ? marks.columns.status : marks.columns.longStatus;
@@ -85,7 +85,7 @@ interface RowEndProps {
 
 export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
   const { tags, tagFont, numbers, row, lane } = geometry;
-  const text = useFirstPageText();
+  const text = useText();
   const [progress] = marksOf(marks, 'progress');
   const indexes = { commit: node.commit, next: progress?.next, match: progress?.match };
   const label = [
@@ -133,7 +133,7 @@ interface ProgressProps {
 
 /** A follower's progress in words: its state, and where there is room its match and next indexes. */
 function Progress({ tag, progress, geometry }: ProgressProps): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const width = geometry.tags.state ?? 0;
   const fits = (line: string): boolean => textWidth(line, 12) * NARROW_LETTERS <= width;
   const states = tag?.lines(text) ?? [];

@@ -7,8 +7,8 @@ import { termLook } from '#view/frame';
 import { type AxisColumn, columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines, termText } from '#view/log';
 import { codeWidth, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
-import type { FirstPageCatalogue } from '#view/text';
-import { useFirstPageText } from '../session-context.tsx';
+import type { Catalogue } from '#view/text';
+import { useText } from '../session-context.tsx';
 import { NextSign } from './log-legend.tsx';
 import styles from './log-marks.module.css';
 
@@ -23,7 +23,7 @@ export interface GridPlace {
 }
 
 /** Returns a mark's tooltip: what it says, and what its kind means. */
-export function markTitle({ describe, legend }: Mark, text: FirstPageCatalogue): string {
+export function markTitle({ describe, legend }: Mark, text: Catalogue): string {
   return legend === undefined ? describe(text) : `${describe(text)} · ${legend(text)[1]}`;
 }
 
@@ -51,7 +51,7 @@ export function spanOf(grid: GridPlace, from: Index, to: Index): { readonly left
 
 export function ProgressRail({ mark, grid }: { readonly mark: MarkOf<'progress'>; readonly grid: GridPlace }): ReactNode {
   const { match, next, inFlight } = mark;
-  const title = markTitle(mark, useFirstPageText());
+  const title = markTitle(mark, useText());
   const { left, width } = spanOf(grid, next, next);
   return (
     <span title={title} aria-hidden="true">
@@ -76,7 +76,7 @@ interface CheckProps {
 
 /** Outlines the compared cell. With a lane, the request stands above it. In a small grid, only a failed check is marked. */
 export function CheckMark({ compacted, ...props }: CheckProps & { readonly compacted: number }): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { mark, grid } = props;
   const { prevLogIndex: index, result } = mark.check;
   const hasLane = grid.geometry.lane > 0;
@@ -102,7 +102,7 @@ export function CheckMark({ compacted, ...props }: CheckProps & { readonly compa
 }
 
 function Request({ mark, grid, history, hasName }: CheckProps): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { leader, prevLogIndex, prevLogTerm, entries = [] } = mark.check;
   const { geometry, view } = grid;
   const shown = entries.filter(({ index }) => isInSight(grid, index));
@@ -154,7 +154,7 @@ export function SnapshotBlock({
   readonly grid: GridPlace;
   readonly isSubject: boolean;
 }): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { snapshot, compacted } = mark;
   const { geometry, view } = grid;
   const left = geometry.names + view.left;
@@ -205,7 +205,7 @@ export function ComparisonLine({
   readonly tops: readonly [number, number];
   readonly grid: GridPlace;
 }): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   const { lane, cell } = grid.geometry;
   const [fromY = 0, toY = 0] = tops.map((top) => top + lane + 1 + cell / 2);
   const turn = endOf(grid, grid.axis.last) + 6;

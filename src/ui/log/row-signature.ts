@@ -5,7 +5,7 @@ import type { History } from '#sim';
 import { isLit, type Lit, type Role, roleOf } from '#view/frame';
 import { type LogRow, lastOnDisk } from '#view/log';
 import type { Mark } from '#view/step';
-import type { FirstPageCatalogue } from '#view/text';
+import type { Catalogue } from '#view/text';
 
 export interface RowContent {
   readonly row: LogRow;
@@ -21,7 +21,7 @@ export interface RowContent {
 }
 
 /** The signature covers everything but the entries themselves, for which the identity of the node's log stands. */
-export function rowSignature(content: RowContent, text: FirstPageCatalogue): string {
+export function rowSignature(content: RowContent, text: Catalogue): string {
   const { row, role, stale, lit, marks, history, isBroken, isAboutProgress } = content;
   const { node, members, cells } = row;
   return [
@@ -33,7 +33,7 @@ export function rowSignature(content: RowContent, text: FirstPageCatalogue): str
 }
 
 /** Undefined for the marks that no row draws. */
-function markSignature(mark: Mark, text: FirstPageCatalogue): string | undefined {
+function markSignature(mark: Mark, text: Catalogue): string | undefined {
   switch (mark.shape) {
     case 'cell':
     case 'tag':

@@ -7,7 +7,7 @@ import { columnOf, conflictingIndexes, type LogAxis, type LogGeometry, type LogP
 import type { RowPlan } from '#view/stage';
 import { marksOf, pointsAt, type Step } from '#view/step';
 import { useView } from '../current-view.ts';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
 import { useScenes } from '../state/scene.ts';
 import { useStageScene } from '../state/stage-scene.ts';
@@ -43,7 +43,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const { frame, setup, isDetailed } = step;
   const marks = steps.flatMap((each) => each.marks);
   const longestWrite = Math.max(...steps.map(({ history }) => history.longestWrite));
-  const text = useFirstPageText();
+  const text = useText();
   const { slide, hidden, isLesson } = useStageScene();
   const compared = useContext(SideContext);
   const isCompared = compared !== undefined;

@@ -4,9 +4,9 @@ import { type ReactNode, useContext } from 'react';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
+import { OUTCOMES } from '#view/step';
 import { TextButton } from '../controls/button.tsx';
-import { OUTCOME_CODE } from '../language/catalogue.ts';
-import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import { SideContext } from '../state/comparison.ts';
 import { useIsAsking } from '../state/stage-scene.ts';
 import { askWhyNot, useHasKnownRules } from '../why/asking.ts';
@@ -16,15 +16,13 @@ export function WhyNotCommitted({ frame, isShort }: { readonly frame: Frame; rea
   const isAsking = useIsAsking();
   const hasKnownRules = useHasKnownRules();
   const session = useSession();
-  const { log } = useFirstPageText().stage;
+  const { log } = useText().stage;
   // At a harm, the question would seem to be about the harmed entry.
   const isAtHarm = useContext(SideContext)?.atHarm !== undefined;
-  // The answer, and the history that says whether there is a question, come with the texts.
-  if (useTextIfLoaded() === undefined) return null;
   const index = majorityStable(frame.nodes, configurationOf(frame));
   let commit = Math.max(...frame.nodes.map((node) => node.commit));
   // A crash can erase the commit index of the only node that knew it.
-  while (commit < index && OUTCOME_CODE.code()?.commitAt(session, commit + 1, frame.number) !== undefined) commit += 1;
+  while (commit < index && OUTCOMES.commitAt(session, commit + 1, frame.number) !== undefined) commit += 1;
   if (commit >= index || isAsking || isAtHarm || !hasKnownRules) return null;
   const holder = leaderOf(frame) ?? frame.nodes.find((node) => entryAt(node.log, commit + 1) !== undefined);
   const entry = holder === undefined ? undefined : entryAt(holder.log, commit + 1);

@@ -2,14 +2,14 @@
 import type { ComponentType } from 'react';
 import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
 import type { ClusterSetup } from '#sim';
-import type { FirstPageCatalogue } from '#view/text';
+import type { Catalogue } from '#view/text';
 import type { Feature, FeatureFigure } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 
 export interface MainView {
   readonly name: ViewName;
-  readonly title: (text: FirstPageCatalogue) => string;
+  readonly title: (text: Catalogue) => string;
   /** Absent for the cluster view, which is the ring beside the logs. */
   readonly Body?: ComponentType;
   /** The logs are shown beside this view where there is room. */

@@ -3,13 +3,13 @@ import { isFigureView, isNodeView } from '#scenario';
 import { Segmented } from '../controls/segmented.tsx';
 import { canShowView, scriptedView, useView } from '../current-view.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
-import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { switchView } from './switch-view.ts';
 import { availableViews, mainView } from './view-list.ts';
 
 export function ViewSwitch({ withInside = false }: { readonly withInside?: boolean }) {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const shown = useView().name;
   // The editor of given logs is none of the listed views.
   const current = useIsEditingLogs() && shown === 'logs' ? shown : mainView(shown).name;

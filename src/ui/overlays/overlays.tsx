@@ -1,6 +1,6 @@
 /** The page's dialogs, and the drop zone for files. */
 
-import { type ComponentType, Suspense, useEffect, useState } from 'react';
+import { type ComponentType, useEffect, useState } from 'react';
 import type { DialogProps } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -32,7 +32,7 @@ export function Overlays() {
   const Dialog = open === null ? null : (ALL_DIALOGS[open] ?? null);
   return (
     <>
-      <Suspense>{Dialog !== null && <Dialog part={part} onClose={() => closeDialog(open)} />}</Suspense>
+      {Dialog !== null && <Dialog part={part} onClose={() => closeDialog(open)} />}
       <Drops />
     </>
   );
@@ -49,5 +49,5 @@ function Drops() {
     addEventListener('dragenter', drag, { once: true });
     return () => removeEventListener('dragenter', drag);
   }, []);
-  return <Suspense>{dropping && <DropZone />}</Suspense>;
+  return dropping && <DropZone />;
 }

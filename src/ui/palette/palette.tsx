@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import frame from '../controls/dialog.module.css';
 import { useModal } from '../controls/use-modal.ts';
 import { lazy } from '../loading/lazy.ts';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './palette.module.css';
 
 const PaletteResults = lazy(async () => (await import('./palette-results.tsx')).loadPaletteResults());
@@ -18,7 +18,7 @@ export interface PaletteQuery {
 }
 
 export function Palette({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const { palette } = useFirstPageText();
+  const { palette } = useText();
   const modal = useModal(onClose);
   const [query, setQuery] = useState<PaletteQuery>({ text: '', moves: 0, isSubmitted: false });
   const [activeId, setActiveId] = useState<string>();

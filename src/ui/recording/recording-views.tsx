@@ -1,6 +1,6 @@
 /** The events, the space-time diagram and the text view of a recorded run, as tabs. */
 
-import { type ReactNode, Suspense, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Segmented } from '../controls/segmented.tsx';
 import { EventsPanel } from '../inspector/events-panel.tsx';
 import { useText } from '../session-context.tsx';
@@ -28,9 +28,7 @@ export function RecordingViews({ label }: { readonly label: string }): ReactNode
       />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <div id="observed-view" className={styles.view} role="tabpanel" tabIndex={0} aria-label={layout.tabs[view]} data-view={view}>
-        <Suspense>
-          <Body />
-        </Suspense>
+        <Body />
       </div>
     </div>
   );

@@ -1,11 +1,9 @@
-/** Mounts the count of the steady writes, and the random faults. Both load when they are first switched on. */
-import { type ReactNode, Suspense } from 'react';
-import { lazy } from '../loading/lazy.ts';
+/** Mounts the count of the steady writes, and the random faults. */
+
+import type { ReactNode } from 'react';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { randomFaults } from '../state/random-faults.ts';
-
-const RunStatus = lazy(async () => (await import('./run-status.tsx')).RunStatus);
-const FaultInjector = lazy(async () => (await import('./run-status.tsx')).FaultInjector);
+import { FaultInjector, RunStatus } from './run-status.tsx';
 
 interface StatusRowProps {
   /** `corner`: over a slide's picture, which has no logs. */
@@ -25,9 +23,9 @@ export function useHasStatus(): boolean {
 
 export function StatusRow({ place }: StatusRowProps): ReactNode {
   const hasClient = useHasSteadyClient();
-  return <Suspense>{useHasStatus() && <RunStatus hasClient={hasClient} place={place} />}</Suspense>;
+  return useHasStatus() && <RunStatus hasClient={hasClient} place={place} />;
 }
 
 export function RandomFaults(): ReactNode {
-  return <Suspense>{randomFaults.useValue().isOn && <FaultInjector />}</Suspense>;
+  return randomFaults.useValue().isOn && <FaultInjector />;
 }

@@ -1,6 +1,6 @@
 /** The stage at one scene, in a session of its own, for a handout or the speaker window. */
 
-import { type ReactNode, Suspense, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import {
   type CourseRun,
   type Decision,
@@ -105,9 +105,7 @@ export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
   if (session === undefined) return <div className={styles.still} />;
   return (
     <SessionContext value={session}>
-      <Suspense>
-        <Scene still={still} onPicture={onPicture} />
-      </Suspense>
+      <Scene still={still} onPicture={onPicture} />
     </SessionContext>
   );
 }

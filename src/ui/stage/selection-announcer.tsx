@@ -5,17 +5,16 @@ import { lastIndexOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { flightTip } from '#view/tips';
 import { useSession } from '../context/use-session.ts';
-import { useSessionState, useTextIfLoaded } from '../session-context.tsx';
+import { useSessionState, useText } from '../session-context.tsx';
 
 export function SelectionAnnouncer(): ReactNode {
   const session = useSession();
-  const text = useTextIfLoaded();
+  const text = useText();
   const selection = useSessionState((state) => state.selection);
   const description = useMemo(() => {
     const { nodes, flights } = session.frame(session.store.getState().cursor);
     const node = selection?.type === 'node' ? nodeOf(nodes, selection.node) : undefined;
     const flight = selection?.type === 'message' ? flights.find(({ id }) => id === selection.message) : undefined;
-    if (text === undefined) return '';
     const { stage, role } = text.screen;
     if (node !== undefined) return stage.nodeName(node.id, role[roleOf(node)], node.term, lastIndexOf(node.log), node.commit, node.vote);
     return flight === undefined ? '' : Object.values(flightTip(flight, text)).join('\n');

@@ -4,7 +4,7 @@
  * It listens to the stage around it, so that nodes and links need not know of it.
  */
 
-import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { lazy } from '../loading/lazy.ts';
 import type { MenuPlace } from '../network/stage-menu.tsx';
 import { useSession } from '../session-context.tsx';
@@ -62,9 +62,7 @@ export function StageMenus() {
     <span ref={anchor}>
       {bar !== undefined && <ActionBar key={JSON.stringify(bar.on)} {...bar} onMore={open} onClose={closeBar} />}
       {place !== undefined && (
-        <Suspense>
-          <StageMenu key={`${place.x} ${place.y}`} place={place} onClose={() => openMenu.set(session, { place: undefined })} />
-        </Suspense>
+        <StageMenu key={`${place.x} ${place.y}`} place={place} onClose={() => openMenu.set(session, { place: undefined })} />
       )}
     </span>
   );

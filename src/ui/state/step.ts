@@ -1,6 +1,6 @@
 /** Gives components the description of a step, and the marks that the stage draws. */
 
-import { useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
+import { useCallback, useContext, useMemo } from 'react';
 import type { Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
 import {
@@ -9,6 +9,7 @@ import {
   haloMark,
   type Mark,
   type NarratedRun,
+  OUTCOMES,
   requestMarks,
   type Step,
   stepAt,
@@ -17,7 +18,6 @@ import {
 import type { Catalogue } from '#view/text';
 import { useSession } from '../context/use-session.ts';
 import { features } from '../installed-features.ts';
-import { OUTCOME_CODE } from '../language/catalogue.ts';
 import { useSessionState } from '../session-context.tsx';
 import { SideContext } from './comparison.ts';
 import { freePlayStart } from './free-play.ts';
@@ -44,9 +44,8 @@ function cacheOf(session: Session): StepCache {
   // An outcome could answer a lesson's questions or use a concept that it still hides, so only its free play has outcomes.
   const hidesOutcomes = isAsking || (isGuided && !isFreePlay);
   const changedSlideAt = isFreePlay && isLesson ? session.store.getState().original?.step : undefined;
-  const outcomes = OUTCOME_CODE.code();
   const hasSameOptions = cached?.run.hidesOutcomes === hidesOutcomes && cached.run.changedSlideAt === changedSlideAt;
-  if (hasSameOptions && cached.scenes === scenes && cached.subject === subject && cached.run.outcomes === outcomes) return cached;
+  if (hasSameOptions && cached.scenes === scenes && cached.subject === subject) return cached;
   const run: NarratedRun = {
     frame: (number) => session.frame(number),
     keyEvents: () => session.keyEvents(),
@@ -56,7 +55,7 @@ function cacheOf(session: Session): StepCache {
     scenes: subject === undefined ? scenes.scenes : [subject],
     hidesOutcomes,
     changedSlideAt,
-    outcomes,
+    outcomes: OUTCOMES,
     topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
   };
   const cache = { scenes, subject, run, recent: [] };
@@ -95,7 +94,6 @@ export function useStep(at?: FrameNumber): Step {
   const session = useSession();
   useScenes();
   useStageScene();
-  useSyncExternalStore(OUTCOME_CODE.subscribe, OUTCOME_CODE.state);
   const { number } = useSessionState(({ cursor, playing }) =>
     playing ? describedFrame(session, at ?? cursor) : session.frame(at ?? cursor),
   );

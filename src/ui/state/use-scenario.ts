@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { loadedPreset, loadPreset } from '#session';
 import { lazyCode } from '../loading/lazy.ts';
-import { useFirstPageText, useSessionState } from '../session-context.tsx';
+import { useSessionState, useText } from '../session-context.tsx';
 import { useLesson } from './open-lesson.ts';
 
 const useLibrary = lazyCode(() => import('./library.ts'));
@@ -14,7 +14,7 @@ interface ScenarioWords {
 }
 
 export function useScenario(): ScenarioWords {
-  const text = useFirstPageText();
+  const text = useText();
   const name = useSessionState((state) => state.name);
   const isOpening = name === 'calm-election';
   const [lookedUp, setLookedUp] = useState<string>();

@@ -1,9 +1,9 @@
 /** The narration of a phone: the headline and the buttons. Why? opens the reason and an outcome's lines over the picture. */
-import { type ReactNode, Suspense, useEffect, useId, useState } from 'react';
+import { type ReactNode, useEffect, useId, useState } from 'react';
 import { lettersOf } from '#view/drawing';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
-import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import { onSidePanelChange } from '../tabs.ts';
 import { pauseAtHeadline } from '../time/step.ts';
 import styles from './folded-strip.module.css';
@@ -17,14 +17,14 @@ import { UndoButton } from './undo-button.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
 import { type ShownNarration, useNarration } from './use-narration.ts';
-import { WhyLinks } from './why-links.tsx';
+import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to fit beside the buttons. */
 const LONG_HEADLINE = 44;
 
 export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
   const session = useSession();
-  const { screen, layout } = useFirstPageText();
+  const { screen, layout } = useText();
   const narration = useNarration();
   const { headline, outcome } = narration;
   const idea = useInvitation(outcome);
@@ -48,9 +48,7 @@ export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): R
       </Button>
       {isOpen && (
         <div id={reasonId} className={styles.reason} data-part="reason">
-          <Suspense>
-            <Reason narration={narration} />
-          </Suspense>
+          <Reason narration={narration} />
           {isDetailed && <Upcoming />}
         </div>
       )}
@@ -84,7 +82,7 @@ function useIsReasonOpen(): readonly [boolean, (isOpen: boolean) => void] {
 
 function Reason({ narration }: { readonly narration: ShownNarration }): ReactNode {
   const { headline, reason, event, skipped, outcome, step } = narration;
-  const links = step > 0 && <WhyLinks step={step} isAfterWhy />;
+  const links = step > 0 && <WhyButtons step={step} isAfterWhy />;
   if (outcome !== undefined && outcome.lines.length > 0) {
     return (
       <>

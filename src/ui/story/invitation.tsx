@@ -3,13 +3,13 @@ import type { ReactNode } from 'react';
 import { navigate } from '#page/route.ts';
 import { actText, type Invitation } from '#view/step';
 import { Button } from '../controls/button.tsx';
-import { useFirstPageText, useFrame, useSession } from '../session-context.tsx';
+import { useFrame, useSession, useText } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
 import { doAct } from './acts.ts';
 
 export function InvitationButtons({ idea: { act, offersCourse } }: { readonly idea: Invitation }): ReactNode {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const frame = useFrame();
   const isInLesson = useLesson().open !== null;
   return (

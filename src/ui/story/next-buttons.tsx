@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Invitation, OutcomeText } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useScene } from '../state/scene.ts';
 import { BackToLessonButton } from './back-to-lesson.tsx';
 import { RemedyButton } from './outcome/remedy-button.tsx';
@@ -17,7 +17,7 @@ interface NextButtonsProps {
 
 export function NextButtons({ idea, outcome, isDetailed }: NextButtonsProps): ReactNode {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const frame = useFrame();
   const isAtStart = useSessionState((state) => state.isAtStart && !state.playing);
   const { next } = useScene(frame.number);

@@ -7,7 +7,7 @@ import { type Road, roadOf } from '#view/time';
 import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
 import { currentCatalogue } from '../language/language.ts';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { freePlayStart } from '../state/free-play.ts';
 import { sessionState } from '../state/run-state.ts';
 import { sceneLoading } from '../state/scene.ts';
@@ -28,7 +28,7 @@ const BEGINS_AFTER = 100;
 /** Plays whatever preset is shown; its beats are there a moment later. Who calls it is drawn anew when they are. */
 export function usePresetBeats(): void {
   const session = useSession();
-  const { language } = useFirstPageText();
+  const { language } = useText();
   const run = useSessionState(({ name, seed }) => `${name} ${seed}`);
   store.useValue();
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run or language has other scenes.

@@ -1,10 +1,10 @@
 /** The narration above the picture: one headline and its reason, and the button that continues. */
 
-import { type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { lettersOf } from '#view/drawing';
 import type { Invitation } from '#view/step';
 import { sentenceOf } from '#view/text';
-import { useFirstPageText, useFrame, useSessionState } from '../session-context.tsx';
+import { useFrame, useSessionState, useText } from '../session-context.tsx';
 import { useIsUprightPhone } from '../state/layout.ts';
 import { useScene } from '../state/scene.ts';
 import { InvitationButtons } from './invitation.tsx';
@@ -17,14 +17,14 @@ import { UndoButton } from './undo-button.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
 import { isHolding, type ShownNarration, useNarration } from './use-narration.ts';
-import { WhyLinks } from './why-links.tsx';
+import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to stay on one line. */
 const LONG_HEADLINE = 52;
 
 /** `isDetailed`: adds the event's further effects and the next event. */
 export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
-  const { screen } = useFirstPageText();
+  const { screen } = useText();
   const frame = useFrame();
   const playing = useSessionState((state) => state.playing);
   const narration = useNarration();
@@ -35,7 +35,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const buttons = <NextButtons idea={idea} outcome={outcome} isDetailed={isDetailed} />;
   const links = (
     <>
-      {step > 0 && <WhyLinks step={step} />}
+      {step > 0 && <WhyButtons step={step} />}
       <UndoButton />
     </>
   );
@@ -48,19 +48,17 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
       data-outcome={hasLines}
     >
       {hasLines ? (
-        <Suspense>
-          <OutcomeBlock
-            outcome={outcome}
-            hint={idea?.text ?? (frame.manual && narration.skipped)}
-            links={links}
-            buttons={
-              <>
-                {idea && <InvitationButtons idea={idea} />}
-                {buttons}
-              </>
-            }
-          />
-        </Suspense>
+        <OutcomeBlock
+          outcome={outcome}
+          hint={idea?.text ?? (frame.manual && narration.skipped)}
+          links={links}
+          buttons={
+            <>
+              {idea && <InvitationButtons idea={idea} />}
+              {buttons}
+            </>
+          }
+        />
       ) : (
         <>
           <StepText narration={narration} idea={idea} links={links} isDetailed={isDetailed} />
@@ -81,7 +79,7 @@ interface BareStripProps {
 /** The narration for a challenge, without what suggests a next command. */
 export function BareStrip({ hasWhy, isSilent }: BareStripProps): ReactNode {
   const narration = useNarration();
-  const links = hasWhy && narration.step > 0 && <WhyLinks step={narration.step} />;
+  const links = hasWhy && narration.step > 0 && <WhyButtons step={narration.step} />;
   // On a phone, Why? leads to the reason, whose varying length would move the picture.
   const omitsReason = useIsUprightPhone() && hasWhy;
   const shown = omitsReason ? { headline: narration.headline, step: narration.step } : { ...narration, skipped: undefined };
@@ -101,7 +99,7 @@ interface StepTextProps {
 }
 
 function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactNode {
-  const { story } = useFirstPageText();
+  const { story } = useText();
   const playing = useSessionState((state) => state.playing);
   const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
   const { scene, place, of } = useScene(useFrame().number);
@@ -113,7 +111,7 @@ function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactN
   const allLinks = (
     <>
       {links}
-      <Suspense>{outcome?.lines.length ? <AllLinesButton hidden={0} /> : null}</Suspense>
+      {outcome?.lines.length ? <AllLinesButton hidden={0} /> : null}
     </>
   );
   return (

@@ -6,7 +6,7 @@ import { actionContext } from '../actions/context.ts';
 import { TIME_ACTIONS } from '../actions/time-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { runState } from '../state/run-state.ts';
 import { useHasReplacedCommands } from './replaced-notice.tsx';
 import styles from './story.module.css';
@@ -16,7 +16,7 @@ const opened = runState<{ readonly acts?: readonly Act[] }>({}, (_, session) => 
 
 export function UndoButton({ isIcon = false }: { readonly isIcon?: boolean }): ReactNode {
   const session = useSession();
-  const { transport } = useFirstPageText().screen;
+  const { transport } = useText().screen;
   const { acts: original } = opened.useValue();
   const hasActed = useSessionState(() => {
     const { acts } = session.scenario();

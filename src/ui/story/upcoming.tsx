@@ -1,11 +1,11 @@
 /** Names the next event, and says how soon it follows. */
 import type { ReactNode } from 'react';
-import { useFirstPageText, useFrame, useSession, useSessionState, useShownTime } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useShownTime, useText } from '../session-context.tsx';
 import styles from './story.module.css';
 
 export function Upcoming(): ReactNode {
   const session = useSession();
-  const { screen } = useFirstPageText();
+  const { screen } = useText();
   const now = useShownTime(useFrame());
   const words = screen.narration;
   const line = useSessionState(() => {

@@ -2,7 +2,7 @@
 import { openingScenario } from '#scenario';
 import { leaderOf } from '#sim';
 import { type Invitation, invitation, type OutcomeText } from '#view/step';
-import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { randomFaults } from '../state/random-faults.ts';
 import { useScene } from '../state/scene.ts';
 import { isHolding } from './use-narration.ts';
@@ -10,7 +10,7 @@ import { isHolding } from './use-narration.ts';
 /** `outcome` is the one that the narration shows. Without one, a cluster counts as healthy only if it has a leader and no fault. */
 export function useInvitation(outcome: OutcomeText | undefined): Invitation | undefined {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const frame = useFrame();
   const isCalm = useSessionState((state) => isHolding(state) && state.telling.calm);
   const hasRandomFaults = randomFaults.useValue().isOn;

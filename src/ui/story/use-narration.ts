@@ -4,17 +4,9 @@ import { useEffect, useMemo } from 'react';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { lettersOf } from '#view/drawing';
-import {
-  isStartingPoint,
-  lostWriteBefore,
-  lostWriteHeadline,
-  momentHeadline,
-  type OutcomeText,
-  type StepSentences,
-  stateText,
-} from '#view/step';
+import { lostWriteBefore, lostWriteHeadline, momentHeadline, type OutcomeText, type StepSentences, stateText } from '#view/step';
 import { sentenceOf, withReferences } from '#view/text';
-import { useFirstPageText, useFrame, useSession, useSessionState, useTextIfLoaded } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { narratedRun, useStep } from '../state/step.ts';
 import { type Substep, useSubstep } from '../state/substep.ts';
 
@@ -42,40 +34,35 @@ export function useNarration(): ShownNarration {
 
 function useSentences(): ShownNarration {
   const session = useSession();
-  const firstPage = useFirstPageText();
-  const text = useTextIfLoaded();
+  const text = useText();
   const isOpening = useSessionState(({ status }) => status === 'opening');
   const held = useSessionState((state) => (isHolding(state) ? state.telling : undefined));
   const playing = useSessionState((state) => state.playing);
   const current = useFrame();
   const run = narratedRun(session);
-  const outcomeStep = held && text && run.outcomes?.standingStep(run, current.number, isQuiet(held));
+  const outcomeStep = held && run.outcomes?.standingStep(run, current.number, isQuiet(held));
   const step = useStep(outcomeStep ?? held?.moment?.frame);
   const chosenRegion = useSessionState((state) => state.chosenRegion);
   const showsStep = held === undefined || outcomeStep !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: what a step has skipped depends on the chosen region.
-  const sentences = useMemo(
-    () => (text === undefined || !showsStep ? undefined : step.sentences(text)),
-    [step, text, showsStep, chosenRegion],
-  );
+  const sentences = useMemo(() => (showsStep ? step.sentences(text) : undefined), [step, text, showsStep, chosenRegion]);
   const substep = useSubstep();
   const about = (state: string): ShownNarration => ({ headline: sentenceOf(state), step: 0 });
-  if (isOpening) return about(firstPage.story.state.opening);
+  if (isOpening) return about(text.story.state.opening);
   if (held === undefined) {
-    if (sentences === undefined) return about(isStartingPoint(current) ? firstPage.story.state.start : '');
-    const shown = withSubstep(sentences, substep);
+    const shown = withSubstep(sentences ?? step.sentences(text), substep);
     const isBrief = playing && step.scene === undefined && shown.outcome === undefined;
     return { ...(isBrief ? { headline: shown.headline } : shown), step: step.frame.number };
   }
-  if (held.isPrelude) return about(firstPage.story.state.prelude);
+  if (held.isPrelude) return about(text.story.state.prelude);
   if (sentences?.outcome !== undefined)
     return { headline: sentences.headline, reason: sentences.outcome.now, outcome: withoutEvent(sentences.outcome), step: 0 };
   const loss = held.heldSince === null ? undefined : lostWriteBefore(run, current.number, held.heldSince);
-  if (loss !== undefined && text !== undefined) return { headline: sentenceOf(lostWriteHeadline(run, loss, text)), step: loss };
+  if (loss !== undefined) return { headline: sentenceOf(lostWriteHeadline(run, loss, text)), step: loss };
   const isLeaderless = current.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   const isOver = held.heldSince === null || held.calm || (held.isPast && isLeaderless);
-  if (held.moment === null || isOver) return about(stateText(firstPage, current));
-  return { headline: sentenceOf(momentHeadline(run, held.moment, current.number, withReferences(firstPage))), step: step.frame.number };
+  if (held.moment === null || isOver) return about(stateText(text, current));
+  return { headline: sentenceOf(momentHeadline(run, held.moment, current.number, withReferences(text))), step: step.frame.number };
 }
 
 /** True if playback has nothing to announce but heartbeats, or further elections that fail. */

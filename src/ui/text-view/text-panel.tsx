@@ -1,6 +1,6 @@
 /** The whole state as text: headings and nested lists, at the step shown; while it plays, anew once a second. */
 
-import { type ComponentType, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
+import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { FrameNumber } from '#sim';
 import type { SectionName, TextLine } from '#view/text-view';
 import { textView } from '#view/text-view';
@@ -55,7 +55,7 @@ export function TextPanel() {
           <Lines lines={lines} />
         </section>
       ))}
-      <Suspense>{setup.logs === undefined && INSIDES.map((Told) => <Told key="inside" number={frame.number} />)}</Suspense>
+      {setup.logs === undefined && INSIDES.map((Told) => <Told key="inside" number={frame.number} />)}
     </article>
   );
 }

@@ -4,8 +4,8 @@ import { holdBackgroundWork, type Notice, type Opening } from '#session';
 import { noticeText } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { MayWait, ReloadButton } from '../loading/not-loaded.tsx';
-import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
+import { ReloadButton } from '../loading/not-loaded.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './notice-bar.module.css';
 import { UpdateOffer } from './update-offer.tsx';
 
@@ -17,11 +17,7 @@ export function NoticeBar() {
   const opening = useSessionState((state) => state.opening);
   if (opening !== null) return <OpeningBar {...opening} />;
   if (notice === null) return null;
-  return (
-    <MayWait>
-      <Told {...notice} />
-    </MayWait>
-  );
+  return <Told {...notice} />;
 }
 
 function Told({ code, detail }: Notice) {
@@ -47,7 +43,7 @@ interface NoticeRowProps {
 }
 
 export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
-  const { screen } = useFirstPageText();
+  const { screen } = useText();
   return (
     <div className={styles.bar} role="alert" data-code={code}>
       <Icon name="alert" />
@@ -64,7 +60,7 @@ function OpeningBar({ name, made, of }: Opening) {
   // Prefetching would take turns with the run's computation.
   useEffect(holdBackgroundWork, []);
   const session = useSession();
-  const { screen } = useFirstPageText();
+  const { screen } = useText();
   return (
     <div className={styles.bar} data-code="opening">
       <div className={styles.words}>

@@ -1,15 +1,13 @@
 /** Offers a newer version or a reload, or says that the offline copy cannot be completed. */
-import { type ReactNode, Suspense, useState } from 'react';
+
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { offlineStore } from '#session';
-import { lazy } from '../loading/lazy.ts';
 import { NOT_LOADED_MESSAGE, ReloadButton, useNeedsReload } from '../loading/not-loaded.tsx';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { NoticeRow } from './notice-bar.tsx';
+import { FailureBar, UpdateBar } from './offline-status.tsx';
 import { UPDATE_OFFER } from './update-offer.tsx';
-
-const UpdateBar = lazy(async () => (await import('./offline-status.tsx')).UpdateBar);
-const FailureBar = lazy(async () => (await import('./offline-status.tsx')).FailureBar);
 
 export function OfflineNotice() {
   const { status, loadUpdate } = useStore(offlineStore);
@@ -17,18 +15,18 @@ export function OfflineNotice() {
   const needsAttention = status?.type === 'failed' && status.problem.cause !== 'network';
   const isOfferedElsewhere = UPDATE_OFFER.useIsPresent();
   return (
-    <Suspense>
+    <>
       <ReloadNotice />
       {loadUpdate === undefined
         ? needsAttention && <FailureBar status={status} />
         : !isOfferedElsewhere && <UpdateBar onLoad={loadUpdate} />}
-    </Suspense>
+    </>
   );
 }
 
 /** Offers the reload for a part that has no place of its own on the screen. */
 function ReloadNotice(): ReactNode {
-  const { notLoaded } = useFirstPageText().screen;
+  const { notLoaded } = useText().screen;
   const needsReload = useNeedsReload();
   const isOfferedElsewhere = NOT_LOADED_MESSAGE.useIsPresent();
   const [isDismissed, setDismissed] = useState(false);

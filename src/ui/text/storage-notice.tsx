@@ -4,7 +4,6 @@ import { useState } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { isWritable } from '#page/storage.ts';
 import { noticeText } from '#view/text';
-import { MayWait } from '../loading/not-loaded.tsx';
 import { useSessionState, useText } from '../session-context.tsx';
 import { NoticeRow } from './notice-bar.tsx';
 
@@ -25,11 +24,7 @@ export function StorageNotice() {
   };
   const isShownBySession = useSessionState(({ notice }) => notice?.code === code);
   if (code === null || isShownBySession) return null;
-  return (
-    <MayWait>
-      <Row code={code} onDismiss={dismiss} />
-    </MayWait>
-  );
+  return <Row code={code} onDismiss={dismiss} />;
 }
 
 function Row({ code, onDismiss }: { readonly code: string; readonly onDismiss: () => void }) {

@@ -1,9 +1,9 @@
 /** Skips to the step at which the run has settled. */
+
 import { framesOfActs } from '#scenario';
 import type { Comparison, Session } from '#session';
 import { deliverableFlights, type Frame } from '#sim';
-import { hasOutcomes } from '#view/step';
-import { OUTCOME_CODE } from '../language/catalogue.ts';
+import { hasOutcomes, OUTCOMES } from '#view/step';
 import { giveCommand } from '../state/allowed-commands.ts';
 import { comparisonState } from '../state/comparison.ts';
 import { sceneLoading } from '../state/scene.ts';
@@ -25,16 +25,15 @@ export async function skipToOutcome(session: Session): Promise<void> {
   await sceneLoading.get(session).pending;
   const comparison = comparisonState.get(session).open?.comparison;
   if (comparison !== undefined) return skipToOutcomes(comparison);
-  const outcomes = await OUTCOME_CODE.fetch();
   const shown = (): Frame => session.frame(session.store.getState().cursor);
-  const { within, isReached } = outcomes.search(narratedRun(session), framesOfActs(session.scenario()));
+  const { within, isReached } = OUTCOMES.search(narratedRun(session), framesOfActs(session.scenario()));
   if (!isReached(shown())) await session.runUntil({ name: 'outcome', happens: (_, frame) => isReached(frame), within });
   const frame = shown();
   if (frame.manual !== undefined && isReached(frame) && deliverableFlights(frame).length > 0)
     await giveCommand(session, { type: 'deliver-all' });
   const { cursor, head, notice } = session.store.getState();
   const hasEnded = cursor === head && (notice === null ? shown().manual !== undefined : END_NOTICES.includes(notice.code));
-  if (!hasEnded || outcomes.at(narratedRun(session), cursor) !== undefined) return;
+  if (!hasEnded || OUTCOMES.at(narratedRun(session), cursor) !== undefined) return;
   if (notice?.code === 'not-within') session.dismissNotice();
   openTab('outcome');
 }

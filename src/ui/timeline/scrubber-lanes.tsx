@@ -5,7 +5,7 @@ import { termLook } from '#view/frame';
 import { textWidth } from '#view/stage';
 import type { LanePath, RunIndex } from '#view/timeline';
 import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { useRunIndex } from '../state/run-index.ts';
 import styles from './scrubber-lanes.module.css';
 
@@ -17,7 +17,7 @@ interface LanesProps {
 }
 
 export const ScrubberLanes = memo(function ScrubberLanes({ end, width }: LanesProps) {
-  const { lanes: words } = useFirstPageText().timeline;
+  const { lanes: words } = useText().timeline;
   const run = useRunIndex();
   const { lanes, tape, last } = run;
   const paths = useMemo(() => {
@@ -83,7 +83,7 @@ interface TapeProps {
 
 /** The terms of a run, in the colours of their entries. */
 export function Tape({ run: { tape, gaps, last, lanes }, scale, width }: TapeProps) {
-  const { screen, timeline } = useFirstPageText();
+  const { screen, timeline } = useText();
   const gapLabels = [timeline.afterGap.full, timeline.afterGap.short, timeline.afterGap.alone];
   return (
     <div className={styles.lane} data-lane="term">

@@ -6,14 +6,14 @@ import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { momentHeadline } from '#view/step';
 import { markOf, type TimelineMark } from '#view/timeline';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { narratedRun } from '../state/step.ts';
 
 export type AnyMark = TimelineMark & { readonly name: string };
 
 export function useAllMarks(): readonly AnyMark[] {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const { timeline } = text;
   const moments = useStore(session.store, () => session.moments());
   const bookmarks = useSessionState((state) => state.bookmarks);

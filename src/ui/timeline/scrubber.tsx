@@ -4,7 +4,7 @@ import { type FormEvent, memo, useLayoutEffect, useMemo, useRef } from 'react';
 import type { PlacedMark } from '#view/timeline';
 import { lineEnd, placeMarks } from '#view/timeline';
 import { useBox } from '../controls/use-box.ts';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { MarkSign } from './mark-signs.tsx';
 import styles from './scrubber.module.css';
 import { ScrubberLanes } from './scrubber-lanes.tsx';
@@ -32,7 +32,7 @@ export function Scrubber({ isSlim = false }: { readonly isSlim?: boolean }) {
 /** React rewrites the name and type of an input whenever its props change, so the position is set on the element. */
 function Slider({ end }: { readonly end: number }) {
   const session = useSession();
-  const { transport } = useFirstPageText().screen;
+  const { transport } = useText().screen;
   const cursor = useSessionState((state) => state.cursor);
   const head = useSessionState((state) => state.head);
   const input = useRef<HTMLInputElement>(null);
@@ -66,7 +66,7 @@ const Marks = memo(function Marks({ width, end }: { readonly width: number; read
 
 function MarkButton({ placed: { mark, at } }: { readonly placed: PlacedMark<AnyMark> }) {
   const session = useSession();
-  const { screen } = useFirstPageText();
+  const { screen } = useText();
   const name = `${mark.name}, ${screen.events.row(mark.frame)}`;
   return (
     <button

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { nearestSpeed, SPEEDS, TEMPOS } from '../time/speeds.ts';
 import styles from './transport.module.css';
 
 export function SpeedMenu(): ReactNode {
-  const { transport } = useFirstPageText().screen;
+  const { transport } = useText().screen;
   const face = <span className={styles.speedFace}>{useSpeedText()}</span>;
   return (
     <Menu title={transport.speed} name="speed" tone="bare" opensUp hasArrow face={face}>
@@ -19,7 +19,7 @@ export function SpeedMenu(): ReactNode {
 
 function Speed() {
   const session = useSession();
-  const { transport } = useFirstPageText().screen;
+  const { transport } = useText().screen;
   const { byMeaning, value, all, change } = useChoice();
   const place = nearestSpeed(value, all);
   const go = (to: number) => {
@@ -54,7 +54,7 @@ function Speed() {
 }
 
 function useSpeedText(): string {
-  const { transport } = useFirstPageText().screen;
+  const { transport } = useText().screen;
   const { byMeaning, value } = useChoice();
   return byMeaning ? transport.tempo(value) : transport.shows(transport.micros(value));
 }

@@ -3,13 +3,13 @@ import { useRef } from 'react';
 import { STEP_KINDS, type StepKind, stepNeeds, stepSubject, stepTest } from '#view/time';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { chooseKind, stepBy, useStepKind } from '../time/step-kind.ts';
 import styles from './step-by-kind.module.css';
 
 export function StepByKind() {
   const session = useSession();
-  const { time } = useFirstPageText();
+  const { time } = useText();
   const kind = useStepKind();
   /** A choice made with the pointer gives the keys back to the page; one made with the keyboard stays where it is. */
   const pointed = useRef(false);

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { pauseAtHeadline, stepOnce } from '../time/step.ts';
 import styles from './transport.module.css';
 
 /** The buttons that step and play. `withEnds` adds those for the first and the latest step. */
 export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): ReactNode {
   const session = useSession();
-  const { transport } = useFirstPageText().screen;
+  const { transport } = useText().screen;
   const playing = useSessionState((state) => state.playing);
   const atStart = useSessionState((state) => state.cursor === 0);
   const atEnd = useSessionState((state) => state.cursor === state.head);

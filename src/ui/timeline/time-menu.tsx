@@ -6,20 +6,17 @@ import { useActionContext } from '../actions/context.ts';
 import { TIME_ACTIONS } from '../actions/time-actions.ts';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import { useWrittenKey } from '../keys/bindings.ts';
-import { MayWait } from '../loading/not-loaded.tsx';
-import { useFirstPageText, useFrame, useSessionState, useShownTime, useText } from '../session-context.tsx';
+import { useFrame, useSessionState, useShownTime, useText } from '../session-context.tsx';
 import { StepByKind } from './step-by-kind.tsx';
 import styles from './transport.module.css';
 
 const ITEMS = ['outcome', 'goTo', 'start', 'end', 'undo', 'redo', 'bookmark'] as const;
 
 export function TimeMenu(): ReactNode {
-  const text = useFirstPageText();
+  const text = useText();
   return (
     <Menu title={text.layout.menus.time} name="time" align="end" tone="bare" opensUp hasArrow face={<Position />}>
-      <MayWait>
-        <Items />
-      </MayWait>
+      <Items />
       <hr />
       <StepByKind />
     </Menu>
@@ -47,7 +44,7 @@ function Items(): ReactNode {
 
 /** The step, and under it the time, or what the page is searching for. */
 function Position(): ReactNode {
-  const { screen, time } = useFirstPageText();
+  const { screen, time } = useText();
   const frame = useFrame();
   const looking = useSessionState((state) => state.lookingFor);
   const now = useShownTime(frame);

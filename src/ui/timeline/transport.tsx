@@ -1,12 +1,12 @@
 /** The two rows under the picture: the timeline with the step number, and then playback and the commands. */
 
-import { type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { CommandBar, type CommandName, Commands } from '../commands/command-bar.tsx';
 import { MoreMenu } from '../commands/more-menu.tsx';
 import { ModeSwitch, useIsManual, WaitingMessageButtons } from '../free-play/manual-controls.tsx';
 import { SkipButton } from '../free-play/skip-button.tsx';
 import { lazy } from '../loading/lazy.ts';
-import { useFirstPageText, useSessionState } from '../session-context.tsx';
+import { useSessionState, useText } from '../session-context.tsx';
 import { useDrawingTool } from '../stage/network/drawing-tool.ts';
 import { useComparison } from '../state/comparison.ts';
 import { useHasLongRow, useIsNarrow, useMoreDetail } from '../state/layout.ts';
@@ -21,7 +21,7 @@ import styles from './transport.module.css';
 const ComparedTimeline = lazy(async () => (await import('./compared-timeline.tsx')).ComparedTimeline);
 
 export function Transport(): ReactNode {
-  const { screen } = useFirstPageText();
+  const { screen } = useText();
   const isNarrow = useIsNarrow();
   const hasLongRow = useHasLongRow();
   const isManual = useIsManual();
@@ -29,7 +29,7 @@ export function Transport(): ReactNode {
   return (
     <section className={styles.transport} aria-label={screen.transport.label} id="transport" data-paper="no" data-manual={isManual}>
       <div className={styles.timeline}>
-        <Suspense>{open === undefined ? <Scrubber /> : <ComparedTimeline open={open} />}</Suspense>
+        {open === undefined ? <Scrubber /> : <ComparedTimeline open={open} />}
         {!(isNarrow && open !== undefined) && <TimeMenu />}
         {!isNarrow && !hasLongRow && (
           <>

@@ -1,5 +1,5 @@
 import type { ClusterSetup, PropertyName } from '#sim';
-import type { FirstPageCatalogue } from '#view/text';
+import type { Catalogue } from '#view/text';
 
 /** The properties that `Monitors` checks for a Raft program: Figure 3, and the guarantees for clients that read through the log. */
 const OF_PROGRAMS: readonly PropertyName[] = [
@@ -13,6 +13,6 @@ const OF_PROGRAMS: readonly PropertyName[] = [
 ];
 
 /** Returns the properties that are checked in a cluster. The catalogue has a name for every property. */
-export function checkedProperties({ screen }: FirstPageCatalogue, { algorithm }: ClusterSetup): readonly PropertyName[] {
+export function checkedProperties({ screen }: Catalogue, { algorithm }: ClusterSetup): readonly PropertyName[] {
   return algorithm === undefined ? (Object.keys(screen.property) as PropertyName[]) : OF_PROGRAMS;
 }

@@ -5,7 +5,7 @@ import { openFeature } from '../actions/open-feature.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
-import { useFirstPageText, useSession } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 
 interface EntryPointsProps {
   /** Called before a feature opens. */
@@ -14,7 +14,7 @@ interface EntryPointsProps {
 
 export function EntryPoints({ onOpen }: EntryPointsProps) {
   const session = useSession();
-  const language = useFirstPageText().language;
+  const language = useText().language;
   return features().all.map((feature) => {
     const { id, icon = '', entry } = feature;
     if (entry === undefined) return null;

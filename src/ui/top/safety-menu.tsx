@@ -1,17 +1,16 @@
 /** The safety properties: a chip that says whether all hold, and the list of them. */
+
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
-import { lazy } from '../loading/lazy.ts';
-import { useFirstPageText, useSetup } from '../session-context.tsx';
+import { useSetup, useText } from '../session-context.tsx';
 import { useComparison } from '../state/comparison.ts';
 import { useIsDesktop, useIsNarrow } from '../state/layout.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
+import { SafetyList } from './safety-list.tsx';
 import styles from './top-bar.module.css';
 
-const SafetyList = lazy(async () => (await import('./safety-list.tsx')).SafetyList);
-
 export function SafetyMenu() {
-  const text = useFirstPageText();
+  const text = useText();
   const { screen } = text;
   const { violations } = useShownFrame()[0];
   const setup = useSetup();

@@ -1,12 +1,12 @@
 /** What is open, by its title; pressed, it gives the choice of all scenarios. */
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
 import { useScenario } from '../state/use-scenario.ts';
 import styles from './top-bar.module.css';
 
 export function ScenarioButton() {
-  const { top, subject } = useFirstPageText().screen;
+  const { top, subject } = useText().screen;
   const { title, summary } = useScenario();
   const label = `${top.scenario}: ${title ?? ''}`;
   return (

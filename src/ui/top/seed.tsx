@@ -2,12 +2,12 @@
 
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './top-bar.module.css';
 
 export function Seed() {
   const session = useSession();
-  const { top } = useFirstPageText().screen;
+  const { top } = useText().screen;
   const seed = useSessionState((state) => state.seed);
   const another = () => void session.reseed(crypto.getRandomValues(new Uint32Array(1))[0] as number);
   return (

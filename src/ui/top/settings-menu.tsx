@@ -11,13 +11,13 @@ import { useWrittenKey } from '../keys/bindings.ts';
 import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../language/language.ts';
 import { setMessageNaming, useMessageNaming } from '../language/message-naming.ts';
 import { manualPageOf } from '../screens/screen-list.ts';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
 import { Seed } from './seed.tsx';
 import styles from './settings-menu.module.css';
 
 export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode {
-  const { layout } = useFirstPageText();
+  const { layout } = useText();
   return (
     <Menu
       title={layout.menus.settings}
@@ -34,7 +34,7 @@ export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode 
 
 export function SettingsItems({ of }: { readonly of: FeatureScreen }): ReactNode {
   const hasRun = of.showsRun;
-  const { layout, screen, palette, language } = useFirstPageText();
+  const { layout, screen, palette, language } = useText();
   const keyOf = useWrittenKey();
   return (
     <>
@@ -54,7 +54,7 @@ export function SettingsItems({ of }: { readonly of: FeatureScreen }): ReactNode
 }
 
 function Choices(): ReactNode {
-  const { view, messageNames, language } = useFirstPageText().layout;
+  const { view, messageNames, language } = useText().layout;
   return (
     <>
       <p aria-hidden="true">{view.theme}</p>

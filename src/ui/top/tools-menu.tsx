@@ -5,7 +5,7 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import type { FeatureScreen } from '../feature.ts';
 import { SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { present } from '../state/presenting.ts';
@@ -17,7 +17,7 @@ const IN_HEADER = ['learn', 'teach'];
 const LISTED = SCREENS.filter(({ name, listedAs, parent }) => listedAs !== undefined && parent === undefined && name !== LAB.screen);
 
 export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): ReactNode {
-  const { layout, language, screen: words } = useFirstPageText();
+  const { layout, language, screen: words } = useText();
   const isNarrow = useIsNarrow();
   const isStudent = useIsStudentScreen();
   const { tools } = layout.menus;

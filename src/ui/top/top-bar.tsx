@@ -1,12 +1,12 @@
 /** The header of every screen: where the user is, the way back, the other screens, and the page's own tools. */
-import { type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { LAB, navigate, useRoute } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import type { FeatureScreen } from '../feature.ts';
 import { lazy } from '../loading/lazy.ts';
 import { LAB_SCREEN, LESSON_SCREEN, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
-import { useFirstPageText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { present } from '../state/presenting.ts';
@@ -26,11 +26,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
   const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
   const { chapter, picture } = useRoute().parameters;
   const isFromChapter = screen === LAB_SCREEN && chapter !== undefined && picture !== undefined;
-  const back = isFromChapter && (
-    <Suspense>
-      <BackToChapter chapter={chapter} picture={picture} />
-    </Suspense>
-  );
+  const back = isFromChapter && <BackToChapter chapter={chapter} picture={picture} />;
   return (
     <header className={styles.bar}>
       {!(isNarrow && hasTitle) && <Name isHeading={!hasTitle} />}
@@ -57,7 +53,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
 
 /** A phone shows the subject in the scenario's button instead. */
 function Name({ isHeading }: { readonly isHeading: boolean }): ReactNode {
-  const { name, subject } = useFirstPageText().screen;
+  const { name, subject } = useText().screen;
   const Element = isHeading ? 'h1' : 'p';
   return (
     <Element className={useIsNarrow() ? 'hidden-text' : styles.name}>
@@ -70,7 +66,7 @@ function Name({ isHeading }: { readonly isHeading: boolean }): ReactNode {
 }
 
 function RunButtons(): ReactNode {
-  const { top } = useFirstPageText().screen;
+  const { top } = useText().screen;
   const isNarrow = useIsNarrow();
   return (
     <>
@@ -99,7 +95,7 @@ function RunButtons(): ReactNode {
 
 /** The screen's title, and the way to its parent. */
 function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
-  const { screen: words, language } = useFirstPageText();
+  const { screen: words, language } = useText();
   const parent = screenNamed(screen.parent ?? LAB.screen);
   const parentTitle = parent.title[language];
   // A screen that a chapter has opened returns to its place there.
@@ -124,7 +120,7 @@ function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
 
 /** A hidden button keeps its place. */
 function ScreenButton({ name, isHidden = false }: { readonly name: string; readonly isHidden?: boolean }): ReactNode {
-  const { language } = useFirstPageText();
+  const { language } = useText();
   return (
     <Button kind="plain" className={styles.screen} data-hidden={isHidden} data-paper="no" onClick={() => navigate({ screen: name })}>
       {screenNamed(name).title[language]}

@@ -1,6 +1,6 @@
 /** The text above the picture: the open lesson, or the narration of the run. */
 
-import { type CSSProperties, type ReactNode, Suspense, useLayoutEffect } from 'react';
+import { type CSSProperties, type ReactNode, useLayoutEffect } from 'react';
 import { useBox } from '../controls/use-box.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useSession } from '../session-context.tsx';
@@ -70,9 +70,5 @@ function LessonArea({ lesson }: { readonly lesson: OpenLesson }): ReactNode {
     if (stageScene.get(session).challengeRule === null) stageScene.set(session, { challengeRule: () => false });
     return () => stageScene.set(session, { challengeRule: null });
   }, [session, lesson]);
-  return (
-    <Suspense>
-      <Lesson key={lesson.id} open={lesson} />
-    </Suspense>
-  );
+  return <Lesson key={lesson.id} open={lesson} />;
 }

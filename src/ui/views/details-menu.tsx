@@ -1,7 +1,7 @@
 /** The Details menu, which lists the panels. */
 import type { ReactNode } from 'react';
 import { Menu, MenuItem } from '../controls/menu.tsx';
-import { useFirstPageText, useSetup, useTextIfLoaded } from '../session-context.tsx';
+import { useSetup, useText } from '../session-context.tsx';
 import { featureOf, openTab, panelWords, type TabName, TOOL_NAMES, tabTitle } from '../tabs.ts';
 
 const PANES = ['cluster', 'events', 'legend'] as const;
@@ -10,7 +10,7 @@ const PANES = ['cluster', 'events', 'legend'] as const;
 const TOOLS = TOOL_NAMES.filter((name) => name !== 'client' && name !== 'groups' && !featureOf(name)?.view && !featureOf(name)?.isInClient);
 
 export function DetailsMenu(): ReactNode {
-  const { details } = useFirstPageText().layout.menus;
+  const { details } = useText().layout.menus;
   return (
     <Menu title={details} name="details" tone="bare" align="end" face={details} hasArrow>
       <Panels />
@@ -18,20 +18,12 @@ export function DetailsMenu(): ReactNode {
   );
 }
 
-/** The titles belong to the first page, so the menu also works without a network. */
 function Panels(): ReactNode {
-  const firstPage = useFirstPageText();
-  const text = useTextIfLoaded();
+  const text = useText();
   const { algorithm, code } = useSetup();
   const hasRules = algorithm === undefined || (algorithm === 'paper' && code === undefined);
   const item = (name: TabName): ReactNode => (
-    <MenuItem
-      key={name}
-      title={tabTitle(firstPage, name)}
-      about={text && panelWords(text, name).about}
-      data-tool={name}
-      onClick={() => openTab(name)}
-    />
+    <MenuItem key={name} title={tabTitle(text, name)} about={panelWords(text, name).about} data-tool={name} onClick={() => openTab(name)} />
   );
   return (
     <>

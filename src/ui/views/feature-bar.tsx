@@ -1,5 +1,5 @@
 /** The row that a feature adds above the picture: the key ranges of regions, or raftexample's command line. */
-import { type ComponentType, type ReactNode, Suspense } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -16,9 +16,9 @@ export function FeatureBar(): ReactNode {
   const { regions, raftexample } = useSetup();
   const { name } = useView();
   return (
-    <Suspense>
+    <>
       {regions.length > 0 && name !== 'regions' && <RegionBar />}
       {raftexample && <CurlBar />}
-    </Suspense>
+    </>
   );
 }

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { isClusterView, isViewAvailable, VIEW_NAMES } from '#scenario';
 import { useView } from '../current-view.ts';
 import { RandomFaults, StatusRow } from '../run-status/status-row.tsx';
-import { useFirstPageText, useSetup } from '../session-context.tsx';
+import { useSetup, useText } from '../session-context.tsx';
 import { useHidesLogs } from '../state/stage-scene.ts';
 import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
 import { OfflineNotice } from '../text/offline-notice.tsx';
@@ -33,7 +33,7 @@ function Status({ isPresented }: { readonly isPresented: boolean }): ReactNode {
 }
 
 function RejectedView() {
-  const { views } = useFirstPageText();
+  const { views } = useText();
   const setup = useSetup();
   const names = VIEW_NAMES.filter((name) => isViewAvailable(name, setup));
   const rejected = useRejectedView();

@@ -8,7 +8,10 @@ import { isFigureView } from '#scenario';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
+import { PaperBanner } from '../rulebook/paper-banner.tsx';
+import { RulesBanner } from '../rulebook/rules-banner.tsx';
 import { useSetup } from '../session-context.tsx';
+import { SelectionAnnouncer } from '../stage/selection-announcer.tsx';
 import { InsideGestures } from '../stage/zoom/ways-in.ts';
 import { useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import { FeatureBar } from './feature-bar.tsx';
@@ -23,9 +26,6 @@ import { Views, type ViewsProps } from './views.tsx';
 
 // Playing a preset's scenes needs the presets and the parser of scenario files.
 export const SceneLoader = lazy(async () => (await import('../story/scene-loader.tsx')).SceneLoader, 'nowhere');
-export const SelectionAnnouncer = lazy(async () => (await import('../stage/selection-announcer.tsx')).SelectionAnnouncer, 'nowhere');
-const RulesBanner = lazy(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
-const PaperBanner = lazy(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
 
 export function Stage(parts: ViewsProps): ReactNode {
   const { name } = useView();

@@ -8,7 +8,7 @@ import { chooseView, useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs, useMayEditLogs } from '../log/editing.ts';
-import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { toggleDiagramBelow, useIsNarrow, useLayoutName } from '../state/layout.ts';
 import { openTab } from '../tabs.ts';
 
@@ -16,7 +16,7 @@ const EditLogsButton = lazy(async () => (await import('../given/edit-button.tsx'
 
 export function ViewTool(): ReactNode {
   const session = useSession();
-  const { layout, language } = useFirstPageText();
+  const { layout, language } = useText();
   const { name } = useView();
   const isNarrow = useIsNarrow();
   const { regions, given } = useSetup();

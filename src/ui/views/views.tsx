@@ -1,6 +1,6 @@
 /** The current view: the board of nodes and logs, or another view with the board as its inset. */
 
-import { type CSSProperties, type ReactNode, Suspense, useContext } from 'react';
+import { type CSSProperties, type ReactNode, useContext } from 'react';
 import { isFigureView } from '#scenario';
 import { insetHeight } from '#view/stage';
 import { Board } from '../board/board.tsx';
@@ -53,16 +53,14 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
       data-diagram={Boolean(diagram)}
     >
       <div className={styles.main} data-part="main-view">
-        <Suspense>
-          <Body />
-        </Suspense>
+        <Body />
       </div>
       <div className={styles.inset}>
         <Board place="side" hasNodes={!drawsNodes} hasLogs={hasLogs} />
       </div>
       {diagram && (
         <div className={styles.diagram} data-part="below" data-paper="no">
-          <Suspense>{diagram}</Suspense>
+          {diagram}
         </div>
       )}
       {panel}

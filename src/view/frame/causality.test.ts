@@ -6,7 +6,7 @@ import { randomScenario, runScenario } from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
 import { processorMillis } from '#testkit/sim/processor-time';
 import { settledRun, until } from '#testkit/sim/run';
-import { causesOf, effectsOf, extendCausality, future, happensBefore, past, pathBetween } from './causality.ts';
+import { causesOf, effectsOf, extendCausality, future, past } from './causality.ts';
 
 const FRAMES = 260;
 
@@ -104,33 +104,6 @@ test('happens-before is what vector clocks say, on any run', () => {
   );
 });
 
-test('a path goes from cause to cause, and there is one exactly where one event happens before another', () => {
-  const { frames } = runScenario(randomScenario(5), FRAMES);
-  const causality = index(frames);
-  for (let a = 0; a < frames.length; a += 7) {
-    for (let b = 0; b < frames.length; b += 11) {
-      const path = pathBetween(causality, a, b);
-      expect(path !== undefined, `${a} to ${b}`).toBe(happensBefore(causality, a, b));
-      if (path === undefined) continue;
-      expect([path[0]?.from, path.at(-1)?.to]).toEqual([a, b]);
-      for (const [i, step] of path.entries()) {
-        expect(causesOf(causality, step.to)).toContainEqual({ frame: step.from, kind: step.kind, message: step.message });
-        if (i > 0) expect(step.from).toBe(path[i - 1]?.to);
-      }
-    }
-  }
-});
-
-test('the path from a timer that runs out to the last node that follows: along the candidate’s machine, then by one message', () => {
-  const { world, leader } = settledRun({ firstTimeouts: [150, 290, 290, 290, 290] });
-  const timer = world.frames.find(({ event, facts }) => event.type === 'timer' && facts.length > 0)?.number ?? 0;
-  const follows = world.frames.findLast(({ event }) => event.type === 'deliver' && event.flight.message.type === 'MsgApp')?.number ?? 0;
-  const path = pathBetween(index(world.frames), timer, follows) ?? [];
-  const message = path.findIndex(({ kind }) => kind === 'message');
-  expect(path.filter(({ kind }) => kind === 'message')).toHaveLength(1);
-  for (const { to } of path.slice(0, message)) expect(world.frames[to]?.event).toMatchObject({ node: leader });
-});
-
 test('causes and effects are each other’s mirror', () => {
   const { frames } = runScenario(randomScenario(11), FRAMES);
   const causality = index(frames);
@@ -155,10 +128,10 @@ test('who duplicates a message, or lets one go, has a part in its arrival; who o
   until(world, ({ event }) => event.type === 'deliver' && event.flight.copyOf === message, 9_999);
   const causality = index(world.frames);
   expect(causesOf(causality, arrived).map(({ kind, frame }) => [kind, frame])).toContainEqual(['act', release]);
-  expect(happensBefore(causality, hold, arrived)).toBe(true);
-  expect(happensBefore(causality, cut, arrived)).toBe(false);
-  expect(happensBefore(causality, twin, world.head.number)).toBe(true);
-  expect(happensBefore(causality, flight?.sentIn ?? 0, world.head.number)).toBe(true);
+  expect(past(causality, arrived).has(hold)).toBe(true);
+  expect(past(causality, arrived).has(cut)).toBe(false);
+  expect(past(causality, world.head.number).has(twin)).toBe(true);
+  expect(past(causality, world.head.number).has(flight?.sentIn ?? 0)).toBe(true);
 });
 
 test('an index that grows with the run equals one made at the end, and a run that went another way is indexed anew', () => {

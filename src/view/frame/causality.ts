@@ -30,14 +30,6 @@ export interface Cause {
   readonly message: MessageId;
 }
 
-/** One link of a path: `from` happens before `to`, because of a cause of that kind. */
-export interface CausalStep {
-  readonly from: FrameNumber;
-  readonly to: FrameNumber;
-  readonly kind: CauseKind;
-  readonly message: MessageId;
-}
-
 /** What is known up to `last`. Its lists and maps are shared by the indexes of one run and only ever added to. */
 export interface Causality {
   readonly last: Frame;
@@ -134,34 +126,6 @@ export function future(index: Causality, number: FrameNumber, to: FrameNumber = 
   }
   found.delete(number);
   return found;
-}
-
-/** True if `a` could have had a part in `b`. An event does not happen before itself. */
-export function happensBefore(index: Causality, a: FrameNumber, b: FrameNumber): boolean {
-  return a < b && past(index, b, a).has(a);
-}
-
-/** A link between machines costs more than any number of links on one machine: paths go by as few messages as can be. */
-const ACROSS = 2 ** 20;
-
-/** The links from `a` to `b`, in that order: as few messages as can be, then as few events. Undefined if `a` does not happen before `b`. */
-export function pathBetween(index: Causality, a: FrameNumber, b: FrameNumber): readonly CausalStep[] | undefined {
-  if (a >= b) return undefined;
-  const cost = new Map<FrameNumber, number>([[b, 0]]);
-  const onward = new Map<FrameNumber, CausalStep>();
-  for (let to = b; to > a; to--) {
-    const here = cost.get(to);
-    if (here === undefined) continue;
-    for (const { frame: from, kind, message } of causesOf(index, to)) {
-      const price = here + (kind === 'machine' || kind === 'flush' ? 1 : ACROSS);
-      if (from < a || price >= (cost.get(from) ?? Number.POSITIVE_INFINITY)) continue;
-      cost.set(from, price);
-      onward.set(from, { from, to, kind, message });
-    }
-  }
-  const path: CausalStep[] = [];
-  for (let step = onward.get(a); step !== undefined; step = onward.get(step.to)) path.push(step);
-  return path.length === 0 ? undefined : path;
 }
 
 // What one frame comes from.

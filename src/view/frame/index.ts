@@ -1,6 +1,6 @@
 /** What all rooms ask of a frame: who leads, whose clock runs out, who counts, what a thing looks like, what belongs to the selection, what caused what. */
-export type { Causality, CausalStep, Cause, CauseKind } from './causality.ts';
-export { causesOf, effectsOf, extendCausality, future, happensBefore, machineOf, past, pathBetween } from './causality.ts';
+export type { Causality, Cause, CauseKind } from './causality.ts';
+export { causesOf, effectsOf, extendCausality, future, machineOf, past } from './causality.ts';
 export type { Timing } from './election.ts';
 export { leadersOf, quorumLeft, supersedingTerm, timeoutMillis, timerLeft, timerMillis } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';

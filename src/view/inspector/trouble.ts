@@ -1,10 +1,10 @@
 /** A node's trouble in a few letters, for the picture: why it has stopped, or the worst of what is in force on it. */
 import type { ClusterSetup, NodeView } from '#sim';
 import { machineFaultsOf } from '../faults/node-faults.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 
 /** Undefined: nothing is wrong with it. */
-export function troubleWord(text: FirstPageCatalogue, node: NodeView, setup: ClusterSetup): string | undefined {
+export function troubleWord(text: Catalogue, node: NodeView, setup: ClusterSetup): string | undefined {
   const { failure } = node;
   if (failure !== undefined) {
     const { record, offset } = failure.code === 'log-damaged' ? failure : {};

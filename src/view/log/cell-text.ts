@@ -4,7 +4,7 @@ import type { Entry, Term } from '#raft';
 import { assertNever } from '#raft';
 import { type ClientCall, LIMITS } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import { entryGlyph } from './rows.ts';
 
 /** Letters that a cell has room for. */
@@ -15,7 +15,7 @@ const MIN_VALUE_LETTERS = 4;
 export const UNLIMITED: number = Number.POSITIVE_INFINITY;
 
 /** Names an entry in a sentence. */
-export function entryName(text: FirstPageCatalogue, entry: Entry): string {
+export function entryName(text: Catalogue, entry: Entry): string {
   const request = entry.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data) : undefined;
   return request === undefined ? cellText(text, entry, UNLIMITED) : commandName(text, request.op);
 }
@@ -24,7 +24,7 @@ export function entryName(text: FirstPageCatalogue, entry: Entry): string {
  * Names a command in a sentence. Its key and value are whole, so that different writes have different names.
  * The exception is a value beyond the limit of the key-value store: an etcd server accepts more than a megabyte.
  */
-export function commandName(text: FirstPageCatalogue, op: ClientCall['op']): string {
+export function commandName(text: Catalogue, op: ClientCall['op']): string {
   const isTooLong = 'value' in op && op.value.length > LIMITS.text;
   return commandText(text, isTooLong ? { ...op, value: shorten(op.value, LIMITS.text) } : op, UNLIMITED);
 }
@@ -38,7 +38,7 @@ export function termText(term: Term, command: string): string {
   return command === '' ? `${term}` : `t${term}`;
 }
 
-export function cellText(text: FirstPageCatalogue, entry: Entry, room: number = ROOM): string {
+export function cellText(text: Catalogue, entry: Entry, room: number = ROOM): string {
   const { cell } = text.stage;
   const glyph = entryGlyph(entry);
   if (glyph !== 'none') return cell[glyph];
@@ -50,7 +50,7 @@ export function cellText(text: FirstPageCatalogue, entry: Entry, room: number = 
 }
 
 /** A client's command in at most so many letters. */
-export function commandText({ stage: { cell } }: FirstPageCatalogue, op: ClientCall['op'], most: number = ROOM): string {
+export function commandText({ stage: { cell } }: Catalogue, op: ClientCall['op'], most: number = ROOM): string {
   switch (op.type) {
     case 'put':
       return assignment(op.key, op.value, most);

@@ -3,7 +3,7 @@ import type { ConfState, Entry, EntryId } from '#raft';
 import type { History } from '#sim';
 import { type Frame, lastIdOf, lastIndexOf } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import { cellText, commandName, commandText } from './cell-text.ts';
 
 export interface SnapshotContent extends EntryId {
@@ -17,7 +17,7 @@ export function fitting(wordings: readonly string[], room: number): string {
 }
 
 /** Lists the members of a configuration, such as `1 2 3 + 3 4 5`, from the longest wording to the shortest. */
-export function memberWordings({ marks }: FirstPageCatalogue, { voters, votersOutgoing, learners }: ConfState): readonly string[] {
+export function memberWordings({ marks }: Catalogue, { voters, votersOutgoing, learners }: ConfState): readonly string[] {
   if (voters.length === 0) return [marks.noMembers];
   const sets = [votersOutgoing, voters].filter(({ length }) => length > 0);
   const spaced = sets.map((ids) => ids.join(' ')).join(' + ');
@@ -31,7 +31,7 @@ export function memberWordings({ marks }: FirstPageCatalogue, { voters, votersOu
 }
 
 /** Returns the text of an entry's cell: its command with the serial number of a repeated request, or its members. */
-export function entryLabel(text: FirstPageCatalogue, entry: Entry, history: History | undefined, room: number = 6): string {
+export function entryLabel(text: Catalogue, entry: Entry, history: History | undefined, room: number = 6): string {
   const conf = entry.type === 'EntryNormal' ? undefined : history?.configurationOf(entry);
   if (conf !== undefined) return fitting(memberWordings(text, conf), room);
   const serial = history?.serialOf(entry);
@@ -43,7 +43,7 @@ const MAX_LETTERS = 14;
 const RECENT = 3;
 
 /** Returns the length of the longest label among the last entries of the logs. */
-export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame, history?: History): number {
+export function recentCommandLetters(text: Catalogue, { nodes }: Frame, history?: History): number {
   const end = Math.max(...nodes.map(({ log }) => lastIndexOf(log)));
   // Logs that end in the same entry have the same last entries.
   const logs = new Map(nodes.filter(({ log }) => lastIndexOf(log) === end).map(({ log }) => [lastIdOf(log).term, log]));
@@ -53,7 +53,7 @@ export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame,
 
 /** Returns at most `most` lines: one for each value, or some values, beginning with that of `key`, and the number of the others. */
 export function valueLines(
-  text: FirstPageCatalogue,
+  text: Catalogue,
   values: ReadonlyMap<string, string>,
   most: number,
   key?: string,
@@ -70,7 +70,7 @@ export function valueLines(
 }
 
 /** Returns the two lines of a snapshot's block: its values, and its last index and term. */
-export function snapshotLines(text: FirstPageCatalogue, { index, term, values }: SnapshotContent, room: number): readonly [string, string] {
+export function snapshotLines(text: Catalogue, { index, term, values }: SnapshotContent, room: number): readonly [string, string] {
   const words = text.marks.snapshot;
   const contents = values === undefined || values.size === 0 ? [] : [6, 4, 3, 2].map((most) => valueLines(text, values, most).join(' '));
   const last = [...(contents.length > 0 ? [words.long(index, term)] : []), words.medium(index, term), `1…${index} t${term}`, `…${index}`];

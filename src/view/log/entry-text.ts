@@ -2,11 +2,11 @@
 
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import { opText } from './request-text.ts';
 import { entryGlyph } from './rows.ts';
 
-export function entryText(text: FirstPageCatalogue, entry: Entry): string {
+export function entryText(text: Catalogue, entry: Entry): string {
   switch (entryGlyph(entry)) {
     case 'empty':
       return text.screen.log.emptyEntry;

@@ -2,13 +2,13 @@
 
 import { assertNever } from '#raft';
 import type { Command, Frame } from '#sim';
-import type { Catalogue, FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 
 export type ClientOp = Extract<Command, { readonly type: 'request' }>['op'];
 
 export type ClientResult = NonNullable<Frame['calls'][number]['result']>;
 
-export function opText(text: FirstPageCatalogue, op: ClientOp): string {
+export function opText(text: Catalogue, op: ClientOp): string {
   const { op: words } = text.screen;
   switch (op.type) {
     case 'put':

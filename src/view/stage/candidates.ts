@@ -1,7 +1,7 @@
 /** Candidate places for a label, best first: around a node, along a line, or near a point. */
 
+import { pointRadial } from 'd3';
 import type { Box, Point } from './layout.ts';
-import { pointRadial } from './polar.ts';
 import type { Area, Size } from './space.ts';
 
 const DIRECTIONS: readonly Point[] = Array.from({ length: 12 }, (_, i) => {

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '#raft';
 import type { Majority } from '../frame/majority.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import { halfRow, namedHalves, neededText, type TallyRow, tallyRow } from './tally.ts';
 
 export interface CopyCount {
@@ -21,7 +21,7 @@ export function lineWidth(line: TallyLine): number {
 }
 
 /** Returns at most `lines` lines. The first has the dots. */
-export function copyTallyLines(count: CopyCount, width: number, lines: number, text: FirstPageCatalogue): readonly TallyLine[] {
+export function copyTallyLines(count: CopyCount, width: number, lines: number, text: Catalogue): readonly TallyLine[] {
   const { majority, entry, leader } = count;
   const { olderTerm, pending } = majority;
   const words = text.marks.copies;

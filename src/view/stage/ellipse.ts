@@ -1,6 +1,5 @@
 /** Measures an ellipse along its outline, so that nodes on it can be spaced evenly. */
-import { bisectRight } from 'd3';
-import { pointRadial } from './polar.ts';
+import { bisectRight, pointRadial } from 'd3';
 
 const SEGMENTS = 96;
 

@@ -7,7 +7,7 @@ import { messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
 import { entryLabel, snapshotLines } from '../log/contents.ts';
 import { entryGlyph } from '../log/rows.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import type { CardLook } from './message-spots.ts';
 import type { Size } from './space.ts';
 import { textWidth } from './text-width.ts';
@@ -80,7 +80,7 @@ interface ContentOptions {
 export function messageContent(
   message: Message,
   receiver: NodeView | undefined,
-  text: FirstPageCatalogue,
+  text: Catalogue,
   options: ContentOptions = {},
 ): MessageContent {
   const content = fullContent(message, receiver, text, options);
@@ -92,7 +92,7 @@ export function messageContent(
 }
 
 /** `smallest` is the message's smallest other card. */
-function briefText(message: Message, smallest: MessageCard, text: FirstPageCatalogue): string {
+function briefText(message: Message, smallest: MessageCard, text: Catalogue): string {
   const { brief } = text.ring;
   const { type, reject, entries } = message;
   if (type === 'MsgVote') return brief.vote;
@@ -111,7 +111,7 @@ function briefText(message: Message, smallest: MessageCard, text: FirstPageCatal
 function fullContent(
   message: Message,
   receiver: NodeView | undefined,
-  text: FirstPageCatalogue,
+  text: Catalogue,
   { history, hidden = [] }: ContentOptions,
 ): FullContent {
   const { type, entries, commit } = message;
@@ -155,7 +155,7 @@ function fullContent(
   return { carries: type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' ? 'heartbeat' : 'other', label: card([name]), short: undefined };
 }
 
-function snapshotContent(name: string, { index, term }: EntryId, text: FirstPageCatalogue, history: History | undefined): FullContent {
+function snapshotContent(name: string, { index, term }: EntryId, text: Catalogue, history: History | undefined): FullContent {
   const block = (room: number): Omit<MessageCell, 'x' | 'width'> => {
     const [values, last] = snapshotLines(text, { index, term, values: history?.valuesOfSnapshot(index) }, room);
     return { term, values, text: last };

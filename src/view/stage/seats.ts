@@ -3,10 +3,10 @@
  * and are as large as they can be without touching.
  */
 
+import { pointRadial } from 'd3';
 import { type Perimeter, perimeterOf } from './ellipse.ts';
 import { type Point, plainLayout, smallestGap } from './layout.ts';
 import { type Detail, NODE_SIZE } from './node-size.ts';
-import { pointRadial } from './polar.ts';
 
 export interface Seating {
   /** The seats, clockwise from the bottom, and the fraction of the outline at which each stands. */

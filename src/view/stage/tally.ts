@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { Half } from '#sim';
 import type { Majority } from '../frame/majority.ts';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import { textWidth } from './text-width.ts';
 
 /** Pixels from one dot to the next and of a bar, and the most voters that get dots. */
@@ -31,14 +31,14 @@ export function tallyRow(text: string, dots: readonly TallyDot[] = [], bar?: Tal
 }
 
 /** Returns the halves of a tally in reading order, the old configuration first. */
-export function namedHalves({ halves }: Majority, { marks }: FirstPageCatalogue): readonly (Half & { readonly name: string })[] {
+export function namedHalves({ halves }: Majority, { marks }: Catalogue): readonly (Half & { readonly name: string })[] {
   return halves
     .map((half, position) => ({ ...half, name: halves.length === 1 ? '' : marks.half[position === 0 ? 'new' : 'old'] }))
     .reverse();
 }
 
 /** A broken rule can make a node settle for less than a majority. */
-export function neededText({ voters, needed }: Half, { marks }: FirstPageCatalogue, isShort: boolean = false): string {
+export function neededText({ voters, needed }: Half, { marks }: Catalogue, isShort: boolean = false): string {
   const majority = (voters.length >> 1) + 1;
   if (needed > majority) return marks.needsAll(needed);
   if (needed < majority) return marks.needs(needed);
@@ -49,7 +49,7 @@ function isSavingVote({ of, pending }: Majority, { have }: Half): boolean {
   return of === 'votes' && have.length === 0 && pending !== undefined;
 }
 
-function countText(majority: Majority, half: Half & { readonly name: string }, text: FirstPageCatalogue): string {
+function countText(majority: Majority, half: Half & { readonly name: string }, text: Catalogue): string {
   const { of, index } = majority;
   // The logs may show copies that the leader has not heard of yet.
   const counted = of === 'copies' ? text.marks.knownCopies : text.marks.counted[of];
@@ -57,7 +57,7 @@ function countText(majority: Majority, half: Half & { readonly name: string }, t
   return text.marks.tally(half.name, count, neededText(half, text));
 }
 
-export function tallyText(majority: Majority, text: FirstPageCatalogue): string {
+export function tallyText(majority: Majority, text: Catalogue): string {
   const { against = [], pending, olderTerm } = majority;
   const halves = namedHalves(majority, text).map((half) => text.marks.withVoters(countText(majority, half, text), half.have));
   return [
@@ -84,17 +84,17 @@ export function halfRow({ against = [], pending }: Majority, { voters, have, nee
 }
 
 /** Returns the lines without which the dots would mislead. No length omits them. */
-function captionOf({ of, term }: Majority, { marks }: FirstPageCatalogue): readonly string[] {
+function captionOf({ of, term }: Majority, { marks }: Catalogue): readonly string[] {
   if (of === 'contacts') return marks.heardFrom;
   return term === undefined ? [] : [marks.inTerm(term)];
 }
 
-export function tallyRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
+export function tallyRows(majority: Majority, length: TallyLength, text: Catalogue): readonly TallyRow[] {
   const caption = captionOf(majority, text).map((line) => tallyRow(line));
   return [...caption, ...countRows(majority, majority.of === 'contacts' ? 'dots' : length, text)];
 }
 
-function countRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
+function countRows(majority: Majority, length: TallyLength, text: Catalogue): readonly TallyRow[] {
   const { of, index } = majority;
   const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
   return namedHalves(majority, text).flatMap((half) => {

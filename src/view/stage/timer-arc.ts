@@ -1,11 +1,11 @@
 /** The timer ring of a node. All election timers share one scale, so that a shorter arc means less time. */
 
+import { pointRadial } from 'd3';
 import type { NodeView, VirtualTime } from '#sim';
 import type { Timing } from '../frame/election.ts';
 import { timerLeft } from '../frame/election.ts';
 import type { Role } from '../frame/looks.ts';
 import { DIAMOND } from './node-size.ts';
-import { pointRadial } from './polar.ts';
 
 /** The fraction of the circle that the node's whole timeout takes. The full circle is the longest timeout that can be drawn. */
 function shareOf({ state, electionTimeout }: NodeView, { electionTick, electionSpread = electionTick }: Timing): number {

@@ -2,7 +2,7 @@
 import { greatest, groups, sum } from 'd3';
 import type { NodeId } from '#raft';
 import type { Flight, MessageId } from '#sim';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import { idRanges } from '../text/id-ranges.ts';
 import { bandOf, type StageLayout } from './layout.ts';
 import { card, type MessageCards, type MessageContent } from './message-content.ts';
@@ -40,11 +40,7 @@ const GROUPINGS: readonly ((message: StagedMessage, layout: StageLayout) => unkn
 ];
 
 /** Returns the label of each message that ends at a wall. */
-export function wallLabels(
-  layout: StageLayout,
-  messages: readonly StagedMessage[],
-  text: FirstPageCatalogue,
-): ReadonlyMap<MessageId, WallLabel> {
+export function wallLabels(layout: StageLayout, messages: readonly StagedMessage[], text: Catalogue): ReadonlyMap<MessageId, WallLabel> {
   const lost = messages.filter(({ flight }) => flight.status === 'lost');
   const heal = layout.reserved.length > 0 ? HEAL_WIDTH : 0;
   const room = FILL * (Math.min(layout.bounds.right, (layout.walls[0]?.to.x ?? 0) - heal) - layout.bounds.left);
@@ -66,7 +62,7 @@ export function wallLabels(
 }
 
 /** A label says only what holds for all of its messages. Rows share their arrows, so there a short label names the sender too. */
-function cardsOf(layout: StageLayout, group: readonly StagedMessage[], { ring }: FirstPageCatalogue): MessageCards {
+function cardsOf(layout: StageLayout, group: readonly StagedMessage[], { ring }: Catalogue): MessageCards {
   const distinct = <Value>(valueIn: (message: StagedMessage) => Value): Value[] => [...new Set(group.map(valueIn))];
   const ids = distinct(({ flight }) => flight.message.to).sort((a, b) => a - b);
   const receivers = idRanges(ids, 0).join(', ');

@@ -23,7 +23,7 @@ export { playbackTallies } from './replication/copies.ts';
 export { lostText } from './replication/lost-entries.ts';
 export { lostWriteBefore } from './replication/lost-write.ts';
 export { historyAt, type NarratedRun, pointsAt, type Scene } from './run.ts';
-export { isStartingPoint, linesOf, type Step, type StepSentences, stepAt, stopsOf } from './step.ts';
+export { linesOf, type Step, type StepSentences, stepAt, stopsOf } from './step.ts';
 export { type EventSentences, eventSentences } from './step-text.ts';
 export { entryMarks, haloMark } from './subject.ts';
 export { actText, type Invitation, invitation, isDown, type StageAct, stateText } from './suggest.ts';

@@ -5,7 +5,7 @@ import type { Majority } from '../frame/majority.ts';
 import type { SnapshotContent } from '../log/contents.ts';
 import type { TagColumn } from '../log/geometry.ts';
 import { tallyText } from '../stage/tally.ts';
-import type { Catalogue, FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import type { RegionCall } from './regions/calls.ts';
 import type { AppendCheck } from './replication/append-check.ts';
 
@@ -13,7 +13,7 @@ import type { AppendCheck } from './replication/append-check.ts';
 export type Shape =
   | { readonly shape: 'halo'; readonly node: NodeId }
   /** A few words beside a node. */
-  | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: FirstPageCatalogue) => string; readonly isProminent?: boolean }
+  | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: Catalogue) => string; readonly isProminent?: boolean }
   | { readonly shape: 'tally'; readonly node: NodeId; readonly majority: Majority }
   /** A labelled bar beside a node, of which `fraction` is left. */
   | { readonly shape: 'countdown'; readonly node: NodeId; readonly fraction: number; readonly lines: Lines }
@@ -24,13 +24,13 @@ export type Shape =
       /** Absent for a request to raftexample. */
       readonly call?: RegionCall;
       readonly state: RequestState;
-      readonly wordings: (text: FirstPageCatalogue) => readonly RequestLines[];
+      readonly wordings: (text: Catalogue) => readonly RequestLines[];
       readonly arrow: 'request' | 'response' | undefined;
     }
   | LogShape;
 
 export type RequestLines = readonly [request: string, outcome: string];
-type Lines = (text: FirstPageCatalogue) => readonly string[];
+type Lines = (text: Catalogue) => readonly string[];
 /** `unknown`: the client got no response, so the request may or may not take effect. */
 export type RequestState = 'waiting' | 'done' | 'stale' | 'lost' | 'failed' | 'unknown';
 /** `rival` and `second-rival`: entries that conflict with the subject, and with each other. */
@@ -75,11 +75,11 @@ export type IndexRange = readonly [from: Index, to: Index];
 
 export type Mark = Shape & {
   /** The mark as a sentence, for its tooltip, the Text view and the transcripts. */
-  readonly describe: (text: FirstPageCatalogue) => string;
+  readonly describe: (text: Catalogue) => string;
   /** The meaning of a note, for its tooltip. */
   readonly explain?: (text: Catalogue) => string;
   /** Its name and meaning in the legend. */
-  readonly legend?: (text: FirstPageCatalogue) => readonly [name: string, meaning: string];
+  readonly legend?: (text: Catalogue) => readonly [name: string, meaning: string];
   /** It belongs to this step's event alone. Playback shows it only with the event's headline, because it would flicker otherwise. */
   readonly isTransient?: boolean;
   /** It is left out while a lesson's question is open. */
@@ -132,6 +132,6 @@ export function tally(node: NodeId, majority: Majority): Mark {
 }
 
 /** Describes the marks. Two shapes that show the same fact give one sentence. */
-export function markTexts(marks: readonly Mark[], text: FirstPageCatalogue): readonly string[] {
+export function markTexts(marks: readonly Mark[], text: Catalogue): readonly string[] {
   return [...new Set(marks.map(({ describe }) => describe(text)))];
 }

@@ -1,13 +1,13 @@
 /** Playback at Auto speed shows a group of steps under one headline, which stays long enough to be read. */
 
 import type { FrameNumber, Happening, Moment } from '#sim';
-import type { Catalogue, FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import type { NarratedRun } from './run.ts';
 import { eventSentences } from './step-text.ts';
 import { TOPICS } from './topics.ts';
 
 /** Returns the headline of a moment's steps up to `cursor`. */
-export function momentHeadline(run: NarratedRun, moment: Moment, cursor: FrameNumber, text: FirstPageCatalogue): string {
+export function momentHeadline(run: NarratedRun, moment: Moment, cursor: FrameNumber, text: Catalogue): string {
   const parts = moment.parts.filter(({ frame }, position) => position === 0 || frame <= cursor);
   const [first, last] = [parts[0] as Happening, parts.at(-1) as Happening];
   const ids = [...new Set(parts.map(({ node }) => node))].sort((a, b) => a - b);

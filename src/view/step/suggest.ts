@@ -1,6 +1,6 @@
 /** Invites a newcomer to try something on a healthy cluster. What is wrong with any other is the subject of its outcome. */
 import { type Command, type Frame, leaderOf, type NodeView } from '#sim';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 
 /** The commands that are always on the stage. */
 export type StageAct = 'write' | 'read' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart';
@@ -14,7 +14,7 @@ export interface Invitation {
 }
 
 /** Call it only if the frame's leader serves clients. `done`: the commands of the run so far. */
-export function invitation({ story }: FirstPageCatalogue, frame: Frame, done: readonly Command[]): Invitation {
+export function invitation({ story }: Catalogue, frame: Frame, done: readonly Command[]): Invitation {
   const words = story.try;
   const has = (...types: readonly Command['type'][]): boolean => done.some(({ type }) => types.includes(type));
   const down = frame.nodes.find(isDown);
@@ -28,7 +28,7 @@ export function invitation({ story }: FirstPageCatalogue, frame: Frame, done: re
 }
 
 /** What the button of an act says. */
-export function actText({ story, views }: FirstPageCatalogue, act: StageAct, { nodes }: Frame): string {
+export function actText({ story, views }: Catalogue, act: StageAct, { nodes }: Frame): string {
   if (act === 'isolate') return views.isolate;
   if (act !== 'restart') return story.acts[act];
   const down = nodes.find(isDown);
@@ -41,7 +41,7 @@ export function isDown({ health, incarnation, member, faults }: NodeView): boole
 }
 
 /** The headline between events. It says which node leads, and makes no forecast. */
-export function stateText({ story: { state } }: FirstPageCatalogue, frame: Frame): string {
+export function stateText({ story: { state } }: Catalogue, frame: Frame): string {
   const { nodes } = frame;
   const leader = leaderOf(frame);
   if (leader !== undefined) return state.leads(leader.id);

@@ -2,7 +2,7 @@
 
 import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, FrameNumber, Happening, History, MessageId, MomentType } from '#sim';
-import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import type { Catalogue } from '../text/catalogue.ts';
 import type { Clauses, Context, RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
 import type { NarratedRun, Scene } from './run.ts';
@@ -55,6 +55,6 @@ export interface StepGroup {
   readonly last: Happening;
   /** The nodes of all parts, ascending. */
   readonly ids: readonly NodeId[];
-  readonly text: FirstPageCatalogue;
-  readonly headline: FirstPageCatalogue['story']['headline'];
+  readonly text: Catalogue;
+  readonly headline: Catalogue['story']['headline'];
 }

@@ -2,7 +2,6 @@
  * Every text for people stands in a catalogue: typed keys, functions for sentences with numbers. English is the pattern; what it
  * has, every other language must have.
  */
-import type { EN_FIRST } from './en/first.ts';
 import type { EN } from './en.ts';
 
 /** What a catalogue must have, whatever the language: the same keys, the same arguments, and words of its own. */
@@ -14,8 +13,10 @@ export type Words<T> = T extends string
 
 export type Catalogue = Words<typeof EN> & { readonly language: Language };
 
-/** The part of a catalogue that is available as soon as the page renders. */
-export type FirstPageCatalogue = Words<typeof EN_FIRST> & { readonly language: Language };
+/** English comes with the page. Chinese is fetched when a reader needs it. */
+export async function fetchChinese(): Promise<Catalogue> {
+  return (await import('./zh.ts')).ZH;
+}
 
 /** The languages of the page. */
 export const LANGUAGES = ['en', 'zh'] as const;

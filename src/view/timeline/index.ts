@@ -3,7 +3,7 @@
 export type { LanePath } from './lane-paths.ts';
 export { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, lineEnd, ROLE_ROWS, ROW, rolePaths } from './lane-paths.ts';
 export type { CallBar, FaultSpan, FaultType, Lanes, RolePiece } from './lanes.ts';
-export { pieceAt, stackSpans } from './lanes.ts';
+export { stackSpans } from './lanes.ts';
 export { MARK_PATHS } from './mark-paths.ts';
 export { timelineDrawing } from './picture.ts';
 export type { RunIndex } from './run-index.ts';

@@ -3,7 +3,7 @@ import { DEFAULT_SETUP, type Frame } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
 import { roleOf } from '../frame/looks.ts';
 import type { Lanes } from './lanes.ts';
-import { addToLanes, emptyLanes, pieceAt, stackSpans } from './lanes.ts';
+import { addToLanes, emptyLanes, stackSpans } from './lanes.ts';
 
 function lanesOf(frames: readonly Frame[]): Lanes {
   const lanes = emptyLanes();
@@ -20,7 +20,11 @@ test('each node’s lane says at every frame what role and term the frame says',
   const { roles } = lanesOf(world.frames);
   for (const frame of world.frames) {
     for (const [i, node] of frame.nodes.entries()) {
-      expect(pieceAt(roles[i] ?? [], frame.number)).toMatchObject({ role: roleOf(node), term: node.term, paused: node.paused });
+      expect(roles[i].findLast(({ from }) => from <= frame.number)).toMatchObject({
+        role: roleOf(node),
+        term: node.term,
+        paused: node.paused,
+      });
     }
   }
   expect(roles.flat().length).toBeLessThan(world.frames.length / 5);

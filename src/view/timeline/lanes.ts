@@ -4,7 +4,6 @@
  */
 import type { NodeId, Term } from '#raft';
 import type { CallStatus, ClientCall, ClusterSetup, Frame, FrameNumber, NodeView } from '#sim';
-import { lastAtMost } from '#sim';
 import { linkFaultsOf } from '../faults/link-faults.ts';
 import { mayDifferInFaults, type NodeFault, nodeFaultsOf } from '../faults/node-faults.ts';
 import type { Role } from '../frame/looks.ts';
@@ -135,11 +134,6 @@ function addCalls({ calls }: Lanes, frame: Frame): void {
 
 function barOf({ call, node, askedIn, status }: ClientCall, to: FrameNumber | undefined): CallBar {
   return { call, node, from: askedIn, to, status };
-}
-
-/** The piece in which a frame lies; undefined before the first. */
-export function pieceAt(pieces: readonly RolePiece[], frame: FrameNumber): RolePiece | undefined {
-  return pieces[lastAtMost(pieces.length, (place) => (pieces[place] as RolePiece).from, frame)];
 }
 
 /** Puts spans on rows so that none covers another, as long as there are rows; the last row takes the rest. Gives the row of each. */

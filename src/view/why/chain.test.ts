@@ -4,7 +4,7 @@ import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { settledRun, until } from '#testkit/sim/run';
-import { extendCausality, happensBefore } from '../frame/causality.ts';
+import { extendCausality, past } from '../frame/causality.ts';
 import type { Chain } from './chain.ts';
 import { CHAIN_ROWS, causeChain, foldChain } from './chain.ts';
 
@@ -93,7 +93,7 @@ test('every chain of every preset and of 30 runs by chance leads to a beginning,
       if (rows.some((row) => row.type === 'fold')) folded += 1;
       if (number % 30 !== 1) continue;
       for (const [i, effect] of steps.slice(0, -1).entries()) {
-        if (!happensBefore(causality, steps[i + 1] as number, effect))
+        if (!past(causality, effect, steps[i + 1]).has(steps[i + 1]))
           wrong.push(`${scenario.name} ${steps[i + 1]} is not before ${effect}`);
       }
     }

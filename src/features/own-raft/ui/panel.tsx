@@ -1,6 +1,6 @@
 /** The Code screen: Run and Check, their result, the calls of the step, and the editor. */
 
-import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
@@ -99,9 +99,7 @@ export function CodeScreen(): ReactNode {
         )}
       </div>
       <div className={styles.code}>
-        <Suspense>
-          <Editor faultyLine={faultyLine} shownLine={isSourceOfRun && !isOutdated ? line : undefined} />
-        </Suspense>
+        <Editor faultyLine={faultyLine} shownLine={isSourceOfRun && !isOutdated ? line : undefined} />
       </div>
       <Share />
       <StoredWork />

@@ -1,5 +1,5 @@
 /** The QR codes of a presentation: the link to the step, and the voting card. */
-import { type ReactNode, Suspense, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -94,9 +94,7 @@ export function CardOffer({ offer }: { readonly offer: Offer }): ReactNode {
       {offer === 'code' && (
         <>
           <h2>{card.title}</h2>
-          <Suspense>
-            <QrCode text={cardAddress().href} />
-          </Suspense>
+          <QrCode text={cardAddress().href} />
         </>
       )}
       <p>{screen.sentences([offer === 'code' ? card.offer : card.ownMachine, card.notCollected])}</p>
@@ -117,11 +115,7 @@ function Code({ link, title, children, footer }: CodeProps) {
   return (
     <div className={styles.qr} role="dialog" aria-label={title ?? present.qr}>
       {title !== undefined && <h2>{title}</h2>}
-      {link !== '' && (
-        <Suspense>
-          <QrCode text={link} />
-        </Suspense>
-      )}
+      {link !== '' && <QrCode text={link} />}
       <p>{children}</p>
       {footer}
     </div>

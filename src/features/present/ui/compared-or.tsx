@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { ComparedWords, useComparison } from '#ui/kit/stage.tsx';
 import styles from './present.module.css';
 
@@ -13,7 +13,7 @@ export function ComparedOr({ isAuthored = false, children }: ComparedOrProps): R
   const open = useComparison();
   return (
     <div className={styles.top} data-compared={open !== undefined}>
-      <Suspense>{open === undefined || isAuthored ? children : <ComparedWords open={open} isSlide />}</Suspense>
+      {open === undefined || isAuthored ? children : <ComparedWords open={open} isSlide />}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** Plays both runs of a pair over their pictures, from the first command to the pictures' scene. */
 
-import { type ReactNode, Suspense, useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import { ownLessonId } from '#scenario';
 import { type FrameNumber, SIDES } from '#sim';
@@ -53,9 +53,7 @@ export function LivePair(props: LivePairProps): ReactNode {
   return (
     <SessionContext value={session}>
       <ComparisonLoader />
-      <Suspense>
-        <Scene {...props} {...playback} />
-      </Suspense>
+      <Scene {...props} {...playback} />
     </SessionContext>
   );
 }

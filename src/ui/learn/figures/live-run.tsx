@@ -1,6 +1,6 @@
 /** The stage of a run that plays in its chapter, in a session of its own. It takes no input, so touches scroll the page. */
 
-import { type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { type CourseRun, decisionWords, type Place, situationText } from '#scenario';
 import { DecisionPicture } from '../../decision/board.tsx';
 import { playTo, useLessonPace } from '../../lesson/course-run.ts';
@@ -24,9 +24,7 @@ export function LiveRun(props: LiveRunProps): ReactNode {
   return (
     session && (
       <SessionContext value={session}>
-        <Suspense>
-          <Scene {...props} />
-        </Suspense>
+        <Scene {...props} />
       </SessionContext>
     )
   );

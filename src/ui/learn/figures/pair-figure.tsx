@@ -1,5 +1,5 @@
 /** A run with a rule and the same run without it. Both play in place, and end in the pictures that their captions describe. */
-import { type ReactNode, Suspense, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
@@ -38,7 +38,7 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
         {isPlaying ? words.pause : words.playBoth}
       </Button>
       <RunPicture {...withoutRule} page="" chapter={chapter} imageRef={setHarmBox} />
-      <Suspense>{isLive && ruleBox && harmBox && <LivePair {...{ spec, ruleBox, harmBox, isPaused }} onEnd={stop} />}</Suspense>
+      {isLive && ruleBox && harmBox && <LivePair {...{ spec, ruleBox, harmBox, isPaused }} onEnd={stop} />}
     </div>
   );
 }

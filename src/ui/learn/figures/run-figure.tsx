@@ -1,5 +1,5 @@
 /** A run that is only watched, played in its chapter with its predictions. It shares its progress with the lesson's own screen. */
-import { type CSSProperties, type MouseEvent, type ReactNode, Suspense, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useRef, useState } from 'react';
 import {
   type Choice,
   type CourseId,
@@ -109,7 +109,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
         nextLabel={stop === undefined ? (status === 'begun' ? words.goOn : text.views.start) : isHere ? undefined : words.figure.skip}
       >
         {isNear && <FirstScene id={id} file={file} />}
-        <Suspense>{run && stop && <LiveRun run={run} stop={stop} jumps={target.by === 'jump'} onArrive={setArrived} />}</Suspense>
+        {run && stop && <LiveRun run={run} stop={stop} jumps={target.by === 'jump'} onArrive={setArrived} />}
       </FigureFrame>
     </div>
   );

@@ -1,5 +1,5 @@
 /** A picture of a run with its caption. It has its size before it is drawn, so that the text around it stays in place. */
-import { type CSSProperties, type ReactNode, type Ref, Suspense, useRef } from 'react';
+import { type CSSProperties, type ReactNode, type Ref, useRef } from 'react';
 import { Icon } from '../../controls/icon.tsx';
 import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
 import { lazy } from '../../loading/lazy.ts';
@@ -52,7 +52,7 @@ export function RunPicture({ name, caption, page, chapter, isForPaper = false, i
         {caption.replaceAll(' = ', '\u00a0=\u00a0')}{' '}
         {page !== undefined && <a href={href}>{spec.compared === undefined ? course.picture.open : course.picture.openBoth}</a>}
       </figcaption>
-      <Suspense>{hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}</Suspense>
+      {hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}
     </figure>
   );
 }
@@ -64,7 +64,7 @@ export function Poster({ spec }: { readonly spec: RunPictureSpec }): ReactNode {
   return (
     <div ref={box} className={styles.poster} aria-busy={drawn === undefined}>
       {drawn?.image !== undefined && <img src={drawn.image} alt="" />}
-      <Suspense>{hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}</Suspense>
+      {hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}
     </div>
   );
 }

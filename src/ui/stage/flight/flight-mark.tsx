@@ -4,7 +4,7 @@ import { memo, type ReactNode, useCallback } from 'react';
 import type { Flight } from '#sim';
 import { messageKind, messageLabel, messageShape, namedType } from '#view/frame';
 import { CARD_LOOKS, type MessageCards, type MessageContent, type QueuePlace } from '#view/stage';
-import { useFirstPageText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { DropCross } from './drop-cross.tsx';
 import styles from './flight-mark.module.css';
 import { type Arrowhead, Card, Sign } from './message-body.tsx';
@@ -103,7 +103,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
 
 /** All that the picture says of it, its state last. */
 function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
-  const text = useFirstPageText();
+  const text = useText();
   const { screen, stage, messageName } = text;
   const [name, label] = [messageName(namedType(message)), messageLabel(message, text)];
   const parts = [screen.stage.messageName(name, message.from, message.to, ''), ...(label === name ? [] : [label])];

@@ -4,7 +4,7 @@ import { type ReactNode, useMemo } from 'react';
 import type { Frame } from '#sim';
 import type { Area, Space, StageLayout, Traffic } from '#view/stage';
 import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, pipelineOf, queuePlace, wallLabels } from '#view/stage';
-import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useCauses } from './causes.ts';
 import { canChooseMessage } from './choose-message.ts';
@@ -31,7 +31,7 @@ interface FlightsProps {
 
 export function Flights({ frame, withMessages, layout, space, counter, traffic, onSelect, children }: FlightsProps): ReactNode {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const playing = useSessionState((state) => state.playing);
   const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));

@@ -1,12 +1,12 @@
 /** The label that stands for the messages without room of their own. It opens the list of all messages in flight. */
 import type { ReactNode } from 'react';
 import { type Overflow, textWidth } from '#view/stage';
-import { useFirstPageText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { openTab } from '../../tabs.ts';
 import styles from './flight-mark.module.css';
 
 export function MessageCount({ count, areAllWaiting, place }: Overflow): ReactNode {
-  const { ring } = useFirstPageText();
+  const { ring } = useText();
   if (place === undefined) return null;
   const { x, y, width, height } = place;
   const words = areAllWaiting ? ring.moreWaiting(count) : ring.moreInFlight(count);

@@ -3,7 +3,7 @@ import type { Message } from '#raft';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
 import { historyAt, marksOf, pointsAt } from '#view/step';
-import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
@@ -54,7 +54,7 @@ export function useContents({ flights, number }: Frame): Contents {
 
 function useContentOf(): Contents['contentOf'] {
   const session = useSession();
-  const text = useFirstPageText();
+  const text = useText();
   const { hidden } = useStageScene();
   return useMemo(() => {
     const known = new WeakMap<Message, MessageContent>();

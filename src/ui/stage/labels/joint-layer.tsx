@@ -1,13 +1,13 @@
 /** A joint configuration: a dashed outline around each old voter, a solid one around each new voter, and a label for each set. */
 import type { StageLayout, VoterSet } from '#view/stage';
 import { extentOf, OUTLINE_PADDING, PLATE_HEIGHT } from '#view/stage';
-import { useFirstPageText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { circlePath } from '../overlay/paint.ts';
 import styles from './joint-layer.module.css';
 import type { Annotated } from './use-annotations.ts';
 
 export function JointOutlines({ layout, annotated }: { readonly layout: StageLayout; readonly annotated: Annotated }) {
-  const { ring } = useFirstPageText();
+  const { ring } = useText();
   return annotated.voterSets.map((set) => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
     <path
@@ -28,7 +28,7 @@ function outlinesOf(layout: StageLayout, { name, voters }: VoterSet): string {
 }
 
 export function JointLabels({ annotated: { voterSets, voters, places } }: { readonly annotated: Annotated }) {
-  const { ring } = useFirstPageText();
+  const { ring } = useText();
   return voterSets.map(({ name, voters: ids }, i) => {
     const place = places.voters[i];
     if (place === undefined) return null;

@@ -17,8 +17,8 @@ import {
   upToDateCounts,
 } from '#view/stage';
 import { marksOf } from '#view/step';
-import type { FirstPageCatalogue } from '#view/text';
-import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import type { Catalogue } from '#view/text';
+import { useSetup, useText } from '../../session-context.tsx';
 import { useMarks } from '../../state/step.ts';
 import { type SideBadge, useSideBadges } from './use-side-badges.ts';
 
@@ -42,7 +42,7 @@ const OUTLINE_GAP = 2;
 
 /** `waiting`: the places of the waiting messages, which a new label avoids. */
 export function useAnnotations(frame: Frame, layout: StageLayout, waiting: readonly Area[]): Annotated {
-  const text = useFirstPageText();
+  const text = useText();
   const { ring } = text;
   const sides = useSideBadges(frame.nodes.length > MOST_IN_BANDS && !layout.isInset);
   const links = useSignedLinks(frame, layout);
@@ -80,11 +80,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout, waiting: reado
   return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDateCounts(frame, layout.sectors)) };
 }
 
-function sectorWordings(
-  { stage, ring }: FirstPageCatalogue,
-  { nodes, class: name }: StageLayout['sectors'][number],
-  upToDate: number,
-): Wordings {
+function sectorWordings({ stage, ring }: Catalogue, { nodes, class: name }: StageLayout['sectors'][number], upToDate: number): Wordings {
   const isCatchingUp = name === 'in-step' && upToDate < nodes.length;
   return [
     isCatchingUp ? ring.following(nodes.length, upToDate) : stage.many.sector(nodes.length, name),

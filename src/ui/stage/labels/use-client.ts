@@ -3,8 +3,8 @@
 import type { NodeId } from '#raft';
 import { type RequestWording, requestWordings, type StageLayout } from '#view/stage';
 import { type MarkOf, marksOf, type RequestState } from '#view/step';
-import type { FirstPageCatalogue } from '#view/text';
-import { useFirstPageText } from '../../session-context.tsx';
+import type { Catalogue } from '#view/text';
+import { useText } from '../../session-context.tsx';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { useMarks } from '../../state/step.ts';
 import { type ClientRoute, useClientRoute } from './client-route.ts';
@@ -20,7 +20,7 @@ export interface ClientRequest {
 }
 
 export function useRequests(layout: StageLayout): readonly ClientRequest[] {
-  const text = useFirstPageText();
+  const text = useText();
   const route = useClientRoute();
   const requests = marksOf(useMarks(), 'request');
   const { isAsking, hidden } = useStageScene();
@@ -38,11 +38,7 @@ export function useRequests(layout: StageLayout): readonly ClientRequest[] {
 }
 
 /** Each node that the client has tried gets a label, with the number of the attempt if there are several. */
-function routeRequests(
-  layout: StageLayout,
-  { name, description, attempts }: ClientRoute,
-  { marks }: FirstPageCatalogue,
-): readonly ClientRequest[] {
+function routeRequests(layout: StageLayout, { name, description, attempts }: ClientRoute, { marks }: Catalogue): readonly ClientRequest[] {
   return attempts.map(({ node, number, hasFailed, hasResponded = false }) => {
     const lines = [attempts.length > 1 ? `${number}. ${name}` : name, ...(hasFailed ? [`→ ${marks.request.failed}`] : [])];
     return {

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '#raft';
 import { badgeWordings, partitionGroups, sidesOf } from '#view/network';
-import { useSetup, useTextIfLoaded } from '../../session-context.tsx';
+import { useSetup, useText } from '../../session-context.tsx';
 import { useShownFrame } from '../../state/shown-frame.ts';
 import { useIsAsking } from '../../state/stage-scene.ts';
 import { useStep } from '../../state/step.ts';
@@ -20,15 +20,14 @@ export interface SideBadge {
 export function useSideBadges(isWanted: boolean = true): readonly SideBadge[] {
   const [frame] = useShownFrame();
   const setup = useSetup();
-  // A partition's texts load after the first picture, which must not wait for them.
-  const text = useTextIfLoaded();
+  const text = useText();
   // A badge says who can commit, which may be the answer to a lesson's question.
   const isAsking = useIsAsking();
   // In a scene about votes or two majorities, a badge's count would be read as theirs.
   const isCounting = useIsSceneAboutVoters();
   // In a scene about an entry, the partition recedes.
   const isQuiet = useStep().scene?.points?.some((point) => typeof point === 'object' && 'entry' in point) ?? false;
-  if (!isWanted || text === undefined || isAsking || isCounting || sidesOf(frame.nodes.length, frame.links).length < 2) return [];
+  if (!isWanted || isAsking || isCounting || sidesOf(frame.nodes.length, frame.links).length < 2) return [];
   return partitionGroups(frame, setup, sidesOf).map((side) => ({
     nodes: side.nodes,
     wordings: side.nodes.length > 1 ? badgeWordings(text.network, side) : [],

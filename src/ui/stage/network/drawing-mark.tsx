@@ -1,6 +1,5 @@
 /** The line that is being drawn on the stage, what it would do, and, with the tool in hand, the sheet that catches strokes anywhere. */
 
-import { Suspense } from 'react';
 import type { Drawn, StageLayout } from '#view/stage';
 import { curvePath, linkCurve } from '#view/stage';
 import { useText } from '../../session-context.tsx';
@@ -32,9 +31,7 @@ export function DrawingMark({ drawing, layout }: DrawingMarkProps) {
             d={`M${line.map((p) => `${p.x} ${p.y}`).join('L')}${drawn.type === 'loop' ? 'Z' : ''}`}
           />
           <text className={styles.hint} x={Math.max(HINT, Math.min(layout.width - HINT, end.x))} y={end.y > 60 ? end.y - 22 : end.y + 34}>
-            <Suspense>
-              <Hint drawn={drawn} />
-            </Suspense>
+            <Hint drawn={drawn} />
           </text>
         </>
       )}

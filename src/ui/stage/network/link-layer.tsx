@@ -12,7 +12,7 @@ import { isAcrossPartition, linkSigns } from '#view/network';
 import type { Area, LinkCurve, LinkPair, StageLayout } from '#view/stage';
 import { curvePath, curvePoint, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
 import { wasPointedAt } from '../../controls/pointed-mark.ts';
-import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import { useSetup, useText } from '../../session-context.tsx';
 import { useStageScene } from '../../state/stage-scene.ts';
 import styles from './link-layer.module.css';
 import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
@@ -100,7 +100,7 @@ function LinkMark({
   onWalk,
   onFocus,
 }: LinkMarkProps) {
-  const { screen, signs: words } = useFirstPageText();
+  const { screen, signs: words } = useText();
   const { a, b, cut } = pair;
   const isOutlined = useStageScene(({ outlined }) =>
     outlined.some((point) => typeof point === 'object' && 'link' in point && point.link.includes(a) && point.link.includes(b)),

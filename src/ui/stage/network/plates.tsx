@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Area } from '#view/stage';
-import { useFirstPageText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import type { Annotated } from '../labels/use-annotations.ts';
 import styles from './plates.module.css';
 
@@ -24,7 +24,7 @@ export function SideBadges({ annotated: { sides, places } }: { readonly annotate
 
 /** Says that a refused certificate is the reason for a cut. */
 export function RefusalLabel({ place: { x, y, width, height } }: { readonly place: Area }): ReactNode {
-  const { marks } = useFirstPageText();
+  const { marks } = useText();
   return (
     <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} data-mark="refusal">
       <rect className={styles.badge} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} data-refusal="" />

@@ -4,7 +4,7 @@ import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
 import type { Detail } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
-import { useFirstPageText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { FACE, fitsOnFace } from './face-sizes.ts';
 import styles from './node-mark.module.css';
 
@@ -19,7 +19,7 @@ interface NodeFaceProps {
 }
 
 export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFaceProps) {
-  const { screen, stage } = useFirstPageText();
+  const { screen, stage } = useText();
   const face = FACE[detail];
   const { radius } = NODE_SIZE[detail];
   const isLarge = detail === 'full' || detail === 'medium';

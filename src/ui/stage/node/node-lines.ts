@@ -11,7 +11,7 @@ import type { Standing } from '#view/network';
 import type { Detail, NodeLines } from '#view/stage';
 import { stripLength, tallyRow, tallyRows } from '#view/stage';
 import type { MarkOf } from '#view/step';
-import type { FirstPageCatalogue } from '#view/text';
+import type { Catalogue } from '#view/text';
 import { fitsOnFace } from './face-sizes.ts';
 
 /** A node as the picture shows it. */
@@ -35,7 +35,7 @@ export interface NodeModel {
 }
 
 export interface Wording {
-  readonly text: FirstPageCatalogue;
+  readonly text: Catalogue;
   readonly setup: ClusterSetup;
   readonly few: boolean;
   /** The title ends with the node's key-value pairs. */
@@ -43,7 +43,7 @@ export interface Wording {
 }
 
 /** The node's role and zone: `name` in full, `title` as written beside the node. */
-export function roleWords({ screen }: FirstPageCatalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel) {
+export function roleWords({ screen }: Catalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel) {
   const member = setup.logs?.members[node.id - 1];
   // It holds replicas of other regions only.
   const isOutside = !crashed && !isThere(node, setup);

@@ -7,7 +7,7 @@ import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
 import { NODE_SIZE, tallyText } from '#view/stage';
 import { wasPointedAt } from '../../controls/pointed-mark.ts';
-import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import { useSetup, useText } from '../../session-context.tsx';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
@@ -116,7 +116,7 @@ function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | n
 /** All that the picture says, in words. */
 function useNodeName(model: NodeModel): string {
   const { node, majority, news, standing } = model;
-  const text = useFirstPageText();
+  const text = useText();
   const { screen, stage } = text;
   const setup = useSetup();
   const word = roleWords(text, setup, model).name;

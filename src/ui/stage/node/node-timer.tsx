@@ -9,7 +9,7 @@ import type { Role } from '#view/frame';
 import { termLook, timerMillis } from '#view/frame';
 import type { Detail, Point } from '#view/stage';
 import { NODE_SIZE, timerArc, timerPath } from '#view/stage';
-import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import { useSetup, useText } from '../../session-context.tsx';
 import { draw, type Moment, usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
 import styles from './node-timer.module.css';
@@ -48,7 +48,7 @@ function latestOf(node: NodeView, latest: Frame | undefined): NodeView {
 
 /** The milliseconds left on a node's election timer, centred on `at`. It is shown with reduced motion, where the arc changes only with events. */
 export function TimerFigure({ node, at }: { readonly node: NodeView; readonly at: Point }) {
-  const { stage } = useFirstPageText();
+  const { stage } = useText();
   const figure = useRef<SVGTextElement>(null);
   const setup = useSetup();
   usePainter(({ now }) => {

@@ -4,14 +4,14 @@ import type { Frame } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { focusOf } from '#view/stage';
-import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { NodeShape } from '../node/node-shape.tsx';
 import { keepInFocus, letGo, useChosen } from './focus.ts';
 import styles from './focus-bar.module.css';
 
 export function FocusBar({ frame }: { readonly frame: Frame }) {
-  const { many } = useFirstPageText().stage;
-  const { screen } = useFirstPageText();
+  const { many } = useText().stage;
+  const { screen } = useText();
   const session = useSession();
   const chosen = useChosen();
   const selected = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : 0));

@@ -3,12 +3,12 @@
 import type { Size } from '#view/stage';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { useFirstPageText, useSession } from '../../session-context.tsx';
+import { useSession, useText } from '../../session-context.tsx';
 import { fit, useLook, ZOOM, zoomBy } from './zoom.ts';
 import styles from './zoom-buttons.module.css';
 
 export function ZoomButtons({ size }: { readonly size: Size }) {
-  const { zoom: words } = useFirstPageText().stage;
+  const { zoom: words } = useText().stage;
   const session = useSession();
   const { zoom } = useLook();
   // The middle of a large ring holds only links, so the buttons zoom towards the nodes at its top.

@@ -1,10 +1,9 @@
 /** Seats the nodes of each band on a ring of their own, and decides whether a ring is legible. */
-import { least, extent as rangeOf, sum } from 'd3';
+import { least, pointRadial, extent as rangeOf, sum } from 'd3';
 import type { NodeId } from '#raft';
 import { perimeterOf } from '../ellipse.ts';
 import { type Band, type Box, LANE, type Point } from '../layout.ts';
 import { type Detail, NODE_SIZE } from '../node-size.ts';
-import { pointRadial } from '../polar.ts';
 import { distanceToSegment } from '../space.ts';
 import { heightOf, widthOf } from './areas.ts';
 

@@ -2,7 +2,7 @@
 
 import type { HttpExchange } from '#sim';
 import { shorten, UNLIMITED } from '../../log/cell-text.ts';
-import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 import { type Clauses, type Context, factOf, say, sentences, withOutcomes } from '../context.ts';
 import { factSentences } from '../fact-sentences.ts';
 import { type Mark, note, type RequestLines, type RequestState } from '../mark.ts';
@@ -67,7 +67,7 @@ function stateOf({ status, newerAt, endedIn }: HttpExchange): RequestState {
   return status === 404 ? 'failed' : 'done';
 }
 
-function outcomeLine(http: HttpExchange, { marks: { request } }: FirstPageCatalogue, letters: number): string {
+function outcomeLine(http: HttpExchange, { marks: { request } }: Catalogue, letters: number): string {
   if (http.status === 0) return http.endedIn === undefined ? request.silence : `→ ${request.failed}`;
   return `→ ${http.newerAt === undefined ? responseText(http, letters) : request.stale(responseText(http, letters))}`;
 }
@@ -75,7 +75,7 @@ function outcomeLine(http: HttpExchange, { marks: { request } }: FirstPageCatalo
 /** Returns the latest exchange as the client's request. */
 export function httpMark(http: HttpExchange, { frame, event, scene }: MarkContext): Mark {
   const state = stateOf(http);
-  const lines = (text: FirstPageCatalogue, letters: number): RequestLines => [requestText(http, letters), outcomeLine(http, text, letters)];
+  const lines = (text: Catalogue, letters: number): RequestLines => [requestText(http, letters), outcomeLine(http, text, letters)];
   const isFresh = (http.endedIn ?? http.frame) === (event?.frame ?? frame).number || pointsAt(scene, 'client');
   const response = isFresh && http.status !== 0 ? 'response' : undefined;
   return {

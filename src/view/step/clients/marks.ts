@@ -6,7 +6,7 @@ import { type ClientCall, entryAt, type Frame, lastIndexOf, type NodeView, nodeI
 import { messageKind } from '../../frame/looks.ts';
 import { commandText, shorten, UNLIMITED } from '../../log/cell-text.ts';
 import { valueLines } from '../../log/contents.ts';
-import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 import { factOf } from '../context.ts';
 import { type Mark, type RequestLines, type RequestState, tag } from '../mark.ts';
 import { callsOfAllRegions, type RegionCall } from '../regions/calls.ts';
@@ -55,7 +55,7 @@ export function requestMarks(context: MarkContext, lostCall?: number): readonly 
       subject.requests.includes(call.call) || pointsAt(scene, 'client') || frame.time - call.endedAt < paceOf(setup).flight / 2;
     const arrow =
       call.status === 'pending' && call.result === undefined ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
-    const wordings = (text: FirstPageCatalogue, letters: number): readonly RequestLines[] =>
+    const wordings = (text: Catalogue, letters: number): readonly RequestLines[] =>
       requestWordings(text, own, call, state, isRetry(call, calls), further, letters);
     return {
       shape: 'request',
@@ -80,7 +80,7 @@ function isRetry(call: ClientCall, calls: readonly ClientCall[]): boolean {
 const REQUEST_LETTERS = 14;
 
 function requestWordings(
-  text: FirstPageCatalogue,
+  text: Catalogue,
   frame: Frame,
   call: ClientCall,
   state: RequestState,
@@ -103,11 +103,7 @@ function requestWordings(
   return [[name, `→ ${state === 'stale' ? words.stale(value) : value}`]];
 }
 
-function waitText(
-  { marks: { request: words } }: FirstPageCatalogue,
-  { nodes, flights }: Frame,
-  { call, node: id, op }: ClientCall,
-): string {
+function waitText({ marks: { request: words } }: Catalogue, { nodes, flights }: Frame, { call, node: id, op }: ClientCall): string {
   const read = nodes.flatMap(({ reads = [] }) => reads).find((each) => each.call === call);
   if (read !== undefined) return read.waitsFor === 'apply' ? words.apply(read.index) : words[read.waitsFor];
   const isOwn = ({ type, data }: Entry): boolean => type === 'EntryNormal' && data !== undefined && decodeRequest(data)?.call === call;
@@ -143,7 +139,7 @@ export function valueMarks({ frame, event, scene, subject, history }: MarkContex
       id === local?.node
         ? local.newerAt !== undefined
         : id === read?.node && history.isStale(read.call) && read.result?.ok && read.result.value === (pairs.get(read.op.key) ?? null);
-    const lines = (text: FirstPageCatalogue, isWhole: boolean): readonly string[] =>
+    const lines = (text: Catalogue, isWhole: boolean): readonly string[] =>
       pairs.size === 0 ? [text.marks.noValues] : valueLines(text, pairs, 2, key, isWhole);
     const describe: Mark['describe'] = (text) =>
       text.marks.values(id, (isMarked ? text.marks.changed : String)(lines(text, true).join(' ')));

@@ -6,7 +6,7 @@ import { quorumLeft } from '../../frame/election.ts';
 import { roleOf } from '../../frame/looks.ts';
 import { countVoters, type Majority, majorityOf, underChange } from '../../frame/majority.ts';
 import { waitsForDisk } from '../../frame/news.ts';
-import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 import { factOf } from '../context.ts';
 import { cell, type Mark, note, tag, tally } from '../mark.ts';
 import { pointsAt } from '../run.ts';
@@ -54,17 +54,17 @@ function voteMarks({ frame, history, scene }: MarkContext, terms: ReadonlySet<Te
   return frame.nodes.flatMap((node) => {
     const { id, vote, term } = node;
     if (node.health !== 'up' || !terms.has(term)) return [];
-    const withTerm = (words: string, { marks }: FirstPageCatalogue): readonly string[] =>
+    const withTerm = (words: string, { marks }: Catalogue): readonly string[] =>
       terms.size > 1 && term > 0 ? [words, marks.inTerm(term)] : [words];
     const denied = history.deniedBy(node);
     if (vote === 0 && denied !== undefined) {
-      const lines = (text: FirstPageCatalogue): readonly string[] => withTerm(text.marks.denies(denied), text);
+      const lines = (text: Catalogue): readonly string[] => withTerm(text.marks.denies(denied), text);
       const options = { revealsAnswer: true, concepts };
       return isPointed ? tag(id, 'status', lines, { ...options, tone: 'bad' }) : note(id, (text) => lines(text).join(' '), options);
     }
     if (vote === 0) return isPointed ? tag(id, 'status', (text) => withTerm(text.marks.noVote, text), { concepts }) : [];
     const row = tag(id, 'status', (text) => withTerm(text.marks.votesFor(vote), text), { tone: 'good', concepts });
-    const words = (text: FirstPageCatalogue): string => withTerm(text.screen.stage.votedFor(vote), text).join(' ');
+    const words = (text: Catalogue): string => withTerm(text.screen.stage.votedFor(vote), text).join(' ');
     const beside = note(id, words, { describe: row.describe, explain: ({ tips }) => tips.votedFor(vote, term), concepts });
     if (isPointed) return vote === id ? row : [row, beside];
     return vote === id || waitsForDisk(node) ? [] : beside;
@@ -89,7 +89,7 @@ function comparisonMarks({ event, frame, setup: { change } }: MarkContext): read
   const field = change === 'longer-log-wins' || theirs.term === own.term || theirs.index === 0 || own.index === 0 ? 'index' : 'term';
   if (theirs[field] === own[field]) return [];
   const isGranted = fact.type === 'VoteCast';
-  const compared = ({ marks }: FirstPageCatalogue): string =>
+  const compared = ({ marks }: Catalogue): string =>
     marks[field === 'term' ? 'terms' : 'indexes'](theirs[field], theirs[field] < own[field] ? '<' : '>', own[field]);
   const common = { isTransient: true, revealsAnswer: true, concepts: ['votes', 'logs'] } as const;
   const verdict = tag(node, 'status', (text) => [text.stage.says[isGranted ? 'granted' : 'denied'], compared(text)], {
@@ -137,7 +137,7 @@ function quorumCheckMarks({ frame, event, scene, setup }: MarkContext, node: Nod
     setup.leaseReads && own !== undefined && (factOf(own, 'ReadServed') !== undefined || own.message?.type === 'MsgReadIndex');
   if (!isCutOff && !servesLease && !pointsAt(scene, 'quorum-check')) return [];
   const millis = Math.round((fraction * setup.electionTick * tickOf(setup, node.faults)) / 1_000);
-  const lines = ({ marks }: FirstPageCatalogue): readonly string[] => [marks.quorumCheck, marks.within(millis)];
+  const lines = ({ marks }: Catalogue): readonly string[] => [marks.quorumCheck, marks.within(millis)];
   const countdown: Mark = { shape: 'countdown', node: id, fraction, lines, describe: (text) => text.marks.at(id, lines(text).join(' ')) };
   // A waiting write or read has its own tally.
   const isBusy = servesLease || node.reads !== undefined || node.commit < lastIndexOf(node.log);

@@ -1,4 +1,4 @@
-/** All that a step needs to state an outcome, as one value. The first page loads it later, together with the texts. */
+/** All that a step needs to state an outcome, as one value. A run without it has no outcomes. */
 import { commitAt } from '../../summary/summary.ts';
 import { consequenceAt } from '../manual/consequence.ts';
 import { outcomeAt, standingOutcomeStep } from './outcome-at.ts';

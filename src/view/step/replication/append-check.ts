@@ -3,7 +3,7 @@
 import type { Entry, Index, NodeId, Term } from '#raft';
 import { entryAt, type Flight, type Frame, type NodeView, nodeOf } from '#sim';
 import { isFigure2Message, namedType } from '../../frame/looks.ts';
-import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 import type { Mark } from '../mark.ts';
 import { tag } from '../mark.ts';
 import { pointsAt } from '../run.ts';
@@ -96,7 +96,7 @@ export function checkMarks({ frame, previous, event, scene, setup }: MarkContext
     const { node, result, found } = check;
     // That change compares no term.
     if (setup.change === 'check-index-only' && found !== undefined) return [];
-    const common = { describe: (text: FirstPageCatalogue) => checkText(text, check), isTransient: true, revealsAnswer: true };
+    const common = { describe: (text: Catalogue) => checkText(text, check), isTransient: true, revealsAnswer: true };
     const request: Mark = { ...common, shape: 'check', node, check, concepts: ['logs'] };
     return result === 'failed'
       ? [request, tag(node, 'status', (text) => failureLines(text, check), { ...common, tone: 'bad' })]
@@ -104,11 +104,11 @@ export function checkMarks({ frame, previous, event, scene, setup }: MarkContext
   });
 }
 
-function failureLines({ stage, marks }: FirstPageCatalogue, { prevLogIndex, prevLogTerm, found }: AppendCheck): readonly string[] {
+function failureLines({ stage, marks }: Catalogue, { prevLogIndex, prevLogTerm, found }: AppendCheck): readonly string[] {
   return [stage.says.rejected, found === undefined ? marks.noEntry(prevLogIndex) : marks.terms(prevLogTerm, '≠', found)];
 }
 
-function checkText({ views }: FirstPageCatalogue, { node, prevLogIndex: index, prevLogTerm: term, found, result }: AppendCheck): string {
+function checkText({ views }: Catalogue, { node, prevLogIndex: index, prevLogTerm: term, found, result }: AppendCheck): string {
   const words = views.logs.check;
   if (index === 0) return words.first(node);
   if (result !== 'failed') return words[result](node, index, term);

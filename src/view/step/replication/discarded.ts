@@ -3,7 +3,7 @@ import { decodeRequest, nameRequest } from '#node';
 import type { Entry } from '#raft';
 import { type ClientCall, entriesOf, entryAt, type Frame, type LogView, lastIndexOf, type NodeView, nodeIn, nodeOf } from '#sim';
 import { entryName } from '../../log/cell-text.ts';
-import type { Catalogue, FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 
 export interface DiscardedWrite {
   readonly entry: Entry;
@@ -64,7 +64,7 @@ function isSameData(a: Entry, b: Entry): boolean {
   return a.data?.join() === b.data?.join();
 }
 
-export function discardedHeadline(text: FirstPageCatalogue, [first, ...others]: readonly DiscardedWrite[]): string | undefined {
+export function discardedHeadline(text: Catalogue, [first, ...others]: readonly DiscardedWrite[]): string | undefined {
   return first && text.story.headline.discarded(entryName(text, first.entry), others.length);
 }
 

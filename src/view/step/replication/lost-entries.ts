@@ -3,7 +3,7 @@
 import type { Entry, Index, NodeId } from '#raft';
 import { entryAt, nodeIn, nodeOf } from '#sim';
 import { entryName } from '../../log/cell-text.ts';
-import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 import type { Mark } from '../mark.ts';
 import type { MarkContext } from '../topic.ts';
 import { removedEntries } from './discarded.ts';
@@ -38,7 +38,7 @@ export function lostMarks({ frame, history, since }: Pick<MarkContext, 'frame' |
   });
 }
 
-export function lostText(text: FirstPageCatalogue, node: NodeId, entries: readonly Entry[]): string {
+export function lostText(text: Catalogue, node: NodeId, entries: readonly Entry[]): string {
   const { marks } = text;
   const [first] = entries;
   if (first === undefined) return '';

@@ -1,4 +1,4 @@
-/** English: the short labels for faults and failures that the first page can show, beside a node and in the top bar. */
+/** English: the short labels for faults and failures, beside a node and in the top bar. */
 import type { NodeView } from '#sim';
 import type { MachineState } from '../../faults/node-faults.ts';
 

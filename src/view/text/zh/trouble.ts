@@ -1,4 +1,4 @@
-/** Chinese: the short labels for faults and failures that the first page can show. */
+/** Chinese: the short labels for faults and failures. */
 import type { Words } from '../catalogue.ts';
 import type { TROUBLE_EN } from '../en/trouble.ts';
 

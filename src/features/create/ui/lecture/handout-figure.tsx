@@ -1,6 +1,6 @@
 /** The pictures of a handout, and the links beside them. */
 
-import { type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { QrCode, usePrintedPage } from '#ui/kit/links.ts';
 import { type Picture, withFonts } from '#ui/kit/pictures.ts';
 import paper from './handout.module.css';
@@ -36,7 +36,7 @@ export function LinkWithCode({ fragment, label }: LinkProps): ReactNode {
   const code = useMemo(() => <QrCode text={link} />, [link]);
   return (
     <div className={paper.link} data-short={link.length <= SHORT_LINK}>
-      <Suspense>{code}</Suspense>
+      {code}
       <PrintedLink fragment={fragment} label={label} />
     </div>
   );

@@ -1,7 +1,8 @@
 /** How the ids of members and of their cluster come about. */
+
+import { sha1 } from '@noble/hashes/legacy.js';
 import type { MemberId } from '../api/requests.ts';
 import { type Bytes, dataOf } from '../bytes.ts';
-import { sha1 } from './sha1.ts';
 
 /** `token`: the cluster's, for founding members; for one added later the Unix time in seconds. */
 export function memberIdOf(peerUrls: readonly Bytes[], token: string): MemberId {

@@ -1,2 +1,0 @@
-/** The code of outcomes, in a chunk that the first page does not load. */
-export { OUTCOMES } from '#view/step';
