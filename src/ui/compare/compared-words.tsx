@@ -4,11 +4,12 @@ import { type ReactNode, useMemo } from 'react';
 import { mapPair } from '#sim';
 import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
+import { cursorOf } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { ComparisonActions } from './actions.tsx';
 import { contrastHeadline, type Headline, outcomeHeadline, ruleHeadline } from './headline.ts';
-import { cursorOf, outcomesAt } from './outcomes.ts';
+import { outcomesAt } from './outcomes.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';
 

@@ -1,4 +1,5 @@
 /** Opens comparisons in a session, as the page does. */
+
 import { readScenarioFile, runScenarioFile, type Scenario } from '#scenario';
 import type { Comparison, Session } from '#session';
 import { type Frame, mapPair, type Pair } from '#sim';
@@ -6,8 +7,9 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { type Desk, openDesk } from '#testkit/session/session';
 import type { ComparedOutcome } from '#view/compare';
 import { EN } from '#view/text';
+import { cursorOf } from '../state/comparison.ts';
 import { comparisonFor } from './controller.ts';
-import { cursorOf, outcomesAt } from './outcomes.ts';
+import { outcomesAt } from './outcomes.ts';
 
 export interface ComparedDesk extends Desk {
   readonly comparison: Comparison;

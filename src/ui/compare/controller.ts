@@ -5,29 +5,14 @@ import { type ComparedHarm, type Comparison, loadComparison, type OutcomeFinder,
 import { type Alignment, type FrameNumber, mapPair, type Pair } from '#sim';
 import { findHarm, outcomeFinder } from '#view/compare';
 import { fileProblemText } from '#view/export';
-import type { NarratedRun } from '#view/step';
 import type { Catalogue } from '#view/text';
-import { comparisonState } from '../state/comparison.ts';
+import { comparisonState, runWithoutScenes } from '../state/comparison.ts';
 import { sessionState } from '../state/run-state.ts';
 import { scenesOf } from '../state/scene.ts';
 import { shareScene } from '../state/stage-scene.ts';
 
 /** `text` is the catalogue for notices. */
 const controllers = sessionState<{ readonly comparison?: Promise<Comparison> | undefined; readonly text?: Catalogue }>({});
-const plainRuns = new WeakMap<Session, NarratedRun>();
-
-/** Returns the session's run without its scenes, as the summaries of a comparison read it. */
-export function runWithoutScenes(session: Session): NarratedRun {
-  const { frame, keyEvents, moments, setup } = session;
-  const run = plainRuns.get(session) ?? {
-    frame: frame.bind(session),
-    keyEvents: keyEvents.bind(session),
-    moments: moments.bind(session),
-    setup: setup.bind(session),
-  };
-  plainRuns.set(session, run);
-  return run;
-}
 
 /** Rejects if the code cannot be fetched; the next call tries again. */
 export function comparisonFor(session: Session, text: Catalogue): Promise<Comparison> {

@@ -1,11 +1,12 @@
 /** The outcomes of an open comparison. */
+
 import { changesTiming } from '#scenario';
-import type { Comparison, Session } from '#session';
+import type { Comparison } from '#session';
 import { deliverableFlights, type FrameNumber, lastAtMost, mapPair, type Pair, SIDES, type Side } from '#sim';
 import { type ComparedOutcome, compareOutcomes } from '#view/compare';
 import type { Catalogue } from '#view/text';
 import type { OpenComparison } from '../state/comparison.ts';
-import { runWithoutScenes } from './controller.ts';
+import { cursorOf, runWithoutScenes } from '../state/comparison.ts';
 
 export function outcomesAt(
   { comparison: { sessions }, versus, alignment, transfer }: OpenComparison,
@@ -15,10 +16,6 @@ export function outcomesAt(
   const isTimed = versus.type === 'options' && changesTiming(sessions[0].setup(), versus.cluster);
   const runs = mapPair(sessions, runWithoutScenes);
   return compareOutcomes({ runs, alignment, isTimed, transfer: versus.type === 'branch' ? undefined : transfer }, frames, text);
-}
-
-export function cursorOf(session: Session): FrameNumber {
-  return session.store.getState().cursor;
 }
 
 /** Returns the frames of the outcomes if those describe what is shown: no key event has followed, and no message waits. */

@@ -1,4 +1,5 @@
 /** Rules in a session, the headline of a comparison, and where Outcome stops. */
+
 import { describe, expect, test } from 'vitest';
 import { RULE_CATALOGUE, ruleAddress, ruleById } from '#scenario';
 import { sampleOf } from '#testkit/sample';
@@ -7,8 +8,8 @@ import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
 import { EN } from '#view/text';
 import { diagramsOf } from '../space-time/paired.ts';
+import { runWithoutScenes } from '../state/comparison.ts';
 import { framesShown, openCompared, outcomesOf } from './comparison.testkit.ts';
-import { runWithoutScenes } from './controller.ts';
 import { leaveRule, openRule } from './open.ts';
 import { outcomesAt } from './outcomes.ts';
 

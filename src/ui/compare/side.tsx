@@ -11,11 +11,10 @@ import { Icon } from '../controls/icon.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { SelectionAnnouncer } from '../stage/selection-announcer.tsx';
-import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
+import { type OpenComparison, runWithoutScenes, SideContext, stageRoot } from '../state/comparison.ts';
 import { stageScene, useSceneAttributes } from '../state/stage-scene.ts';
 import { Views } from '../views/views.tsx';
 import styles from './compare.module.css';
-import { runWithoutScenes } from './controller.ts';
 import type { Position } from './use-position.ts';
 
 interface SideTitleProps {

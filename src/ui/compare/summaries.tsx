@@ -1,10 +1,12 @@
 /** The two summaries side by side, line by line. Lines that differ are stressed, and each cell leads to its step. */
+
 import type { ReactNode } from 'react';
 import { mapPair, SIDES, type Side } from '#sim';
 import { type ComparedLine, secondRunNotes } from '#view/compare';
 import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
-import { cursorOf, outcomesAt } from './outcomes.ts';
+import { cursorOf } from '../state/comparison.ts';
+import { outcomesAt } from './outcomes.ts';
 import { usePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';
 

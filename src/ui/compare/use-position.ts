@@ -7,10 +7,11 @@ import { type Difference, type FrameNumber, mapPair, type Pair, type Side } from
 import type { ComparedOutcome } from '#view/compare';
 import { useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
+import { cursorOf } from '../state/comparison.ts';
 import { useMoreDetail } from '../state/layout.ts';
 import { scenesOf, useScenes } from '../state/scene.ts';
 import { useStageScene } from '../state/stage-scene.ts';
-import { cursorOf, outcomeFrames, outcomesAt } from './outcomes.ts';
+import { outcomeFrames, outcomesAt } from './outcomes.ts';
 import { sideTitles } from './titles.ts';
 
 export interface SidePosition {

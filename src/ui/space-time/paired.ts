@@ -1,11 +1,11 @@
 /** The diagrams of an open comparison. */
+
 import { useCallback, useSyncExternalStore } from 'react';
 import { mapPair, type Pair } from '#sim';
 import { type Diagram, type DiagramOptions, pairedDiagrams } from '#view/space-time';
 import type { Catalogue } from '#view/text';
-import { runWithoutScenes } from '../compare/controller.ts';
-import { cursorOf } from '../compare/outcomes.ts';
 import type { OpenComparison } from '../state/comparison.ts';
+import { cursorOf, runWithoutScenes } from '../state/comparison.ts';
 import { diagramOptions } from './options.ts';
 
 /** A band that the user has opened in either diagram is open in both. */

@@ -1,9 +1,10 @@
 /** The state of a comparison that the rest of the page reads. The folder `compare` has the feature, and loads when one opens. */
+
 import { createContext, useContext } from 'react';
 import type { Index, NodeId } from '#raft';
 import type { ComparedRuns, Comparison, Session } from '#session';
 import type { FrameNumber, Side } from '#sim';
-import type { Mark } from '#view/step';
+import type { Mark, NarratedRun } from '#view/step';
 import { sessionState } from './run-state.ts';
 
 export interface OpenComparison extends ComparedRuns {
@@ -51,4 +52,23 @@ export const stageRoot = sessionState<{ readonly element: HTMLElement | null }>(
 /** Returns the part of the page in which to look for the session's marks. */
 export function stageOf(session: Session): ParentNode {
   return stageRoot.get(session).element ?? document;
+}
+
+const plainRuns = new WeakMap<Session, NarratedRun>();
+
+/** Returns the session's run without its scenes, as the summaries of a comparison read it. */
+export function runWithoutScenes(session: Session): NarratedRun {
+  const { frame, keyEvents, moments, setup } = session;
+  const run = plainRuns.get(session) ?? {
+    frame: frame.bind(session),
+    keyEvents: keyEvents.bind(session),
+    moments: moments.bind(session),
+    setup: setup.bind(session),
+  };
+  plainRuns.set(session, run);
+  return run;
+}
+
+export function cursorOf(session: Session): FrameNumber {
+  return session.store.getState().cursor;
 }
