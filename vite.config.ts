@@ -93,7 +93,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'first', tags: ['$initial'], priority: 3 },
-            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/scene-loader)\.tsx?$/, priority: 2 },
+            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/stage\/scene-loader)\.tsx?$/, priority: 2 },
           ],
         },
       },

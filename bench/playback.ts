@@ -1,6 +1,6 @@
 /** Plays the built page at a fixed speed, and measures the CPU time of its main thread. */
 import type { Browser, Page } from 'playwright';
-import { SPEEDS } from '#ui/time/speeds.ts';
+import { SPEEDS } from '#ui/actions/time/speeds.ts';
 
 export interface PlaybackCost {
   /** Milliseconds of main-thread CPU time for each animation frame: script, style, layout and paint. Waiting for a core does not count. */

@@ -1,4 +1,4 @@
-/** The laboratory, a lesson and Present use the rules that src/ui/keys/routing.test.ts checks, with a real focus. */
+/** The laboratory, a lesson and Present use the rules that src/ui/actions/keys/routing.test.ts checks, with a real focus. */
 import { lessonArea } from './support/authoring.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';

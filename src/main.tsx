@@ -10,14 +10,14 @@ import { currentUrl, pageParameter } from '#page/address.ts';
 import { startRouter } from '#page/route.ts';
 import { fetchProgram } from '#programs';
 import { confirmStart, openBrowserSession, type Session, startOfflineCopy, trustOwnScripts } from '#session';
-import { App } from './ui/app.tsx';
+import { guardComposition } from './ui/actions/keys/composition.ts';
+import { App } from './ui/app/app.tsx';
+import { restoreFormerScreen } from './ui/app/screens/former-tab-keys.ts';
+import { SCREENS } from './ui/app/screens/screen-list.ts';
+import { lazy } from './ui/controls/loading/lazy.ts';
 import { startTheme } from './ui/controls/theme.ts';
 import { features } from './ui/installed-features.ts';
-import { guardComposition } from './ui/keys/composition.ts';
-import { guardAgainstTranslation } from './ui/language/translation-guard.ts';
-import { lazy } from './ui/loading/lazy.ts';
-import { restoreFormerScreen } from './ui/screens/former-tab-keys.ts';
-import { SCREENS } from './ui/screens/screen-list.ts';
+import { guardAgainstTranslation } from './ui/state/language/translation-guard.ts';
 import { followLessonRoute } from './ui/state/open-lesson.ts';
 
 /** Milliseconds after which a run that takes long to open is seen to open. */

@@ -10,7 +10,7 @@ export function preloadLinks(): Plugin {
       handler(html, { bundle = {} }) {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
         const lists = {
-          links: filesFor(chunks, /\/(keep\/link-codec|story\/scene-loader|story\/preset-beats)\.tsx?$/),
+          links: filesFor(chunks, /\/(keep\/link-codec|stage\/scene-loader|state\/preset-beats)\.tsx?$/),
           presets: filesFor(chunks, /\.raft\?raw&played$/),
           fonts: Object.keys(bundle).filter((name) => name.endsWith('.woff2')),
         };

@@ -199,7 +199,7 @@ describe('the fence', () => {
     ['node does not import the programs', 'src/node/node-worker.ts', '#programs'],
     ['new code does not read the registered program', 'src/sim/a.ts', '#compat'],
     ['ui does not import wal', 'src/ui/stage/a.tsx', '#wal'],
-    ['a feature does not import what is private to the page', 'src/features/etcd/ui/a.tsx', '#ui/inspector/node-detail.tsx'],
+    ['a feature does not import what is private to the page', 'src/features/etcd/ui/a.tsx', '#ui/panels/inspector/node-detail.tsx'],
     ['a feature does not import another', 'src/features/etcd/ui/a.tsx', '../../regions/core/a.ts'],
     ['the core of a feature draws nothing', 'src/features/etcd/core/a.ts', '#view/stage'],
     ['the core of a feature is in no page', 'src/features/etcd/core/a.ts', 'react'],

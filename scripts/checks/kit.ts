@@ -21,12 +21,12 @@ const SHARED = [
   'controls/manual-link.tsx',
   'controls/menu.tsx',
   'controls/segmented.tsx',
-  'editor/code-editor.tsx',
-  'editor/raft-editor.tsx',
+  'controls/editor/code-editor.tsx',
+  'controls/editor/raft-editor.tsx',
   'installed-features.ts',
-  'loading/lazy.ts',
+  'controls/loading/lazy.ts',
   'state/run-state.ts',
-  'text/announcer.tsx',
+  'controls/notices/announcer.tsx',
 ];
 
 /** The interfaces to the laboratory. Each exports only the names that features use. */

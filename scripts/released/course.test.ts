@@ -3,12 +3,12 @@ import { afterEach, expect, vi } from 'vitest';
 import { drillSource, questionsOf, readRoundId, roundSource, runLesson, writeAction } from '#scenario';
 import { FakeStorage } from '#testkit/page/storage';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { keyOf, sensible } from '#ui/keys/bindings.ts';
-import { chapterProgress, placeToContinue, statusOf } from '#ui/lesson/chapter-progress.ts';
-import { ALL_CHAPTERS, COURSE_CHAPTERS } from '#ui/lesson/chapters.ts';
-import { answerKept, editionOfFinish, forgetProgress, isBegun, masteredKinds, nextRound, stepReached } from '#ui/lesson/progress.ts';
-import { savedAttempt } from '#ui/lesson/stored-attempts.ts';
-import { takePictures } from '#ui/lesson/unit/pictures.ts';
+import { keyOf, sensible } from '#ui/actions/keys/bindings.ts';
+import { chapterProgress, placeToContinue, statusOf } from '#ui/course/lesson/chapter-progress.ts';
+import { ALL_CHAPTERS, COURSE_CHAPTERS } from '#ui/course/lesson/chapters.ts';
+import { answerKept, editionOfFinish, forgetProgress, isBegun, masteredKinds, nextRound, stepReached } from '#ui/course/lesson/progress.ts';
+import { savedAttempt } from '#ui/course/lesson/stored-attempts.ts';
+import { takePictures } from '#ui/course/lesson/unit/pictures.ts';
 import { storedProgress } from '#ui/state/stored-progress.ts';
 import { browserProfile, golden, testFormats } from './released.testkit.ts';
 
@@ -114,7 +114,7 @@ testFormats([
     async open() {
       vi.stubGlobal('sessionStorage', new FakeStorage(PROFILE.sessionStorage));
       // The module reads the storage only once, so the query loads a new copy of it.
-      const { ownProgress } = await import('../../src/ui/lesson/own-progress.ts?released');
+      const { ownProgress } = await import('../../src/ui/course/lesson/own-progress.ts?released');
       return ownProgress({ kind: 'challenges', id: 'own', source: 'challenge: 1\nscenario: Graded\n', resumes: true });
     },
     means: { own: 0 },

@@ -9,7 +9,7 @@ import { fragmentParameters, questionsOf, runLesson } from '#scenario';
 import { FakeStorage } from '#testkit/page/storage';
 import { KINDS, openTab } from '#testkit/page/work/tab';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { savedAttempt } from '#ui/lesson/stored-attempts.ts';
+import { savedAttempt } from '#ui/course/lesson/stored-attempts.ts';
 import { browserProfile, golden, storedText, testFormats } from './released.testkit.ts';
 
 const { localStorage: STORED_WORK } = browserProfile('c46ae4a2');

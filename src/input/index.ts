@@ -20,7 +20,7 @@
  * Failures are `InputError`s, whose `problem` is plain data. `INPUT_LIMITS` has the limits. Files that are not compressed have no
  * size limit. Read the files of a `.tar.gz` one after another and in their order: each step back unpacks it again from its start.
  *
- * The page routes opened and dropped files in `src/ui/share/file-routes.ts`.
+ * The page routes opened and dropped files in `src/ui/files/share/file-routes.ts`.
  */
 export type { InputFile, RandomAccess, ReadOptions } from './file.ts';
 export type { FileKind } from './kind.ts';

@@ -10,7 +10,7 @@ import type { ClusterSetup, Command } from '#sim';
 import type { StageLayout } from '#view/stage';
 import type { Topic } from '#view/step';
 import type { TakeProps } from './files/take.tsx';
-import type { Picture } from './picture/picture.ts';
+import type { Picture } from './pictures/picture.ts';
 
 /** By language. */
 export interface Label {

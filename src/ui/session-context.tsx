@@ -6,10 +6,10 @@ import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
 import { type Catalogue, EN, withMessageNames } from '#view/text';
-import { INTERVALS, throttlePlayback } from './context/throttled-store.ts';
-import { SessionContext, useSession } from './context/use-session.ts';
-import { useCatalogue } from './language/language.ts';
-import { useMessageNaming } from './language/message-naming.ts';
+import { INTERVALS, throttlePlayback } from './state/context/throttled-store.ts';
+import { SessionContext, useSession } from './state/context/use-session.ts';
+import { useCatalogue } from './state/language/language.ts';
+import { useMessageNaming } from './state/language/message-naming.ts';
 
 export { SessionContext, useSession };
 

@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { Session, SessionState } from '#session';
 import type { Command, Frame } from '#sim';
 import type { Catalogue } from '#view/text';
-import type { Chord } from '../keys/chord.ts';
+import type { Chord } from './keys/chord.ts';
 import type * as pageControls from './page-controls.ts';
 import { perform } from './perform.ts';
 

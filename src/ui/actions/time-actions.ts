@@ -2,9 +2,9 @@
 import type { Session } from '#session';
 import type { StepKind } from '#view/time';
 import { draftHistory } from '../state/playable-draft.ts';
-import { addBreakpointHere, toggleBookmark } from '../time/marking.ts';
-import { nearestSpeed, SPEEDS, TEMPOS } from '../time/speeds.ts';
 import type { ActionContext, Shortcut } from './action.ts';
+import { addBreakpointHere, toggleBookmark } from './time/marking.ts';
+import { nearestSpeed, SPEEDS, TEMPOS } from './time/speeds.ts';
 
 export const TIME_ACTIONS = {
   play: { inRecording: 'works', label: ({ actions }) => actions.play, key: 'Space', run: togglePlay },

@@ -2,15 +2,15 @@
 import type { ReactNode } from 'react';
 import type { Side } from '#sim';
 import { secondRunNotes } from '#view/compare';
+import { Announcer } from '../controls/notices/announcer.tsx';
 import { useView } from '../current-view.ts';
+import { ReplacedNotice, useHasReplacedCommands } from '../playback/narration/replaced-notice.tsx';
+import { Sentence } from '../playback/narration/sentence.tsx';
+import { useNarration } from '../playback/narration/use-narration.ts';
 import { SessionContext, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { useStep } from '../state/step.ts';
-import { ReplacedNotice, useHasReplacedCommands } from '../story/replaced-notice.tsx';
-import { Sentence } from '../story/sentence.tsx';
-import { useNarration } from '../story/use-narration.ts';
-import { Announcer } from '../text/announcer.tsx';
 import { isAtOmission, type Position, type SidePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';
 

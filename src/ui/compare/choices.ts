@@ -3,7 +3,7 @@ import { type CatalogueRule, changesFor, readVersus, ruleWithSwitch, type Scenar
 import { type ClusterSetup, type CommandType, DEFAULT_SETUP, followsRaft } from '#sim';
 import { SEARCHED_BREAKS, switchBreak } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
-import { everydayWords, findAnswers } from '../top/search.ts';
+import { everydayWords, findAnswers } from '../controls/search.ts';
 import { labelOfCommand, optionTitle, ruleTitle, type TitledRun } from './titles.ts';
 
 export type ChoiceGroup = keyof Catalogue['compare']['groups'];

@@ -5,18 +5,18 @@ import { SIDES, type Side } from '#sim';
 import { Segmented } from '../controls/segmented.tsx';
 import { useBox } from '../controls/use-box.ts';
 import { useView } from '../current-view.ts';
-import { useStackedHeight } from '../layout/stacked-height.ts';
+import { ComparedButtons, ComparedTimeline } from '../playback/timeline/compared-timeline.tsx';
 import { SessionContext, useText } from '../session-context.tsx';
+import { useFollowScenes } from '../stage/follow-scenes.ts';
+import { SceneLoader } from '../stage/stage.tsx';
+import { StageNotices } from '../stage/stage-notices.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
-import { ComparedButtons, ComparedTimeline } from '../timeline/compared-timeline.tsx';
-import { useFollowScenes } from '../views/follow-scenes.ts';
-import { SceneLoader } from '../views/stage.tsx';
-import { StageNotices } from '../views/stage-notices.tsx';
 import { Captions } from './captions.tsx';
 import styles from './compare.module.css';
 import { ComparedWords } from './compared-words.tsx';
 import { CloseButton, SideStage, SideTitle, Verdict } from './side.tsx';
+import { useStackedHeight } from './stacked-height.ts';
 import { usePosition, useTitles } from './use-position.ts';
 
 /** In pixels. A narrow screen needs the height to put each ring above its logs. A smaller one shows one side at a time. */

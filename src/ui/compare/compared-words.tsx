@@ -2,11 +2,11 @@
 
 import { type ReactNode, useMemo } from 'react';
 import { mapPair } from '#sim';
+import { Announcer } from '../controls/notices/announcer.tsx';
 import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
-import { Announcer } from '../text/announcer.tsx';
 import { ComparisonActions } from './actions.tsx';
 import { contrastHeadline, type Headline, outcomeHeadline, ruleHeadline } from './headline.ts';
 import { outcomesAt } from './outcomes.ts';

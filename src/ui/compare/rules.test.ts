@@ -7,7 +7,7 @@ import { harmMarks } from '#view/compare';
 import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
 import { EN } from '#view/text';
-import { diagramsOf } from '../space-time/paired.ts';
+import { diagramsOf } from '../stage/space-time/paired.ts';
 import { runWithoutScenes } from '../state/comparison.ts';
 import { framesShown, openCompared, outcomesOf } from './comparison.testkit.ts';
 import { leaveRule, openRule } from './open.ts';

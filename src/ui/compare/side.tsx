@@ -8,12 +8,12 @@ import { type Mark, mainViolation } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
-import { mainView } from '../main-view/view-list.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
-import { SelectionAnnouncer } from '../stage/selection-announcer.tsx';
+import { SelectionAnnouncer } from '../stage/ring/selection-announcer.tsx';
+import { mainView } from '../stage/views/view-list.ts';
+import { Views } from '../stage/views.tsx';
 import { type OpenComparison, runWithoutScenes, SideContext, stageRoot } from '../state/comparison.ts';
 import { stageScene, useSceneAttributes } from '../state/stage-scene.ts';
-import { Views } from '../views/views.tsx';
 import styles from './compare.module.css';
 import type { Position } from './use-position.ts';
 

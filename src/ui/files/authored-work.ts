@@ -1,8 +1,8 @@
 /** The author's lessons, lectures and assignments, collected from the features that store them. */
 import { useWorkStore } from '#page/work/store.ts';
+import { lazyCode } from '../controls/loading/lazy.ts';
 import type { AuthoredItem } from '../feature.ts';
 import { features } from '../installed-features.ts';
-import { lazyCode } from '../loading/lazy.ts';
 import { useText } from '../session-context.tsx';
 
 const useListers = lazyCode(() => Promise.all(features().all.flatMap(({ authored }) => authored?.() ?? [])));

@@ -1,7 +1,7 @@
 /** A sandboxed frame can block downloads, and the page cannot tell. In a frame the page therefore claims no success and offers its own tab. */
 import { currentUrl } from '#page/address.ts';
 import type { Catalogue } from '#view/text';
-import { useDownloadRefused } from '../picture/save.ts';
+import { useDownloadRefused } from '../pictures/save.ts';
 import { useText } from '../session-context.tsx';
 import styles from './files.module.css';
 

@@ -22,9 +22,9 @@ import type { Session } from '#session';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
+import { inPieces } from '../state/in-pieces.ts';
 import { openLesson } from '../state/open-lesson.ts';
 import { openRun } from './current.ts';
-import { inPieces } from './in-pieces.ts';
 import type { Work } from './work.ts';
 
 /** The status line names this many commands without effect. */

@@ -1,9 +1,9 @@
 /** What views share that can be saved as pictures. */
 import { type Drawing, stamped } from '#view/drawing';
 import { Button } from '../controls/button.tsx';
-import { drawingPicture } from '../picture/drawing-picture.ts';
-import type { Picture } from '../picture/picture.ts';
-import { pictureStamp } from '../picture/stamp.ts';
+import { drawingPicture } from '../pictures/drawing-picture.ts';
+import type { Picture } from '../pictures/picture.ts';
+import { pictureStamp } from '../pictures/stamp.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import styles from './files.module.css';
 

@@ -1,8 +1,8 @@
 /** The parts that editors share: undo, deleting work, unsaved input, and the picker for adding an item. */
-export { deleteWork, useDeletions } from '../editing/deleted-work.ts';
-export { type DraftHistory, historyOf } from '../editing/draft-history.ts';
-export { courseEntries, ItemPicker, type PickerEntry } from '../editing/item-picker.tsx';
-export { moveItem } from '../editing/move-item.ts';
-export { UndoButtons, undoActions, useUndoKeys } from '../editing/undo.tsx';
-export { useHasUnsavedInput, useUnsavedInput } from '../editing/unsaved-input.ts';
-export { WorkElsewhere } from '../editing/work-elsewhere.tsx';
+export { deleteWork, useDeletions } from '../files/editing/deleted-work.ts';
+export { type DraftHistory, historyOf } from '../files/editing/draft-history.ts';
+export { courseEntries, ItemPicker, type PickerEntry } from '../files/editing/item-picker.tsx';
+export { moveItem } from '../files/editing/move-item.ts';
+export { UndoButtons, undoActions, useUndoKeys } from '../files/editing/undo.tsx';
+export { useHasUnsavedInput, useUnsavedInput } from '../files/editing/unsaved-input.ts';
+export { WorkElsewhere } from '../files/editing/work-elsewhere.tsx';

@@ -1,12 +1,12 @@
 /** Free play on a slide: its commands, and the way back. */
 
-export { CommandBar } from '../commands/command-bar.tsx';
-export { BackToSlideButton } from '../free-play/back-button.tsx';
-export { ModeSwitch } from '../free-play/manual-controls.tsx';
-export { RunControls } from '../free-play/run-controls.tsx';
-export { ShowLogsButton } from '../free-play/show-logs.tsx';
-export { continuesFreePlay } from '../lesson/continued-free-play.ts';
+export { continuesFreePlay } from '../course/lesson/continued-free-play.ts';
+export { CommandBar } from '../playback/commands/command-bar.tsx';
+export { BackToSlideButton } from '../playback/free-play/back-button.tsx';
+export { ModeSwitch } from '../playback/free-play/manual-controls.tsx';
+export { RunControls } from '../playback/free-play/run-controls.tsx';
+export { ShowLogsButton } from '../playback/free-play/show-logs.tsx';
+export { ReplacedNotice } from '../playback/narration/replaced-notice.tsx';
+export { Scrubber } from '../playback/timeline/scrubber.tsx';
 export { freePlayStart, useIsFreePlay, useSlide } from '../state/free-play.ts';
 export { useIsOwnRun } from '../state/open-lesson.ts';
-export { ReplacedNotice } from '../story/replaced-notice.tsx';
-export { Scrubber } from '../timeline/scrubber.tsx';

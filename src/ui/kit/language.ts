@@ -1,3 +1,3 @@
 /** The reader's language and message names, for code outside components. */
-export { currentCatalogue, languageOfAddress } from '../language/language.ts';
-export { namingParameter } from '../language/message-naming.ts';
+export { currentCatalogue, languageOfAddress } from '../state/language/language.ts';
+export { namingParameter } from '../state/language/message-naming.ts';

@@ -1,3 +1,3 @@
 /** Shapes from `#view/drawing`, drawn on the page. */
 
-export { DrawingView, Shapes } from '../picture/shapes.tsx';
+export { DrawingView, Shapes } from '../pictures/shapes.tsx';

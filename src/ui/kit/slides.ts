@@ -1,16 +1,16 @@
 /** Slides: the deck that a feature passes to Present, slides of text, and still pictures of scenes. */
 
-export { isProofId, takePictures } from '../lesson/unit/pictures.ts';
-export { type Deck, type DeckPart, type DeckPlace, deckPlaceOf, RESUME_DECK } from '../slides/deck.ts';
-export { ExperimentSlide, useExperiments } from '../slides/experiments.ts';
-export { convertPasted } from '../slides/pasted-text.ts';
-export { useAreDrawnForPaper } from '../slides/pictures/drawn.ts';
-export { RunPicture } from '../slides/pictures/run-picture.tsx';
-export { stepPresentedProof } from '../slides/proof/presented.ts';
-export { ProofOnPaper } from '../slides/proof/slide.tsx';
-export { SlideAnnouncer } from '../slides/slide-announcer.tsx';
-export { slideLayoutOf } from '../slides/slide-layout.ts';
-export { SlideText } from '../slides/slide-text.tsx';
-export { lessonStill, type Still, StillStage } from '../slides/still-stage.tsx';
-export { TextSlide } from '../slides/text-slide.tsx';
+export { isProofId, takePictures } from '../course/lesson/unit/pictures.ts';
+export { type Deck, type DeckPart, type DeckPlace, deckPlaceOf, RESUME_DECK } from '../course/slides/deck.ts';
+export { ExperimentSlide, useExperiments } from '../course/slides/experiments.ts';
+export { convertPasted } from '../course/slides/pasted-text.ts';
+export { useAreDrawnForPaper } from '../course/slides/pictures/drawn.ts';
+export { RunPicture } from '../course/slides/pictures/run-picture.tsx';
+export { stepPresentedProof } from '../course/slides/proof/presented.ts';
+export { ProofOnPaper } from '../course/slides/proof/slide.tsx';
+export { SlideAnnouncer } from '../course/slides/slide-announcer.tsx';
+export { slideLayoutOf } from '../course/slides/slide-layout.ts';
+export { SlideText } from '../course/slides/slide-text.tsx';
+export { lessonStill, type Still, StillStage } from '../course/slides/still-stage.tsx';
+export { TextSlide } from '../course/slides/text-slide.tsx';
 export { useStageScene } from '../state/stage-scene.ts';

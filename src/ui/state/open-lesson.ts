@@ -10,7 +10,7 @@ import { currentUrl, isEmbedded } from '#page/address.ts';
 import { currentRoute, LAB, navigate, onRouteChange, type Route, type RouteParameters } from '#page/route.ts';
 import type { CourseId, LinkedLesson, Scenario } from '#scenario';
 import type { Session } from '#session';
-import type { LessonHost } from '../lesson/lesson-host.ts';
+import type { LessonHost } from '../course/lesson/lesson-host.ts';
 import { useIsFreePlay } from './free-play.ts';
 import { type StageScene, stageScene } from './stage-scene.ts';
 

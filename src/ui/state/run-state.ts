@@ -1,7 +1,7 @@
 /** UI state that is kept per session, because a page can hold a simulated and a recorded session at once. */
 import { createStore, type StoreApi, useStore } from 'zustand';
 import type { Session } from '#session';
-import { useSession } from '../context/use-session.ts';
+import { useSession } from './context/use-session.ts';
 
 export interface SessionScoped<State> {
   get(session: Session): State;

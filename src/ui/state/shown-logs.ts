@@ -1,7 +1,7 @@
 /** Whether the logs are drawn. The view, an open sheet and the size of the window can each hide them. */
 
 import { useLayoutEffect } from 'react';
-import { useSession } from '../context/use-session.ts';
+import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
 const shown = sessionState({ grids: 0 });

@@ -8,7 +8,7 @@ import type { LessonStep, StageView } from '#scenario';
 import type { Session } from '#session';
 import type { Command, Point } from '#sim';
 import type { Scene } from '#view/step';
-import { useSession } from '../context/use-session.ts';
+import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
 export interface SlideLayout {

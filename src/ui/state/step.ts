@@ -16,10 +16,10 @@ import {
   TOPICS,
 } from '#view/step';
 import type { Catalogue } from '#view/text';
-import { useSession } from '../context/use-session.ts';
 import { features } from '../installed-features.ts';
 import { useSessionState } from '../session-context.tsx';
 import { SideContext } from './comparison.ts';
+import { useSession } from './context/use-session.ts';
 import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
 import { scenesOf, useScenes } from './scene.ts';

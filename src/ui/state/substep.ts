@@ -1,6 +1,6 @@
 /** Lets a view that divides a step into substeps put their sentences into the narration. */
 import { useLayoutEffect } from 'react';
-import { useSession } from '../context/use-session.ts';
+import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
 export interface Substep {

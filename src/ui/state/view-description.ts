@@ -1,6 +1,6 @@
 /** Lets a view that draws its own picture describe it to the Text view and the live region. */
 import { useLayoutEffect } from 'react';
-import { useSession } from '../context/use-session.ts';
+import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
 export interface ViewDescription {

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { type CourseRun, loadLessonOptions, type Outline, outlineOf, type PlayedLesson, playLesson } from '#scenario';
-import type { Finding } from '#ui/editor/raft-editor.tsx';
+import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { features } from '#ui/installed-features.ts';
 import { inPieces } from '#ui/kit/files.ts';
 import { currentCatalogue } from '#ui/kit/language.ts';

@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import { cardsOf, type LessonCard, moveCard, type Outline, scenesIn } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
+import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
-import type { Finding } from '#ui/editor/raft-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem } from '#ui/kit/editing.ts';
 import { useSession } from '#ui/session-context.tsx';

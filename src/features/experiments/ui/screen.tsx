@@ -3,11 +3,11 @@
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { LAB, navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { lazy } from '#ui/controls/loading/lazy.ts';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { openRun } from '#ui/kit/run.ts';
 import { ScreenPage } from '#ui/kit/screens.ts';
-import { lazy } from '#ui/loading/lazy.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { experimentAt } from '../core/address.ts';
 import { BUILT_IN } from '../core/built-in.ts';

@@ -2,7 +2,7 @@
 import { javascript } from '@codemirror/lang-javascript';
 import { Decoration, EditorView } from '@codemirror/view';
 import { useEffect, useMemo, useRef } from 'react';
-import { CodeEditor, type CodeEditorHandle } from '#ui/editor/code-editor.tsx';
+import { CodeEditor, type CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import styles from './panel.module.css';

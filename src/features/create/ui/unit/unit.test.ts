@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { questionsOf, runLesson, stopsOf } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { SlideText } from '#ui/slides/slide-text.tsx';
+import { SlideText } from '#ui/course/slides/slide-text.tsx';
 import { readLectureFile, sourceOf, writeLectureFile } from '../lecture/lecture.ts';
 import { UNIT_LECTURES, unitLecture } from './unit.ts';
 

@@ -1,0 +1,74 @@
+/** Stepping and pausing by hand. */
+
+import type { Session } from '#session';
+import { type Command, deliverableFlights, type Flight } from '#sim';
+import { isAllowed } from '../../state/allowed-commands.ts';
+import { secondSessionOf } from '../../state/comparison.ts';
+import { freePlayStart } from '../../state/free-play.ts';
+import { hasMoreDetail } from '../../state/layout.ts';
+import { sessionState } from '../../state/run-state.ts';
+import { sceneLoading } from '../../state/scene.ts';
+import { stageScene } from '../../state/stage-scene.ts';
+import { heldStep } from './held-step.ts';
+
+/**
+ * Goes to the next or the previous key event; with More detail, to the next or the previous event of any kind. At the end of a manual
+ * run it delivers the oldest message, and back past the first command of free play it returns to the slide.
+ */
+export async function stepOnce(session: Session, direction: 1 | -1): Promise<void> {
+  const isManual = session.frame(session.store.getState().cursor).manual !== undefined;
+  if (!isManual) return move(session, direction);
+  // Each press must see the result of the one before it.
+  const done = manualSteps.get(session).done.then(async () => {
+    await session.idle();
+    const command = direction === 1 ? nextDelivery(session) : undefined;
+    await (command === undefined ? move(session, direction) : session.act(command));
+  });
+  manualSteps.set(session, { done });
+  return done;
+}
+
+const manualSteps = sessionState({ done: Promise.resolve() });
+
+function nextDelivery(session: Session): Command | undefined {
+  const [oldest] = waitingMessages(session);
+  const second = secondSessionOf(session);
+  if (!isWaiting(session) || (second !== undefined && !isWaiting(second))) return undefined;
+  // Only Deliver all reaches the messages that the first run of a comparison lacks.
+  if (oldest === undefined) return second !== undefined && waitingMessages(second).length > 0 ? { type: 'deliver-all' } : undefined;
+  const command: Command = { type: 'deliver', message: oldest.id };
+  return isAllowed(command, session.setup(), stageScene.get(session).challengeRule) ? command : undefined;
+}
+
+export function waitingMessages(session: Session): readonly Flight[] {
+  return deliverableFlights(session.frame(session.store.getState().cursor));
+}
+
+/** Returns true at the end of a manual run. */
+function isWaiting(session: Session): boolean {
+  const { cursor, head } = session.store.getState();
+  const { manual } = session.frame(cursor);
+  return cursor === head && manual !== undefined && manual !== 'busy';
+}
+
+async function move(session: Session, direction: 1 | -1): Promise<void> {
+  if (!hasMoreDetail(session)) await stepToStop(session, direction);
+  else if (direction === 1) await session.next();
+  else session.previous();
+  if (direction === -1 && session.store.getState().cursor <= (freePlayStart(session) ?? -1)) await session.backToSlide();
+}
+
+/** A press that comes while the scenes are being computed waits for them, so that it skips none. */
+async function stepToStop(session: Session, direction: 1 | -1): Promise<void> {
+  const { pending } = sceneLoading.get(session);
+  if (pending !== undefined) await pending;
+  await session.stepToKeyEvent(direction);
+}
+
+/** Pauses playback, at the event of the headline if one is held. */
+export function pauseAtHeadline(session: Session): void {
+  // Two runs hold two headlines, so neither decides.
+  const step = hasMoreDetail(session) || secondSessionOf(session) !== undefined ? undefined : heldStep(session);
+  session.pause();
+  if (step !== undefined) session.seek(step);
+}

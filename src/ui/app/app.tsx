@@ -1,0 +1,105 @@
+/** The page: the screen that the route names, under the header, and the dialogs. */
+
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { currentRoute, LAB, useRoute } from '#page/route.ts';
+import type { Session } from '#session';
+import { ShortcutListener } from '../actions/keys/shortcut-listener.ts';
+import { loadRestSoon } from '../controls/loading/lazy.ts';
+import { reloadWhenStuck } from '../controls/loading/reload-when-stuck.ts';
+import type { FeatureScreen } from '../feature.ts';
+import { useSession, useText } from '../session-context.tsx';
+import { useMoreDetail } from '../state/layout.ts';
+import { useIsOwnRun } from '../state/open-lesson.ts';
+import styles from './app.module.css';
+import { Workspace } from './layout/workspace.tsx';
+import { Overlays } from './overlays.tsx';
+import { ScreenBody } from './screens/screen-body.tsx';
+import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
+import { Shell } from './shell.tsx';
+import '../styles/print.css';
+import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
+import { Transport } from '../playback/timeline/transport.tsx';
+import { TopBar } from './header/top-bar.tsx';
+
+export function App({ session }: { readonly session: Session }): ReactNode {
+  return (
+    <Shell session={session}>
+      <OpenScreen />
+      <Overlays />
+    </Shell>
+  );
+}
+
+function OpenScreen(): ReactNode {
+  const session = useSession();
+  const screen = screenNamed(useRoute().screen);
+  useEffect(loadRestSoon, []);
+  useEffect(() => reloadWhenStuck(session), [session]);
+  useFirstPicture(session);
+  useAutoplay(session);
+  useDocumentTitle(screen);
+  return screen.showsRun ? <StageScreen screen={screen} /> : <PageScreen screen={screen} />;
+}
+
+function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const isOwnRun = useIsOwnRun();
+  const body = <ScreenBody screen={screen} />;
+  return (
+    <Workspace
+      mode={screen.place === 'whole-window' ? 'hidden' : 'panels'}
+      header={<TopBar screen={screen} />}
+      footer={isOwnRun && <Transport />}
+      aside={screen.place === 'beside-stage' ? body : undefined}
+    >
+      {screen.place === 'whole-window' && body}
+      <ShortcutListener />
+    </Workspace>
+  );
+}
+
+/** A screen without a run. The run waits behind it, paused. */
+function PageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const session = useSession();
+  useEffect(() => {
+    if (session.store.getState().playing) session.pause();
+  }, [session]);
+  return (
+    <div className={styles.frame}>
+      <TopBar screen={screen} />
+      <OfflineNotice />
+      <ScreenBody screen={screen} />
+    </div>
+  );
+}
+
+function useDocumentTitle(screen: FeatureScreen): void {
+  const { screen: words, language } = useText();
+  const title = screen === LAB_SCREEN ? words.pageTitle : `${screen.title[language]} · ${words.name}`;
+  useEffect(() => {
+    document.title = title;
+  }, [title]);
+}
+
+/** Removes the static picture of the first visit (first-picture.css) once the run is drawn. */
+function useFirstPicture(session: Session): void {
+  const isOpening = useStore(session.store, ({ status }) => status === 'opening');
+  useEffect(() => {
+    const remove = () => document.getElementById('first-picture')?.remove();
+    if (!isOpening) remove();
+    return remove;
+  }, [isOpening]);
+}
+
+/** Plays the opening election on a first visit in the Simple layout, unless the user prefers reduced motion. */
+function useAutoplay(session: Session): void {
+  const isSimple = !useMoreDetail();
+  const isFirst = useStore(session.store, (state) => state.isFirst && state.status === 'ready');
+  const hasBegun = useRef(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only the first picture starts to play.
+  useEffect(() => {
+    if (!isFirst || hasBegun.current) return;
+    hasBegun.current = true;
+    if (isSimple && currentRoute().screen === LAB.screen && !matchMedia('(prefers-reduced-motion: reduce)').matches) session.play();
+  }, [session, isFirst]);
+}

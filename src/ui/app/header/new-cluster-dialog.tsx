@@ -1,0 +1,147 @@
+/** A cluster of one's own: its size, its timing, its options, its disks and its seed. Opens as a scenario without a past; undo goes back. */
+import type { FormEvent, ReactNode } from 'react';
+import { useState } from 'react';
+import { encodeLink, presetScenario } from '#scenario';
+import type { ClusterSetup } from '#sim';
+import { hasManualMode, NEW_CLUSTER } from '#sim';
+import { Button } from '../../controls/button.tsx';
+import { Dialog } from '../../controls/dialog.tsx';
+import { Icon } from '../../controls/icon.tsx';
+import { useSession, useSetup, useText } from '../../session-context.tsx';
+import { ONE_GROUP, setupOf } from './even-regions.ts';
+import styles from './new-cluster-dialog.module.css';
+import { AlgorithmField, ClusterFields, Count, Option, PaperFields } from './new-cluster-fields.tsx';
+import { GroupFields } from './new-cluster-regions.tsx';
+
+const MOST_SEED = 0xffff_ffff;
+
+/** What is asked here, and begins as it is in the cluster that is open; all else is as in the default cluster. */
+const ASKED = [
+  'voters',
+  'learners',
+  'tick',
+  'electionTick',
+  'heartbeatTick',
+  'latency',
+  'preVote',
+  'checkQuorum',
+  'leaseReads',
+  'asyncStorageWrites',
+  'snapshotEvery',
+  'segmentBytes',
+  'clientRetries',
+  'etcd',
+  'quotaBytes',
+  'compactionRetention',
+  'compactionRevisions',
+] as const satisfies readonly (keyof ClusterSetup)[];
+
+/** Of its server, version 3.6: one tick a heartbeat. */
+const AS_ETCD = {
+  tick: 100_000,
+  electionTick: 10,
+  heartbeatTick: 1,
+  preVote: true,
+  checkQuorum: true,
+  leaseReads: false,
+  asyncStorageWrites: false,
+  maxSizePerMsg: 1_048_576,
+  maxInflightMsgs: 512,
+  snapshotEvery: 10_000,
+  catchUpEntries: 5_000,
+} as const satisfies Partial<ClusterSetup>;
+
+export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
+  const session = useSession();
+  const { newCluster: words, views } = useText();
+  const now = useSetup();
+  const [seed, setSeed] = useState(anySeed);
+  const [chosen, setChosen] = useState<ClusterSetup>(() => ({
+    ...NEW_CLUSTER,
+    ...Object.fromEntries(ASKED.map((option) => [option, now[option]])),
+  }));
+  const [isPaper, setPaper] = useState(now.algorithm === 'paper');
+  const [isManual, setManual] = useState(false);
+  const [groups, setGroups] = useState(ONE_GROUP);
+  const [hasPaperMembership, setPaperMembership] = useState(now.membership === 'paper');
+  const withGroups: ClusterSetup = { ...chosen, ...setupOf(groups, chosen.voters) };
+  const offersMembership = !withGroups.etcd && withGroups.regions.length === 0;
+  const choose = (change: Partial<ClusterSetup>) => setChosen((before) => ({ ...before, ...change }));
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    onClose();
+    const cluster: ClusterSetup = isPaper
+      ? paperCluster(chosen)
+      : {
+          ...withGroups,
+          ...(withGroups.etcd && { faithful: true }),
+          ...(offersMembership && hasPaperMembership && { membership: 'paper' }),
+        };
+    const manual = { after: cluster.voters + cluster.learners, command: { type: 'manual', on: true } } as const;
+    const acts = isManual && hasManualMode(cluster) ? [manual] : [];
+    const scenario = { version: 1, name: words.name(cluster.voters, cluster.learners), seed, cluster, acts } as const;
+    await session.openLink(await encodeLink({ scenario, step: acts.length > 0 ? manual.after + 1 : undefined }, presetScenario));
+  };
+  return (
+    <Dialog title={words.title} onClose={onClose}>
+      <form onSubmit={(event) => void submit(event)}>
+        <AlgorithmField isPaper={isPaper} onChange={setPaper} />
+        {!isPaper && (
+          <div className={styles.etcd}>
+            <Button onClick={() => choose(AS_ETCD)}>{words.asEtcd}</Button>
+            <small>{words.asEtcdMeans}</small>
+          </div>
+        )}
+        <div className={styles.fields}>
+          {(isPaper || offersMembership) && (
+            <Option label={views.mode.manual} hint={views.mode.manualMeans} value={isManual} onChange={setManual} />
+          )}
+          {isPaper ? (
+            <PaperFields chosen={chosen} choose={choose} />
+          ) : (
+            <>
+              <ClusterFields chosen={chosen} choose={choose} />
+              {offersMembership && (
+                <Option
+                  label={words.paperMembership}
+                  hint={words.paperMembershipMeans}
+                  value={hasPaperMembership}
+                  onChange={setPaperMembership}
+                />
+              )}
+              <GroupFields groups={groups} voters={chosen.voters} choose={(change) => setGroups((before) => ({ ...before, ...change }))} />
+            </>
+          )}
+          <SeedField seed={seed} onChange={setSeed} />
+        </div>
+        <div className={styles.ways}>
+          <Button onClick={onClose}>{words.cancel}</Button>
+          <Button kind="strong" type="submit">
+            {words.create}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function SeedField({ seed, onChange }: { readonly seed: number; readonly onChange: (seed: number) => void }): ReactNode {
+  const { newCluster: words } = useText();
+  return (
+    <div className={styles.seed}>
+      <Count label={words.seed} value={seed} high={MOST_SEED} onChange={onChange} />
+      <Button kind="icon" label={words.another} onClick={() => onChange(anySeed())}>
+        <Icon name="dice" />
+      </Button>
+    </div>
+  );
+}
+
+/** Takes only what `PaperFields` shows. The other options keep their values in the dialog, in case the user switches back. */
+function paperCluster({ voters, tick, electionTick, heartbeatTick, latency, clientRetries }: ClusterSetup): ClusterSetup {
+  return { ...NEW_CLUSTER, voters, tick, electionTick, heartbeatTick, latency, clientRetries, algorithm: 'paper' };
+}
+
+function anySeed(): number {
+  return crypto.getRandomValues(new Uint32Array(1))[0] as number;
+}

@@ -1,0 +1,261 @@
+/** The fields of a new cluster. */
+import { useId } from 'react';
+import { type ClusterSetup, LIMITS, NEW_CLUSTER } from '#sim';
+import { useText } from '../../session-context.tsx';
+import styles from './new-cluster-dialog.module.css';
+
+const MOST_RETRIES = 9;
+const MOST_SNAPSHOT_EVERY = 10_000;
+const SEGMENTS = [1_024, 4_096, 16_384, 65_536] as const;
+/** Of a database that is full soon: 1 GiB, in KiB. */
+const MOST_QUOTA = 1_048_576;
+const KIB = 1_024;
+/** Milliseconds. */
+const MOST_TIMEOUT = 10_000;
+const MOST_LATENCY = 2_000;
+/** Ticks of a millisecond, so that any times can be chosen. */
+const TICK = 1_000;
+
+const SECOND = 1_000_000;
+const MOST_REVISIONS = 1_000_000;
+const ETCD_DEFAULTS = { quotaBytes: 0, compactionRetention: 0, compactionRevisions: 0, manualStart: false } as const;
+
+/** Returns the timing and the Raft options of etcd 3.6, or else those of a cluster without etcd. */
+function raftDefaults(isEtcd: boolean): Partial<ClusterSetup> {
+  const { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads } = NEW_CLUSTER;
+  return isEtcd
+    ? { tick: 1_000, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, leaseReads: false }
+    : { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads };
+}
+
+interface FieldsProps {
+  readonly chosen: ClusterSetup;
+  readonly choose: (change: Partial<ClusterSetup>) => void;
+}
+
+export function ClusterFields({ chosen, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, etcd } = chosen;
+  return (
+    <>
+      <Count label={words.voters} value={voters} low={1} high={LIMITS.machines} onChange={(count) => choose({ voters: count })} />
+      <Count
+        label={words.learners}
+        hint={words.learnersMean}
+        value={learners}
+        high={Math.max(0, LIMITS.machines - (voters || 1))}
+        onChange={(count) => choose({ learners: count })}
+      />
+      <Times chosen={chosen} choose={choose} />
+      <Option label={words.preVote} hint={words.preVoteMeans} value={preVote} onChange={(on) => choose({ preVote: on })} />
+      <Option
+        label={words.checkQuorum}
+        hint={words.checkQuorumMeans}
+        value={checkQuorum}
+        onChange={(on) => choose({ checkQuorum: on, leaseReads: on && leaseReads })}
+      />
+      <Option
+        label={words.leaseReads}
+        hint={words.leaseReadsMean}
+        value={leaseReads}
+        onChange={(on) => choose({ leaseReads: on, checkQuorum: on || checkQuorum })}
+      />
+      <Option
+        label={words.asyncStorageWrites}
+        hint={words.asyncStorageWritesMean}
+        value={asyncStorageWrites}
+        onChange={(on) => choose({ asyncStorageWrites: on })}
+      />
+      <Count
+        label={words.snapshotEvery}
+        hint={words.snapshotEveryMeans}
+        value={snapshotEvery}
+        high={MOST_SNAPSHOT_EVERY}
+        onChange={(entries) => choose({ snapshotEvery: entries })}
+      />
+      <Option
+        label={words.etcd}
+        hint={words.etcdMeans}
+        value={etcd}
+        onChange={(on) => choose({ etcd: on, ...ETCD_DEFAULTS, ...raftDefaults(on) })}
+      />
+      {etcd && <EtcdFields chosen={chosen} choose={choose} />}
+      <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
+      <Retries chosen={chosen} choose={choose} />
+    </>
+  );
+}
+
+/** The options that the paper's algorithm has. */
+export function PaperFields({ chosen, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <>
+      <Count label={words.voters} value={chosen.voters} low={1} high={LIMITS.machines} onChange={(voters) => choose({ voters })} />
+      <Times chosen={chosen} choose={choose} />
+      <Retries chosen={chosen} choose={choose} />
+    </>
+  );
+}
+
+export function AlgorithmField({ isPaper, onChange }: { readonly isPaper: boolean; readonly onChange: (isPaper: boolean) => void }) {
+  const { newCluster: words, screen } = useText();
+  const id = useId();
+  return (
+    <div className={`${styles.field} ${styles.algorithm}`}>
+      <label htmlFor={id}>{screen.cluster.algorithm}</label>
+      <select
+        id={id}
+        aria-describedby={`${id}-hint`}
+        value={isPaper ? 'paper' : 'etcd'}
+        onChange={({ target }) => onChange(target.value === 'paper')}
+      >
+        <option value="etcd">{screen.cluster.algorithmName}</option>
+        <option value="paper">{screen.cluster.paperName}</option>
+      </select>
+      <small id={`${id}-hint`}>{isPaper ? words.paperMeans : words.algorithm}</small>
+    </div>
+  );
+}
+
+function Retries({ chosen: { clientRetries }, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <Count
+      label={words.clientRetries}
+      hint={words.clientRetriesMean}
+      value={clientRetries}
+      high={MOST_RETRIES}
+      onChange={(times) => choose({ clientRetries: times })}
+    />
+  );
+}
+
+/** The two modes of automatic compaction exclude each other, so setting one clears the other. */
+function EtcdFields({ chosen: { quotaBytes, compactionRetention, compactionRevisions, manualStart }, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <>
+      <Count
+        label={words.quota}
+        hint={words.quotaMeans}
+        value={quotaBytes / KIB}
+        high={MOST_QUOTA}
+        onChange={(size) => choose({ quotaBytes: size * KIB })}
+      />
+      <Count
+        label={words.retention}
+        hint={words.retentionMeans}
+        value={Math.ceil(compactionRetention / SECOND)}
+        high={LIMITS.micros / SECOND}
+        onChange={(seconds) => choose({ compactionRetention: seconds * SECOND, ...(seconds > 0 && { compactionRevisions: 0 }) })}
+      />
+      <Count
+        label={words.revisions}
+        hint={words.revisionsMean}
+        value={compactionRevisions}
+        high={MOST_REVISIONS}
+        onChange={(count) => choose({ compactionRevisions: count, ...(count > 0 && { compactionRetention: 0 }) })}
+      />
+      <Option label={words.manualStart} hint={words.manualStartMeans} value={manualStart} onChange={(on) => choose({ manualStart: on })} />
+    </>
+  );
+}
+
+function Times({ chosen: { tick, electionTick, heartbeatTick, latency }, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  const millis = (ticks: number) => (ticks * tick) / 1_000;
+  const [election, heartbeat] = [millis(electionTick), millis(heartbeatTick)];
+  return (
+    <>
+      <Count
+        label={words.electionTimeout}
+        hint={words.electionTimeoutMeans(election)}
+        value={election}
+        low={heartbeat + 1}
+        high={MOST_TIMEOUT}
+        onChange={(time) => choose({ tick: TICK, electionTick: time, heartbeatTick: heartbeat })}
+      />
+      <Count
+        label={words.heartbeat}
+        value={heartbeat}
+        low={1}
+        high={MOST_TIMEOUT}
+        onChange={(time) => choose({ tick: TICK, electionTick: election, heartbeatTick: time })}
+      />
+      <Count
+        label={words.latency}
+        hint={words.latencyMeans}
+        value={latency / 1_000}
+        high={MOST_LATENCY}
+        onChange={(time) => choose({ latency: time * 1_000 })}
+      />
+    </>
+  );
+}
+
+interface CountProps {
+  readonly label: string;
+  readonly hint?: string;
+  readonly value: number;
+  readonly low?: number;
+  readonly high: number;
+  readonly onChange: (value: number) => void;
+}
+
+export function Count({ label, hint, value, low = 0, high, onChange }: CountProps) {
+  const id = useId();
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        aria-describedby={`${id}-hint`}
+        type="number"
+        inputMode="numeric"
+        required
+        min={low}
+        max={high}
+        step={1}
+        value={Number.isNaN(value) ? '' : value}
+        onChange={(event) => onChange(event.target.valueAsNumber)}
+      />
+      <small id={`${id}-hint`}>{hint}</small>
+    </div>
+  );
+}
+
+interface OptionProps {
+  readonly label: string;
+  readonly hint: string;
+  readonly value: boolean;
+  readonly onChange: (value: boolean) => void;
+}
+
+export function Option({ label, hint, value, onChange }: OptionProps) {
+  const id = useId();
+  return (
+    <div className={styles.option}>
+      <input id={id} type="checkbox" aria-describedby={`${id}-hint`} checked={value} onChange={(event) => onChange(event.target.checked)} />
+      <label htmlFor={id}>{label}</label>
+      <small id={`${id}-hint`}>{hint}</small>
+    </div>
+  );
+}
+
+function Segment({ value, onChange }: { readonly value: number; readonly onChange: (bytes: number) => void }) {
+  const { newCluster: words } = useText();
+  const id = useId();
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{words.segmentBytes}</label>
+      <select id={id} value={value} onChange={(event) => onChange(Number(event.target.value))}>
+        {[...new Set([...SEGMENTS, value])].map((bytes) => (
+          <option key={bytes} value={bytes}>
+            {words.bytes(bytes)}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+/** The fields of many Raft groups on the nodes of a new cluster. */
+import { useText } from '../../session-context.tsx';
+import { type Groups, MOST_GROUPS } from './even-regions.ts';
+import { Count, Option } from './new-cluster-fields.tsx';
+
+interface GroupFieldsProps {
+  readonly groups: Groups;
+  readonly voters: number;
+  readonly choose: (change: Partial<Groups>) => void;
+}
+
+export function GroupFields({ groups: { count, hibernate, placement, zones }, voters, choose }: GroupFieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <>
+      <Count
+        label={words.groups}
+        hint={words.groupsMean}
+        value={count}
+        low={1}
+        high={MOST_GROUPS}
+        onChange={(more) => choose({ count: more })}
+      />
+      {count > 1 && (
+        <>
+          <Option label={words.hibernate} hint={words.hibernateMeans} value={hibernate} onChange={(on) => choose({ hibernate: on })} />
+          <Option label={words.placement} hint={words.placementMeans} value={placement} onChange={(on) => choose({ placement: on })} />
+        </>
+      )}
+      {count > 1 && placement && (
+        <Count
+          label={words.zones}
+          hint={words.zonesMean}
+          value={zones}
+          low={1}
+          high={Math.max(1, voters)}
+          onChange={(more) => choose({ zones: more })}
+        />
+      )}
+    </>
+  );
+}

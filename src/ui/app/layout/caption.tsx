@@ -1,0 +1,74 @@
+/** The text above the picture: the open lesson, or the narration of the run. */
+
+import { type CSSProperties, type ReactNode, useLayoutEffect } from 'react';
+import { lazy } from '../../controls/loading/lazy.ts';
+import { useBox } from '../../controls/use-box.ts';
+import { FoldedStrip } from '../../playback/narration/folded-strip.tsx';
+import { useLongestNote } from '../../playback/narration/longest-note.ts';
+import { ReplacedNotice, useHasReplacedCommands } from '../../playback/narration/replaced-notice.tsx';
+import { Strip } from '../../playback/narration/strip.tsx';
+import { useSession } from '../../session-context.tsx';
+import { useIsEditorShown } from '../../stage/editor-shown.ts';
+import { WithRing } from '../../stage/ring/with-ring.tsx';
+import { useIsUprightPhone } from '../../state/layout.ts';
+import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
+import { stageScene } from '../../state/stage-scene.ts';
+import styles from './caption.module.css';
+
+const Lesson = lazy(async () => (await import('../../course/lesson/lesson.tsx')).Lesson);
+
+interface CaptionProps {
+  /** Adds each event's further effects, and the next event. */
+  readonly isDetailed: boolean;
+  /** A phone's sheet is open, and needs the room of the notes. */
+  readonly hasSheet: boolean;
+  /** The controls at the right of the headline. */
+  readonly bar: ReactNode;
+}
+
+/**
+ * The height depends on the layout (`--sentence`) and on the run's longest note, never on the step, so the picture keeps its size while
+ * the user steps. A longer text scrolls. Only a lesson makes the caption higher, because its questions must be in sight.
+ */
+export function Caption({ isDetailed, hasSheet, bar }: CaptionProps): ReactNode {
+  const { open: lesson } = useLesson();
+  const note = useLongestNote();
+  const isEditingLogs = useIsEditorShown();
+  const isFolded = useIsUprightPhone() && lesson === null && (note === undefined || hasSheet);
+  const [barBox, { width: barWidth }] = useBox();
+  // A lesson's free play has its own place for the notice.
+  const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
+  return (
+    <div
+      className={styles.head}
+      style={{ '--measured-bar': `${barWidth}px` } as CSSProperties}
+      data-part="head"
+      data-folded={isFolded}
+      data-yields={isEditingLogs}
+      data-note={lesson === null && !isFolded ? note : undefined}
+    >
+      <div className={styles.caption} data-part="sentence" data-grows={lesson !== null} data-notice={hasNotice}>
+        {lesson === null ? (
+          <WithRing>{isFolded ? <FoldedStrip isDetailed={isDetailed} /> : <Strip isDetailed={isDetailed} />}</WithRing>
+        ) : (
+          <LessonArea lesson={lesson} />
+        )}
+        {hasNotice && <ReplacedNotice className={styles.notice} />}
+      </div>
+      <div ref={barBox} className={styles.bar}>
+        {bar}
+      </div>
+    </div>
+  );
+}
+
+function LessonArea({ lesson }: { readonly lesson: OpenLesson }): ReactNode {
+  const session = useSession();
+  // A challenge allows no command until it has loaded and set its own rule.
+  useLayoutEffect(() => {
+    if (lesson.kind !== 'challenges') return undefined;
+    if (stageScene.get(session).challengeRule === null) stageScene.set(session, { challengeRule: () => false });
+    return () => stageScene.set(session, { challengeRule: null });
+  }, [session, lesson]);
+  return <Lesson key={lesson.id} open={lesson} />;
+}

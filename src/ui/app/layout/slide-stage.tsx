@@ -1,0 +1,64 @@
+/** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
+
+import { type ReactNode, useLayoutEffect } from 'react';
+import { ComparedStage, InspectedRun } from '../../compare/comparison-parts.tsx';
+import { useStackedHeight } from '../../compare/stacked-height.ts';
+import { useBox } from '../../controls/use-box.ts';
+import { Side } from '../../panels/side.tsx';
+import { useSessionState } from '../../session-context.tsx';
+import { Stage } from '../../stage/stage.tsx';
+import { useComparison } from '../../state/comparison.ts';
+import { useIsFreePlay } from '../../state/free-play.ts';
+import { useLesson } from '../../state/open-lesson.ts';
+import { type SlideLayout, useShowScene } from '../../state/stage-scene.ts';
+import { closeSidePanel, useSidePanel } from '../../tabs.ts';
+import styles from './slide-stage.module.css';
+
+const MIN_SCALE = 20 / 12;
+/** The height at which the stage is laid out, and the size below which its parts would overlap. */
+const LAYOUT = { height: 340, min: { width: 400, height: 240 } };
+
+/** The least size at which two stages are laid out, and the height of their captions. */
+const COMPARED = { width: 1_000, height: 340, captions: 60 };
+
+/** In a frame that is narrower for its height, the panel stands under the picture. */
+const UPRIGHT = 1.2;
+
+export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
+  useShowScene({ slide: { showsProgress, hasLargeLogs } });
+  // A slide shows only a panel that the presenter opens on it.
+  useLayoutEffect(closeSidePanel, []);
+  const hasPanel = useSidePanel(({ isOpened }) => isOpened);
+  const hasSelection = useSessionState(({ selection }) => selection !== null);
+  const hasDetails = useSidePanel(({ pane, tool }) => pane === 'inspector' && tool === null) && hasSelection;
+  const [box, { width, height }] = useBox();
+  const comparison = useComparison();
+  // A lesson's scene describes its comparison itself.
+  const isOwnRun = [useLesson().open === null, useIsFreePlay()].includes(true);
+  const comparedHeight = Math.max(COMPARED.height, useStackedHeight() + (isOwnRun ? COMPARED.captions : 0));
+  const single = Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height);
+  const scale = Math.max(1, comparison === undefined ? single : Math.min(width / COMPARED.width, height / comparedHeight));
+  const isUpright = width < height * UPRIGHT;
+  // The details of a node or a message refer to the logs, so they stand under them.
+  const isUnderLogs = hasDetails && !isUpright && comparison === undefined;
+  const panel = hasPanel && (
+    <InspectedRun>
+      <Side isSheet={false} hasEvents={false} canClose={true} hasTabs={!isUnderLogs} />
+    </InspectedRun>
+  );
+  const size = `${100 / scale}%`;
+  return (
+    <div ref={box} className={styles.frame}>
+      {width > 0 && (
+        <div className={styles.scaled} data-upright={isUpright} style={{ width: size, height: size, transform: `scale(${scale})` }}>
+          {comparison === undefined ? (
+            <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
+          ) : (
+            <ComparedStage open={comparison} timeline="row" hasCaptions={isOwnRun} />
+          )}
+          {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
+        </div>
+      )}
+    </div>
+  );
+}

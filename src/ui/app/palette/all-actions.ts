@@ -1,0 +1,150 @@
+/** Every action of the page: the shortcuts, and one action for each panel, setting, export, node and scenario. */
+
+import { navigate } from '#page/route.ts';
+import type { NodeId } from '#raft';
+import { type Frame, leaderOf } from '#sim';
+import { type Catalogue, MESSAGE_NAMINGS } from '#view/text';
+import type { Action } from '../../actions/action.ts';
+import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../../actions/node-actions.ts';
+import { ACTION_IDS, type ActionId, SHORTCUTS } from '../../actions/shortcuts.ts';
+import { FAULT_ACTIONS, STAGE_ACTIONS } from '../../actions/stage-actions.ts';
+import { setTheme, THEMES } from '../../controls/theme.ts';
+import type { SearchEntry } from '../../feature.ts';
+import { openExampleLogs } from '../../stage/given/open-logs.ts';
+import { LOGS_EDITOR_WORDS } from '../../stage/given/text/index.ts';
+import { LANGUAGE_CHOICES, setLanguage } from '../../state/language/language.ts';
+import { setMessageNaming } from '../../state/language/message-naming.ts';
+import { listedScenarios } from '../../state/library.ts';
+import { openDialog } from '../../state/page-dialogs.ts';
+import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
+import { SCREENS } from '../screens/screen-list.ts';
+import { courseSectionActions } from './course-sections.ts';
+import { ruleActions } from './rule-actions.ts';
+
+export interface ListedAction {
+  readonly action: Action;
+  /** Present if the action has a key. */
+  readonly id?: ActionId;
+  /** The node that the action is listed for. */
+  readonly node?: NodeId;
+  /** The explanation of a search entry. */
+  readonly detail?: string;
+  readonly aliases?: readonly string[];
+}
+
+/** A larger cluster would fill the list. Its selected node has the shortcuts. */
+const MAX_LISTED_NODES = 9;
+
+export function allActions(text: Catalogue, frame: Frame, entries: readonly SearchEntry[] = []): readonly ListedAction[] {
+  const nodes = frame.nodes.length > MAX_LISTED_NODES ? [] : frame.nodes;
+  const ofNode = [...NODE_MENU.flat(), ...MEMBERSHIP_ACTIONS];
+  const role = (node: NodeId) => () => (node === leaderOf(frame)?.id ? text.screen.role.leader : '');
+  return [
+    ...ACTION_IDS.filter((id) => id !== 'palette').map((id) => ({ id, action: SHORTCUTS[id] })),
+    ...[...GENERAL_ACTIONS, ...SETTINGS, ...SHARING].map((action) => ({ action })),
+    ...nodes.flatMap(({ id }) => ofNode.map((action) => ({ node: id, action: { ...action, keywords: role(id) } }))),
+    ...listedScenarios(text).map(
+      ({ id, title, more }): ListedAction => ({
+        action: {
+          label: ({ palette }) => palette.scenario(title),
+          keywords: () => more,
+          changesRun: true,
+          run: ({ session }) => session.openPreset(id),
+        },
+      }),
+    ),
+    ...entries.map(
+      ({ name, aliases = [], explanation, open }): ListedAction => ({
+        aliases,
+        detail: explanation[text.language],
+        action: {
+          label: () => name,
+          keywords: ({ language }) => explanation[language],
+          changesRun: true,
+          run: ({ session }) => open(session),
+        },
+      }),
+    ),
+    ...courseSectionActions(text),
+    ...ruleActions(text),
+  ];
+}
+
+const GENERAL_ACTIONS: readonly Action[] = [
+  ...(['write', 'read', 'crash', 'isolate', 'restart'] as const).map((id) => STAGE_ACTIONS[id]),
+  FAULT_ACTIONS.crashFollower,
+  ...SCREENS.flatMap(({ name, title, listedAs }): Action[] =>
+    listedAs === undefined
+      ? []
+      : [
+          {
+            label: ({ language }) => title[language],
+            keywords: ({ language }) => listedAs[language],
+            run: () => navigate({ screen: name }),
+          },
+        ],
+  ),
+  { label: ({ newCluster }) => newCluster.open, keywords: ({ newCluster }) => newCluster.openMeans, run: () => openDialog('cluster') },
+  {
+    label: ({ language }) => LOGS_EDITOR_WORDS[language].logsEditor.name,
+    changesRun: true,
+    run: ({ session }) => openExampleLogs(session),
+  },
+  {
+    label: ({ screen }) => screen.top.anotherSeed,
+    changesRun: true,
+    run: ({ session }) => session.reseed(crypto.getRandomValues(new Uint32Array(1))[0] as number),
+  },
+  { label: ({ top }) => top.command.addNode, command: () => ({ type: 'add-machine' }) },
+  ...TAB_NAMES.map(
+    (tab): Action => ({
+      label: (text) => text.palette.panel(panelWords(text, tab).title),
+      keywords: (text) => panelWords(text, tab).about,
+      run: () => openTab(tab),
+    }),
+  ),
+];
+
+const SETTINGS: readonly Action[] = [
+  ...THEMES.map(
+    (theme): Action => ({ label: ({ palette, layout }) => palette.theme(layout.view.themes[theme]), run: () => setTheme(theme) }),
+  ),
+  ...MESSAGE_NAMINGS.map(
+    (naming): Action => ({
+      label: ({ layout: { messageNames } }) => messageNames.command(messageNames.names[naming]),
+      run: () => setMessageNaming(naming),
+    }),
+  ),
+  ...LANGUAGE_CHOICES.map(
+    (choice): Action => ({
+      label: ({ top, layout }) => top.command.language(layout.language.names[choice]),
+      // The label has a language's own name; this is its name in the reader's language.
+      keywords: ({ language }) => (choice === 'system' ? '' : (new Intl.DisplayNames(language, { type: 'language' }).of(choice) ?? '')),
+      run: () => setLanguage(choice),
+    }),
+  ),
+];
+
+function sharing(name: (words: Catalogue['share']) => string, part?: string): Action {
+  return { label: ({ top, share }) => top.command.share(name(share)), run: () => openDialog('share', part) };
+}
+
+function exporting(name: (words: Catalogue['exports']) => string, part: string): Action {
+  return { label: ({ top, exports }) => top.command.export(name(exports)), run: () => openDialog('export', part) };
+}
+
+const SHARING: readonly Action[] = [
+  { ...sharing(({ copy }) => copy), keywords: ({ share }) => share.title },
+  sharing(({ qr }) => qr, 'qr'),
+  { ...sharing(({ embed }) => embed, 'embed'), keywords: ({ share }) => share.embedText },
+  sharing(({ file }) => file),
+  { label: ({ share }) => share.open, run: () => openDialog('scenarios') },
+  exporting(({ picture }) => picture.png, 'picture'),
+  exporting(({ picture }) => picture.svg, 'picture'),
+  exporting(({ picture }) => picture.mp4, 'picture'),
+  exporting(({ picture }) => picture.film, 'picture'),
+  exporting(({ tabs }) => tabs.file, 'file'),
+  exporting(({ tabs }) => tabs.trace, 'trace'),
+  exporting(({ text }) => text.mermaid, 'text'),
+  exporting(({ text }) => text.frames, 'text'),
+];

@@ -1,0 +1,61 @@
+/** The command palette. Its text field is part of the first page, so that nothing typed is lost while the list of actions loads. */
+
+import { type KeyboardEvent, type ReactNode, useState } from 'react';
+import frame from '../../controls/dialog.module.css';
+import { lazy } from '../../controls/loading/lazy.ts';
+import { useModal } from '../../controls/use-modal.ts';
+import { useText } from '../../session-context.tsx';
+import styles from './palette.module.css';
+
+const PaletteResults = lazy(async () => (await import('./palette-results.tsx')).loadPaletteResults());
+
+export interface PaletteQuery {
+  readonly text: string;
+  /** The net number of presses of the down arrow since the text changed. */
+  readonly moves: number;
+  /** Enter was pressed, and the list has not handled it yet. */
+  readonly isSubmitted: boolean;
+}
+
+export function Palette({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const { palette } = useText();
+  const modal = useModal(onClose);
+  const [query, setQuery] = useState<PaletteQuery>({ text: '', moves: 0, isSubmitted: false });
+  const [activeId, setActiveId] = useState<string>();
+  // There is no list to refer to until its code has loaded.
+  const hasOptions = activeId !== undefined;
+  const press = (event: KeyboardEvent) => {
+    if (event.key === 'Enter') setQuery({ ...query, isSubmitted: true });
+    else if (event.key === 'ArrowDown') setQuery({ ...query, moves: query.moves + 1 });
+    else if (event.key === 'ArrowUp') setQuery({ ...query, moves: query.moves - 1 });
+    else return;
+    event.preventDefault();
+  };
+  const choose = (run: (() => void) | undefined) => {
+    setQuery({ ...query, isSubmitted: false });
+    if (run === undefined) return;
+    modal.ref.current?.close();
+    // The close event comes later, and the action may open another dialog before that.
+    onClose();
+    run();
+  };
+  return (
+    <dialog {...modal} className={`${frame.dialog} ${styles.dialog}`} aria-label={palette.title}>
+      <input
+        className={styles.find}
+        type="text"
+        role="combobox"
+        aria-label={palette.find}
+        aria-expanded={hasOptions}
+        aria-controls={hasOptions ? 'commands' : undefined}
+        aria-activedescendant={activeId}
+        placeholder={palette.find}
+        autoComplete="off"
+        value={query.text}
+        onChange={(event) => setQuery({ text: event.target.value, moves: 0, isSubmitted: false })}
+        onKeyDown={press}
+      />
+      <PaletteResults query={query} onActiveChange={setActiveId} onChoose={choose} />
+    </dialog>
+  );
+}

@@ -1,0 +1,106 @@
+/** The screen for a run that was recorded elsewhere, such as server logs or an opened WAL. It can be stepped through, but not changed. */
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { RecordedSession, type Recording } from '#session';
+import { useKeys } from '../../actions/keys/shortcut-listener.ts';
+import { ScreenPage } from '../../controls/screens/screen-page.tsx';
+import { Steps } from '../../playback/timeline/steps.tsx';
+import { SessionContext, useSessionState, useText } from '../../session-context.tsx';
+import { RecordedStage } from './recorded-stage.tsx';
+import { pressInRecording } from './recording-keys.ts';
+import styles from './recording-screen.module.css';
+
+/**
+ * Returns a session that plays the recording, or undefined until there is one. When the recording changes, as it does with the language,
+ * the new session starts at the frame that `firstFrame` returns for the old position.
+ */
+export function useRecordedSession(
+  recording: Recording | undefined,
+  firstFrame: (previous: number | undefined) => number,
+): RecordedSession | undefined {
+  const [session, setSession] = useState<RecordedSession>();
+  const cursor = useRef<number>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only another recording starts another session.
+  useEffect(() => {
+    if (recording === undefined) return undefined;
+    const made = new RecordedSession(recording);
+    made.seek(firstFrame(cursor.current));
+    setSession(made);
+    return () => {
+      cursor.current = made.store.getState().cursor;
+      made.dispose();
+    };
+  }, [recording]);
+  return recording && session;
+}
+
+interface RecordingScreenProps {
+  readonly session: RecordedSession;
+  /** The accessible name. */
+  readonly label: string;
+  /** A `RecordingHead`. */
+  readonly head: ReactNode;
+  /** The message for a user who tries to change the run. */
+  readonly refusal: string;
+  /** What happens in the frame shown. */
+  readonly caption: ReactNode;
+  readonly timeline: ReactNode;
+  /** The column beside the stage. */
+  readonly details: ReactNode;
+  /** On a phone, whether the details come before the stage. */
+  readonly showsDetailsFirst?: boolean;
+}
+
+/** All parts are rendered with the recorded session as their session. */
+export function RecordingScreen({
+  session,
+  label,
+  head,
+  refusal,
+  caption,
+  timeline,
+  details,
+  showsDetailsFirst = false,
+}: RecordingScreenProps): ReactNode {
+  const { narration } = useText().screen;
+  return (
+    <SessionContext value={session}>
+      <ScreenPage label={label} width="full" className={styles.screen} data-details-first={showsDetailsFirst}>
+        {head}
+        <RecordedStage refusal={refusal} />
+        <section className={styles.caption} aria-label={narration.label}>
+          {caption}
+        </section>
+        <div className={styles.time}>
+          {timeline}
+          <Position />
+        </div>
+        <div className={styles.details}>{details}</div>
+      </ScreenPage>
+    </SessionContext>
+  );
+}
+
+/** The recording's title, with its buttons as children. */
+export function RecordingHead({ title, children }: { readonly title: ReactNode; readonly children?: ReactNode }): ReactNode {
+  return (
+    <div className={styles.head}>
+      <h2>{title}</h2>
+      {children}
+    </div>
+  );
+}
+
+function Position(): ReactNode {
+  const { transport } = useText().screen;
+  const cursor = useSessionState((state) => state.cursor);
+  const head = useSessionState((state) => state.head);
+  useKeys(pressInRecording);
+  return (
+    <div className={styles.steps}>
+      <Steps withEnds />
+      <span className="number">
+        {transport.step} {cursor}/{head}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+/** What every page with a run has around its screen: a last word when it fails, its words, its session, its colours. */
+
+import type { ReactNode } from 'react';
+import type { Session } from '#session';
+import { useKeepFocus } from '../controls/keep-focus.ts';
+import { LanguageMissing } from '../controls/loading/not-loaded.tsx';
+import { SessionContext, WithWords } from '../session-context.tsx';
+import '../styles/base.css';
+import '../styles/tokens.css';
+import { FailureBoundary } from '../controls/notices/failure.tsx';
+
+export function Shell({ session, children }: { readonly session: Session; readonly children: ReactNode }) {
+  useKeepFocus();
+  return (
+    <FailureBoundary>
+      <WithWords>
+        <SessionContext value={session}>
+          {children}
+          <LanguageMissing />
+        </SessionContext>
+      </WithWords>
+    </FailureBoundary>
+  );
+}
+
+/** The texts and styles of a page that shows no run, such as the speaker window. */
+export function PlainShell({ children }: { readonly children: ReactNode }): ReactNode {
+  return <WithWords>{children}</WithWords>;
+}

@@ -1,0 +1,73 @@
+/** Something to tell people, as plain text, with a way on. */
+import { type ReactNode, useEffect } from 'react';
+import { holdBackgroundWork, type Notice, type Opening } from '#session';
+import { noticeText } from '#view/text';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { Button } from '../button.tsx';
+import { Icon } from '../icon.tsx';
+import { ReloadButton } from '../loading/not-loaded.tsx';
+import styles from './notice-bar.module.css';
+import { UpdateOffer } from './update-offer.tsx';
+
+/** The problems that a link from a later version can cause: a new format, preset, command or parameter value. */
+const LATER_LINK_CODES = ['link.unknown-version', 'link.unknown-preset', 'link.wrong-shape', 'link.bad-parameter'];
+
+export function NoticeBar() {
+  const notice = useSessionState((state) => state.notice);
+  const opening = useSessionState((state) => state.opening);
+  if (opening !== null) return <OpeningBar {...opening} />;
+  if (notice === null) return null;
+  return <Told {...notice} />;
+}
+
+function Told({ code, detail }: Notice) {
+  const session = useSession();
+  const text = useText();
+  const { text: sentence, wayOn } = noticeText(text, code, detail);
+  return (
+    <NoticeRow code={code} onDismiss={() => session.dismissNotice()}>
+      <p>
+        <strong>{sentence}</strong> {wayOn}
+      </p>
+      {LATER_LINK_CODES.some((each) => code.endsWith(each)) && <UpdateOffer />}
+      {code === 'not-fetched' && <ReloadButton />}
+      {code === 'other-tab' && <Button onClick={() => void session.takeCopy()}>{text.screen.takeCopy}</Button>}
+    </NoticeRow>
+  );
+}
+
+interface NoticeRowProps {
+  readonly code: string;
+  readonly onDismiss: () => void;
+  readonly children: ReactNode;
+}
+
+export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
+  const { screen } = useText();
+  return (
+    <div className={styles.bar} role="alert" data-code={code}>
+      <Icon name="alert" />
+      <div className={styles.words}>{children}</div>
+      <Button kind="icon" label={screen.dismiss} onClick={onDismiss}>
+        <Icon name="close" size={16} />
+      </Button>
+    </div>
+  );
+}
+
+/** What takes long can be left: the steps made so far are a run. */
+function OpeningBar({ name, made, of }: Opening) {
+  // Prefetching would take turns with the run's computation.
+  useEffect(holdBackgroundWork, []);
+  const session = useSession();
+  const { screen } = useText();
+  return (
+    <div className={styles.bar} data-code="opening">
+      <div className={styles.words}>
+        <p role="status">{screen.openingSoFar(name, made, of)}</p>
+        <progress value={made} max={of} aria-label={screen.busy} />
+      </div>
+      <Button onClick={() => session.stopOpening()}>{screen.stopHere}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+/** Says that settings will not be kept. Unlike the session's notices, which playing clears, it stays until it is dismissed. */
+
+import { useState } from 'react';
+import { isEmbedded } from '#page/address.ts';
+import { isWritable } from '#page/storage.ts';
+import { noticeText } from '#view/text';
+import { useSessionState, useText } from '../../session-context.tsx';
+import { NoticeRow } from './notice-bar.tsx';
+
+/** Returns the code of the notice, or null. An embed stores nothing by design. */
+function storageProblem(): string | null {
+  if (isEmbedded() || isWritable('local')) return null;
+  return isWritable('tab') ? 'settings-not-kept' : 'no-storage';
+}
+
+/** Set once the user dismisses the notice. It cannot be stored, and must outlive the component. */
+let isDismissed = false;
+
+export function StorageNotice() {
+  const [code, setCode] = useState(() => (isDismissed ? null : storageProblem()));
+  const dismiss = () => {
+    isDismissed = true;
+    setCode(null);
+  };
+  const isShownBySession = useSessionState(({ notice }) => notice?.code === code);
+  if (code === null || isShownBySession) return null;
+  return <Row code={code} onDismiss={dismiss} />;
+}
+
+function Row({ code, onDismiss }: { readonly code: string; readonly onDismiss: () => void }) {
+  const { text, wayOn } = noticeText(useText(), code, '');
+  return (
+    <NoticeRow code={code} onDismiss={onDismiss}>
+      <p>
+        <strong>{text}</strong> {wayOn}
+      </p>
+    </NoticeRow>
+  );
+}

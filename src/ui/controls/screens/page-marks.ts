@@ -1,0 +1,43 @@
+/** The attributes that end-to-end tests wait for: the step shown, and that nothing is pending. They change with every frame, so React does not render them. */
+import { type RefObject, useEffect, useRef } from 'react';
+import type { Session } from '#session';
+import { secondSessionOf } from '../../state/comparison.ts';
+
+export function useStateAttributes(session: Session): RefObject<HTMLElement | null> {
+  const root = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // The element itself: its reference is gone while something in it waits for its words.
+    const element = root.current;
+    if (element === null) return;
+    let turn = 0;
+    const mark = () => {
+      const { cursor, head, status, playing, canUndo } = session.store.getState();
+      const now = ++turn;
+      const marks = { frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16), settled: 'false' };
+      for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
+      if (playing || status !== 'ready') return;
+      void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
+        if (now === turn) Object.assign(element.dataset, { second: secondStepOf(session), canUndo, settled: 'true' });
+      });
+    };
+    mark();
+    return session.store.subscribe(mark);
+  }, [session]);
+  return root;
+}
+
+/** Returns the step and the hash that a comparison's second run shows; empty outside a comparison. */
+function secondStepOf(session: Session): string {
+  const second = secondSessionOf(session);
+  const frame = second?.frame(second.store.getState().cursor);
+  return frame === undefined ? '' : `${frame.number} ${frame.hash.toString(16)}`;
+}
+
+/** The module that plays the scenes. It is kept, because it is needed several times a step and each `import()` searches the document. */
+let sceneCode: typeof import('../../state/preset-beats.ts') | undefined;
+
+/** Also resolves when the code that plays the scenes cannot be fetched. */
+async function scenesAreKnown(session: Session): Promise<void> {
+  sceneCode ??= await import('../../state/preset-beats.ts').catch(() => undefined);
+  await sceneCode?.loadPresetBeats(session).catch(() => undefined);
+}

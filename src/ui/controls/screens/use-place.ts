@@ -1,0 +1,62 @@
+/** Focuses a screen when it opens. A user who returns to it finds the control with which they left, at the same height. */
+import { type RefObject, useEffect } from 'react';
+import { useRoute } from '#page/route.ts';
+import { offerFocus } from '../offer-focus.ts';
+
+/** A link counts before it has its address, so that its index does not change. */
+const CONTROLS = 'button, a';
+
+interface Place {
+  readonly name: string;
+  /** The control's index among those with its name. */
+  readonly index: number;
+  readonly top: number;
+}
+
+const places = new Map<string, Place>();
+
+/** A control of a titled item is named by that title, because its own label may change, as from "Start" to "Open again". */
+function nameOf(control: Element): string {
+  return (control.closest('li, section')?.querySelector('h2, h3, strong') ?? control).textContent;
+}
+
+function controlsNamed(page: HTMLElement, name: string): readonly HTMLElement[] {
+  return [...page.querySelectorAll<HTMLElement>(CONTROLS)].filter((control) => nameOf(control) === name);
+}
+
+export function usePlace(root: RefObject<HTMLElement | null>): void {
+  const { screen, parameters } = useRoute();
+  const key = JSON.stringify([screen, Object.entries(parameters).sort()]);
+  useEffect(() => {
+    const page = root.current;
+    if (page === null) return undefined;
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    const place = places.get(key);
+    const restore = (): void => {
+      const control = place && controlsNamed(page, place.name)[place.index];
+      if (place === undefined || control === undefined || ![page, control].includes(document.activeElement as HTMLElement)) return;
+      offerFocus(control);
+      page.scrollTop += control.getBoundingClientRect().top - place.top;
+    };
+    // The content may arrive in parts. The place is held until the user acts.
+    const observer = new MutationObserver(restore);
+    for (const type of ['pointerdown', 'keydown', 'wheel', 'drop']) document.addEventListener(type, () => observer.disconnect(), options);
+    if (document.activeElement === page || !page.contains(document.activeElement)) {
+      offerFocus(page);
+      restore();
+      if (place !== undefined) observer.observe(page, { childList: true, subtree: true, attributeFilter: ['href'] });
+    }
+    const remember = ({ target }: Event): void => {
+      const control = (target as Element).closest<HTMLElement>(CONTROLS);
+      if (control === null || !page.contains(control)) return void places.delete(key);
+      const name = nameOf(control);
+      places.set(key, { name, index: controlsNamed(page, name).indexOf(control), top: control.getBoundingClientRect().top });
+    };
+    document.addEventListener('click', remember, options);
+    return () => {
+      listening.abort();
+      observer.disconnect();
+    };
+  }, [root, key]);
+}

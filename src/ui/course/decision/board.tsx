@@ -1,0 +1,83 @@
+/** All that a node knows when it decides: its state, and the message drawn above its log. */
+import type { CSSProperties, ReactNode } from 'react';
+import { actionOf, decisionWords, inputLines, type Situation, situationText, stateLines } from '#scenario';
+import { useText } from '../../session-context.tsx';
+import styles from './board.module.css';
+import { LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.tsx';
+
+/** The highest index that the board shows. */
+function lastIndexOf({ state, input }: Situation): number {
+  const args = 'args' in input ? input.args : undefined;
+  const named = args === undefined ? 0 : 'entries' in args ? args.prevLogIndex + args.entries.length : args.lastLogIndex;
+  // nextIndex can point past the leader's log.
+  const hasNext = input.type === 'appendEntriesReply' && state.role === 'leader';
+  return Math.max(named, state.entries.length + (hasNext ? 1 : 0));
+}
+
+export function DecisionBoard({
+  situation,
+  action = actionOf(situation),
+  ...rest
+}: Pick<RowProps, 'situation'> & Partial<RowProps>): ReactNode {
+  const words = decisionWords(useText().language);
+  const [who, details] = stateLines(words, situation);
+  const [title, ...fields] = inputLines(words, situation);
+  const lastIndex = lastIndexOf(situation);
+  const indexes = Array.from({ length: Math.max(1, lastIndex) }, (_, at) => at + 1);
+  return (
+    <div
+      className={styles.board}
+      data-part="decision"
+      data-input={situation.input.type}
+      style={{ '--columns': indexes.length } as CSSProperties}
+    >
+      <p className={styles.state}>
+        <strong>{who}</strong> <span>{details}</span>
+      </p>
+      <p className={styles.input}>
+        <strong>{title}</strong>
+        {fields.map((line) => (
+          <span key={line}> {line}</span>
+        ))}
+      </p>
+      <div className={styles.rows}>
+        {lastIndex > 0 && (
+          <div className={styles.row} aria-hidden="true">
+            <small>{words.rows.index}</small>
+            {indexes.map((index) => (
+              <small key={index}>{index}</small>
+            ))}
+          </div>
+        )}
+        <RequestRow situation={situation} action={action} {...rest} />
+        <LogRow situation={situation} action={action} {...rest} />
+        {situation.input.type === 'appendEntriesReply' && <ProgressRows situation={situation} action={action} />}
+      </div>
+    </div>
+  );
+}
+
+/** The board in place of the stage, on a slide or in a handout. */
+export function DecisionPicture({ situation }: { readonly situation: Situation }): ReactNode {
+  const words = decisionWords(useText().language);
+  const { input, clusterSize } = situation;
+  const followers = input.type === 'appendEntriesReply' ? clusterSize - 1 : 0;
+  const columns = lastIndexOf(situation);
+  // A long log needs the whole width, unless the followers' rows need the height more.
+  const layout = columns <= 5 + followers ? 'beside' : 'below';
+  // Both are multiples of the font size.
+  const textHeight = 'reply' in input ? 8 : 7;
+  const rowsHeight = 8 + 1.9 * followers;
+  return (
+    <div
+      className={styles.picture}
+      data-part="picture"
+      role="img"
+      aria-label={situationText(words, situation)}
+      data-layout={columns === 0 ? 'text' : layout}
+      style={{ '--text-height': textHeight, '--rows-height': rowsHeight } as CSSProperties}
+    >
+      <DecisionBoard situation={situation} />
+    </div>
+  );
+}

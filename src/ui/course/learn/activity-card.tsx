@@ -1,0 +1,52 @@
+/** The card of a run, round, challenge or misconception, with the learner's progress. */
+import type { ReactNode } from 'react';
+import { decisionWords, readRoundId, saidIn } from '#scenario';
+import type { Catalogue } from '#view/text';
+import { Icon } from '../../controls/icon.tsx';
+import { useText } from '../../session-context.tsx';
+import { openLesson } from '../../state/open-lesson.ts';
+import { type ActivityStatus, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
+import type { Activity } from '../lesson/chapters.ts';
+import { builtInFile } from '../lesson/course-content.ts';
+import { CourseCard } from '../lesson/course-list.tsx';
+import { useProgress } from '../lesson/progress.ts';
+import { lessonLink } from '../lesson/titles.ts';
+
+export function ActivityCard({ of: activity, label }: { readonly of: Activity; readonly label?: string }): ReactNode {
+  const progress = useProgress();
+  const status = statusOf(progress, activity);
+  const of = (status === 'begun' && lessonToResume(progress, activity)) || activity;
+  const { title, about } = describeActivity(useText(), of);
+  return (
+    <CourseCard href={lessonLink(of)} onOpen={() => openLesson({ kind: of.kind, id: of.id })} label={label} title={title} about={about}>
+      <StatusMark status={status} />
+    </CourseCard>
+  );
+}
+
+export function StatusMark({ status }: { readonly status: ActivityStatus }): ReactNode {
+  const { course: words } = useText();
+  if (status !== 'done') return status === 'begun' && <small>{words.begun}</small>;
+  return (
+    <span role="img" aria-label={words.finished}>
+      <Icon name="check" />
+    </span>
+  );
+}
+
+export function describeActivity(
+  { course: words, language }: Catalogue,
+  { id, kind }: Activity,
+): { readonly title: string; readonly about: string } {
+  const file = builtInFile(id);
+  if (file === undefined) {
+    const { titles, about } = decisionWords(language);
+    const topic = readRoundId(id)?.topic ?? 'voter';
+    return { title: titles[topic], about: about[topic] };
+  }
+  const title = saidIn(file.title, file, language);
+  const summary = (language === 'zh' && file.zh.get(file.title)?.[1]) || file.summary;
+  if (kind === 'misconceptions') return { title, about: words.peopleSay(summary) };
+  if (file.course.goal !== undefined) return { title, about: saidIn(file.course.goal, file, language) };
+  return { title, about: summary || words.questions(file.steps.filter(({ action }) => action.type === 'ask').length) };
+}

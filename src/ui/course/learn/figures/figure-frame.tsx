@@ -1,0 +1,105 @@
+/** A figure that advances in its chapter: a text, a picture, and buttons or choices. Its height never changes. */
+import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import type { Choice } from '#scenario';
+import { Button } from '../../../controls/button.tsx';
+import { Icon } from '../../../controls/icon.tsx';
+import { useText } from '../../../session-context.tsx';
+import type { FigureQuestion } from '../../lesson/proof/words.ts';
+import styles from './figure.module.css';
+
+interface FigureFrameProps {
+  readonly ref: RefObject<HTMLElement | null>;
+  readonly id: string;
+  readonly kind: 'proof' | 'run';
+  readonly title: string;
+  /** The learner's progress, and the link to the laboratory. */
+  readonly status: ReactNode;
+  readonly link: ReactNode;
+  /** Undefined before the figure has started. */
+  readonly place: { readonly at: number; readonly count: number } | undefined;
+  readonly text: ReactNode;
+  /** Every text that the figure can show. The longest sets the height. */
+  readonly texts: readonly string[];
+  /** Replaces the text and Next. Back keeps its place, so that going back never picks a choice. */
+  readonly question: FigureQuestion | undefined;
+  readonly onChoose: (choice: Choice) => void;
+  readonly onBack: () => void;
+  /** At the last stop it starts again. */
+  readonly onNext: () => void;
+  readonly nextLabel?: string | undefined;
+  readonly children: ReactNode;
+}
+
+export function FigureFrame(props: FigureFrameProps): ReactNode {
+  const { ref, id, kind, title, status, link, place, text, texts, question, onChoose, onBack, onNext, nextLabel, children } = props;
+  const { course: words } = useText();
+  const [missed, setMissed] = useState<{ readonly question: string; readonly choice: Choice }>();
+  const mistake = missed?.question === question?.text ? missed?.choice : undefined;
+  const canGoBack = place !== undefined && place.at > 0;
+  const isLast = place !== undefined && place.at === place.count - 1;
+  const choose = (choice: Choice): void => {
+    setMissed(choice.isRight ? undefined : { question: question?.text ?? '', choice });
+    onChoose(choice);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
+    event.preventDefault();
+    if (event.key === 'ArrowLeft' && canGoBack) onBack();
+    if (event.key === 'ArrowRight' && question === undefined && !isLast) onNext();
+  };
+  useKeptFocus(ref, question === undefined);
+  return (
+    <figure ref={ref} className={styles.figure} aria-label={title} tabIndex={-1} data-figure={id} data-kind={kind} onKeyDown={onKeyDown}>
+      <div className={styles.head}>
+        <b>{title}</b>
+        {status}
+      </div>
+      <div className={styles.text}>
+        {[...new Set(texts)].map((each) => (
+          <span key={each} data-text={each} aria-hidden="true" />
+        ))}
+        <p aria-live="polite">
+          {question === undefined ? text : <strong>{question.text} </strong>}
+          {mistake !== undefined && <span className={styles.mistake}>{`${words.figure.wrong} ${mistake.reply}`}</span>}
+        </p>
+      </div>
+      <div className={styles.body}>
+        <div className={styles.picture}>{children}</div>
+        {question === undefined ? (
+          <div className={styles.buttons}>
+            <Button kind={isLast ? 'quiet' : 'strong'} data-next="" onClick={onNext}>
+              {nextLabel ?? (isLast ? words.again : words.figure.next)}
+            </Button>
+            <small>{place && words.partlyDone(place.at + 1, place.count)}</small>
+          </div>
+        ) : (
+          <fieldset className={styles.choices} aria-label={question.text} data-count={question.choices.length}>
+            {question.choices.map((choice) => (
+              <Button key={choice.text} data-wrong={choice.text === mistake?.text} onClick={() => choose(choice)}>
+                {choice.text}
+              </Button>
+            ))}
+          </fieldset>
+        )}
+      </div>
+      <div className={styles.foot}>
+        {link}
+        <Button kind="plain" aria-disabled={!canGoBack} data-back="" onClick={() => canGoBack && onBack()}>
+          <Icon name="left" size={16} />
+          {words.figure.back}
+        </Button>
+      </div>
+    </figure>
+  );
+}
+
+/** Buttons and choices replace each other. The focus stays in the figure, but not on a choice, which a second Enter would pick. */
+function useKeptFocus(figure: RefObject<HTMLElement | null>, hasButtons: boolean): void {
+  const hadFocus = useRef(false);
+  hadFocus.current = figure.current?.contains(document.activeElement) ?? false;
+  useLayoutEffect(() => {
+    if (!hadFocus.current || document.activeElement?.matches('[data-back]')) return;
+    const target = hasButtons ? figure.current?.querySelector<HTMLElement>('[data-next]') : figure.current;
+    target?.focus({ preventScroll: true });
+  }, [figure, hasButtons]);
+}

@@ -1,0 +1,165 @@
+/** A run that is only watched, played in its chapter with its predictions. It shares its progress with the lesson's own screen. */
+import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useRef, useState } from 'react';
+import {
+  type Choice,
+  type CourseId,
+  type CourseRun,
+  decisionWords,
+  type Place,
+  type Question,
+  ruleOf,
+  type ScenarioFile,
+  saidIn,
+  stopsOf,
+} from '#scenario';
+import type { Catalogue } from '#view/text';
+import { lazy } from '../../../controls/loading/lazy.ts';
+import { useText } from '../../../session-context.tsx';
+import { useIsPhone } from '../../../state/layout.ts';
+import { openLesson } from '../../../state/open-lesson.ts';
+import { statusOf } from '../../lesson/chapter-progress.ts';
+import type { Activity } from '../../lesson/chapters.ts';
+import { builtInFile } from '../../lesson/course-content.ts';
+import { useCourseRun } from '../../lesson/course-run.ts';
+import { keepFirstTry, reach, stepReached, useProgress } from '../../lesson/progress.ts';
+import { lessonLink } from '../../lesson/titles.ts';
+import { PICTURE_WIDTH } from '../../lesson/unit/pictures.ts';
+import { Poster } from '../../slides/pictures/run-picture.tsx';
+import { useHasBeenNear, useLive } from '../../slides/pictures/visibility.ts';
+import { describeActivity, StatusMark } from '../activity-card.tsx';
+import { FigureFrame } from './figure-frame.tsx';
+
+const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
+
+/** In pixels. The figure fits a phone's window. */
+const STAGE = { height: 310, wide: 652 } as const;
+
+interface Target {
+  /** The index of a stop. */
+  readonly at: number;
+  /** `jump` does not play what lies between. */
+  readonly by: 'play' | 'answer' | 'jump';
+}
+
+/** A scene and its question are separate stops. */
+function figureStops({ steps }: CourseRun): readonly Place[] {
+  return stopsOf(steps).filter(({ step, hasActed }) => step < steps.length && (hasActed || steps[step]?.name || steps[step]?.note));
+}
+
+function sceneTexts({ course: words, language }: Catalogue, file: ScenarioFile): readonly string[] {
+  return file.steps.flatMap(({ action }) => {
+    if (action.type !== 'beat') return [];
+    const note = (language === 'zh' && file.zh.get(action.name)?.[1]) || action.note;
+    return `${words.right} ${words.named(saidIn(action.name, file, language))} ${note}`;
+  });
+}
+
+/** A wrong decision without a correction of its own gets the rule as its reason. */
+function withReasons({ language }: Catalogue, question: Question): Question {
+  const rule = question.decision === undefined ? '' : ruleOf(decisionWords(language), question.decision);
+  return { ...question, choices: question.choices.map((choice) => ({ ...choice, reply: choice.reply || rule })) };
+}
+
+export function RunFigure({ activity }: { readonly activity: Activity }): ReactNode {
+  const text = useText();
+  const { course: words } = text;
+  const { id } = activity;
+  const of = useMemo((): CourseId => ({ kind: 'lessons', id }), [id]);
+  const file = useMemo(() => builtInFile(id) as ScenarioFile, [id]);
+  const { title, about } = useMemo(() => describeActivity(text, of), [text, of]);
+  const status = statusOf(useProgress(), activity);
+  const element = useRef<HTMLElement>(null);
+  const isNear = useHasBeenNear(element);
+  const { isLive, start } = useLive(element);
+  const { run, failure } = useCourseRun(isLive ? of : null);
+  const { stops, target, stop, isHere, setArrived, goTo } = useStops(of, run);
+  const step = stop && run?.steps[stop.step];
+  const choose = ({ isRight }: Choice): void => {
+    keepFirstTry(of, stop?.step ?? 0, isRight, undefined);
+    if (isRight) goTo({ at: target.at + 1, by: 'answer' });
+  };
+  const next = (): void => {
+    if (stop === undefined) start();
+    else if (!isHere) goTo({ at: target.at, by: 'jump' });
+    else goTo({ at: (target.at + 1) % stops.length, by: 'play' });
+  };
+  const scene = step && (
+    <>
+      {target.by === 'answer' && <strong>{words.right} </strong>}
+      {isHere && <strong>{words.named(step.name)} </strong>}
+      {isHere ? step.note : words.watch}
+    </>
+  );
+  return (
+    <div style={{ '--stage-height': `${STAGE.height}px` } as CSSProperties}>
+      <FigureFrame
+        ref={element}
+        id={id}
+        kind="run"
+        title={words.figure.watch(title)}
+        status={status === 'done' && <StatusMark status={status} />}
+        link={<LessonLink of={of} />}
+        place={stop && { at: target.at, count: stops.length }}
+        text={scene ?? failure ?? about}
+        texts={sceneTexts(text, file)}
+        question={isHere && stop?.hasActed && step?.question ? withReasons(text, step.question) : undefined}
+        onChoose={choose}
+        onBack={() => goTo({ at: target.at - 1, by: 'jump' })}
+        onNext={next}
+        nextLabel={stop === undefined ? (status === 'begun' ? words.goOn : text.views.start) : isHere ? undefined : words.figure.skip}
+      >
+        {isNear && <FirstScene id={id} file={file} />}
+        {run && stop && <LiveRun run={run} stop={stop} jumps={target.by === 'jump'} onArrive={setArrived} />}
+      </FigureFrame>
+    </div>
+  );
+}
+
+interface Stops {
+  readonly stops: readonly Place[];
+  readonly target: Target;
+  /** Undefined while the run is not open. */
+  readonly stop: Place | undefined;
+  readonly isHere: boolean;
+  readonly setArrived: (stop: Place) => void;
+  readonly goTo: (target: Target) => void;
+}
+
+/** Each time the run opens, it continues at the stored step. */
+function useStops(of: CourseId, run: CourseRun | undefined): Stops {
+  const stops = useMemo(() => (run === undefined ? [] : figureStops(run)), [run]);
+  const first = useMemo((): Target => {
+    const at = stops.findIndex(({ step }) => step >= stepReached(of));
+    // The lesson's own screen can be left at the last scene, which here finishes the run.
+    return { at: Math.max(0, Math.min(at, stops.length - 2)), by: 'jump' };
+  }, [of, stops]);
+  const [chosen, setChosen] = useState<Target & { readonly run: CourseRun | undefined }>();
+  const [arrived, setArrived] = useState<Place>();
+  const target = chosen !== undefined && chosen.run === run ? chosen : first;
+  const stop = stops[target.at];
+  const goTo = (to: Target): void => {
+    setChosen({ ...to, run });
+    reach(of, stops[to.at]?.step ?? 0, to.at === stops.length - 1);
+  };
+  return { stops, target, stop, isHere: stop !== undefined && arrived === stop, setArrived, goTo };
+}
+
+function FirstScene({ id, file }: { readonly id: string; readonly file: ScenarioFile }): ReactNode {
+  const width = useIsPhone() ? PICTURE_WIDTH : STAGE.wide;
+  const spec = useMemo(() => ({ run: id, hide: file.course.hide ?? [], width, height: STAGE.height }), [id, file, width]);
+  return <Poster spec={spec} />;
+}
+
+function LessonLink({ of }: { readonly of: CourseId }): ReactNode {
+  const { course: words } = useText();
+  const open = (event: MouseEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    openLesson({ ...of });
+  };
+  return (
+    <a href={lessonLink(of)} onClick={open}>
+      {words.figure.open}
+    </a>
+  );
+}

@@ -1,0 +1,34 @@
+/** Erases the course's progress, which can be undone until the page is closed. */
+import type { ReactNode } from 'react';
+import { create } from 'zustand';
+import { Button } from '../../controls/button.tsx';
+import { useText } from '../../session-context.tsx';
+import { restoreProgress } from '../../state/stored-progress.ts';
+import { forgetProgress, type Progress, useProgress } from '../lesson/progress.ts';
+
+const useErased = create<{ readonly erased: Progress | undefined }>(() => ({ erased: undefined }));
+
+export function ResetProgress(): ReactNode {
+  const { course: words, storedWork } = useText();
+  const progress = useProgress();
+  const { erased } = useErased();
+  const hasProgress = Object.keys(progress).length > 0;
+  const reset = (): void => {
+    useErased.setState({ erased: { ...erased, ...progress } });
+    forgetProgress();
+  };
+  const undo = (): void => {
+    restoreProgress(erased ?? {});
+    useErased.setState({ erased: undefined });
+  };
+  if (erased === undefined && !hasProgress) return null;
+  const [label, action] = erased === undefined ? [words.forget, reset] : [storedWork.editing.undelete, undo];
+  return (
+    <>
+      {/* One button keeps the focus, and ignores the second click of a double click. */}
+      <Button onClick={({ detail }) => detail < 2 && action()}>{label}</Button>
+      {erased !== undefined && hasProgress && <Button onClick={reset}>{words.forget}</Button>}
+      <p role="status">{erased !== undefined && `${words.forgotten} ${storedWork.editing.undeleteUntil}`}</p>
+    </>
+  );
+}

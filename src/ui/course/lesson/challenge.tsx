@@ -1,0 +1,139 @@
+/** A challenge: its goal and progress beside the ordinary narration, with Undo, the hint and a new start. */
+
+import { type ReactNode, useCallback, useState } from 'react';
+import { navigate } from '#page/route.ts';
+import { allowsCommand, attemptOf, commandCount, saidIn } from '#scenario';
+import type { Catalogue } from '#view/text';
+import { Button } from '../../controls/button.tsx';
+import { Icon } from '../../controls/icon.tsx';
+import { Announcer } from '../../controls/notices/announcer.tsx';
+import { focusContent, reveal } from '../../controls/offer-focus.ts';
+import { BareStrip } from '../../playback/narration/strip.tsx';
+import { useText } from '../../session-context.tsx';
+import { WithRing } from '../../stage/ring/with-ring.tsx';
+import { openDialog } from '../../state/page-dialogs.ts';
+import { type ChallengeRule, useShowScene } from '../../state/stage-scene.ts';
+import { AlgorithmName } from './algorithm-name.tsx';
+import own from './challenge.module.css';
+import { CloseButton } from './close-button.tsx';
+import { ContinueChapter, placeInChapter } from './continue-chapter.tsx';
+import type { OpenRun } from './course-run.ts';
+import { EditCopy } from './edit-copy.tsx';
+import { GoalChecklist } from './goal-checklist.tsx';
+import { HostBar } from './host-bar.tsx';
+import styles from './lesson.module.css';
+import { Next } from './next.tsx';
+import { type Attempt, useAttempt } from './use-attempt.ts';
+
+export function Challenge({ run }: { readonly run: OpenRun }): ReactNode {
+  const { file } = run;
+  const challengeRule = useCallback<ChallengeRule>((command) => allowsCommand(file.course, command), [file]);
+  useShowScene({ view: file.view, hidden: file.course.hide ?? [], isGuided: true, challengeRule });
+  const attempt = useAttempt(run);
+  return attempt.isOpen && <OpenChallenge run={run} attempt={attempt} />;
+}
+
+interface ChallengeProps {
+  readonly run: OpenRun;
+  readonly attempt: Attempt;
+}
+
+function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
+  const text = useText();
+  const { course: words, language } = text;
+  const { of, file } = run;
+  const { used, progress, outcome, loss } = attempt;
+  const [isHinted, setHinted] = useState(false);
+  const translated = (english = ''): string => saidIn(english, file, language);
+  const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
+  const place = placeInChapter(of);
+  const isSolved = outcome.type === 'solved';
+  const verdict = verdictText(text, { run, attempt }, best);
+  // The explanation comes after the first command, so that it does not give the solution away. The hint takes its place.
+  const unmet = used === 0 ? undefined : file.course.reached?.parts.find((_part, i) => progress?.met[i] === false);
+  const suggestion = isHinted ? file.course.hint : unmet?.explanation;
+  // After a verdict, the attempt has no use for a suggestion.
+  const advice = translated(isSolved ? file.course.conclusion : verdict === '' ? suggestion : undefined);
+  return (
+    <section className={`${styles.lesson} ${own.challenge}`} aria-label={words.label}>
+      <HostBar of={of} />
+      <ChallengeHead run={run} attempt={attempt}>
+        {file.course.hint && (
+          <Button aria-pressed={isHinted} disabled={verdict !== ''} onClick={() => setHinted(!isHinted)}>
+            {words.hint}
+          </Button>
+        )}
+      </ChallengeHead>
+      <div className={own.goal}>
+        <p ref={showGoal} className={styles.said}>
+          {translated(file.course.goal).replaceAll(' = ', '\u00a0=\u00a0')}
+        </p>
+        {progress !== undefined && loss === undefined && <GoalChecklist file={file} progress={progress} />}
+        {verdict !== '' && (
+          <p ref={reveal} className={own.verdict} data-solved={isSolved}>
+            {verdict}
+            {advice !== '' && <span className={own.conclusion}> {advice}</span>}
+          </p>
+        )}
+        {verdict === '' && advice !== '' && <p>{advice}</p>}
+        {isSolved && of.host?.closing === undefined && (
+          <Next>
+            {place !== undefined && <ContinueChapter place={place} />}
+            <Button data-low="" onClick={() => openDialog('share')}>
+              {words.share}
+            </Button>
+          </Next>
+        )}
+      </div>
+      <div className={own.narration}>
+        <WithRing>
+          <BareStrip hasWhy={of.host?.onSolved === undefined} isSilent={used === 0} />
+        </WithRing>
+        <p className={own.count}>
+          {words.used(used, best)} <AlgorithmName run={run} />
+        </p>
+      </div>
+      <Announcer text={[verdict, advice].filter(Boolean).join(' ') || translated(file.course.goal)} step={0} />
+    </section>
+  );
+}
+
+/** `children` stand between Undo and Start again. */
+function ChallengeHead({ run, attempt, children }: ChallengeProps & { readonly children: ReactNode }): ReactNode {
+  const { course: words, screen, language } = useText();
+  const { of, file } = run;
+  const title = saidIn(file.title, file, language);
+  const { challenge } = file.course;
+  const place = placeInChapter(of);
+  return (
+    <header className={`${styles.head} ${own.head}`}>
+      <h2>{challenge === undefined || of.source === undefined ? title : words.challenge(challenge, title)}</h2>
+      <Button disabled={attempt.undo === undefined} onClick={attempt.undo}>
+        {screen.transport.undo}
+      </Button>
+      {children}
+      <Button onClick={attempt.restart}>{words.restart}</Button>
+      <span className={styles.space} />
+      {(of.source === undefined || attempt.outcome.type === 'solved') && <EditCopy of={of} inHead />}
+      {of.source === undefined && place === undefined && (
+        <Button kind="icon" label={words.challenges} onClick={() => navigate({ screen: 'learn', parameters: { part: 'challenges' } })}>
+          <Icon name="course" />
+        </Button>
+      )}
+      <CloseButton of={of} />
+    </header>
+  );
+}
+
+function showGoal(goal: HTMLElement | null): void {
+  focusContent(goal);
+  reveal(goal);
+}
+
+/** Empty while the attempt is open. */
+function verdictText({ course: words, language }: Catalogue, { run, attempt: { outcome, loss } }: ChallengeProps, best: number): string {
+  if (outcome.type === 'solved') return run.file.course.conclusion ? words.solvedBriefly : words.solved(outcome.commands, best);
+  if (outcome.type === 'forbidden') return words.refused(outcome.command);
+  if (outcome.type === 'other-setup') return words.otherSetup;
+  return loss === undefined ? '' : words.lost(saidIn(loss.reason, run.file, language));
+}

@@ -1,0 +1,30 @@
+/** The way from an activity back into its chapter. */
+import type { ReactNode } from 'react';
+import { isEmbedded } from '#page/address.ts';
+import { navigate } from '#page/route.ts';
+import { Button } from '../../controls/button.tsx';
+import { useText } from '../../session-context.tsx';
+import type { OpenLesson } from '../../state/open-lesson.ts';
+import type { ChapterPlace } from './chapter-progress.ts';
+import { chapterOf, listedEditionOf } from './chapters.ts';
+
+export function openChapter({ chapter, after, section }: ChapterPlace): void {
+  const parameters = { chapter: chapter.id, ...(after && { after }), ...(section && { section }) };
+  navigate({ screen: 'learn', parameters });
+}
+
+/** Undefined in an embed, in a lecture or an assignment, and for a lesson of no chapter. */
+export function placeInChapter(of: OpenLesson): ChapterPlace | undefined {
+  const id = listedEditionOf(of.id);
+  const chapter = of.host === undefined && !isEmbedded() ? chapterOf({ id }) : undefined;
+  return chapter && { chapter, after: id };
+}
+
+export function ContinueChapter({ place, isStart = false }: { readonly place: ChapterPlace; readonly isStart?: boolean }): ReactNode {
+  const { course: words } = useText();
+  return (
+    <Button kind="strong" onClick={() => openChapter(place)}>
+      {words[isStart ? 'startWith' : 'continueWith'](words.chapters[place.chapter.id].title)}
+    </Button>
+  );
+}

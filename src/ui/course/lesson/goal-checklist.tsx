@@ -1,0 +1,37 @@
+/** The parts of a challenge's goal, each marked as met or unmet, and for how long a timed goal has held. */
+import { type GoalProgress, type ScenarioFile, saidIn } from '#scenario';
+import type { VirtualTime } from '#sim';
+import { Icon } from '../../controls/icon.tsx';
+import { useText } from '../../session-context.tsx';
+import styles from './lesson.module.css';
+
+interface GoalChecklistProps {
+  readonly file: ScenarioFile;
+  readonly progress: GoalProgress;
+}
+
+/** Rounds down to a tenth, so that a goal never appears complete before it is. */
+function seconds(micros: VirtualTime): string {
+  return (Math.floor(micros / 100_000) / 10).toFixed(1);
+}
+
+export function GoalChecklist({ file, progress: { met, heldMicros } }: GoalChecklistProps) {
+  const { course: words, language } = useText();
+  const { parts = [], micros = 0 } = file.course.reached ?? {};
+  const items = [
+    ...parts.flatMap(({ name }, i) => (name === '' ? [] : [{ key: i, text: saidIn(name, file, language), isMet: met[i] === true }])),
+    ...(micros === 0 ? [] : [{ key: -1, text: words.held(seconds(heldMicros), `${micros / 1_000_000}`), isMet: heldMicros >= micros }]),
+  ];
+  if (items.length === 0) return null;
+  return (
+    <ul className={styles.parts} aria-label={words.parts.label}>
+      {items.map(({ key, text, isMet }) => (
+        <li key={key} data-met={isMet}>
+          <Icon name={isMet ? 'check' : 'close'} size={16} />
+          <span className="hidden-text">{isMet ? words.parts.met : words.parts.unmet} </span>
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,38 @@
+/** The area above the picture while a lesson or a challenge is open. */
+
+import { courseFile } from '#scenario';
+import { Button } from '../../controls/button.tsx';
+import { UpdateOffer } from '../../controls/notices/update-offer.tsx';
+import { useText } from '../../session-context.tsx';
+import { namesLogsView } from '../../stage/board/proportion.ts';
+import { leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
+import { useShowScene } from '../../state/stage-scene.ts';
+import { Challenge } from './challenge.tsx';
+import { useCourseRun } from './course-run.ts';
+import { EditCopy } from './edit-copy.tsx';
+import styles from './lesson.module.css';
+import { Next } from './next.tsx';
+import { Steps } from './steps.tsx';
+
+export function Lesson({ open }: { readonly open: OpenLesson }) {
+  const { run, failure } = useCourseRun(open);
+  useShowScene({ hasLargeLogs: namesLogsView(run?.steps ?? []) });
+  if (failure !== undefined) return <Failure open={open} cause={failure} />;
+  if (run === undefined) return null;
+  return run.start === undefined ? <Steps run={run} /> : <Challenge run={run} />;
+}
+
+function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: string }) {
+  const { course: words } = useText();
+  return (
+    <section className={styles.lesson} aria-label={words.label}>
+      <p className={styles.said} role="alert">
+        <strong>{words.broken}</strong> {cause} <UpdateOffer />
+      </p>
+      <Next>
+        <Button onClick={leaveLesson}>{words.leave}</Button>
+        {(open.source !== undefined || courseFile(open.id) !== undefined) && <EditCopy of={open} />}
+      </Next>
+    </section>
+  );
+}

@@ -1,0 +1,117 @@
+/** Opens the link of every picture, and checks what its caption claims against the step that the link shows. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readExpression, runLesson } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { openDesk } from '#testkit/session/session';
+import { framesShown, openCompared } from '../../../compare/comparison.testkit.ts';
+import { PROOF_IDS, RUN_PICTURES, splitAtPictures, takePictures } from '../../lesson/unit/pictures.ts';
+import { pictureFragment, pictureSource } from './scene.ts';
+
+const role = (node, name) => `nodes[${node}].role == "${name}"`;
+const every = (nodes, condition) => nodes.map((node) => condition.replaceAll('N', node)).join(' and ');
+const log = (node, ...terms) => [
+  `nodes[${node}].last == ${terms.length}`,
+  ...terms.map((term, at) => `termAt(${node}, ${at + 1}) == ${term}`),
+];
+const DENIED_IN_TERM_1 = ['leaders == 1 and leader == 1 and term == 1', role(3, 'candidate'), 'nodes[2].vote == 1'];
+const TWO_LEADERS_IN_TERM_1 = ['leaders == 2 and term == 1'];
+
+/** Expressions, or functions of the frame. */
+const CLAIMS = {
+  silence: [
+    'not nodes[3].up and nodes[4].up',
+    'leaders == 0 and inflight() == 0',
+    ({ links }) => links.some(({ from, cut }) => from === 4 && cut),
+  ],
+  'state-machines': [every([1, 2, 3], 'nodes[N].applied == 3')],
+  majority: ['commit == 2', every([1, 2, 3], 'nodes[N].last == 2'), every([4, 5], 'nodes[N].last == 1')],
+  overlap: [every([1, 2], 'not nodes[N].up'), 'count("down") == 2 and nodes[3].last == 2'],
+  roles: ['leader == 1'],
+  terms: ['leader == 3 and nodes[1].term == 3'],
+  heartbeats: ['leader == 1 and term == 1'],
+  'heartbeats-ignored': ['term == 4'],
+  election: ['leader == 1 and not nodes[3].up'],
+  'election-unanimous': ['leaders == 0 and nodes[2].vote == 1 and not nodes[3].up'],
+  'one-vote': DENIED_IN_TERM_1,
+  'two-votes': TWO_LEADERS_IN_TERM_1,
+  timeouts: ['leaders == 1 and term == 1'],
+  'timeouts-equal': ['count("candidate") == 3 and term > 3'],
+  replication: ['nodes[1].commit == 2', every([2, 3], 'nodes[N].last == 2 and nodes[N].commit == 1')],
+  'consistency-check': [...log(2, 1, 1), ...log(1, 1, 2, 3), 'inflight(2, 1, "MsgAppResp") == 1'],
+  'old-leader': [role(1, 'leader'), 'nodes[1].term == 1 and leader == 2 and nodes[3].vote == 2 and nodes[3].last == 1'],
+  repair: [...log(2, 1, 1, 3, 3)],
+  'late-request': ['nodes[2].last == 2'],
+  'late-request-truncated': ['commit == 2 and nodes[2].last == 1 and nodes[3].last == 0'],
+  'log-matching': [1, 2, 3].flatMap((node) => log(node, 1, 2, 3)),
+  'log-matching-broken': [...log(1, 1, 2, 3), ...log(2, 1, 1, 3)],
+  restriction: ['not nodes[1].up and nodes[2].last == 1 and nodes[3].last == 0 and nodes[2].vote == 0', role(3, 'candidate')],
+  'restriction-ignored': ['leader == 3 and nodes[3].last == 0'],
+  'last-term': [...log(1, 1, 1, 1), every([2, 3], 'nodes[N].commit == 2 and nodes[N].lastTerm == 2 and nodes[N].vote == 0')],
+  'last-term-ignored': ['leader == 1 and termAt(1, 2) == 1 and committedTerm(2) == 2'],
+  'earlier-term': ['leader == 1 and term == 3 and commit == 1', ...[1, 2, 3].flatMap((node) => log(node, 1, 2))],
+  'no-op': ['leader == 1 and commit == 3', ...log(1, 1, 2, 3)],
+  'commit-rule': ['leader == 5 and applied == 0 and termAt(1, 2) == 2', every([2, 3], 'termAt(N, 2) == 3')],
+  'commit-rule-counted': [every([1, 5], 'nodes[N].applied == 2'), 'termAt(1, 2) == 2 and termAt(5, 2) == 3'],
+  'shared-voter': [
+    every([1, 2, 3], 'nodes[N].last == 2'),
+    role(5, 'candidate'),
+    'nodes[5].last == 1 and nodes[3].term == 2 and nodes[3].vote == 0',
+  ],
+  'two-cases': [...log(1, 1, 2), ...log(2, 1, 2, 2), ...log(3, 1, 2, 3), every([4, 5], 'nodes[N].lastTerm == 1')],
+  'state-machine-safety': ['leader == 3', ...[1, 2, 3, 4, 5].map((node) => `nodes[${node}].applied == 4 and termAt(${node}, 2) == 2`)],
+  properties: ['violations == 0'],
+  'saved-vote': [...DENIED_IN_TERM_1, 'nodes[2].starts == 2'],
+  'forgotten-vote': TWO_LEADERS_IN_TERM_1,
+  fsync: ['nodes[2].last == 2 and nodes[2].durable == 1 and inflight(2, 1) == 0'],
+  snapshot: ['nodes[1].snapshot == 3', every([2, 3], 'nodes[N].snapshot == 0')],
+  'install-snapshot': ['nodes[2].snapshot == 1 and nodes[2].last == 2'],
+  'install-snapshot-discarded': ['nodes[1].last == 2 and nodes[2].last == 1 and nodes[3].last == 1 and commit == 1'],
+  configurations: [({ nodes }) => nodes.map(({ conf }) => conf.voters.length).join() === '4,4,5,5,5'],
+  'joint-consensus': [every([3, 4, 5], 'nodes[N].joint'), 'leaders == 1 and leader == 1 and term == 2', role(5, 'candidate')],
+  'direct-switch': [every([1, 5], `${role('N', 'leader')} and nodes[N].term == 2`)],
+  learners: ['nodes[1].joint', every([4, 5], `${role('N', 'learner')} and nodes[N].applied == 1`)],
+  'find-leader': [role(2, 'follower'), 'nodes[2].last == 1', ({ calls }) => calls[0].status !== 'pending'],
+  'no-response': ['not nodes[1].up', every([1, 2, 3], 'nodes[N].last == 1'), ({ calls }) => calls[0].status !== 'answered'],
+  duplicate: ['commit == 3'],
+  'read-index': [role(1, 'leader'), ({ calls }) => calls.at(-1).status !== 'answered'],
+  'stale-read': [role(1, 'leader'), ({ calls }) => calls.at(-1).status === 'answered'],
+};
+
+async function frameOf(spec) {
+  const { ok, run, trouble, problems } = runLesson(pictureSource(spec), 'zh', WITH_PROGRAMS);
+  expect(ok, JSON.stringify({ trouble, problems })).toBe(true);
+  expect([...run.expectations.filter((each) => !each.ok), ...run.warnings]).toEqual([]);
+  expect(run.scenario.name).toMatch(/\p{Script=Han}/u);
+  const fragment = await pictureFragment(run, spec);
+  if (spec.compared !== undefined) return framesShown((await openCompared({ fragment })).comparison)[spec.compared.side];
+  const { session } = await openDesk({ fragment });
+  return session.frame(session.store.getState().cursor);
+}
+
+test.each(Object.entries(RUN_PICTURES))('%s shows what its caption says', async (name, spec) => {
+  const frame = await frameOf(spec);
+  const holds = (claim) => (typeof claim === 'string' ? readExpression(claim).holds(frame) : claim(frame));
+  expect(CLAIMS[name].filter((claim) => !holds(claim))).toEqual([]);
+  const violated = frame.violations.map(({ property }) => property);
+  if (spec.harm?.violates === undefined) expect(violated).toEqual([]);
+  else expect(violated).toContain(spec.harm.violates);
+});
+
+/** Only users' copies of the lectures and texts of 1.3.0 place these. */
+const RETIRED = ['overlap', 'shared-voter', 'two-cases', 'state-machine-safety'];
+
+test.each(['en', 'zh'])('the texts in %s place every picture, and no unknown one', (language) => {
+  const folders = ['', 'sections/'].map((folder) => new URL(`../../lesson/unit/${folder}`, import.meta.url));
+  const files = folders.flatMap((folder) => readdirSync(folder).map((name) => new URL(name, folder)));
+  const texts = files.filter(({ href }) => href.endsWith(`.${language}.md`)).map((file) => readFileSync(file, 'utf8'));
+  const { text, pictures } = takePictures(texts.join('\n'));
+  expect(text).not.toContain('](picture:');
+  expect(new Set([...pictures.map(({ name }) => name), ...RETIRED])).toEqual(new Set([...Object.keys(RUN_PICTURES), ...PROOF_IDS]));
+});
+
+test('only a whole line with a known name places a picture', () => {
+  for (const text of [' a\n![b](picture:constructor)\n', 'See ![b](picture:roles)', '![b](roles.png)'])
+    expect(splitAtPictures(text)).toEqual([text]);
+  expect(splitAtPictures('a\r\n![b](picture:roles)\r\nc')).toEqual(['a', { name: 'roles', caption: 'b' }, 'c']);
+});

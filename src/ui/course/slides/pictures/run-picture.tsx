@@ -1,0 +1,70 @@
+/** A picture of a run with its caption. It has its size before it is drawn, so that the text around it stays in place. */
+import { type CSSProperties, type ReactNode, type Ref, useRef } from 'react';
+import { Icon } from '../../../controls/icon.tsx';
+import { lazy } from '../../../controls/loading/lazy.ts';
+import { useText } from '../../../session-context.tsx';
+import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
+import { useDrawing } from './drawn.ts';
+import styles from './run-picture.module.css';
+
+const Easel = lazy(async () => (await import('./easel.tsx')).Easel);
+
+interface RunPictureProps extends PlacedPicture {
+  /** The address of the page that opens the run; empty for this one. Without it, as on a slide, the picture is no link. */
+  readonly page?: string;
+  /** The chapter that shows the picture. Its run then offers the way back. */
+  readonly chapter?: string;
+  readonly isForPaper?: boolean;
+  /** Receives the box of the image, in which its run can play. */
+  readonly imageRef?: Ref<HTMLDivElement>;
+}
+
+export function RunPicture({ name, caption, page, chapter, isForPaper = false, imageRef }: RunPictureProps): ReactNode {
+  const { course, screen } = useText();
+  const spec = RUN_PICTURES[name] as RunPictureSpec;
+  const figure = useRef<HTMLElement>(null);
+  const { key, drawn, hasEasel, onDrawn } = useDrawing(name, figure, isForPaper);
+  const violated = spec.harm?.violates;
+  // The fragment has a query, because it names a step.
+  const origin = chapter === undefined ? '' : `&chapter=${chapter}&picture=${name}`;
+  const href = page === undefined || drawn?.fragment === undefined ? undefined : page + drawn.fragment + origin;
+  return (
+    <figure
+      ref={figure}
+      className={styles.figure}
+      style={{ '--ratio': PICTURE_WIDTH / spec.height } as CSSProperties}
+      data-picture={name}
+      aria-busy={drawn === undefined}
+    >
+      {spec.harm !== undefined && (
+        <p className={styles.harm}>
+          <Icon name="alert" size={16} />
+          <span>
+            {course.picture.withoutRule} {violated && <span data-violated="">{course.picture.violated(screen.property[violated])}</span>}
+          </span>
+        </p>
+      )}
+      <div ref={imageRef} className={styles.image}>
+        {drawn?.image !== undefined && <img src={drawn.image} alt="" />}
+        {drawn !== undefined && drawn.image === undefined && course.picture.failed}
+      </div>
+      <figcaption>
+        {caption.replaceAll(' = ', '\u00a0=\u00a0')}{' '}
+        {page !== undefined && <a href={href}>{spec.compared === undefined ? course.picture.open : course.picture.openBoth}</a>}
+      </figcaption>
+      {hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}
+    </figure>
+  );
+}
+
+/** The first scene of a run that can be played. It fills its parent. */
+export function Poster({ spec }: { readonly spec: RunPictureSpec }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const { key, drawn, hasEasel, onDrawn } = useDrawing(`${spec.run} ${spec.width}`, box, false);
+  return (
+    <div ref={box} className={styles.poster} aria-busy={drawn === undefined}>
+      {drawn?.image !== undefined && <img src={drawn.image} alt="" />}
+      {hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}
+    </div>
+  );
+}

@@ -1,0 +1,113 @@
+/** A searchable list of the things that can be added to a lecture or an assignment. */
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { COURSE, courseFile, saidIn } from '#scenario';
+import type { Catalogue } from '#view/text';
+import { Button } from '../../controls/button.tsx';
+import { Dialog } from '../../controls/dialog.tsx';
+import { useText } from '../../session-context.tsx';
+import styles from './editing.module.css';
+
+interface Described {
+  readonly id: string;
+  readonly group: string;
+  readonly title: string;
+  readonly about: string;
+}
+
+/** Choosing an entry either adds it, or shows a form that asks for more. */
+export type PickerEntry = Described & ({ readonly add: () => void } | { readonly form: ReactNode });
+
+type CourseText = (typeof COURSE)[number];
+
+/** The entries for the built-in course. */
+export function courseEntries(
+  text: Catalogue,
+  kinds: readonly CourseText['kind'][],
+  add: (item: CourseText) => void,
+): readonly PickerEntry[] {
+  const items = kinds.flatMap((kind) => COURSE.filter((item) => item.kind === kind));
+  return items.flatMap((item) => {
+    const file = courseFile(item.id);
+    if (file === undefined) return [];
+    const summary = (text.language === 'zh' && file.zh.get(file.title)?.[1]) || file.summary;
+    // The summary of a misconception is the false belief itself.
+    const about = item.kind === 'misconceptions' ? `“${summary}”` : saidIn(file.course.goal ?? '', file, text.language);
+    return {
+      id: item.id,
+      group: text.course.kinds[item.kind],
+      title: saidIn(file.title, file, text.language),
+      about,
+      add: () => add(item),
+    };
+  });
+}
+
+function matches({ group, title, about }: Described, query: string): boolean {
+  const text = `${group} ${title} ${about}`.toLowerCase();
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
+}
+
+interface ItemPickerProps {
+  readonly title: string;
+  readonly entries: readonly PickerEntry[];
+  readonly onClose: () => void;
+}
+
+export function ItemPicker({ title, entries, onClose }: ItemPickerProps): ReactNode {
+  const { editing: words } = useText().storedWork;
+  const [query, setQuery] = useState('');
+  const [chosen, setChosen] = useState<Extract<PickerEntry, { form: unknown }>>();
+  const body = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // On a phone, the focus would raise the keyboard over the list.
+    if (chosen !== undefined || matchMedia('(pointer: fine)').matches) body.current?.querySelector<HTMLElement>('input, textarea')?.focus();
+  }, [chosen]);
+  const found = entries.filter((entry) => matches(entry, query));
+  const choose = (entry: PickerEntry): void => {
+    if ('form' in entry) return setChosen(entry);
+    entry.add();
+    onClose();
+  };
+  return (
+    <Dialog title={chosen?.title ?? title} onClose={onClose}>
+      {chosen === undefined ? (
+        <div ref={body} className={styles.picker}>
+          <input
+            type="search"
+            aria-label={words.search}
+            placeholder={words.search}
+            value={query}
+            onChange={({ target }) => setQuery(target.value)}
+          />
+          <div className={styles.entries}>
+            {found.length === 0 && <p role="status">{words.noMatch}</p>}
+            {[...new Set(found.map(({ group }) => group))].map((group) => (
+              <section key={group} aria-label={group}>
+                <h3>{group}</h3>
+                {found
+                  .filter((entry) => entry.group === group)
+                  .map((entry) => (
+                    <button key={entry.id} type="button" onClick={() => choose(entry)}>
+                      <strong>{entry.title}</strong>
+                      <small>{entry.about}</small>
+                    </button>
+                  ))}
+              </section>
+            ))}
+          </div>
+        </div>
+      ) : (
+        <div ref={body} className={styles.picker}>
+          <p>{chosen.about}</p>
+          {chosen.form}
+          <Button kind="plain" onClick={() => setChosen(undefined)}>
+            {words.backToList}
+          </Button>
+        </div>
+      )}
+    </Dialog>
+  );
+}

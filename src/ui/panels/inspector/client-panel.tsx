@@ -1,0 +1,196 @@
+/** A client: asks a node to put, get, delete or compare and set, and shows what came of it. */
+
+import type { FormEvent, ReactNode } from 'react';
+import { useState } from 'react';
+import { isViewAvailable } from '#scenario';
+import type { ClientCall, Frame } from '#sim';
+import { leaderOf } from '#sim';
+import type { ClientOp } from '#view/step';
+import { opText, resultText } from '#view/step';
+import { Button } from '../../controls/button.tsx';
+import { Segmented } from '../../controls/segmented.tsx';
+import type { Feature } from '../../feature.ts';
+import { type FeatureId, features } from '../../installed-features.ts';
+import { useFrame, useSession, useSetup, useText } from '../../session-context.tsx';
+import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { openTab } from '../../tabs.ts';
+import { WhyNotButton } from '../why/why-not-button.tsx';
+import styles from './panels.module.css';
+
+const OPS = ['put', 'get', 'delete', 'cas'] as const;
+type OpType = (typeof OPS)[number];
+
+/** `children`: the sections that features add. */
+export function ClientPanel({ children }: { readonly children: ReactNode }): ReactNode {
+  const frame = useFrame();
+  return (
+    <>
+      <ClientForm frame={frame} />
+      <Answers calls={frame.calls} />
+      {children}
+    </>
+  );
+}
+
+function ClientForm({ frame }: { readonly frame: Frame }) {
+  const session = useSession();
+  const { client } = useText().screen;
+  const isForbidden = useIsForbidden();
+  const ops = OPS.filter((op) => frame.nodes.some(({ id }) => !isForbidden({ type: 'request', node: id, op: makeOp(op, 'x', '1', '') })));
+  const [type, setType] = useState<OpType>(ops[0] ?? 'put');
+  const [key, setKey] = useState('x');
+  const [value, setValue] = useState('1');
+  const [expect, setExpect] = useState('');
+  const [node, setNode] = useState(0);
+  const leader = leaderOf(frame);
+  const canGive = useCanGive();
+  const request = { type: 'request', node: node === 0 ? (leader?.id ?? 1) : node, op: makeOp(type, key, value, expect) } as const;
+  const send = (event: FormEvent) => {
+    event.preventDefault();
+    void session.act(request);
+  };
+  if (ops.length === 0) return null;
+  return (
+    <form className={styles.client} onSubmit={send} aria-label={client.title}>
+      <Segmented
+        className={styles.ops}
+        label={client.op}
+        segments={ops.map((op) => ({ value: op, content: client.ops[op] }))}
+        chosen={type}
+        onChoose={setType}
+      />
+      <TextField label={client.key} value={key} onChange={setKey} required id="client-key" />
+      {type === 'cas' && <TextField label={client.expect} hint={client.expectHint} value={expect} onChange={setExpect} />}
+      {(type === 'put' || type === 'cas') && <TextField label={client.value} value={value} onChange={setValue} />}
+      <label className={styles.field}>
+        <span>{client.node}</span>
+        <select className={styles.input} value={node} onChange={(event) => setNode(Number(event.target.value))}>
+          <option value={0}>{leader === undefined ? client.toNobody : client.toLeader(leader.id)}</option>
+          {frame.nodes.map(({ id }) => (
+            <option key={id} value={id}>
+              {client.at(id)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <Button kind="strong" type="submit" disabled={!canGive(request)}>
+        {client.send}
+      </Button>
+    </form>
+  );
+}
+
+function makeOp(type: OpType, key: string, value: string, expect: string): ClientOp {
+  if (type === 'put') return { type, key, value };
+  if (type === 'cas') return { type, key, value, expect: expect === '' ? null : expect };
+  return { type, key };
+}
+
+interface TextFieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  readonly hint?: string;
+  readonly required?: boolean;
+  readonly id?: string;
+}
+
+function TextField({ label, value, onChange, hint, required = false, id }: TextFieldProps) {
+  return (
+    <label className={styles.field}>
+      <span>{label}</span>
+      <input
+        id={id}
+        className={styles.input}
+        value={value}
+        required={required}
+        placeholder={hint}
+        autoComplete="off"
+        spellCheck={false}
+        onFocus={(event) => event.target.select()}
+        onChange={(event) => onChange(event.target.value)}
+      />
+    </label>
+  );
+}
+
+function Answers({ calls }: { readonly calls: readonly ClientCall[] }) {
+  const { client } = useText().screen;
+  return (
+    <>
+      <h2 className={styles.subtitle}>{client.answers}</h2>
+      {calls.length > 0 && <ForClients />}
+      {calls.length === 0 ? (
+        <p className={styles.hint}>{client.noAnswers}</p>
+      ) : (
+        <ol className={styles.answers}>
+          {[...calls].reverse().map((call) => (
+            <Answer key={call.call} call={call} />
+          ))}
+        </ol>
+      )}
+    </>
+  );
+}
+
+function Answer({ call }: { readonly call: ClientCall }) {
+  const text = useText();
+  const session = useSession();
+  const { client } = text.screen;
+  return (
+    <li className={styles.answer} data-status={call.status} data-ok={call.result?.ok}>
+      <button type="button" className={styles.role} onClick={() => session.seek(call.askedIn)}>
+        {opText(text, call.op)}
+      </button>
+      <span className={styles.hint}>{client.at(call.node)}</span>
+      <Outcome call={call} />
+      {(call.status !== 'answered' || call.result?.ok === false) && <WhyNotButton question={{ type: 'not-served', call: call.call }} />}
+    </li>
+  );
+}
+
+/** The answer or that there is none, with how often it was asked, and whether the table of sessions answered. */
+function Outcome({ call }: { readonly call: ClientCall }) {
+  const text = useText();
+  const { clientRetries } = useSetup();
+  const { client, millis } = text.screen;
+  const words = text.faults.session;
+  const most = clientRetries + 1;
+  const { status, result, attempts } = call;
+  if (status === 'pending') {
+    return <span className={styles.outcome}>{attempts > 1 ? words.retrying(attempts, most, call.node) : client.pending}</span>;
+  }
+  if (status === 'unknown' || result === undefined)
+    return <span className={styles.outcome}>{words.unknown(attempts, call.op.type === 'get')}</span>;
+  return (
+    <>
+      <span className={styles.outcome}>
+        {resultText(text, call.op, result)}
+        {result.ok ? ' ' : ', '}
+        {client.after(millis(call.endedAt - call.askedAt))}
+        {attempts > 1 && `, ${words.attempt(attempts, most)}`}
+      </span>
+      {call.repeated && (
+        <span className={styles.outcome}>
+          {words.once}
+          {result.ok && `, ${words.firstAt(result.index)}`}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** Features that have more to say about what clients were answered. */
+function ForClients() {
+  const { language } = useText();
+  const setup = useSetup();
+  return features().list.map(
+    ({ id, forClients, view }: Feature<FeatureId>) =>
+      forClients &&
+      (view === undefined || isViewAvailable(view.name, setup)) && (
+        <Button key={id} onClick={() => openTab(id)}>
+          {forClients[language]}
+        </Button>
+      ),
+  );
+}

@@ -1,0 +1,152 @@
+/** Explains the marks that are on the screen, drawn by the stage's own components. The marks that have no words on the stage come first. */
+
+import type { ReactNode } from 'react';
+import { isClusterView, type ViewName } from '#scenario';
+import { entryAt, type Flight, lastIndexOf } from '#sim';
+import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
+import { cellText } from '#view/log';
+import { arcPath, CARD, FOCUS_ABOVE, tallyRow } from '#view/stage';
+import { lazy } from '../controls/loading/lazy.ts';
+import { useView } from '../current-view.ts';
+import { useSessionState, useText } from '../session-context.tsx';
+import { LegendRow } from '../stage/legend-row.tsx';
+import { LogLegend } from '../stage/log/log-legend.tsx';
+import { Card, Cell, MessageSample, Sign } from '../stage/ring/flight/message-body.tsx';
+import { useContents } from '../stage/ring/flight/use-content.ts';
+import { NodeShape } from '../stage/ring/node/node-shape.tsx';
+import { Tally } from '../stage/ring/node/node-words.tsx';
+import { useShownFrame } from '../state/shown-frame.ts';
+import { useHidesLogs } from '../state/stage-scene.ts';
+import { useMarks } from '../state/step.ts';
+import styles from './legend-panel.module.css';
+
+const DiagramRows = lazy(async () => (await import('../stage/space-time/legend-rows.tsx')).DiagramRows);
+
+export function LegendPanel(): ReactNode {
+  const { legend } = useText().layout;
+  const view = useView().name;
+  const hidesLogs = useHidesLogs();
+  return (
+    <section aria-label={legend.title}>
+      <h2 className="hidden-text">{legend.title}</h2>
+      <ul className={styles.rows}>{view === 'space-time' ? <DiagramRows /> : <StageRows view={view} />}</ul>
+      {!hidesLogs && view !== 'space-time' && <LogLegend />}
+    </section>
+  );
+}
+
+function StageRows({ view }: { readonly view: ViewName }): ReactNode {
+  // During playback, rows for short-lived marks would change too fast to be read.
+  const isPaused = useSessionState(({ playing }) => !playing);
+  const messages = useMessageRows(isPaused && isClusterView(view));
+  const [step, nodes, logs] = [useStepRows(false), useNodeRows(), [...useLogRows(), ...useStepRows(true)]];
+  const ring = [...messages, ...(isPaused ? step : []), ...nodes];
+  return [...ring, ...logs];
+}
+
+const SAMPLE_DOTS = (['filled', 'empty', 'struck'] as const).map((state, position) => ({ id: position + 1, state }));
+
+/** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
+function useMessageRows(isWanted: boolean): readonly ReactNode[] {
+  const { layout, ring, screen, messageName } = useText();
+  const [frame] = useShownFrame();
+  const { contentOf, hasLabel } = useContents(frame);
+  if (!isWanted || frame.nodes.length > FOCUS_ABOVE) return [];
+  const wordsOf = (flight: Flight): readonly [name: string, means: string] => {
+    const { message, status } = flight;
+    const { carries } = contentOf(flight);
+    if (status !== 'flying') return [screen.status[status], ring.legend.status[status]];
+    if (messageShape(message.type) === 'reply') return [ring.legend.reply, ring.legend.replyMeans];
+    // A lesson may hide the entries that a request carries.
+    const hasPayload = carries === 'commit' || (message.type === 'MsgApp' && (carries === 'entries' || message.entries.length === 0));
+    return [
+      messageName(namedType(message)),
+      hasPayload ? ring.legend[carries === 'entries' ? carries : 'commit'] : layout.legend.kind[messageKind(message.type)],
+    ];
+  };
+  const rows = new Map<string, ReactNode>();
+  for (const flight of [...frame.flights.filter(hasLabel), ...frame.flights]) {
+    const [name, means] = wordsOf(flight);
+    if (rows.has(means)) continue;
+    const { message, status } = flight;
+    const { label, short, carries } = contentOf(flight);
+    const card = hasLabel(flight) ? (short ?? label) : undefined;
+    const body = { shape: messageShape(message.type), degrees: 0, isLost: status === 'lost' };
+    rows.set(
+      means,
+      <LegendRow key={means} name={name} means={means} size={card}>
+        <MessageSample kind={messageKind(message.type)} shape={body.shape} status={status} isRejection={message.reject}>
+          {card ? <Card {...body} card={card} /> : <Sign {...body} carries={carries} />}
+        </MessageSample>
+      </LegendRow>,
+    );
+  }
+  return [...rows.values()];
+}
+
+function useNodeRows(): readonly ReactNode[] {
+  const {
+    layout: { legend },
+    screen,
+  } = useText();
+  const [{ nodes }] = useShownFrame();
+  const roles = (Object.keys(legend.role) as (keyof typeof legend.role)[]).filter((role) => nodes.some((node) => roleOf(node) === role));
+  const follower = roles.find((role) => role === 'follower');
+  return [
+    follower && nodes.length <= FOCUS_ABOVE && (
+      <LegendRow key="timer" name={legend.timer} means={legend.timerMeans}>
+        <NodeShape role={follower} radius={10} />
+        <path className={styles.timer} d={arcPath(10, 0.6)} />
+      </LegendRow>
+    ),
+    ...roles.reverse().map((role) => (
+      <LegendRow key={role} name={screen.role[role]} means={legend.role[role]}>
+        <NodeShape role={role} radius={10} />
+      </LegendRow>
+    )),
+  ];
+}
+
+const CELL = { width: 50, height: CARD.cell };
+
+function useLogRows(): readonly ReactNode[] {
+  const text = useText();
+  const { legend } = text.layout;
+  const [frame] = useShownFrame();
+
+  if (useHidesLogs()) return [];
+  const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find((each) => each?.type === 'EntryNormal');
+
+  return [
+    entry && (
+      <LegendRow key="entry" name={legend.entry} means={legend.entryMeans} size={CELL}>
+        <Cell term={entry.term} text={cellText(text, entry)} x={0} y={0} width={CELL.width} />
+      </LegendRow>
+    ),
+  ];
+}
+
+/** One row for each kind of mark on the ring, or in the logs. */
+function useStepRows(isInLogs: boolean): readonly ReactNode[] {
+  const text = useText();
+  const rows = new Map(
+    useMarks().flatMap((mark) =>
+      mark.legend === undefined || ['tag', 'progress', 'cell', 'lost'].includes(mark.shape) !== isInLogs
+        ? []
+        : [[mark.legend(text)[0], mark] as const],
+    ),
+  );
+  return [...rows].map(([name, mark]) => {
+    const row = mark.shape === 'tally' ? tallyRow('', SAMPLE_DOTS) : undefined;
+    return (
+      <LegendRow key={name} name={name} means={mark.legend?.(text)[1] ?? ''}>
+        {mark.shape === 'halo' && <circle className={styles.halo} r={13} />}
+        {mark.shape === 'tally' && row !== undefined && (
+          <g transform={`translate(${-row.width / 2} 0)`}>
+            <Tally row={row} counts={mark.majority.of} />
+          </g>
+        )}
+      </LegendRow>
+    );
+  });
+}

@@ -1,0 +1,199 @@
+/** The panel under the logs: the inspector, Events or the legend. On a phone it is a sheet. */
+import { type ReactNode, useEffect, useRef } from 'react';
+import { Button } from '../controls/button.tsx';
+import { useEscape } from '../controls/escape-stack.ts';
+import { Icon } from '../controls/icon.tsx';
+import { lazy } from '../controls/loading/lazy.ts';
+import { Segmented } from '../controls/segmented.tsx';
+import { useView } from '../current-view.ts';
+import { features } from '../installed-features.ts';
+import { Throttled, useSession, useSessionState, useText } from '../session-context.tsx';
+import { useIsLargeCluster } from '../stage/ring/with-ring.tsx';
+import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
+import { useLesson } from '../state/open-lesson.ts';
+import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
+import { isMessageGone } from './follow-tabs.ts';
+import styles from './side.module.css';
+import { Tool } from './tools.tsx';
+
+const DetailsPanel = lazy(async () => (await import('./side-panels.ts')).DetailsPanel);
+const ClusterPanel = lazy(async () => (await import('./side-panels.ts')).ClusterPanel);
+const LegendPanel = lazy(async () => (await import('./side-panels.ts')).LegendPanel);
+const EventsPanel = lazy(async () => (await import('./side-panels.ts')).EventsPanel);
+const InboxPanel = lazy(async () => (await import('./side-panels.ts')).InboxPanel);
+
+type Pane = SidePanelState['pane'];
+
+interface SideProps {
+  readonly isSheet: boolean;
+  /** False if Events has a column of its own. */
+  readonly hasEvents: boolean;
+  /** The panel is shown only because the user has opened it. */
+  readonly canClose: boolean;
+  /** False where the panel is too low for a row of tabs. */
+  readonly hasTabs?: boolean;
+}
+
+export function Side({ isSheet, hasEvents, canClose, hasTabs = true }: SideProps): ReactNode {
+  const text = useText();
+  const session = useSession();
+  const pane = useSidePanel((state) => (hasEvents || state.pane !== 'events' ? state.pane : 'inspector'));
+  const tool = useSidePanel((state) => state.tool);
+  const isLarge = useIsLargeCluster();
+  const close = (): void => {
+    closeSidePanel();
+    session.select(null);
+  };
+  useEscape('panel', close, () => canClose);
+  const box = useRef<HTMLDivElement>(null);
+  const isBelowChallenge = useLesson().open?.kind === 'challenges' && isSheet;
+  // A challenge's text leaves no room for the sheet on the screen.
+  useEffect(() => {
+    if (isBelowChallenge) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [isBelowChallenge]);
+  return (
+    <div ref={box} className={styles.side} data-part="side" data-sheet={isSheet} data-tabs={hasTabs} data-paper="no">
+      <div className={styles.head}>
+        {hasTabs && <PaneTabs panes={hasEvents ? ['inspector', 'events', 'legend'] : ['inspector', 'legend']} current={pane} />}
+        <MoreDetail />
+        {canClose && (
+          <Button kind="icon" label={text.layout.side.close} onClick={close}>
+            <Icon name="close" size={16} />
+          </Button>
+        )}
+      </div>
+      <div
+        id="side-pane"
+        className={styles.pane}
+        role="tabpanel"
+        aria-label={tabTitle(text, pane === 'inspector' ? (tool ?? 'details') : pane)}
+      >
+        <Throttled rate={isLarge ? 'slow' : 'medium'}>
+          {pane === 'events' && <Events />}
+          {pane === 'legend' && <Legend />}
+          {pane === 'inspector' && <Inspector />}
+        </Throttled>
+      </div>
+    </div>
+  );
+}
+
+function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonly current: Pane }): ReactNode {
+  const text = useText();
+  return (
+    <Segmented
+      label={text.layout.side.label}
+      panel="side-pane"
+      segments={panes.map((pane) => ({
+        value: pane,
+        content: tabTitle(text, pane === 'inspector' ? 'details' : pane),
+        'data-pane': pane,
+      }))}
+      chosen={current}
+      onChoose={(pane) => changeSidePanel({ pane, isOpened: true, ...(pane === current && pane === 'inspector' && { tool: null }) })}
+    />
+  );
+}
+
+function MoreDetail(): ReactNode {
+  const { side } = useText().layout;
+  const isOn = useMoreDetail();
+  const toggle = (): void => {
+    // The panel that holds this checkbox stays open.
+    changeSidePanel({ isOpened: true });
+    toggleMoreDetail();
+  };
+  const isInLesson = useLesson().open !== null;
+  return (
+    <label className={styles.check} hidden={isInLesson} data-needs-page="">
+      <input type="checkbox" checked={isOn} onChange={toggle} />
+      {side.moreDetail}
+    </label>
+  );
+}
+
+/** The open tool, else the selection, else the cluster as a whole. */
+function Inspector(): ReactNode {
+  const text = useText();
+  const tool = useSidePanel((state) => state.tool);
+  const session = useSession();
+  const hasSelection = useSessionState(({ selection }) => selection !== null && !isMessageGone(session));
+  const box = useRef<HTMLDivElement>(null);
+  const request = useSidePanel((state) => state.request);
+  // The control that opened a tool is often gone, and the focus with it.
+  useEffect(() => {
+    if (request !== null && document.activeElement === document.body && navigator.userActivation?.isActive)
+      box.current?.focus({ preventScroll: true });
+  }, [request]);
+  return (
+    <>
+      {tool !== null && (
+        <div className={styles.toolHead}>
+          <Button kind="icon" label={text.screen.top.backTo(tabTitle(text, 'details'))} onClick={() => openTab('details')}>
+            <Icon name="left" />
+          </Button>
+          <strong>{tabTitle(text, tool)}</strong>
+        </div>
+      )}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
+      <div key={tool ?? `${hasSelection}`} ref={box} className={styles.body} tabIndex={0}>
+        {tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <Overview />}
+      </div>
+    </>
+  );
+}
+
+/** What the inspector shows without a selection: the nodes and options, and the panel of the view's feature. */
+function Overview(): ReactNode {
+  const text = useText();
+  const view = useView().name;
+  const feature = features().list.find((each) => each.view?.name === view);
+  return (
+    <>
+      <div className={styles.nodes} data-section="cluster">
+        <h2>{tabTitle(text, 'cluster')}</h2>
+        <ClusterPanel />
+      </div>
+      {feature !== undefined && <Tool name={feature.id} />}
+    </>
+  );
+}
+
+function Legend(): ReactNode {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+    <div className={styles.body} tabIndex={0}>
+      <LegendPanel />
+    </div>
+  );
+}
+
+/** The events of the run, or the messages that are in flight now. */
+export function Events(): ReactNode {
+  const text = useText();
+  const showsFlights = useSidePanel((state) => state.showsFlights);
+  const filter = (
+    <label className={styles.check}>
+      <input
+        type="checkbox"
+        checked={showsFlights}
+        data-filter="flights"
+        onChange={() => changeSidePanel({ showsFlights: !showsFlights })}
+      />
+      {tabTitle(text, 'network')}
+    </label>
+  );
+  return (
+    <div className={styles.events} data-flights={showsFlights}>
+      {filter}
+      {showsFlights ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+        <div className={styles.body} tabIndex={0}>
+          <InboxPanel />
+        </div>
+      ) : (
+        <EventsPanel />
+      )}
+    </div>
+  );
+}

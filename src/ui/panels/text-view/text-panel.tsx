@@ -1,0 +1,100 @@
+/** The whole state as text: headings and nested lists, at the step shown; while it plays, anew once a second. */
+
+import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
+import type { FrameNumber } from '#sim';
+import type { SectionName, TextLine } from '#view/text-view';
+import { textView } from '#view/text-view';
+import { lazy } from '../../controls/loading/lazy.ts';
+import { features } from '../../installed-features.ts';
+import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useIsAsking } from '../../state/stage-scene.ts';
+import { useMarkFilter, useStep } from '../../state/step.ts';
+import { useViewDescription } from '../../state/view-description.ts';
+import styles from './text-panel.module.css';
+
+/** What happens inside a node. */
+const NOTHING: ComponentType<{ readonly number: FrameNumber }> = () => null;
+const INSIDES = features()
+  .list.filter(({ view }) => view?.name === 'inside')
+  .map(({ id }) => lazy(async () => (await features().fetchScreen(id)).Told ?? NOTHING));
+
+/** Milliseconds between two texts while playing: who reads along must come to an end. */
+const PACE = 1_000;
+/** What follows from the state: not said while a lesson asks for it. */
+const FOLLOWS: readonly SectionName[] = ['next', 'network'];
+
+export function TextPanel() {
+  const session = useSession();
+  const text = useText();
+  const setup = useSetup();
+  const isAsking = useIsAsking();
+  const cursor = useCalmCursor();
+  const head = useSessionState((state) => state.head);
+  const frame = session.frame(cursor);
+  const step = useStep(cursor);
+  const isAllowed = useMarkFilter();
+  const drawn = useDrawnLines(cursor);
+  const words = text.textView;
+  const now = Math.max(frame.time, session.now());
+  const sections = textView({
+    frame,
+    step: { ...step, marks: step.marks.filter(isAllowed) },
+    drawn,
+    upcoming: session.upcoming(),
+    now,
+    setup,
+    text,
+  }).filter(({ name }) => !isAsking || !FOLLOWS.includes(name));
+  return (
+    <article className={styles.text} aria-label={words.title}>
+      <p className={styles.place}>{words.place(frame.number, head, setup.logs?.clock(now) ?? text.screen.millis(now))}</p>
+      {sections.map(({ name, title, lines }) => (
+        // The narration above the picture is a landmark with the first section's title.
+        <section key={name} aria-label={name === 'happened' ? `${words.title}: ${title}` : title}>
+          <h3>{title}</h3>
+          <Lines lines={lines} />
+        </section>
+      ))}
+      {setup.logs === undefined && INSIDES.map((Told) => <Told key="inside" number={frame.number} />)}
+    </article>
+  );
+}
+
+/** Returns the description of the view. During playback it changes only with the rest of the text. */
+function useDrawnLines(cursor: FrameNumber): readonly string[] | undefined {
+  const lines = useViewDescription()?.lines;
+  const version = useSessionState((state) => state.playing) ? cursor : lines;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the version decides when the lines are taken.
+  return useMemo(() => lines, [version]);
+}
+
+function Lines({ lines }: { readonly lines: readonly TextLine[] }): ReactNode {
+  return (
+    <ul>
+      {lines.map(({ text, lines: inner = [] }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place; the same text may stand twice.
+        <li key={i}>
+          {text}
+          {inner.length > 0 && <Lines lines={inner} />}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The frame shown; while playing, the one of the last full second. */
+function useCalmCursor(): number {
+  const session = useSession();
+  const playing = useSessionState((state) => state.playing);
+  const cursor = useSessionState((state) => (state.playing ? undefined : state.cursor));
+  const [calm, setCalm] = useState(() => session.store.getState().cursor);
+  useEffect(() => {
+    if (!playing) return undefined;
+    const take = () => setCalm(session.store.getState().cursor);
+    take();
+    const timer = setInterval(take, PACE);
+    return () => clearInterval(timer);
+  }, [session, playing]);
+  // Undo may have made the run shorter since.
+  return Math.min(cursor ?? calm, session.store.getState().head);
+}

@@ -1,0 +1,139 @@
+/** The items of the menus Client, Partition and Faults. */
+
+import type { ReactNode } from 'react';
+import { allowsRandomFaults } from '#session';
+import { LIMITS, leaderOf } from '#sim';
+import { type Action, actionStatus } from '../../actions/action.ts';
+import { useActionContext } from '../../actions/context.ts';
+import { useHasRows } from '../../actions/drawing-tool.ts';
+import { FAULT_ACTIONS, STAGE_ACTIONS } from '../../actions/stage-actions.ts';
+import { Icon } from '../../controls/icon.tsx';
+import { MenuItem } from '../../controls/menu.tsx';
+import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useCanGive } from '../../state/allowed-commands.ts';
+import { randomFaults } from '../../state/random-faults.ts';
+import { useChallengeRule } from '../../state/stage-scene.ts';
+import { openTab, panelWords } from '../../tabs.ts';
+import { runAndPlay } from '../narration/acts.ts';
+import type { CommandProps } from './command-bar.tsx';
+import { useOfferedCommands } from './offered.ts';
+import { PartitionShapes } from './partition-shapes.tsx';
+import { showNodeFaults } from './shown-faults.ts';
+
+export function ClientItems({ playsOn }: CommandProps): ReactNode {
+  const { commandMenus: words } = useText();
+  return (
+    <>
+      <ActionItem action={STAGE_ACTIONS.read} title={words.read} playsOn={playsOn} />
+      <MenuItem title={words.requests} about={words.requestsMean} data-tool="client" onClick={() => openTab('client')} />
+      <SteadyWrites />
+    </>
+  );
+}
+
+export function PartitionItems({ playsOn }: CommandProps): ReactNode {
+  const text = useText();
+  const hasRows = useHasRows();
+  const title = hasRows ? text.layout.menus.pickSide : text.layout.menus.draw;
+  const about = hasRows ? text.network.draw.pick : text.network.draw.hint;
+  return (
+    <>
+      <ActionItem action={STAGE_ACTIONS.partition} title={title} about={about} playsOn={false} />
+      <PartitionShapes playsOn={playsOn} />
+      <hr />
+      <MenuItem {...panelWords(text, 'groups')} data-tool="groups" onClick={() => openTab('groups')} />
+    </>
+  );
+}
+
+export function FaultItems({ playsOn }: CommandProps): ReactNode {
+  const session = useSession();
+  const { commandMenus: words } = useText();
+  const offered = useOfferedCommands();
+  const frame = useFrame();
+  const node = leaderOf(frame)?.id ?? 1;
+  const showLink = (): void => {
+    session.select({ type: 'link', from: node, to: (node % frame.nodes.length) + 1 });
+    openTab('details');
+  };
+  return (
+    <>
+      {offered.partition && <ActionItem action={STAGE_ACTIONS.isolate} playsOn={playsOn} />}
+      {offered.pause && <ActionItem action={FAULT_ACTIONS.pauseLeader} playsOn={playsOn} />}
+      {offered.crash && <ActionItem action={FAULT_ACTIONS.crashFollower} playsOn={playsOn} />}
+      {offered.link && frame.nodes.length > 1 && <MenuItem title={words.linkFaults} onClick={showLink} />}
+      {(offered.disk || offered.clock) && <MenuItem title={words.nodeFaults} onClick={() => showNodeFaults(session, node)} />}
+      <RandomFaults />
+    </>
+  );
+}
+
+interface ActionItemProps extends CommandProps {
+  readonly action: Action;
+  /** Replaces the action's own label. */
+  readonly title?: string;
+  readonly about?: string;
+}
+
+function ActionItem({ action, title, about, playsOn }: ActionItemProps): ReactNode {
+  const text = useText();
+  const context = useActionContext();
+  const status = actionStatus(action, context);
+  if (status === 'forbidden') return null;
+  return (
+    <MenuItem
+      title={title ?? (action.menuLabel ?? action.label)(text, context)}
+      about={about}
+      disabled={status !== 'enabled'}
+      onClick={() => runAndPlay(context.session, action, playsOn)}
+    />
+  );
+}
+
+/** Both switches need a simulated cluster of one group that the user may change. */
+function useHasSwitches(): boolean {
+  const session = useSession();
+  return useSessionState(({ access }) => access === 'write' && allowsRandomFaults(session.scenario()));
+}
+
+function SteadyWrites(): ReactNode {
+  const session = useSession();
+  const { steady: words } = useText();
+  const { tick, heartbeatTick } = useSetup();
+  const isOn = Boolean(useFrame().steady?.every);
+  const canGive = useCanGive();
+  const interval = Math.min(LIMITS.micros, Math.max(LIMITS.writeInterval, tick * heartbeatTick));
+  const command = { type: 'write-every', micros: isOn ? 0 : interval } as const;
+  if (!useHasSwitches() || !canGive(command)) return null;
+  return <Switch title={words.writes} about={words.writesMean} isOn={isOn} onClick={() => void session.act(command)} />;
+}
+
+function RandomFaults(): ReactNode {
+  const session = useSession();
+  const { steady: words } = useText();
+  const { manual } = useFrame();
+  const { isOn } = randomFaults.useValue();
+  const isInChallenge = useChallengeRule() !== null;
+  if (!useHasSwitches() || isInChallenge) return null;
+  const toggle = (): void => {
+    randomFaults.set(session, { isOn: !isOn });
+    if (!isOn && manual === undefined) session.play();
+  };
+  return <Switch title={words.faults} about={words.faultsMean} isOn={isOn} onClick={toggle} />;
+}
+
+interface SwitchProps {
+  readonly title: string;
+  readonly about: string;
+  readonly isOn: boolean;
+  readonly onClick: () => void;
+}
+
+function Switch({ isOn, ...item }: SwitchProps): ReactNode {
+  return (
+    <>
+      <hr />
+      <MenuItem {...item} icon={<Icon name={isOn ? 'checked' : 'unchecked'} size={20} />} aria-pressed={isOn} />
+    </>
+  );
+}

@@ -1,0 +1,13 @@
+/** Whether a node's inspector lists the faults of its disk and clock. The list stays open when another node is selected. */
+import type { NodeId } from '#raft';
+import type { Session } from '#session';
+import { runState } from '../../state/run-state.ts';
+import { openTab } from '../../tabs.ts';
+
+export const nodeFaults = runState({ isShown: false });
+
+export function showNodeFaults(session: Session, node: NodeId): void {
+  nodeFaults.set(session, { isShown: true });
+  session.select({ type: 'node', node });
+  openTab('details');
+}

@@ -1,0 +1,29 @@
+/** The buttons that invite a newcomer to go on. They stand after the text, where no other button was a moment ago. */
+import type { ReactNode } from 'react';
+import { navigate } from '#page/route.ts';
+import { actText, type Invitation } from '#view/step';
+import { Button } from '../../controls/button.tsx';
+import { useFrame, useSession, useText } from '../../session-context.tsx';
+import { useLesson } from '../../state/open-lesson.ts';
+import { doAct } from './acts.ts';
+
+export function InvitationButtons({ idea: { act, offersCourse } }: { readonly idea: Invitation }): ReactNode {
+  const session = useSession();
+  const text = useText();
+  const frame = useFrame();
+  const isInLesson = useLesson().open !== null;
+  return (
+    <>
+      {act !== undefined && (
+        <Button kind="strong" data-moves-run="play" onClick={() => doAct(session, act)}>
+          {actText(text, act, frame)}
+        </Button>
+      )}
+      {offersCourse && !isInLesson && (
+        <Button kind={act === undefined ? 'strong' : 'quiet'} data-needs-page="" onClick={() => navigate({ screen: 'learn' })}>
+          {text.story.try.course}
+        </Button>
+      )}
+    </>
+  );
+}

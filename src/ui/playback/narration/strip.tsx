@@ -1,0 +1,145 @@
+/** The narration above the picture: one headline and its reason, and the button that continues. */
+
+import type { ReactNode } from 'react';
+import { lettersOf } from '#view/drawing';
+import type { Invitation } from '#view/step';
+import { sentenceOf } from '#view/text';
+import { useFrame, useSessionState, useText } from '../../session-context.tsx';
+import { useIsUprightPhone } from '../../state/layout.ts';
+import { useScene } from '../../state/scene.ts';
+import { InvitationButtons } from './invitation.tsx';
+import { NextButtons } from './next-buttons.tsx';
+import { AllLinesButton, OutcomeBlock } from './outcome/outcome-block.tsx';
+import { Sentence } from './sentence.tsx';
+import { StepAnnouncer } from './step-announcer.tsx';
+import styles from './story.module.css';
+import { UndoButton } from './undo-button.tsx';
+import { Upcoming } from './upcoming.tsx';
+import { useInvitation } from './use-invitation.ts';
+import { isHolding, type ShownNarration, useNarration } from './use-narration.ts';
+import { WhyButtons } from './why-buttons.tsx';
+
+/** A headline with more letters needs smaller type to stay on one line. */
+const LONG_HEADLINE = 52;
+
+/** `isDetailed`: adds the event's further effects and the next event. */
+export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
+  const { screen } = useText();
+  const frame = useFrame();
+  const playing = useSessionState((state) => state.playing);
+  const narration = useNarration();
+  const { outcome, step } = narration;
+  const idea = useInvitation(outcome);
+  const isAtScene = useScene(frame.number).scene?.frame === frame.number && !playing;
+  const hasLines = outcome !== undefined && outcome.lines.length > 0 && !isDetailed;
+  const buttons = <NextButtons idea={idea} outcome={outcome} isDetailed={isDetailed} />;
+  const links = (
+    <>
+      {step > 0 && <WhyButtons step={step} />}
+      <UndoButton />
+    </>
+  );
+  return (
+    <section
+      className={styles.strip}
+      aria-label={screen.narration.label}
+      data-playing={playing}
+      data-at-scene={isAtScene}
+      data-outcome={hasLines}
+    >
+      {hasLines ? (
+        <OutcomeBlock
+          outcome={outcome}
+          hint={idea?.text ?? (frame.manual && narration.skipped)}
+          links={links}
+          buttons={
+            <>
+              {idea && <InvitationButtons idea={idea} />}
+              {buttons}
+            </>
+          }
+        />
+      ) : (
+        <>
+          <StepText narration={narration} idea={idea} links={links} isDetailed={isDetailed} />
+          <div className={styles.buttons}>{buttons}</div>
+        </>
+      )}
+      <StepAnnouncer narration={narration} />
+    </section>
+  );
+}
+
+interface BareStripProps {
+  readonly hasWhy: boolean;
+  /** The live region exists, but says nothing yet. */
+  readonly isSilent: boolean;
+}
+
+/** The narration for a challenge, without what suggests a next command. */
+export function BareStrip({ hasWhy, isSilent }: BareStripProps): ReactNode {
+  const narration = useNarration();
+  const links = hasWhy && narration.step > 0 && <WhyButtons step={narration.step} />;
+  // On a phone, Why? leads to the reason, whose varying length would move the picture.
+  const omitsReason = useIsUprightPhone() && hasWhy;
+  const shown = omitsReason ? { headline: narration.headline, step: narration.step } : { ...narration, skipped: undefined };
+  return (
+    <div className={styles.bare} data-part="narration" data-brief={omitsReason}>
+      <StepText narration={shown} idea={undefined} links={links} isDetailed={false} />
+      <StepAnnouncer narration={isSilent ? { headline: sentenceOf(''), step: 0 } : narration} />
+    </div>
+  );
+}
+
+interface StepTextProps {
+  readonly narration: ShownNarration;
+  readonly idea: Invitation | undefined;
+  readonly links: ReactNode;
+  readonly isDetailed: boolean;
+}
+
+function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactNode {
+  const { story } = useText();
+  const playing = useSessionState((state) => state.playing);
+  const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
+  const { scene, place, of } = useScene(useFrame().number);
+  const { headline, reason, skipped, outcome } = narration;
+  // A phone has room for a scene's note, but not for its event too. Why? leads to that.
+  const event = useIsUprightPhone() && !isDetailed ? undefined : narration.event;
+  const showsSkipped = !playing && idea === undefined;
+  const position = [scene && story.scene(place, of), showsSkipped && skipped, isLeaping && story.state.fastForward];
+  const allLinks = (
+    <>
+      {links}
+      {outcome?.lines.length ? <AllLinesButton hidden={0} /> : null}
+    </>
+  );
+  return (
+    <>
+      <p className={styles.scene} data-sentence={showsSkipped && skipped !== undefined}>
+        {position.filter(Boolean).join(' · ')}
+      </p>
+      <h2 className={styles.headline} data-long={lettersOf(headline.text) > LONG_HEADLINE}>
+        <Sentence>{headline}</Sentence>
+      </h2>
+      <p className={styles.reason}>
+        <span>{playing && idea ? idea.text : reason && <Sentence>{reason}</Sentence>}</span>
+        {event === undefined && allLinks}
+      </p>
+      {event !== undefined && (
+        <p className={styles.event}>
+          <span>
+            <Sentence>{event}</Sentence>
+          </span>
+          {allLinks}
+        </p>
+      )}
+      {idea && (
+        <div className={styles.invitation}>
+          <InvitationButtons idea={idea} />
+        </div>
+      )}
+      {isDetailed && <Upcoming />}
+    </>
+  );
+}

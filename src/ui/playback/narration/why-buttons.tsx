@@ -1,0 +1,39 @@
+/** The links from the narration to the Why panel. */
+import type { ReactNode } from 'react';
+import type { FrameNumber } from '#sim';
+import { useSession, useText } from '../../session-context.tsx';
+import { askDifference, askWhy } from '../../state/asking.ts';
+import styles from './story.module.css';
+import { useDifference } from './use-difference.ts';
+import { isHolding } from './use-narration.ts';
+
+interface WhyButtonsProps {
+  readonly step: FrameNumber;
+  /** The user has already pressed Why? to see the reason, so the link offers the causes. */
+  readonly isAfterWhy?: boolean;
+}
+
+export function WhyButtons({ step, isAfterWhy = false }: WhyButtonsProps): ReactNode {
+  const session = useSession();
+  const { layout, differences } = useText();
+  const difference = useDifference();
+  const title = isAfterWhy ? undefined : layout.ask.title;
+  const ask = (): void => {
+    // A held headline is about an earlier step.
+    if (isHolding(session.store.getState())) session.seek(step);
+    askWhy(session);
+  };
+  return (
+    <>
+      {' '}
+      <button type="button" className={styles.why} data-needs-page="" aria-label={title} title={title} onClick={ask}>
+        {isAfterWhy ? layout.ask.causes : layout.ask.button}
+      </button>
+      {difference !== undefined && (
+        <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={() => askDifference(session)}>
+          {differences.title}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,132 @@
+/** The lanes under the marks: terms, roles, faults, clients. A few paths in all, whatever the run's length. */
+
+import { memo, useMemo } from 'react';
+import { termLook } from '#view/frame';
+import { textWidth } from '#view/stage';
+import type { LanePath, RunIndex } from '#view/timeline';
+import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
+import { useText } from '../../session-context.tsx';
+import { useRunIndex } from '../../state/run-index.ts';
+import styles from './scrubber-lanes.module.css';
+
+interface LanesProps {
+  /** The frame at the right end. */
+  readonly end: number;
+  /** Pixels. */
+  readonly width: number;
+}
+
+export const ScrubberLanes = memo(function ScrubberLanes({ end, width }: LanesProps) {
+  const { lanes: words } = useText().timeline;
+  const run = useRunIndex();
+  const { lanes, tape, last } = run;
+  const paths = useMemo(() => {
+    const line = { width, head: last.number, end };
+    return { roles: rolePaths(lanes, tape, line), faults: faultPaths(lanes.faults, line), calls: callPaths(lanes.calls, line) };
+  }, [lanes, tape, last, width, end]);
+  const rows = Math.min(lanes.roles.length, ROLE_ROWS + 1) > ROLE_ROWS ? 1 : lanes.roles.length;
+  return (
+    <div className={styles.lanes} aria-hidden="true">
+      <Tape run={run} scale={frameScale(end)} width={width} />
+      <Lane name="roles" word={words.roles} paths={paths.roles} rows={rows} width={width} />
+      <Lane name="faults" word={words.faults} paths={paths.faults} rows={FAULT_ROWS} width={width} />
+      <Lane name="clients" word={words.clients} paths={paths.calls} rows={CALL_ROWS} width={width} />
+    </div>
+  );
+});
+
+interface LaneProps {
+  readonly name: 'roles' | 'faults' | 'clients';
+  readonly word: string;
+  readonly paths: readonly LanePath<string>[];
+  readonly rows: number;
+  readonly width: number;
+}
+
+function Lane({ name, word, paths, rows, width }: LaneProps) {
+  return (
+    <div className={styles.lane} data-lane={name} style={{ '--rows': rows } as React.CSSProperties}>
+      <span className={styles.name}>{word}</span>
+      <svg className={styles.drawing} viewBox={`0 0 ${width} ${rows * ROW}`} preserveAspectRatio="none" aria-hidden="true">
+        {name === 'faults' && <Hatch />}
+        {paths.map(({ look, d, fill, opacity }) => (
+          <path
+            key={`${look} ${fill}`}
+            className={styles.bars}
+            style={{ fill: fill && `var(--${fill})`, opacity }}
+            data-look={look}
+            d={d}
+          />
+        ))}
+      </svg>
+    </div>
+  );
+}
+
+function Hatch() {
+  return (
+    <defs>
+      <pattern id="lane-hatch" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect className={styles.hatchGround} width="5" height="5" />
+        <path className={styles.hatchLine} d="M0 0v5" />
+      </pattern>
+    </defs>
+  );
+}
+
+interface TapeProps {
+  readonly run: RunIndex;
+  /** Returns the place of a frame on the line, from 0 to 1. */
+  readonly scale: (frame: number) => number;
+  readonly width: number;
+}
+
+/** The terms of a run, in the colours of their entries. */
+export function Tape({ run: { tape, gaps, last, lanes }, scale, width }: TapeProps) {
+  const { screen, timeline } = useText();
+  const gapLabels = [timeline.afterGap.full, timeline.afterGap.short, timeline.afterGap.alone];
+  return (
+    <div className={styles.lane} data-lane="term">
+      <span className={styles.name}>{timeline.lanes.term}</span>
+      <div className={styles.tape}>
+        {tape.map((piece, i) => {
+          const from = scale(piece.from);
+          const to = scale(tape[i + 1]?.from ?? last.number);
+          const look = termLook(piece.term);
+          const leader = piece.leader === 0 ? screen.stage.nobodyLeads : screen.stage.leads(piece.leader);
+          const gap = piece.leader === 0 ? undefined : gaps.before(piece.term);
+          const withGap = gap === undefined ? [] : gapLabels.map((words) => words(screen.term(piece.term), screen.millis(gap)));
+          const labels = [...withGap, screen.term(piece.term), `${piece.term}`];
+          return (
+            <span
+              key={piece.from}
+              className={styles.piece}
+              data-led={piece.leader !== 0}
+              title={screen.transport.tape(piece.term, leader)}
+              style={{
+                left: `${from * 100}%`,
+                width: `${(to - from) * 100}%`,
+                background: `color-mix(in srgb, var(--term-${look.slot}) ${piece.leader === 0 ? 35 : 100}%, var(--surface))`,
+                color: piece.leader === 0 ? 'var(--ink)' : `var(--term-${look.slot}-ink)`,
+              }}
+            >
+              <span data-topic="terms">
+                {piece.term > 0 &&
+                  (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
+                  labels.find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
+              </span>
+            </span>
+          );
+        })}
+        {lanes.outages.map(({ from, to = last.number }) => (
+          <span
+            key={from}
+            className={styles.outage}
+            title={timeline.outage}
+            style={{ left: `${scale(from) * 100}%`, width: `${(scale(to) - scale(from)) * 100}%` }}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}

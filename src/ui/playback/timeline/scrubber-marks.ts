@@ -1,0 +1,57 @@
+/** All that is marked on the line: what happened, a person's bookmarks, and where breakpoints have stopped play. */
+
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { SessionState } from '#session';
+import type { FrameNumber } from '#sim';
+import { momentHeadline } from '#view/step';
+import { markOf, type TimelineMark } from '#view/timeline';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { narratedRun } from '../../state/step.ts';
+
+export type AnyMark = TimelineMark & { readonly name: string };
+
+export function useAllMarks(): readonly AnyMark[] {
+  const session = useSession();
+  const text = useText();
+  const { timeline } = text;
+  const moments = useStore(session.store, () => session.moments());
+  const bookmarks = useSessionState((state) => state.bookmarks);
+  const stops = useStops();
+  return useMemo(() => {
+    const happened = moments.flatMap((moment) => {
+      const type = markOf(moment);
+      const { frame, parts } = moment;
+      const name = () => momentHeadline(narratedRun(session), moment, session.store.getState().head, text);
+      return type === undefined ? [] : [{ type, frame, node: parts[0]?.node ?? 0, name: name() }];
+    });
+    const own = bookmarks.map(({ frame, name }) => ({ type: 'bookmark' as const, frame, node: 0, name: timeline.bookmark(name) }));
+    const stopped = stops.map((frame) => ({ type: 'breakpoint' as const, frame, node: 0, name: timeline.breakpoint }));
+    return [...happened, ...own, ...stopped];
+  }, [moments, bookmarks, stops, text, timeline, session]);
+}
+
+function hitsOf({ breakpoints }: SessionState): number {
+  return breakpoints.reduce((sum, each) => sum + each.hits, 0);
+}
+
+/** The frames at which a breakpoint has stopped play since the page was opened; those of another run are forgotten with it. */
+function useStops(): readonly FrameNumber[] {
+  const session = useSession();
+  const [stops, setStops] = useState<readonly FrameNumber[]>([]);
+  useEffect(() => {
+    let awaited = false;
+    return session.store.subscribe((state, before) => {
+      if (state.head < before.head) setStops((all) => all.filter((frame) => frame <= state.head));
+      if (hitsOf(state) > hitsOf(before)) awaited = true;
+      // The frame shown is told after the hit, when play has come to rest.
+      if (!awaited || state.playing) return;
+      queueMicrotask(() => {
+        const { cursor } = session.store.getState();
+        setStops((all) => (all.includes(cursor) ? all : [...all, cursor].sort((a, b) => a - b)));
+      });
+      awaited = false;
+    });
+  }, [session]);
+  return stops;
+}

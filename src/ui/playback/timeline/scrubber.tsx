@@ -1,0 +1,86 @@
+/** The line of all frames: marks for what happened, lanes for how it was, and a slider over them. */
+
+import { type FormEvent, memo, useLayoutEffect, useMemo, useRef } from 'react';
+import type { PlacedMark } from '#view/timeline';
+import { lineEnd, placeMarks } from '#view/timeline';
+import { useBox } from '../../controls/use-box.ts';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { MarkSign } from './mark-signs.tsx';
+import styles from './scrubber.module.css';
+import { ScrubberLanes } from './scrubber-lanes.tsx';
+import type { AnyMark } from './scrubber-marks.ts';
+import { useAllMarks } from './scrubber-marks.ts';
+
+/** Pixels between two marks at least; a mark's target is this wide. */
+const GAP = 16;
+
+/** `isSlim`: without marks, lanes and labels. */
+export function Scrubber({ isSlim = false }: { readonly isSlim?: boolean }) {
+  const [line, { width }] = useBox();
+  const end = useSessionState(({ head }) => lineEnd(head));
+  return (
+    <div className={styles.scrubber} data-slim={isSlim}>
+      <div ref={line} className={styles.line}>
+        {!isSlim && <Marks width={width} end={end} />}
+        <ScrubberLanes end={end} width={width} />
+        <Slider end={end} />
+      </div>
+    </div>
+  );
+}
+
+/** React rewrites the name and type of an input whenever its props change, so the position is set on the element. */
+function Slider({ end }: { readonly end: number }) {
+  const session = useSession();
+  const { transport } = useText().screen;
+  const cursor = useSessionState((state) => state.cursor);
+  const head = useSessionState((state) => state.head);
+  const input = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    if (input.current === null) return;
+    if (input.current.max !== `${end}`) input.current.max = `${end}`;
+    input.current.valueAsNumber = cursor;
+    input.current.setAttribute('aria-valuetext', transport.position(cursor, head));
+  }, [cursor, head, end, transport]);
+  return useMemo(() => {
+    const seek = ({ currentTarget }: FormEvent<HTMLInputElement>): void => {
+      session.seek(currentTarget.valueAsNumber);
+      // The line may extend beyond the last step.
+      currentTarget.valueAsNumber = session.store.getState().cursor;
+    };
+    return <input ref={input} className={styles.slider} type="range" min={0} step={1} aria-label={transport.scrubber} onInput={seek} />;
+  }, [session, transport]);
+}
+
+const Marks = memo(function Marks({ width, end }: { readonly width: number; readonly end: number }) {
+  const marks = useAllMarks();
+  const placed = useMemo(() => placeMarks(marks, end, width, GAP), [marks, end, width]);
+  return (
+    <div className={styles.marks}>
+      {placed.map((each) => (
+        <MarkButton key={each.mark.frame} placed={each} />
+      ))}
+    </div>
+  );
+});
+
+function MarkButton({ placed: { mark, at } }: { readonly placed: PlacedMark<AnyMark> }) {
+  const session = useSession();
+  const { screen } = useText();
+  const name = `${mark.name}, ${screen.events.row(mark.frame)}`;
+  return (
+    <button
+      type="button"
+      className={styles.mark}
+      style={{ left: `${at * 100}%` }}
+      data-type={mark.type}
+      data-low=""
+      tabIndex={-1}
+      aria-label={name}
+      title={name}
+      onClick={() => session.seek(mark.frame)}
+    >
+      <MarkSign type={mark.type} />
+    </button>
+  );
+}

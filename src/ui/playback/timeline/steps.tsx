@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react';
+import { pauseAtHeadline, stepOnce } from '../../actions/time/step.ts';
+import { Button } from '../../controls/button.tsx';
+import { Icon } from '../../controls/icon.tsx';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import styles from './transport.module.css';
+
+/** The buttons that step and play. `withEnds` adds those for the first and the latest step. */
+export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): ReactNode {
+  const session = useSession();
+  const { transport } = useText().screen;
+  const playing = useSessionState((state) => state.playing);
+  const atStart = useSessionState((state) => state.cursor === 0);
+  const atEnd = useSessionState((state) => state.cursor === state.head);
+  return (
+    <div className={styles.steps}>
+      {withEnds && (
+        <Button kind="icon" label={transport.restart} disabled={atStart} onClick={() => session.seek(0)}>
+          <Icon name="start" size={20} />
+        </Button>
+      )}
+      <Button kind="icon" label={transport.previous} disabled={atStart} onClick={() => void stepOnce(session, -1)}>
+        <Icon name="previous" size={20} />
+      </Button>
+      <Button
+        kind="strong"
+        className={styles.play}
+        label={playing ? transport.pause : transport.play}
+        onClick={() => (playing ? pauseAtHeadline(session) : session.play())}
+      >
+        <Icon name={playing ? 'pause' : 'play'} size={22} />
+      </Button>
+      <Button kind="icon" label={transport.next} onClick={() => void stepOnce(session, 1)}>
+        <Icon name="next" size={20} />
+      </Button>
+      {withEnds && (
+        <Button kind="icon" label={transport.end} disabled={atEnd} onClick={() => session.seek(session.store.getState().head)}>
+          <Icon name="end" size={20} />
+        </Button>
+      )}
+    </div>
+  );
+}

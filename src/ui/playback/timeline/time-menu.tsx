@@ -1,0 +1,59 @@
+/** The menu behind the step number: other ways to move through time, undo and redo, and bookmarks. */
+
+import type { ReactNode } from 'react';
+import { isEnabled, runAction } from '../../actions/action.ts';
+import { useActionContext } from '../../actions/context.ts';
+import { useWrittenKey } from '../../actions/keys/bindings.ts';
+import { TIME_ACTIONS } from '../../actions/time-actions.ts';
+import { Menu, MenuItem } from '../../controls/menu.tsx';
+import { useFrame, useSessionState, useShownTime, useText } from '../../session-context.tsx';
+import { StepByKind } from './step-by-kind.tsx';
+import styles from './transport.module.css';
+
+const ITEMS = ['outcome', 'goTo', 'start', 'end', 'undo', 'redo', 'bookmark'] as const;
+
+export function TimeMenu(): ReactNode {
+  const text = useText();
+  return (
+    <Menu title={text.layout.menus.time} name="time" align="end" tone="bare" opensUp hasArrow face={<Position />}>
+      <Items />
+      <hr />
+      <StepByKind />
+    </Menu>
+  );
+}
+
+function Items(): ReactNode {
+  const text = useText();
+  const context = useActionContext();
+  const keyOf = useWrittenKey();
+  const isMarked = context.state.bookmarks.some(({ frame }) => frame === context.state.cursor);
+  return ITEMS.map((id) => {
+    const action = TIME_ACTIONS[id];
+    return (
+      <MenuItem
+        key={id}
+        title={id === 'bookmark' && isMarked ? text.time.bookmarks.unmark : action.label(text)}
+        shortcut={keyOf(id)}
+        disabled={!isEnabled(action, context)}
+        onClick={() => runAction(action, context)}
+      />
+    );
+  });
+}
+
+/** The step, and under it the time, or what the page is searching for. */
+function Position(): ReactNode {
+  const { screen, time } = useText();
+  const frame = useFrame();
+  const looking = useSessionState((state) => state.lookingFor);
+  const now = useShownTime(frame);
+  return (
+    <span className={styles.position}>
+      <span>
+        {screen.transport.step} <span className="number">{frame.number}</span>
+      </span>{' '}
+      <small>{looking === null ? screen.millis(now) : time.lookingFor(looking)}</small>
+    </span>
+  );
+}

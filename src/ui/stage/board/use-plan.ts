@@ -1,0 +1,71 @@
+/** Collects what the arrangement of the stage depends on, and keeps the plan until one of those changes. */
+import { useContext, useMemo, useRef } from 'react';
+import { MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
+import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
+import { SideContext } from '../../state/comparison.ts';
+import { useSides } from '../../state/sides.ts';
+import { useHasStatus } from '../status/status-row.tsx';
+import type { BoardProps } from './board.tsx';
+import { useChosenShare, useRingShare } from './proportion.ts';
+
+/** The narrowest logs that a ring may leave. Beside another view and in a comparison, the logs matter more than the ring. */
+const LEAST_LOGS_WIDTH = { usual: 250, compared: 460, side: 460 };
+/** The least size of an inset with logs, and its least height or width in a large cluster. */
+const INSET_LOGS = { width: 250, height: 150, large: { width: 440, height: 290 } };
+
+interface PlannedStage {
+  /** Undefined while the board is hidden. */
+  readonly plan: StagePlan | undefined;
+  /** The plan last changed because the sides or the members did. Only then do nodes glide. */
+  readonly glides: boolean;
+}
+
+export function usePlan(props: BoardProps, { width, height }: Size): PlannedStage {
+  const { place, hasNodes = true, keepsPanelRoom = false } = props;
+  const sides = useSides();
+  const mostNodes = useMostNodes();
+  const isCompared = useContext(SideContext) !== undefined;
+  const hadRows = useRef(false);
+  const hasLogs =
+    props.hasLogs &&
+    (!props.hasSheet || hadRows.current) &&
+    (place === 'main' || !hasNodes || hasRoomForLogs({ width, height }, mostNodes));
+  const hasStatus = useHasStatus() && place === 'main';
+  const content: Omit<StageContent, 'sides' | 'mostNodes'> = {
+    ...{ width, height, place, hasNodes, hasLogs, hasStatus, keepsPanelRoom },
+    hasPanel: Boolean(props.panel),
+    hasDiagram: Boolean(props.diagram),
+    ringShare: useRingShare(),
+    chosenShare: useChosenShare(width),
+    leastLogsWidth: LEAST_LOGS_WIDTH[place === 'side' ? place : isCompared ? 'compared' : 'usual'],
+  };
+  const key = JSON.stringify(content);
+  const previousKey = useRef<string>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the content.
+  return useMemo(() => {
+    const glides = previousKey.current === key;
+    previousKey.current = key;
+    const plan = width > 0 && height > 0 ? planStage({ ...content, sides, mostNodes }) : undefined;
+    hadRows.current = plan?.layout?.rows !== undefined;
+    return { plan, glides };
+  }, [key, sides, mostNodes]);
+}
+
+function hasRoomForLogs({ width, height }: Size, nodes: number): boolean {
+  if (nodes > MOST_IN_BANDS) return width >= INSET_LOGS.large.width || height >= INSET_LOGS.large.height;
+  return width >= INSET_LOGS.width && height >= INSET_LOGS.height;
+}
+
+/** Counts the machines that the scenario adds later too, so that stepping does not change the answer. */
+function useMostNodes(): number {
+  const session = useSession();
+  const setup = useSetup();
+  const acts = useSessionState((state) => state.acts);
+  const reached = useSessionState(({ head }) => session.frame(head).nodes.length);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the scenario changes with its setup and its commands.
+  const planned = useMemo(
+    () => session.frame(0).nodes.length + session.scenario().acts.filter(({ command }) => command.type === 'add-machine').length,
+    [session, setup, acts],
+  );
+  return Math.max(planned, reached);
+}

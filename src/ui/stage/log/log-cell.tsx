@@ -1,0 +1,144 @@
+/** One cell of the log grid: an entry or a gap. Its name says all that its look says. */
+
+import { memo } from 'react';
+import { termLook } from '#view/frame';
+import type { LogCell } from '#view/log';
+import { entryText, termText } from '#view/log';
+import type { Tone } from '#view/step';
+import { useText } from '../../session-context.tsx';
+import styles from './log-cell.module.css';
+
+interface CellProps {
+  readonly id: string;
+  readonly cell: LogCell;
+  readonly left: number;
+  /** The command or the members, as far as they fit. */
+  readonly label: string;
+  /** The cell has room for the label. */
+  readonly hasCommand: boolean;
+  /** The node has skipped the entry as a duplicate. */
+  readonly isSkipped: boolean;
+  /** Column of the grid, from 1. */
+  readonly column: number;
+  readonly selected: boolean;
+  readonly lit: boolean;
+  /** The cell shows only its term. */
+  readonly isFolded: boolean;
+  /** The outline of a cell that the step is about. */
+  readonly outline: Tone | undefined;
+  /** The term of the entry that the node has lost at this index. */
+  readonly lostTerm: number | undefined;
+  /** A broken property is about it. */
+  readonly broken: boolean;
+  readonly onSelect: (index: number, term: number) => void;
+}
+
+export const LogCellView = memo(
+  function LogCellView({
+    id,
+    cell,
+    left,
+    label,
+    hasCommand,
+    isSkipped,
+    column,
+    selected,
+    lit,
+    isFolded,
+    outline,
+    lostTerm,
+    broken,
+    onSelect,
+  }: CellProps) {
+    const name = useCellName(cell, label, isSkipped, lostTerm);
+    if (cell.type !== 'entry') {
+      return (
+        // biome-ignore lint/a11y/useSemanticElements: part of the grid.
+        <span
+          className={styles.missing}
+          role="gridcell"
+          tabIndex={-1}
+          aria-colindex={column}
+          aria-label={name}
+          title={name}
+          data-broken={broken}
+          data-folded={isFolded}
+          data-subject={outline !== undefined}
+          data-tone={outline}
+          style={{ left }}
+        />
+      );
+    }
+    const command = hasCommand ? label : '';
+    const look = termLook(cell.term);
+    const paint = { left, '--fill': `var(--term-${look.slot})`, '--ink-on': `var(--term-${look.slot}-ink)` } as React.CSSProperties;
+    return (
+      // biome-ignore lint/a11y/useSemanticElements: part of the grid; the grid's own arrow keys select it.
+      // biome-ignore lint/a11y/useKeyWithClickEvents: the same.
+      <span
+        id={id}
+        className={styles.cell}
+        role="gridcell"
+        tabIndex={-1}
+        aria-colindex={column}
+        aria-label={name}
+        aria-selected={selected}
+        title={name}
+        data-state={cell.state}
+        data-stable={cell.stable}
+        data-index={cell.index}
+        data-committed={cell.state === 'committed' || cell.state === 'applied'}
+        data-broken={broken}
+        data-striped={look.striped}
+        data-replaces={lostTerm}
+        data-lit={lit}
+        data-arrived={cell.arrived}
+        data-folded={isFolded}
+        data-subject={outline !== undefined}
+        data-tone={outline}
+        style={paint}
+        onClick={() => onSelect(cell.index, cell.term)}
+      >
+        <span className={styles.term} data-topic="terms" data-alone={command === '' || undefined}>
+          {termText(cell.term, command)}
+        </span>
+        <span className={styles.value} data-skipped={isSkipped}>
+          {label}
+        </span>
+      </span>
+    );
+  },
+  (a, b) =>
+    a.left === b.left &&
+    a.label === b.label &&
+    a.hasCommand === b.hasCommand &&
+    a.isSkipped === b.isSkipped &&
+    a.selected === b.selected &&
+    a.isFolded === b.isFolded &&
+    a.outline === b.outline &&
+    a.lostTerm === b.lostTerm &&
+    a.lit === b.lit &&
+    a.broken === b.broken &&
+    a.id === b.id &&
+    a.onSelect === b.onSelect &&
+    a.cell.type === b.cell.type &&
+    (a.cell.type === 'entry' && b.cell.type === 'entry'
+      ? a.cell.entry === b.cell.entry &&
+        a.cell.state === b.cell.state &&
+        a.cell.stable === b.cell.stable &&
+        a.cell.arrived === b.cell.arrived
+      : a.cell.index === b.cell.index),
+);
+
+function useCellName(cell: LogCell, label: string, isSkipped: boolean, lostTerm: number | undefined): string {
+  const text = useText();
+  const { log } = text.screen;
+  const words = text.stage.log;
+  if (cell.type === 'compacted') return words.compacted(cell.index);
+  if (cell.type === 'missing') return lostTerm === undefined ? words.missing(cell.index) : words.lost(cell.index, lostTerm);
+  const onDisk = cell.stable ? log.state[cell.state] : `${log.state[cell.state]}, ${log.state.unstable}`;
+  const state = cell.state === 'unstable' ? log.state.unstable : onDisk;
+  const notes = [...(cell.glyph === 'config' ? [label] : []), ...(isSkipped ? [text.marks.duplicate] : [])];
+  const name = log.cell(cell.index, cell.term, state, [entryText(text, cell.entry), ...notes].join(', '));
+  return lostTerm === undefined ? name : `${name}, ${words.replaces(lostTerm)}`;
+}

@@ -1,0 +1,204 @@
+/** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
+
+import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
+import type { Index } from '#raft';
+import { entryAt, type Frame, leaderOf } from '#sim';
+import { shownRole, supersedingTerm } from '#view/frame';
+import type { LogAxis, LogGeometry } from '#view/log';
+import {
+  axisColumns,
+  brokenAt,
+  columnFrom,
+  columnOf,
+  INDEX_ROW,
+  logAxis,
+  logRows,
+  lostPlace,
+  REPLACING_WIDTH,
+  scrollTarget,
+} from '#view/log';
+import { entryMarks, type Mark, marksOf, playbackTallies, pointsAt, type Step } from '#view/step';
+import { useThrottled } from '../../controls/use-throttled.ts';
+import { useView } from '../../current-view.ts';
+import { useSessionState, useText } from '../../session-context.tsx';
+import { useHighlight } from '../../state/highlight.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
+import { useMarkFilter, useMarks, useStep } from '../../state/step.ts';
+import { useChosen } from '../ring/zoom/focus.ts';
+import { arrangeRows } from './arrange-rows.ts';
+import { FOLD_FROM, FOLDED_UPDATE } from './columns.ts';
+import { useComparedSteps } from './compared-steps.ts';
+import { hasRivalLeaders, Tallies } from './copy-tallies.tsx';
+import { IndexRow } from './index-row.tsx';
+import styles from './log-grid.module.css';
+import { LogRowView } from './log-row.tsx';
+import { useNamedIndexes } from './named-indexes.ts';
+import { ComparisonLine, type GridPlace } from './row-marks.tsx';
+import { rowSignature } from './row-signature.ts';
+import { type ScrollBox, useFollow, useRevealRow } from './use-follow.ts';
+import { type GridRoom, useGeometry } from './use-geometry.ts';
+import { useWalk } from './use-walk.ts';
+
+/** Columns rendered beyond each edge of the viewport. */
+const SPARE = 6;
+
+interface LogGridProps extends GridRoom {
+  /** The element that scrolls. */
+  readonly box: ScrollBox;
+}
+
+export function LogGrid(props: LogGridProps): ReactNode {
+  const step = useStep();
+  const playing = useSessionState((state) => state.playing);
+  const sheet = <LogSheet {...props} step={step} playing={playing} allMarks={useMarks()} lit={useHighlight()} />;
+  return useThrottled(sheet, playing && step.frame.nodes.length >= FOLD_FROM ? FOLDED_UPDATE : undefined);
+}
+
+interface LogSheetProps extends LogGridProps {
+  readonly step: Step;
+  readonly playing: boolean;
+  readonly allMarks: readonly Mark[];
+  readonly lit: ReturnType<typeof useHighlight>;
+}
+
+function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps): ReactNode {
+  const { place, size, plan, hasHeads = false } = room;
+  const text = useText();
+  const { frame, decision, history, scene, subject } = step;
+  const id = useId();
+  const { marks, pointed } = useLogMarks(allMarks, frame);
+  const isAllowed = useMarkFilter();
+  const counts = playing ? playbackTallies(step).filter(isAllowed) : marks;
+  const tallies = marksOf(counts, 'tally').filter(({ majority }) => majority.of === 'copies');
+  const steps = useComparedSteps(step);
+  const axis = logAxis({ nodes: steps.flatMap((each) => each.frame.nodes) }, Math.max(...steps.map((each) => each.history.highestIndex)));
+  const named = useNamedIndexes(steps, marks, playing).map((index) => columnOf(axis, index));
+  const geometry = useGeometry(step, steps, axis, room, named);
+  const checked = marksOf(marks, 'check').map(({ check }) => columnOf(axis, check.prevLogIndex));
+  const marked = playing ? [] : [...named, ...(steps.length > 1 ? [] : checked)];
+  const { left, resume } = useFollow(box, scrollTarget(geometry, size.width, marked), geometry.width - size.width);
+  const grid = useGridPlace(axis, geometry, { left, width: size.width });
+  const isShared = frame.nodes.length >= FOLD_FROM;
+  const rows = logRows(frame, playing ? undefined : decision.previous, grid.columns, isShared, useChosen());
+  const { order, topOf, beginsSide } = arrangeRows(frame, rows, geometry, plan);
+  const { press, active } = useWalk(id, order, axis, geometry, box);
+  const leader = leaderOf(frame);
+  const subjectRow = order.findIndex(({ members }) => members.includes(subject.entries[0]?.node ?? subject.nodes[0] ?? 1));
+  useRevealRow(box, playing || plan ? undefined : subjectRow, geometry, size.height - geometry.tallyHeight);
+  const common = { lit, history, isBroken: brokenAt(frame), isAboutProgress: pointsAt(scene, 'progress') };
+  return (
+    <div
+      className={styles.sheet}
+      style={{ ...sizesOf(geometry), height: plan && size.height }}
+      data-planned={plan !== undefined}
+      data-heads={hasHeads}
+      data-centred={place === 'main' && !isShared && plan === undefined}
+      data-playing={playing}
+      data-tally-lines={geometry.tallyLines}
+      data-low-cells={geometry.isOneLine}
+      data-compact={geometry.isCompact}
+      data-content={!geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both'}
+      data-lost-place={lostPlace(geometry)}
+    >
+      {/* biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are not seen. */}
+      <div
+        className={styles.rows}
+        role="grid"
+        aria-label={text.screen.log.caption}
+        aria-colcount={axis.columns + geometry.emptySlots + 1}
+        aria-rowcount={rows.length + 1}
+        aria-activedescendant={active}
+        tabIndex={0}
+        onKeyDown={press}
+      >
+        <IndexRow
+          grid={grid}
+          pointed={pointed ?? tallies[0]?.majority.index}
+          hasMembers={marksOf(marks, 'tag').some(({ column }) => column === 'members')}
+          namedLeader={hasRivalLeaders(frame) ? leader?.id : undefined}
+          onFollow={resume}
+          top={plan?.indexTop}
+        />
+        {rows.map((row, i) => {
+          const content = {
+            ...common,
+            row,
+            role: shownRole(row.node, leader),
+            stale: supersedingTerm(frame, row.node) !== undefined,
+            marks: marks.filter(({ node, isTransient }) => (isTransient ? row.members.includes(node) : node === row.node.id)),
+          };
+          return (
+            <LogRowView
+              key={row.node.id}
+              {...{ gridId: id, place: i + 2, grid, hasHead: hasHeads, beginsSide: beginsSide(row) }}
+              offset={topOf(row.node.id) - INDEX_ROW - i * geometry.row}
+              signature={rowSignature(content, text)}
+              {...content}
+            />
+          );
+        })}
+      </div>
+      {marksOf(marks, 'comparison').map((mark) => (
+        <ComparisonLine key={mark.node} mark={mark} tops={[topOf(mark.node), topOf(mark.other.node)]} grid={grid} />
+      ))}
+      <Tallies {...{ tallies, frame, grid, playing, plan }} />
+      {axis.columns === 0 && <EmptyNote width={size.width} plan={plan} />}
+    </div>
+  );
+}
+
+/** The narrowest grid with room for a sentence about empty logs. */
+const EXPLAINED_FROM = 370;
+
+/** Says that the logs are empty. In bands and rows, it takes the last line of tallies, if there is one. */
+function EmptyNote({ width, plan }: Pick<GridRoom, 'plan'> & { readonly width: number }): ReactNode {
+  const { log } = useText().screen;
+  if (plan?.tallies.length === 0) return null;
+  return (
+    <p className={styles.empty} style={plan && { top: plan.tallies.at(-1)?.top }}>
+      {width < EXPLAINED_FROM ? log.empty : log.emptyExplained}
+    </p>
+  );
+}
+
+/** Returns the grid's width, and its sizes as CSS variables. */
+function sizesOf(geometry: LogGeometry): CSSProperties {
+  const { names, snapshots, column, stats, row, lane, cell, width } = geometry;
+  const sizes = {
+    names,
+    snapshots,
+    column,
+    stats,
+    row,
+    lane,
+    cell,
+    'cell-font': geometry.fontSize,
+    folded: geometry.foldedColumn,
+    tally: geometry.tallyHeight,
+    replacing: REPLACING_WIDTH,
+  };
+  const variables = Object.fromEntries(Object.entries(sizes).map(([name, pixels]) => [`--${name}`, `${pixels}px`]));
+  return { ...variables, width };
+}
+
+/** Returns the marks to draw, which include outlines at the index that the view names. */
+function useLogMarks(all: readonly Mark[], frame: Frame): { readonly marks: readonly Mark[]; readonly pointed: Index | undefined } {
+  const { slide } = useStageScene();
+  const { name, target } = useView();
+  const marks = slide?.showsProgress === false ? all.filter(({ isProgress }) => !isProgress) : all;
+  if (name !== 'logs' || target === undefined) return { marks, pointed: undefined };
+  const entries = frame.nodes.filter(({ log }) => entryAt(log, target) !== undefined).map(({ id }) => ({ node: id, index: target }));
+  return { marks: [...entryMarks(entries, frame), ...marks], pointed: target };
+}
+
+/** Returns the same object while the columns stay in place, so that unchanged rows need not render. */
+function useGridPlace(axis: LogAxis, geometry: LogGeometry, view: GridPlace['view']): GridPlace {
+  const key = JSON.stringify([axis, geometry, view]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the values of all three.
+  return useMemo(() => {
+    const first = Math.max(0, columnFrom(geometry, view.left) - SPARE);
+    const columns = axisColumns(axis, first, columnFrom(geometry, view.left + view.width) + SPARE);
+    const slots = Array.from({ length: geometry.emptySlots }, (_, i) => ({ column: axis.columns + i, index: axis.last + 1 + i }));
+    return { axis, geometry, view, columns, slots };
+  }, [key]);
+}

@@ -1,0 +1,60 @@
+/** The entries that a node has lost, whole and struck out: above their slots, or in low rows within them. */
+
+import type { CSSProperties, ReactNode } from 'react';
+import type { Index } from '#raft';
+import type { History } from '#sim';
+import { lettersOf } from '#view/drawing';
+import { termLook } from '#view/frame';
+import { entryLabel, lostPlace, REPLACING_WIDTH, termText } from '#view/log';
+import { lostText, type MarkOf } from '#view/step';
+import { useText } from '../../session-context.tsx';
+import styles from './log-marks.module.css';
+import { type GridPlace, isInSight, laneFont, spanOf } from './row-marks.tsx';
+
+/** The negative letter spacing of the style sheet. */
+const TIGHTENING = 0.8;
+
+interface LostEntriesProps {
+  readonly mark: MarkOf<'lost'>;
+  /** The last index of the row's log. */
+  readonly last: Index;
+  readonly grid: GridPlace;
+  readonly history: History;
+}
+
+export function LostEntries({ mark, last, grid, history }: LostEntriesProps): ReactNode {
+  const text = useText();
+  const { geometry } = grid;
+  const smallest = Math.min(laneFont(geometry), geometry.fontSize);
+  const largest = geometry.isOneLine ? smallest : geometry.lane;
+  return mark.entries
+    .filter(({ index }) => isInSight(grid, index))
+    .map((entry) => {
+      const { index, term } = entry;
+      const { left, width: slot } = spanOf(grid, index, index);
+      const sharesSlot = lostPlace(geometry) === 'left' && index <= last;
+      const width = sharesSlot ? slot - Math.min(REPLACING_WIDTH, slot / 2) : slot;
+      const label = entryLabel(text, entry, history, geometry.letters);
+      const filling = Math.floor((width - 4) / (0.6 * lettersOf(`t${term} ${label}`)));
+      const fontSize = Math.max(smallest, Math.min(largest, filling));
+      const fits = (words: string): boolean => label !== '' && lettersOf(words) * (fontSize * 0.6 - TIGHTENING) + 2 <= width;
+      const style = { left, fontSize, '--width': `${width}px`, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
+      return (
+        <span
+          key={index}
+          className={styles.lost}
+          style={style}
+          title={lostText(text, mark.node, [entry])}
+          data-lost={index}
+          aria-hidden="true"
+        >
+          {/* Where only one fits, the command stays, because the colour also shows the term. */}
+          {(fits(`t${term}${label}`) || !fits(label)) && <b>{termText(term, fits(label) ? label : '')}</b>}
+          {fits(label) && <span>{label}</span>}
+          <svg viewBox="0 0 10 10" preserveAspectRatio="none" aria-hidden="true">
+            <path d="M0 9 10 1" vectorEffect="non-scaling-stroke" />
+          </svg>
+        </span>
+      );
+    });
+}

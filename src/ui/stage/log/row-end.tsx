@@ -1,0 +1,153 @@
+/** The columns at the end of the log rows: values, the configuration in use, the row's state, and the indexes as numbers. */
+
+import type { ReactNode } from 'react';
+import type { NodeId } from '#raft';
+import type { NodeView } from '#sim';
+import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
+import { textWidth } from '#view/stage';
+import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
+import { useText } from '../../session-context.tsx';
+import { useIsAsking } from '../../state/stage-scene.ts';
+import styles from './log-marks.module.css';
+import { markTitle } from './row-marks.tsx';
+
+export function tagIn(marks: readonly Mark[], column: MarkOf<'tag'>['column']): MarkOf<'tag'> | undefined {
+  return marksOf(marks, 'tag').find((tag) => tag.column === column);
+}
+
+export function hasTwoLines({ row, tagFont }: LogGeometry): boolean {
+  return row >= 2 * tagFont + 5;
+}
+
+/** The width of the longest list of voters with its padding, in ems. */
+const MEMBERS_EMS = 5.5;
+
+/** The voters grow with their column, as far as the row's height allows. */
+function membersFont({ tags, tagFont, cell }: LogGeometry): number {
+  return Math.max(tagFont, Math.min((tags.members ?? 0) / MEMBERS_EMS, cell * 0.55));
+}
+
+export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly lines: readonly string[] }): ReactNode {
+  const text = useText();
+  // The node whose value has just changed may be the answer to a lesson's question.
+  const tone = useIsAsking() && tag.tone === 'subject' ? undefined : tag.tone;
+  return (
+    <span className={styles.tag} data-column={tag.column} data-tone={tone} title={markTitle(tag, text)}>
+      {lines.map((line) => (
+        <span key={line}>{line}</span>
+      ))}
+    </span>
+  );
+}
+
+/** These words are not bold, and so narrower than `textWidth` assumes. */
+const NARROW_LETTERS = 0.92;
+
+/** The narrowest column of progress states with room for its full title. */
+const LONG_TITLE_FROM = 100;
+
+interface RowEndTitlesProps {
+  readonly geometry: LogGeometry;
+  readonly hasMembers: boolean;
+  /** The leader whose progress is shown, if another node leads too. */
+  readonly namedLeader: NodeId | undefined;
+}
+
+export function RowEndTitles({ geometry, hasMembers, namedLeader }: RowEndTitlesProps): ReactNode {
+  const { marks, views } = useText();
+  const { tags, numbers } = geometry;
+  const isShort = (tags.state ?? 0) < LONG_TITLE_FROM;
+  const unnamed = isShort ? marks.columns.status : marks.columns.longStatus;
+  const state = namedLeader === undefined ? unnamed : marks.progressOf[isShort ? 'short' : 'long'](namedLeader);
+  const titles = { values: marks.columns.values, members: hasMembers && marks.columns.members, state };
+  return (
+    <span className={`${styles.end} ${styles.titles}`} aria-hidden="true">
+      {numbers.map((name) => (
+        <span key={name} style={{ width: NUMBER_COLUMN }}>
+          {views.logs.columns[name]}
+        </span>
+      ))}
+      {TAG_COLUMNS.filter((column) => column in tags).map((column) => (
+        <span key={column} style={{ width: tags[column] }}>
+          {titles[column]}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+interface RowEndProps {
+  readonly node: NodeView;
+  /** The marks of this row. */
+  readonly marks: readonly Mark[];
+  readonly geometry: LogGeometry;
+}
+
+export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
+  const { tags, tagFont, numbers, row, lane } = geometry;
+  const text = useText();
+  const [progress] = marksOf(marks, 'progress');
+  const indexes = { commit: node.commit, next: progress?.next, match: progress?.match };
+  const label = [
+    text.views.logs.commitIndex(node.id, node.commit),
+    ...markTexts(
+      marks.filter(({ shape }) => ['tag', 'progress', 'check'].includes(shape)),
+      text,
+    ),
+  ].join('; ');
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: part of the grid.
+    <span
+      className={styles.end}
+      style={{ fontSize: tagFont, height: row - lane }}
+      role="gridcell"
+      tabIndex={-1}
+      aria-label={label}
+      title={label}
+    >
+      {numbers.map((name) => (
+        <span key={name} style={{ width: NUMBER_COLUMN }}>
+          {indexes[name]}
+        </span>
+      ))}
+      {TAG_COLUMNS.filter((column) => column in tags).map((column) => {
+        const tag = tagIn(marks, column);
+        const lines = tag?.lines(text) ?? [];
+        if (column === 'state') return <Progress key={column} {...{ tag, progress, geometry }} />;
+        const shown = hasTwoLines(geometry) || lines.length < 2 ? lines : [`${lines[0]}${column === 'values' ? '…' : ''}`];
+        return (
+          <span key={column} style={{ width: tags[column], fontSize: column === 'members' ? membersFont(geometry) : undefined }}>
+            {tag && <Tag tag={tag} lines={shown} />}
+          </span>
+        );
+      })}
+    </span>
+  );
+}
+
+interface ProgressProps {
+  readonly tag: MarkOf<'tag'> | undefined;
+  readonly progress: MarkOf<'progress'> | undefined;
+  readonly geometry: LogGeometry;
+}
+
+/** A follower's progress in words: its state, and where there is room its match and next indexes. */
+function Progress({ tag, progress, geometry }: ProgressProps): ReactNode {
+  const text = useText();
+  const width = geometry.tags.state ?? 0;
+  const fits = (line: string): boolean => textWidth(line, 12) * NARROW_LETTERS <= width;
+  const states = tag?.lines(text) ?? [];
+  const hasRoom = hasTwoLines({ ...geometry, tagFont: 12 });
+  const isRepeated = geometry.numbers.includes('match');
+  const wordings =
+    progress && !isRepeated ? [text.marks.matchAndNext(progress.match, progress.next), text.marks.match(progress.match)] : [];
+  const numbers = wordings.slice(0, tag === undefined ? 2 : 1).find(fits);
+  const hasNumbers = numbers !== undefined && (tag === undefined || (hasRoom && fits(states.join(', '))));
+  const lines = hasNumbers ? [states.join(', ')] : states.slice(0, hasRoom ? 2 : 1);
+  return (
+    <span className={styles.progress} style={{ width }}>
+      {tag && <Tag tag={tag} lines={lines} />}
+      {hasNumbers && <span data-part="progress">{numbers}</span>}
+    </span>
+  );
+}

@@ -1,0 +1,109 @@
+/** Collects what the sizes of the log grid depend on. */
+
+import { useContext } from 'react';
+import type { ClusterSetup, NodeView } from '#sim';
+import { lettersOf } from '#view/drawing';
+import { columnOf, conflictingIndexes, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
+import type { RowPlan } from '#view/stage';
+import { marksOf, pointsAt, type Step } from '#view/step';
+import { useView } from '../../current-view.ts';
+import { useText } from '../../session-context.tsx';
+import { SideContext } from '../../state/comparison.ts';
+import { useScenes } from '../../state/scene.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
+import { FOLD_FROM, SHARED_ROWS } from './columns.ts';
+
+export interface BoxSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The widths of the tags' texts at 12 pixels. */
+const TAG_WIDTH = { values: 50, narrowValues: 36, members: 58, largeMembers: 78, state: 66, match: 48, progress: 112 };
+/** Narrower logs have no room for match and next. */
+const PROGRESS_FROM = 540;
+const VALUE = { letters: 12, letterWidth: 7.5 };
+const LARGE_MEMBERS_FROM = 380;
+const RESERVES_VALUES_FROM = 560;
+/** In a narrower grid, a comparison folds its entries instead of scrolling. */
+const NARROW = 240;
+
+export interface GridRoom {
+  readonly place: LogPlace;
+  readonly size: BoxSize;
+  /** Given if the stage has arranged the rows. */
+  readonly plan?: RowPlan | undefined;
+  /** The stage draws each node as the head of its row. */
+  readonly hasHeads?: boolean;
+}
+
+/** `steps`: those of `useComparedSteps`, which decide the columns. `named`: the columns that they are about. */
+export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, room: GridRoom, named: readonly number[]): LogGeometry {
+  const { place, size: box, plan, hasHeads = false } = room;
+  const { frame, setup, isDetailed } = step;
+  const marks = steps.flatMap((each) => each.marks);
+  const longestWrite = Math.max(...steps.map(({ history }) => history.longestWrite));
+  const text = useText();
+  const { slide, hidden, isLesson } = useStageScene();
+  const compared = useContext(SideContext);
+  const isCompared = compared !== undefined;
+  const showsViolation = compared?.atHarm !== undefined && steps.some((each) => each.frame.violations.length > 0);
+  const blocks = marksOf(marks, 'snapshot').map(({ compacted }) => columnOf(axis, compacted) + 1);
+  const commandLetters = Math.max(...steps.map((each) => recentCommandLetters(text, each.frame, each.history)));
+  const tags = marksOf(marks, 'tag');
+  // A narrow grid makes room for values together with the index of the first write.
+  const expectsValues = box.width >= RESERVES_VALUES_FROM && !setup.etcd && setup.logs === undefined;
+  const view = useView().name;
+  // The etcd view shows the store itself, and its inset is too narrow for the keys.
+  const isBesideStore = view === 'etcd' && place === 'side';
+  const hasValues = !isBesideStore && (expectsValues || longestWrite > 0 || tags.some(({ column }) => column === 'values'));
+  const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
+  const valuesWidth = Math.max(box.width < NARROW ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
+  // Scenes belong to the first run alone.
+  const scenes = useScenes().scenes.filter(() => !isCompared);
+  const hasMembers =
+    scenes.some((scene) => pointsAt(scene, 'members')) ||
+    tags.some(({ column }) => column === 'members') ||
+    steps.some((each) => each.frame.nodes.some((node) => hasNewMembers(node, each.setup)));
+  const slideNumbers = slide?.showsProgress ? 'spare' : undefined;
+  const isLaboratory = !isLesson && !isCompared && place === 'main';
+  const hasStates = steps.every((each) => each.setup.algorithm === undefined);
+  const hasNumbers = box.width >= PROGRESS_FROM && !isDetailed && setup.logs === undefined;
+  const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? TAG_WIDTH.state : TAG_WIDTH.match;
+  const hasProgress =
+    slide === undefined && !showsViolation && !hidden.includes('progress') && (hasStates || (isLaboratory && !isDetailed));
+  return logGeometry(place, box, {
+    rowSizes: plan?.sizes,
+    hasHeads,
+    columns: axis.columns,
+    rows: frame.nodes.length >= FOLD_FROM ? SHARED_ROWS : frame.nodes.length,
+    snapshotColumns: blocks.length > 0 ? Math.min(...blocks) : undefined,
+    tags: {
+      ...(hasValues && { values: valuesWidth }),
+      ...(hasMembers && { members: box.width >= LARGE_MEMBERS_FROM ? TAG_WIDTH.largeMembers : TAG_WIDTH.members }),
+      ...(hasProgress && { state: progressWidth }),
+    },
+    numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : slideNumbers,
+    highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ term }) => term))),
+    lastIndex: axis.last,
+    commandLetters,
+    // A shared row of a hundred nodes has a longer count.
+    labelLetters: Math.max(
+      Number(frame.nodes.length >= 100),
+      ...(setup.given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2)),
+    ),
+    prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
+    showsEveryEntry: view === 'logs' && slide === undefined,
+    isGiven: setup.given !== undefined,
+    named,
+    conflicts: [...new Set(steps.flatMap((each) => conflictingIndexes(each.frame)))]
+      .sort((a, b) => a - b)
+      .map((index) => columnOf(axis, index)),
+  });
+}
+
+/** The column of voters stays after a membership change, because removing it would move the entries. */
+function hasNewMembers({ conf: { voters, learners } }: NodeView, setup: ClusterSetup): boolean {
+  if (voters.length === 0 || setup.logs !== undefined || setup.regions.length > 0) return false;
+  return voters.length !== setup.voters || voters.at(-1) !== setup.voters || learners.length !== setup.learners;
+}

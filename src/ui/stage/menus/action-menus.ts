@@ -1,0 +1,44 @@
+/** The menus of a node and of a message, generated from their actions. */
+import type { NodeId } from '#raft';
+import { namedType } from '#view/frame';
+import type { Catalogue } from '#view/text';
+import { type Action, type ActionContext, isEnabled, runAction } from '../../actions/action.ts';
+import { useActionContext } from '../../actions/context.ts';
+import { MESSAGE_MENU, selectedFlight } from '../../actions/network-actions.ts';
+import { NODE_MENU } from '../../actions/node-actions.ts';
+import type { MenuItem } from '../../controls/context-menu.tsx';
+import { useText } from '../../session-context.tsx';
+
+export interface ObjectMenu {
+  readonly title: string;
+  readonly items: readonly MenuItem[];
+}
+
+export function useNodeMenu(id: NodeId): ObjectMenu {
+  const text = useText();
+  return { title: text.network.menu.node(id), items: itemsOf(NODE_MENU, text, useActionContext(id)) };
+}
+
+/** Returns the menu of the selected message. */
+export function useMessageMenu(): ObjectMenu {
+  const text = useText();
+  const context = useActionContext();
+  const message = selectedFlight(context)?.message;
+  const title = message === undefined ? '' : `${text.messageName(namedType(message))} ${message.from} → ${message.to}`;
+  return { title, items: itemsOf(MESSAGE_MENU, text, context) };
+}
+
+function itemsOf(sections: readonly (readonly Action[])[], text: Catalogue, context: ActionContext): readonly MenuItem[] {
+  return sections.flatMap((section, i): readonly MenuItem[] => [
+    ...(i === 0 ? [] : [{ type: 'rule', key: `${i}` } as const]),
+    ...section.map(
+      (action): MenuItem => ({
+        type: 'act',
+        label: (action.menuLabel ?? action.label)(text, context),
+        barLabel: action.barLabel?.(text, context),
+        disabled: !isEnabled(action, context),
+        run: () => runAction(action, context),
+      }),
+    ),
+  ]);
+}

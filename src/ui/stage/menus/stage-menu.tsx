@@ -1,0 +1,126 @@
+/** The actions of a node, a message or a link on the stage: all of them as a menu, or the main ones as a bar beside the object. */
+
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { NodeId } from '#raft';
+import type { Selection } from '#session';
+import { useAnchored } from '../../controls/anchored.ts';
+import { Button } from '../../controls/button.tsx';
+import { ContextMenu, type MenuItem } from '../../controls/context-menu.tsx';
+import { Icon } from '../../controls/icon.tsx';
+import { useFrame, useText } from '../../session-context.tsx';
+import { useIsUprightPhone } from '../../state/layout.ts';
+import { useChallengeRule } from '../../state/stage-scene.ts';
+import { type ObjectMenu, useMessageMenu, useNodeMenu } from './action-menus.ts';
+import { useLinkMenu } from './link-menu.ts';
+import styles from './stage-menu.module.css';
+
+export type StageObject = Extract<Selection, { readonly type: 'node' | 'message' | 'link' }>;
+
+export interface MenuPlace {
+  readonly on: StageObject;
+  /** In the window, pixels. */
+  readonly x: number;
+  readonly y: number;
+  readonly origin: SVGElement;
+}
+
+export function StageMenu({ place, onClose }: { readonly place: MenuPlace; readonly onClose: () => void }): ReactNode {
+  const isInChallenge = useChallengeRule() !== null;
+  // A node has so many actions that their list would cover a phone's picture.
+  const isDocked = useIsUprightPhone() && place.on.type === 'node';
+  const render = ({ title, items }: ObjectMenu): ReactNode => (
+    <ContextMenu
+      title={title}
+      items={isInChallenge || isDocked ? enabledItems(items) : items}
+      {...place}
+      isDocked={isDocked}
+      onClose={onClose}
+    />
+  );
+  return <MenuOf on={place.on} render={render} />;
+}
+
+/** Returns the enabled items, with the separators that still stand between two of them. */
+function enabledItems(items: readonly MenuItem[]): readonly MenuItem[] {
+  const enabled = items.filter((item) => item.type === 'rule' || !item.disabled);
+  const isItem = (item: MenuItem | undefined): boolean => item !== undefined && item.type !== 'rule';
+  return enabled.filter((item, i) => isItem(item) || (isItem(enabled[i + 1]) && enabled.slice(0, i).some(isItem)));
+}
+
+interface ActionBarProps extends Pick<MenuPlace, 'on' | 'origin'> {
+  readonly onMore: (place: MenuPlace) => void;
+  readonly onClose: () => void;
+}
+
+export function ActionBar(props: ActionBarProps): ReactNode {
+  return <MenuOf on={props.on} render={(menu) => <Bar {...menu} {...props} />} />;
+}
+
+/** How many of a node's actions fit into one row of a phone, before Details and the menu. */
+const PHONE_ACTIONS = 3;
+
+function Bar({ title, items, on, origin, onMore, onClose }: ObjectMenu & ActionBarProps): ReactNode {
+  const { short } = useText().network.menu;
+  const bar = useRef<HTMLDivElement>(null);
+  const anchor = (on.type === 'node' && origin.querySelector('g[data-role]')) || origin;
+  useAnchored(bar, () => anchor, 'top', on.type === 'message', origin.closest('[data-part="picture"]') ?? undefined);
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-action-bar', true);
+    return () => document.documentElement.removeAttribute('data-action-bar');
+  }, []);
+  const all = items.flatMap((item) => (item.type === 'act' && item.barLabel !== undefined && !item.disabled ? item : []));
+  const isShortened = useIsUprightPhone() && on.type === 'node';
+  const actions = isShortened ? all.filter((_, position) => position < PHONE_ACTIONS || position === all.length - 1) : all;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a row of buttons is not a form's fieldset.
+    <div ref={bar} className={styles.bar} popover="manual" role="group" aria-label={title} data-part="actions" data-paper="no">
+      {on.type === 'message' && <p className={styles.title}>{title}</p>}
+      {actions.map(({ barLabel, run }) => (
+        <Button
+          key={barLabel}
+          aria-label={`${barLabel}: ${title}`}
+          onClick={({ detail }) => {
+            run();
+            onClose();
+            // The keyboard continues from the object. After a click, the arrow keys keep stepping through the run.
+            if (detail === 0) origin.focus();
+          }}
+        >
+          {barLabel}
+        </Button>
+      ))}
+      <Button
+        kind="icon"
+        aria-label={`${short.more}: ${title}`}
+        aria-haspopup="menu"
+        onClick={({ currentTarget }) => {
+          const { x, y } = currentTarget.getBoundingClientRect();
+          onMore({ on, x, y, origin });
+        }}
+      >
+        <Icon name="more" />
+      </Button>
+    </div>
+  );
+}
+
+interface Rendered {
+  readonly render: (menu: ObjectMenu) => ReactNode;
+}
+
+function MenuOf({ on, render }: Rendered & { readonly on: StageObject }): ReactNode {
+  if (on.type === 'node') return <NodeMenu id={on.node} render={render} />;
+  return on.type === 'link' ? <LinkMenu a={on.from} b={on.to} render={render} /> : <MessageMenu render={render} />;
+}
+
+function NodeMenu({ id, render }: Rendered & { readonly id: NodeId }): ReactNode {
+  return render(useNodeMenu(id));
+}
+
+function LinkMenu({ a, b, render }: Rendered & { readonly a: NodeId; readonly b: NodeId }): ReactNode {
+  return render(useLinkMenu(useFrame(), a, b));
+}
+
+function MessageMenu({ render }: Rendered): ReactNode {
+  return render(useMessageMenu());
+}

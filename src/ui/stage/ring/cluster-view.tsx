@@ -1,0 +1,251 @@
+/** The nodes of the cluster, the links between them, and the messages on the links. */
+
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import type { NodeId } from '#raft';
+import type { Flight, Frame } from '#sim';
+import type { Box, StageLayout } from '#view/stage';
+import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, heightOf, MOST_IN_BANDS, Traffic, waitingAreas, widthOf } from '#view/stage';
+import { useLook } from '../../actions/zoom.ts';
+import { lazy } from '../../controls/loading/lazy.ts';
+import { magnified } from '../../controls/magnified.ts';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { usePartRole } from '../../state/comparison.ts';
+import { useShownFrame } from '../../state/shown-frame.ts';
+import styles from './cluster-view.module.css';
+import { useSelectMessage } from './flight/choose-message.ts';
+import { RequestMark } from './flight/client-layer.tsx';
+import { Flights } from './flight/flights.tsx';
+import { useFadeAfterGlide } from './glide.ts';
+import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
+import type { Annotated } from './labels/use-annotations.ts';
+import { useAnnotations } from './labels/use-annotations.ts';
+import { type FrameLabels, useFrameLabels } from './labels/use-frame-labels.ts';
+import { Motion, MotionContext } from './motion.ts';
+import { DrawingMark } from './network/drawing-mark.tsx';
+import { useDrawing } from './network/lasso.ts';
+import { LinkLayer } from './network/link-layer.tsx';
+import { Pipelines } from './network/pipelines.tsx';
+import { RefusalLabel, SideBadges } from './network/plates.tsx';
+import { Walls } from './network/walls.tsx';
+import type { NodeModel } from './node/node-lines.ts';
+import { Nodes, useNodeModels } from './node/nodes.tsx';
+import { useOverlay } from './overlay/use-overlay.ts';
+import { StageMenus } from './stage-menus.tsx';
+import { VoteLines } from './vote-lines.tsx';
+import { WithRing } from './with-ring.tsx';
+import { Above } from './zoom/above.tsx';
+import { useChosen } from './zoom/focus.ts';
+import { useStageLayout } from './zoom/use-layout.ts';
+
+// The first picture has none of these.
+const FlightCanvas = lazy(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas, 'page');
+const FocusBar = lazy(async () => (await import('./zoom/focus-bar.tsx')).FocusBar, 'nowhere');
+const ZoomButtons = lazy(async () => (await import('./zoom/zoom-buttons.tsx')).ZoomButtons, 'nowhere');
+const ManyLayer = lazy(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
+const ManyLabels = lazy(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
+
+/** Large clusters, and zoomed ones, have a row under the picture for the zoom buttons and the focus bar. */
+const TOOLS = { height: 36, touchHeight: 48 };
+/** Matches where base.css makes buttons large enough for a finger. */
+const TOUCH = matchMedia('(pointer: coarse), (max-width: 899px)');
+
+interface ClusterViewProps {
+  /** The area of the nodes. The picture begins in the corner of the stage, so that nodes can glide from one area to another. */
+  readonly box: Box;
+  /** The layout of bands or rows; undefined if one ring fills the box. */
+  readonly planned: StageLayout | undefined;
+  /** Another view fills the stage. */
+  readonly isInset: boolean;
+}
+
+export function ClusterView(props: ClusterViewProps): ReactNode {
+  return (
+    <WithRing>
+      <Ring {...props} />
+    </WithRing>
+  );
+}
+
+function Ring({ box, planned, isInset }: ClusterViewProps): ReactNode {
+  const role = usePartRole();
+  const session = useSession();
+  const { screen } = useText();
+  const section = useRef<HTMLElement>(null);
+  const motion = useMemo(() => new Motion(session), [session]);
+  useEffect(() => motion.start(), [motion]);
+  const [frame] = useShownFrame();
+  const isZoomed = useLook().zoom !== 1;
+  const canZoom = !isInset && planned === undefined;
+  const hasTools = canZoom && (frame.nodes.length > MOST_IN_BANDS || isZoomed);
+  const toolsHeight = !hasTools ? 0 : TOUCH.matches ? TOOLS.touchHeight : TOOLS.height;
+  const layout = useStageLayout(frame, { ...box, bottom: Math.max(1, box.bottom - toolsHeight) }, planned, isInset);
+  return (
+    <section ref={section} className={styles.cluster} role={role} aria-label={screen.stage.label} data-inset={isInset}>
+      <MotionContext.Provider value={motion}>
+        <Picture layout={layout} ground={layout.rows ? { ...box, right: layout.rows.wordsEnd } : box} />
+      </MotionContext.Provider>
+      {hasTools && (
+        <div className={styles.tools} style={{ height: toolsHeight }}>
+          {frame.nodes.length > FOCUS_ABOVE && <FocusBar frame={frame} />}
+          <ZoomButtons size={layout} />
+        </div>
+      )}
+      <StageMenus />
+      <Above box={section} layout={layout} canZoom={canZoom} />
+    </section>
+  );
+}
+
+/** `ground` takes the clicks that miss every mark. */
+function Picture({ layout, ground }: { readonly layout: StageLayout; readonly ground: Box }): ReactNode {
+  const session = useSession();
+  const { screen } = useText();
+  const [frame] = useShownFrame();
+  const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
+  const selectMessage = useSelectMessage();
+  const playing = useSessionState((state) => state.playing);
+  const drawing = useDrawing(layout, frame, () => session.select(null));
+  const models = useNodeModels(frame);
+  const [traffic] = useState(() => new Traffic());
+  const waiting = waitingAreas(traffic, frame, layout);
+  const annotated = useAnnotations(frame, layout, waiting);
+  const labels = useFrameLabels(frame, layout, models, annotated.space, waiting);
+  const drawnFlights = useFlightsDrawn(layout);
+  const hasCanvas = layout.sectors.length > 0 || drawnFlights(frame).length > CANVAS_ABOVE;
+  const { width, height } = layout;
+  const overlay = useOverlay(layout, selectMessage);
+  useFadeAfterGlide(overlay.ref, layout);
+  return (
+    <>
+      {hasCanvas && <FlightCanvas frame={frame} flightsOf={drawnFlights} layout={layout} space={labels.space} found={dots} />}
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture. */}
+      {/* biome-ignore lint/a11y/useKeyWithClickEvents: F walks through the messages on the canvas. */}
+      <svg
+        {...overlay}
+        className={styles.picture}
+        width={width}
+        height={height}
+        role="group"
+        aria-label={screen.stage.hint}
+        data-playing={playing}
+        data-rows={layout.rows !== undefined}
+        data-crowd={layout.sectors.length > 0}
+        onClick={(event) => {
+          if (!hasCanvas || (event.target as Element).closest('[data-node]') !== null) return;
+          const { left, top } = event.currentTarget.getBoundingClientRect();
+          const scale = magnified(event.currentTarget);
+          const near = nearest(dots.current, (event.clientX - left) / scale, (event.clientY - top) / scale);
+          if (near !== undefined) selectMessage(near);
+        }}
+      >
+        <Hatch />
+        <rect
+          className={styles.ground}
+          x={ground.left}
+          y={ground.top}
+          width={widthOf(ground)}
+          height={heightOf(ground)}
+          {...drawing.handlers}
+        />
+        <Layers
+          {...{ layout, models, annotated, labels, traffic }}
+          inside={drawing.inside}
+          withMessages={!hasCanvas}
+          onSelectMessage={selectMessage}
+        />
+        <DrawingMark drawing={drawing} layout={layout} />
+      </svg>
+    </>
+  );
+}
+
+interface LayersProps {
+  readonly layout: StageLayout;
+  readonly models: readonly NodeModel[];
+  readonly annotated: Annotated;
+  readonly labels: FrameLabels;
+  readonly traffic: Traffic;
+  /** The nodes inside the loop that is being drawn. */
+  readonly inside: readonly NodeId[];
+  /** False if the messages are drawn on a canvas. */
+  readonly withMessages: boolean;
+  readonly onSelectMessage: (id: number) => void;
+}
+
+/** From back to front: areas and lines, nodes, labels, messages. Each label is placed in the space that the earlier ones leave. */
+function Layers({ layout, models, annotated, labels, traffic, inside, withMessages, onSelectMessage }: LayersProps) {
+  const session = useSession();
+  const [frame] = useShownFrame();
+  const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
+  const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
+  const { places, voterSets, sides } = annotated;
+  const isCrowd = layout.sectors.length > 0;
+  const node = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : 0));
+  return (
+    <>
+      {frame.nodes.length > MOST_IN_BANDS && <Walls layout={layout} />}
+      {isCrowd ? (
+        <ManyLayer frame={frame} layout={layout} labels={labels} selected={link} onSelect={selectLink} />
+      ) : (
+        <LinkLayer
+          count={frame.nodes.length}
+          links={frame.links}
+          signPlaces={places.links}
+          layout={layout}
+          selected={link}
+          selectedNode={node}
+          onSelect={selectLink}
+        />
+      )}
+      {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
+      {withMessages && <Pipelines frame={frame} layout={layout} />}
+      <VoteLines votes={labels.votes} layout={layout} />
+      <Flights {...{ frame, withMessages, layout, traffic }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
+        <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
+        {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
+        {sides.length > 0 && <SideBadges annotated={annotated} />}
+        {places.refusal && <RefusalLabel place={places.refusal} />}
+        {voterSets.length > 0 && <JointLabels annotated={annotated} />}
+        {labels.requests.map((each, position) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
+          <RequestMark key={position} {...each} />
+        ))}
+      </Flights>
+    </>
+  );
+}
+
+/** Returns a function that picks the messages to draw: all, but in a field only those of the chosen nodes, since bundles show the others. */
+function useFlightsDrawn({ level }: StageLayout): (frame: Frame) => readonly Flight[] {
+  const chosen = useChosen();
+  const selection = useSessionState((state) => state.selection);
+  const nodes = selection?.type === 'node' ? [selection.node, ...chosen] : chosen;
+  return ({ flights }) => (level === 'field' ? flightsOf(flights, nodes, selection?.type === 'message' ? selection.message : 0) : flights);
+}
+
+function Hatch() {
+  return (
+    <defs>
+      <pattern id="hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect className={styles.hatchGround} width="7" height="7" />
+        <path className={styles.hatchLine} d="M0 0v7" />
+      </pattern>
+    </defs>
+  );
+}
+
+/** How near (pixels) a click must be to a dot. */
+const NEAR = 14;
+
+function nearest(places: ReadonlyMap<number, { readonly x: number; readonly y: number }>, x: number, y: number): number | undefined {
+  let best: number | undefined;
+  let distance = NEAR;
+  for (const [id, place] of places) {
+    const here = Math.hypot(place.x - x, place.y - y);
+    if (here < distance) {
+      distance = here;
+      best = id;
+    }
+  }
+  return best;
+}

@@ -1,0 +1,34 @@
+/** The cross at the corner of a waiting message, which drops it. The keyboard uses the message's menu or D. */
+import type { CSSProperties, ReactNode } from 'react';
+import type { MessageId } from '#sim';
+import { CARD_LOOKS, type MessageCards, type Size } from '#view/stage';
+import { useSession } from '../../../session-context.tsx';
+import { chooseMessage } from './choose-message.ts';
+import styles from './drop-cross.module.css';
+
+const cornerOf = (size: Size | undefined): string | undefined => size && `${size.width / 2 + 2}px ${-size.height / 2 - 2}px`;
+
+interface DropCrossProps {
+  readonly id: MessageId;
+  readonly cards: MessageCards;
+}
+
+export function DropCross({ id, cards }: DropCrossProps): ReactNode {
+  const session = useSession();
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: a button cannot hold another one.
+    <g
+      className={styles.cross}
+      style={Object.fromEntries(CARD_LOOKS.map((look) => [`--${look}-corner`, cornerOf(cards[look])])) as CSSProperties}
+      data-drops={id}
+      data-paper="no"
+      onClick={(event) => {
+        event.stopPropagation();
+        chooseMessage(session, 'drop', id);
+      }}
+    >
+      <circle r={8} />
+      <path d="M-3-3 3 3M3-3-3 3" />
+    </g>
+  );
+}

@@ -1,0 +1,114 @@
+/** One message in flight, in each of its looks, and its trail. The animation loop chooses the look and moves both. */
+
+import { memo, type ReactNode, useCallback } from 'react';
+import type { Flight } from '#sim';
+import { messageKind, messageLabel, messageShape, namedType } from '#view/frame';
+import { CARD_LOOKS, type MessageCards, type MessageContent, type QueuePlace } from '#view/stage';
+import { useText } from '../../../session-context.tsx';
+import { DropCross } from './drop-cross.tsx';
+import styles from './flight-mark.module.css';
+import { type Arrowhead, Card, Sign } from './message-body.tsx';
+import type { Register } from './use-traffic.ts';
+
+/** Where a message stands to the event or message that is selected. */
+export type Cause = 'past' | 'future' | 'none';
+
+interface TrailProps {
+  readonly tripKey: string;
+  readonly flight: Flight;
+  readonly isFaint: boolean;
+  readonly register: Register;
+}
+
+export const Trail = memo(function Trail({ tripKey, flight: { message }, isFaint, register }: TrailProps): ReactNode {
+  const connect = useCallback((element: SVGPathElement | null) => register(tripKey, 'trail', element), [register, tripKey]);
+  return (
+    <path ref={connect} className={styles.trail} data-kind={messageKind(message.type)} data-dimmed={isFaint} data-reject={message.reject} />
+  );
+});
+
+interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<MessageContent, 'carries'> {
+  readonly degrees: number;
+  /** The message whose label stands for this one, if they share it. */
+  readonly drawnBy: number | undefined;
+  readonly arrowhead: Arrowhead;
+  readonly addressedArrowhead: Arrowhead;
+  readonly selected: boolean;
+  /** The message that a click selects. A shared label goes through its messages. */
+  readonly selects: number;
+  readonly lit: boolean;
+  readonly cause: Cause;
+  /** It is no longer in flight, and is drawn only while it moves out of the picture. */
+  readonly arrived: boolean;
+  /** It waits in manual mode, and the user may drop it. */
+  readonly canDrop: boolean;
+  readonly onSelect: (id: number) => void;
+}
+
+export const FlightMark = memo(function FlightMark(props: FlightMarkProps): ReactNode {
+  const { tripKey, flight, carries, degrees, selected, selects, arrived, register, onSelect } = props;
+  const { message, status } = flight;
+  const select = ({ parentElement }: Element): void => {
+    if (selects !== flight.id) parentElement?.querySelector<SVGElement>(`[data-message="${selects}"]`)?.focus({ preventScroll: true });
+    onSelect(selects);
+  };
+  const body = { shape: messageShape(message.type), degrees, isLost: status === 'lost' };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
+    <g
+      ref={useCallback((element: SVGGElement | null) => register(tripKey, 'element', element), [register, tripKey])}
+      className={styles.flight}
+      opacity="0"
+      role="button"
+      tabIndex={-1}
+      aria-label={useMessageName(flight, props)}
+      aria-pressed={selected}
+      aria-hidden={arrived || undefined}
+      data-kind={messageKind(message.type)}
+      data-shape={body.shape}
+      data-reject={message.reject}
+      data-status={props.canDrop ? 'offered' : status}
+      data-arrived={arrived}
+      data-selected={selected}
+      data-dimmed={props.isFaint}
+      data-lit={props.lit}
+      data-cause={props.cause}
+      data-message={arrived ? undefined : flight.id}
+      data-drawn-by={props.drawnBy}
+      data-mark={`message ${flight.id}`}
+      onClick={(event) => {
+        event.stopPropagation();
+        select(event.currentTarget);
+      }}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') select(event.currentTarget);
+      }}
+    >
+      <g data-face="sign">
+        <circle className={styles.target} r={11} />
+        <Sign {...body} carries={carries} />
+      </g>
+      {CARD_LOOKS.map(
+        (look) =>
+          props[look] && (
+            <g key={look} data-face={look}>
+              <Card {...body} card={props[look]} arrowhead={look === 'addressed' ? props.addressedArrowhead : props.arrowhead} />
+            </g>
+          ),
+      )}
+      {props.canDrop && <DropCross id={flight.id} cards={props} />}
+    </g>
+  );
+});
+
+/** All that the picture says of it, its state last. */
+function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
+  const text = useText();
+  const { screen, stage, messageName } = text;
+  const [name, label] = [messageName(namedType(message)), messageLabel(message, text)];
+  const parts = [screen.stage.messageName(name, message.from, message.to, ''), ...(label === name ? [] : [label])];
+  if (of > 1) parts.push(stage.message.place(place, of));
+  if (overtakes) parts.push(stage.message.overtakes);
+  if (screen.status[status] !== '') parts.push(screen.status[status]);
+  return parts.join(', ');
+}

@@ -1,0 +1,90 @@
+/** The messages in flight as buttons, with their trails. */
+
+import { type ReactNode, useMemo } from 'react';
+import type { Frame } from '#sim';
+import type { Area, Space, StageLayout, Traffic } from '#view/stage';
+import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, pipelineOf, queuePlace, wallLabels } from '#view/stage';
+import { useSession, useSessionState, useText } from '../../../session-context.tsx';
+import { useHighlight } from '../../../state/highlight.ts';
+import { useCauses } from './causes.ts';
+import { canChooseMessage } from './choose-message.ts';
+import { FlightMark, Trail } from './flight-mark.tsx';
+import { degreesOf } from './flight-shape.ts';
+import { MessageCount } from './message-count.tsx';
+import { useContents } from './use-content.ts';
+import { useTraffic } from './use-traffic.ts';
+
+interface FlightsProps {
+  readonly frame: Frame;
+  /** False if the messages are drawn on a canvas. */
+  readonly withMessages: boolean;
+  readonly layout: StageLayout;
+  /** Everything that messages must keep clear of. */
+  readonly space: Space;
+  /** The place that is reserved for the count of the messages without room, while messages can wait. */
+  readonly counter: Area | undefined;
+  readonly traffic: Traffic;
+  readonly onSelect: (id: number) => void;
+  /** The nodes and labels, which lie above the trails and under the messages. */
+  readonly children: ReactNode;
+}
+
+export function Flights({ frame, withMessages, layout, space, counter, traffic, onSelect, children }: FlightsProps): ReactNode {
+  const session = useSession();
+  const text = useText();
+  const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
+  const playing = useSessionState((state) => state.playing);
+  const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
+  const lit = useHighlight();
+  const causeOf = useCauses(lit.frame);
+  const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
+  const { contentOf, hasLabel, isRoutine } = useContents(frame);
+  const departed = withMessages && (playing || before) ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
+  const messages = (withMessages ? [...frame.flights, ...departed] : []).map((flight, i) => {
+    const hasArrived = i >= frame.flights.length;
+    return { flight, hasArrived, content: contentOf(flight), isOwn: hasLabel(flight), isSelected: flight.id === selected && !hasArrived };
+  });
+  // The messages that leave take no room from those that stay.
+  const staying = wallLabels(layout, messages.slice(0, frame.flights.length), text);
+  const leaving = wallLabels(layout, messages.slice(frame.flights.length), text);
+  const trips = messages.map(({ flight, ...options }) => {
+    const { hasArrived, content } = options;
+    const wallLabel = (hasArrived ? leaving : staying).get(flight.id);
+    const trip = flightTrip(layout, flight, { ...options, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
+    return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight, carries: content.carries };
+  });
+  const { register, overflow } = useTraffic(traffic, space, trips, counter);
+  const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
+  const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
+  return (
+    <>
+      <g data-part="trails">
+        {trips.map(({ key, flight, isFaint }) => (
+          <Trail key={key} tripKey={key} {...{ flight, isFaint, register }} />
+        ))}
+      </g>
+      {children}
+      <g>
+        {trips.map(({ key, flight, line, cards, arrowhead, carries, isFaint, isSelected, hasArrived, drawnBy }) => (
+          <FlightMark
+            key={key}
+            tripKey={key}
+            {...{ flight, carries, isFaint, drawnBy, register, onSelect }}
+            {...cards}
+            {...queuePlace(queues, flight.id)}
+            degrees={degreesOf(line)}
+            arrowhead={arrowhead('label')}
+            addressedArrowhead={arrowhead('addressed')}
+            selected={isSelected}
+            selects={isSelected ? nextSharing : flight.id}
+            lit={!hasArrived && lit.messages.has(flight.id)}
+            cause={hasArrived ? 'none' : causeOf(flight.sentIn)}
+            canDrop={!playing && canChooseMessage(session, 'drop', flight.id)}
+            arrived={hasArrived}
+          />
+        ))}
+      </g>
+      {overflow && <MessageCount {...overflow} />}
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+/** The client's requests as the stage draws them: a label beside the node that each has asked. */
+
+import type { NodeId } from '#raft';
+import { type RequestWording, requestWordings, type StageLayout } from '#view/stage';
+import { type MarkOf, marksOf, type RequestState } from '#view/step';
+import type { Catalogue } from '#view/text';
+import { useText } from '../../../session-context.tsx';
+import { useStageScene } from '../../../state/stage-scene.ts';
+import { useMarks } from '../../../state/step.ts';
+import { type ClientRoute, useClientRoute } from './client-route.ts';
+
+export interface ClientRequest {
+  readonly node: NodeId;
+  readonly state: RequestState;
+  /** Undefined once the exchange is over. */
+  readonly arrow: MarkOf<'request'>['arrow'];
+  /** Largest first. */
+  readonly wordings: readonly RequestWording[];
+  readonly description: string;
+}
+
+export function useRequests(layout: StageLayout): readonly ClientRequest[] {
+  const text = useText();
+  const route = useClientRoute();
+  const requests = marksOf(useMarks(), 'request');
+  const { isAsking, hidden } = useStageScene();
+  if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
+  // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
+  const isBrief = isAsking || hidden.includes('logs') || hidden.includes('commits');
+  return requests.map(({ node, state, arrow, wordings }) => {
+    const texts = wordings(text).slice(isBrief ? -1 : 0);
+    const [request = '', outcome = ''] = texts.at(-1) ?? [];
+    // A stale or lost result gives up its value before it gives up the word.
+    const smallest = [request, state === 'stale' || state === 'lost' ? `→ ${text.marks.request[`${state}Alone`]}` : outcome];
+    const description = text.marks.request.at(node, texts[0]?.join(' ') ?? '');
+    return { node, state, arrow, wordings: requestWordings(layout, texts, smallest), description };
+  });
+}
+
+/** Each node that the client has tried gets a label, with the number of the attempt if there are several. */
+function routeRequests(layout: StageLayout, { name, description, attempts }: ClientRoute, { marks }: Catalogue): readonly ClientRequest[] {
+  return attempts.map(({ node, number, hasFailed, hasResponded = false }) => {
+    const lines = [attempts.length > 1 ? `${number}. ${name}` : name, ...(hasFailed ? [`→ ${marks.request.failed}`] : [])];
+    return {
+      node,
+      state: hasFailed ? 'failed' : hasResponded ? 'done' : 'waiting',
+      arrow: hasResponded ? 'response' : 'request',
+      wordings: requestWordings(layout, [lines], lines),
+      description,
+    };
+  });
+}

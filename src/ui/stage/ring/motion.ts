@@ -1,0 +1,203 @@
+/**
+ * The stage's one animation loop. Parts that move register a painter; the loop calls all of them with the virtual time to show.
+ * While playing that is the session's own time; a step by hand, and the return to the step's time after a pause, glide; anything else jumps. At rest nothing runs.
+ */
+
+import { createContext, useContext, useLayoutEffect, useRef } from 'react';
+import type { Session } from '#session';
+import type { Frame, VirtualTime } from '#sim';
+import type { Pace } from '#view/stage';
+import { shownFrame } from '../../state/shown-frame.ts';
+import { Overlay } from './overlay/overlay.ts';
+import { Sprites } from './overlay/sprites.ts';
+
+/** A step by hand, while the picture moves to it. */
+export interface Step {
+  /** 0 in its first animation frame, then rising towards 1. */
+  readonly progress: number;
+  readonly isForwards: boolean;
+  /** The time of the step's frame. */
+  readonly time: VirtualTime;
+}
+
+interface Glide {
+  readonly from: VirtualTime;
+  readonly to: VirtualTime;
+  /** In real milliseconds. */
+  readonly begun: number;
+  readonly kind: keyof typeof GLIDE;
+}
+
+/** The state of the loop in one animation frame. */
+export interface Moment {
+  readonly now: VirtualTime;
+  /** The user prefers reduced motion. */
+  readonly still: boolean;
+  /** Time passes so fast that heartbeats would only flicker. */
+  readonly rushing: boolean;
+  readonly pace: Pace;
+  /** Real milliseconds since the previous animation frame; infinite after a jump in time, when nothing should glide. */
+  readonly elapsed: number;
+  /** Present during playback. Painters then draw on it, and leave the DOM alone. */
+  readonly overlay: Overlay | undefined;
+  readonly sprites: Sprites;
+  /** During playback, the latest frame. The elements of a large cluster follow it with a short delay. */
+  readonly latest?: Frame | undefined;
+  readonly step?: Step | undefined;
+}
+
+/** Returns true to ask for another animation frame. */
+type Painter = (moment: Moment) => unknown;
+
+type Layer = 'dots' | 'nodes' | 'messages';
+
+/** Real milliseconds that the picture takes to follow a step or a pause. */
+const GLIDE = { forwards: 480, backwards: 360, pause: 280 };
+/** Real milliseconds of a flight below which it is a flicker. */
+const FLICKER = 250;
+/** Real milliseconds for which time must stand still during playback to count as a hold. */
+const HOLD = 100;
+/** The most real milliseconds that one animation frame counts for, so that a glide after a rest starts at its beginning. */
+const LONGEST_FRAME = 34;
+
+export class Motion {
+  readonly overlay = new Overlay();
+  #sprites = new Sprites();
+  readonly #session: Session;
+  readonly #painters = { dots: new Set<Painter>(), nodes: new Set<Painter>(), messages: new Set<Painter>() };
+  readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
+  #shown: VirtualTime = 0;
+  #glide: Glide | undefined;
+  #cursor: number;
+  #wasPlaying = false;
+  #hasOverlay = false;
+  #handle = 0;
+  /** When the last picture was drawn, in real milliseconds. */
+  #drawn = 0;
+  /** When the time shown last changed, in real milliseconds. */
+  #moved = 0;
+  #pace: Pace = 'paused';
+
+  constructor(session: Session) {
+    this.#session = session;
+    this.#shown = session.now();
+    this.#cursor = session.store.getState().cursor;
+  }
+
+  /** Starts to listen; returns how to stop. */
+  start(): () => void {
+    const wake = () => this.wake();
+    const stop = this.#session.store.subscribe(wake);
+    this.#still.addEventListener('change', wake);
+    this.wake();
+    return () => {
+      stop();
+      this.#still.removeEventListener('change', wake);
+      cancelAnimationFrame(this.#handle);
+      this.#handle = 0;
+      this.overlay.dispose();
+    };
+  }
+
+  /** Painters run in the order of their `layer`, from back to front. */
+  add(painter: Painter, layer: Layer): () => void {
+    this.#painters[layer].add(painter);
+    const [now, still, sprites] = [this.#shown, this.#still.matches, this.#sprites];
+    if (!this.#hasOverlay) painter({ now, still, rushing: false, pace: this.#pace, elapsed: 0, overlay: undefined, sprites });
+    return () => {
+      this.#painters[layer].delete(painter);
+    };
+  }
+
+  /** Call it when the colours or the size of the picture have changed. */
+  restyle(): void {
+    this.#sprites = new Sprites();
+    this.wake();
+  }
+
+  /** Asks for a picture at the next animation frame. */
+  wake(): void {
+    if (this.#handle === 0) this.#handle = requestAnimationFrame((real) => this.#frame(real));
+  }
+
+  #frame(real: number): void {
+    this.#handle = 0;
+    const { playing, cursor, region } = this.#session.store.getState();
+    const still = this.#still.matches;
+    // With reduced motion, timers change with each event and stand still in between.
+    const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
+    const { latency } = this.#session.setup();
+    const rushing = playing && ((target - this.#shown) * FLICKER) / Math.max(1, real - this.#drawn) > latency;
+    const wasGliding = this.#glide !== undefined;
+    this.#glide = playing || still ? undefined : this.#glideTo(target, real);
+    const { now, step } = this.#glide === undefined ? { now: target, step: undefined } : glideAt(this.#glide, real);
+    const isGliding = this.#glide !== undefined;
+    const hasSought = !playing && this.#pace === 'paused' && (cursor !== this.#cursor || now > this.#shown);
+    const hasJumped = !isGliding && (hasSought || (!wasGliding && now < this.#shown));
+    if (now !== this.#shown) this.#moved = real;
+    this.#pace = isGliding && !step ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
+    const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(LONGEST_FRAME, real - this.#drawn));
+    this.#drawn = real;
+    this.#shown = now;
+    this.#cursor = cursor;
+    this.#wasPlaying = playing;
+    const hadOverlay = this.#hasOverlay;
+    // With reduced motion nothing moves between events, so the elements are enough.
+    this.#hasOverlay = playing && !still && this.overlay.begin();
+    if (!this.#hasOverlay) this.overlay.close();
+    else if (!hadOverlay) this.#sprites = new Sprites();
+    const latest = playing ? shownFrame(this.#session, cursor, region) : undefined;
+    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay: undefined, sprites: this.#sprites, latest, step };
+    if (this.#hasOverlay) {
+      this.#paint({ ...moment, overlay: this.overlay });
+      this.overlay.end();
+    }
+    // The elements keep moving until the overlay is on the screen, so that nothing blinks.
+    const wantsMore = !this.overlay.isShown() && this.#paint(this.#hasOverlay ? { ...moment, elapsed: 0 } : moment);
+    if (playing || isGliding || wantsMore) this.wake();
+  }
+
+  /** Returns true if a painter asks for another animation frame. */
+  #paint(moment: Moment): boolean {
+    const { dots, nodes, messages } = this.#painters;
+    return [...dots, ...nodes, ...messages].map((painter) => painter(moment)).includes(true);
+  }
+
+  /** Returns the glide that is under way. A new step replaces it at once, starting from what is shown. */
+  #glideTo(to: VirtualTime, real: number): Glide | undefined {
+    const { cursor, steppedFrom } = this.#session.store.getState();
+    const start = (kind: Glide['kind']): Glide => ({ from: this.#shown, to, begun: real, kind });
+    if (cursor !== this.#cursor) return steppedFrom === null ? undefined : start(cursor > steppedFrom ? 'forwards' : 'backwards');
+    if (this.#wasPlaying && to < this.#shown) return start('pause');
+    const glide = this.#glide;
+    return glide?.to === to && real - glide.begun < GLIDE[glide.kind] ? glide : undefined;
+  }
+}
+
+function glideAt({ from, to, begun, kind }: Glide, real: number): Pick<Moment, 'now' | 'step'> {
+  const progress = Math.max(0, real - begun) / GLIDE[kind];
+  return {
+    now: from + (to - from) * progress,
+    step: kind === 'pause' ? undefined : { progress, isForwards: kind === 'forwards', time: to },
+  };
+}
+
+/** Written only where it changes: an attribute that is set, even to what it was, has its element drawn anew. */
+export function draw(element: Element | null, attributes: Readonly<Record<string, string>>): void {
+  for (const name in attributes) {
+    if (element?.getAttribute(name) !== attributes[name]) element?.setAttribute(name, attributes[name] as string);
+  }
+}
+
+export const MotionContext = createContext<Motion | null>(null);
+
+/** Paints at every picture of the loop, and at once when React has drawn anew. */
+export function usePainter(paint: Painter, layer: Layer = 'nodes'): void {
+  const motion = useContext(MotionContext);
+  const latest = useRef(paint);
+  useLayoutEffect(() => {
+    latest.current = paint;
+    motion?.wake();
+  });
+  useLayoutEffect(() => motion?.add((moment) => latest.current(moment), layer), [motion, layer]);
+}

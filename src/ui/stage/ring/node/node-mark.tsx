@@ -1,0 +1,136 @@
+/** One node on the stage: shape, id, term, timer, and the words beside it. A button: arrows walk, Enter selects. */
+
+import type { KeyboardEvent, RefObject } from 'react';
+import { memo, useRef } from 'react';
+import { lastIndexOf } from '#sim';
+import { troubleWord } from '#view/inspector';
+import type { Detail, NodeWordsPlace, Point } from '#view/stage';
+import { NODE_SIZE, tallyText } from '#view/stage';
+import { wasPointedAt } from '../../../controls/pointed-mark.ts';
+import { useSetup, useText } from '../../../session-context.tsx';
+import { useStageScene } from '../../../state/stage-scene.ts';
+import { usePainter } from '../motion.ts';
+import { readSprite } from '../overlay/sprites.ts';
+import { NodeFace } from './node-face.tsx';
+import type { NodeModel } from './node-lines.ts';
+import { roleWords } from './node-lines.ts';
+import styles from './node-mark.module.css';
+import { NodeShape } from './node-shape.tsx';
+import { NodeTimer, TimerFigure } from './node-timer.tsx';
+import { NodeWords } from './node-words.tsx';
+import { termStyle } from './term-style.ts';
+
+interface NodeMarkProps extends NodeModel {
+  readonly place: Point;
+  readonly detail: Detail;
+  readonly words: NodeWordsPlace | undefined;
+  /** In rows, the tally stands apart from the words. */
+  readonly tally: NodeWordsPlace | undefined;
+  /** Where the timer's figure is, relative to the node. */
+  readonly figure: Point | undefined;
+  readonly selected: boolean;
+  /** It belongs to what is selected. */
+  readonly lit: boolean;
+  readonly picked: boolean;
+  readonly violating: boolean;
+  /** The sentence is about this node. */
+  readonly acting: boolean;
+  readonly tabStop: boolean;
+  readonly onSelect: (id: number) => void;
+  readonly onSelectTerm: (term: number) => void;
+  readonly onWalk: (id: number, step: number) => void;
+}
+
+const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
+  const { node, role, place, detail, words, tally, figure, majority, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
+  const press = (event: KeyboardEvent) => {
+    const step = wasPointedAt(event.currentTarget) ? undefined : WALK[event.key];
+    if (step !== undefined && !event.shiftKey && !event.ctrlKey) onWalk(node.id, step);
+    else if (event.key === 'Enter') onSelect(node.id);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const { outlined, guess } = useStageScene();
+  const size = NODE_SIZE[detail];
+  const halo = useRef<SVGCircleElement>(null);
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
+    <g
+      className={styles.node}
+      style={{ ...termStyle(node.term), transform: `translate(${place.x.toFixed(1)}px, ${place.y.toFixed(1)}px)` }}
+      role="button"
+      tabIndex={props.tabStop ? 0 : -1}
+      aria-label={useNodeName(props)}
+      aria-pressed={selected}
+      data-node={node.id}
+      data-mark="node"
+      data-point={outlined.includes(node.id) ? '' : undefined}
+      data-guess={guess === node.id ? '' : undefined}
+      data-role={role}
+      data-detail={detail}
+      data-selected={selected}
+      data-lit={props.lit}
+      data-acting={props.acting}
+      data-stale={standing === 'stale'}
+      data-violating={props.violating}
+      data-picked={props.picked}
+      onClick={() => onSelect(node.id)}
+      onKeyDown={press}
+    >
+      <circle ref={halo} className={styles.halo} r={size.halo} data-mark={props.acting ? 'halo' : undefined} />
+      {props.acting && <Breath halo={halo} place={place} />}
+      <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} />
+      {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} />}
+      {detail !== 'dot' && (
+        <NodeFace node={node} detail={detail} role={role} termBefore={news.termBefore} onTerm={selected ? onSelectTerm : undefined} />
+      )}
+      {words !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={words} />}
+      {tally !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={tally} />}
+      {figure !== undefined && <TimerFigure node={node} at={figure} />}
+    </g>
+  );
+});
+
+/** Real milliseconds of one breath. */
+const BREATH = 3_200;
+
+/** While playback holds for a sentence, the outline of the halo breathes, so that the picture does not look stuck. */
+function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | null>; readonly place: Point }) {
+  const held = useRef(0);
+  usePainter(({ overlay, sprites, pace, elapsed }) => {
+    const circle = halo.current;
+    held.current = pace === 'holding' && Number.isFinite(elapsed) ? held.current + elapsed : 0;
+    const group = circle?.parentElement;
+    if (overlay === undefined || held.current === 0 || !group) return;
+    const outline = () =>
+      readSprite(group, `.${styles.halo}`).map((shape) => ({ ...shape, fill: undefined, stroke: shape.fill, lineWidth: 3 }));
+    const opacity = Math.sin((Math.PI * held.current) / BREATH) ** 2;
+    overlay.paint(sprites.get(`halo ${circle.getAttribute('r')}`, outline), { x: place.x, y: place.y, opacity });
+  });
+  return null;
+}
+
+/** All that the picture says, in words. */
+function useNodeName(model: NodeModel): string {
+  const { node, majority, news, standing } = model;
+  const text = useText();
+  const { screen, stage } = text;
+  const setup = useSetup();
+  const word = roleWords(text, setup, model).name;
+  const trouble = troubleWord(text, node, setup);
+  const { id, term, log, commit, vote } = node;
+  const parts = [
+    setup.logs && !setup.logs.hasIndexes
+      ? `${word}, ${screen.term(term)}`
+      : screen.stage.nodeName(id, word, term, lastIndexOf(log), commit, vote),
+  ];
+  if (majority !== undefined) parts.push(tallyText(majority, text));
+  if (news.termBefore !== undefined) parts.push(stage.node.learnedName(news.termBefore, node.term));
+  if (news.drew !== undefined) parts.push(stage.node.drew(news.drew));
+  if (standing !== undefined) parts.push(stage.leader[standing]);
+  if (trouble !== undefined) parts.push(trouble);
+  return parts.join(', ');
+}

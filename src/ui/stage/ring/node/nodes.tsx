@@ -1,0 +1,138 @@
+/** All nodes of the picture, with what has just happened to each, and what belongs to the selection. */
+
+import { useCallback, useState } from 'react';
+import type { NodeId } from '#raft';
+import type { Frame } from '#sim';
+import { leaderOf } from '#sim';
+import { nodeNews, shownRole } from '#view/frame';
+import { hasCutWithinSide, machineIn, rivalLeaders } from '#view/network';
+import type { StageLayout } from '#view/stage';
+import { detailOf } from '#view/stage';
+import { marksOf } from '#view/step';
+import { useIsPicking } from '../../../actions/drawing-tool.ts';
+import { useSession, useSessionState, useSetup } from '../../../session-context.tsx';
+import { stageOf } from '../../../state/comparison.ts';
+import { useHighlight } from '../../../state/highlight.ts';
+import { togglePick, usePicks } from '../../../state/picks.ts';
+import { useAreLogsShown } from '../../../state/shown-logs.ts';
+import { useIsAsking } from '../../../state/stage-scene.ts';
+import { useMarks, useStep } from '../../../state/step.ts';
+import type { FrameLabels } from '../labels/use-frame-labels.ts';
+import type { NodeModel } from './node-lines.ts';
+import { NodeMark } from './node-mark.tsx';
+import { violatingNodes } from './violating-nodes.ts';
+
+interface NodesProps {
+  readonly frame: Frame;
+
+  readonly layout: StageLayout;
+  readonly models: readonly NodeModel[];
+  readonly labels: FrameLabels;
+  /** Inside the line that is being drawn. */
+  readonly inside: readonly NodeId[];
+}
+
+export function useNodeModels(frame: Frame): readonly NodeModel[] {
+  // A step may be the disk write that completes a decision.
+  const { previous } = useStep().decision;
+  const setup = useSetup();
+  const marks = useMarks();
+  // Which leader can commit may be the answer to a lesson's question.
+  const isAsking = useIsAsking();
+  const rivals = isAsking ? undefined : rivalLeaders(frame, setup);
+  const isAmidCuts = hasCutWithinSide(frame);
+  const leader = leaderOf(frame);
+  const [tallies, notes, countdowns, halos] = [
+    marksOf(marks, 'tally'),
+    marksOf(marks, 'note'),
+    marksOf(marks, 'countdown'),
+    marksOf(marks, 'halo'),
+  ];
+  // The logs draw the tally of copies at its entry's column.
+  const hasLogs = useAreLogsShown();
+  const crashedIds = useCrashedElsewhere();
+  return frame.nodes.map((node) => {
+    const crashed = crashedIds.includes(`${node.id}`);
+    const news = nodeNews(frame, previous, node.id, setup);
+    const counts = marksOf(tallies, 'tally', node.id).map(({ majority }) => majority);
+    return {
+      node,
+      role: crashed ? 'down' : shownRole(node, leader),
+      crashed,
+      standing: rivals?.get(node.id),
+      isAmidCuts,
+      majority: counts.find(({ of }) => of !== 'copies' || !hasLogs),
+      isCounting: counts.length > 0,
+      notes: marksOf(notes, 'note', node.id),
+      countdown: marksOf(countdowns, 'countdown', node.id)[0],
+      news,
+      acting: halos.some((halo) => halo.node === node.id),
+    };
+  });
+}
+
+export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
+  const selection = useSessionState((state) => state.selection);
+  const lit = useHighlight();
+  const picks = usePicks();
+  const violating = useIsAsking() ? [] : violatingNodes(frame);
+
+  const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
+
+  return models.map(({ node, notes: _notes, isCounting: _isCounting, ...model }, i) => (
+    <NodeMark
+      key={node.id}
+      node={node}
+      {...model}
+      place={layout.places[i] ?? layout.centre}
+      detail={detailOf(layout, node.id)}
+      words={labels.words[i]}
+      tally={labels.tallies[i]}
+      figure={labels.figures[i]}
+      selected={selection?.type === 'node' && selection.node === node.id}
+      lit={lit.nodes.includes(node.id)}
+      violating={violating.includes(node.id)}
+      picked={picks.includes(node.id) || inside.includes(node.id)}
+      tabStop={node.id === Math.min(tabStop, frame.nodes.length)}
+      onSelect={select}
+      onSelectTerm={selectTerm}
+      onWalk={walk}
+    />
+  ));
+}
+
+/** Nodes that have crashed and have no member in the region that is shown: the newest frame tells, whichever region's event it is. */
+function useCrashedElsewhere(): readonly string[] {
+  const session = useSession();
+  // As one text, so that nothing is drawn anew while it says the same.
+  const ids = useSessionState(({ cursor }) => {
+    const frame = session.frame(cursor);
+    if (frame.regions === undefined) return '';
+    return frame.nodes.flatMap(({ id, incarnation }) => (incarnation === 0 && machineIn(frame, id)?.health === 'down' ? [id] : [])).join();
+  });
+  return ids.split(',');
+}
+
+function useNodeActs(count: number) {
+  const session = useSession();
+  const [tabStop, setTabStop] = useState<NodeId>(1);
+  const isPicking = useIsPicking();
+  const select = useCallback(
+    (node: NodeId) => {
+      setTabStop(node);
+      if (isPicking) togglePick(session, node);
+      else session.select({ type: 'node', node });
+    },
+    [session, isPicking],
+  );
+  const selectTerm = useCallback((term: number) => session.select({ type: 'term', term }), [session]);
+  const walk = useCallback(
+    (from: NodeId, step: number) => {
+      const to = ((from - 1 + step + count) % count) + 1;
+      setTabStop(to);
+      stageOf(session).querySelector<SVGGElement>(`[data-node="${to}"]`)?.focus();
+    },
+    [session, count],
+  );
+  return { tabStop, select, selectTerm, walk };
+}

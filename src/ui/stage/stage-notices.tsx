@@ -1,0 +1,47 @@
+/** The notices of the stage. Each takes a row above the picture. */
+
+import { type ReactNode, useState } from 'react';
+import { isClusterView, isViewAvailable, VIEW_NAMES } from '#scenario';
+import { NoticeBar, NoticeRow } from '../controls/notices/notice-bar.tsx';
+import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
+import { StorageNotice } from '../controls/notices/storage-notice.tsx';
+import { useView } from '../current-view.ts';
+import { useSetup, useText } from '../session-context.tsx';
+import { useHidesLogs } from '../state/stage-scene.ts';
+import { useRejectedView } from './follow-scenes.ts';
+import { RandomFaults, StatusRow } from './status/status-row.tsx';
+
+/** Notices about the browser are not for an audience. */
+export function StageNotices({ isPresented }: { readonly isPresented: boolean }) {
+  return (
+    <>
+      <NoticeBar />
+      <RejectedView />
+      {!isPresented && <StorageNotice />}
+      {!isPresented && <OfflineNotice />}
+      <Status isPresented={isPresented} />
+      <RandomFaults />
+    </>
+  );
+}
+
+/** Beside the ring, the status stands above the logs, so that the ring does not move when it appears. */
+function Status({ isPresented }: { readonly isPresented: boolean }): ReactNode {
+  const hidesLogs = useHidesLogs();
+  if (!isClusterView(useView().name)) return <StatusRow place="stage" />;
+  return hidesLogs && <StatusRow place={isPresented ? 'corner' : 'stage'} />;
+}
+
+function RejectedView() {
+  const { views } = useText();
+  const setup = useSetup();
+  const names = VIEW_NAMES.filter((name) => isViewAvailable(name, setup));
+  const rejected = useRejectedView();
+  const [isDismissed, setDismissed] = useState(false);
+  if (rejected === undefined || isDismissed) return null;
+  return (
+    <NoticeRow code="unknown-view" onDismiss={() => setDismissed(true)}>
+      <p>{views.unknown(rejected.slice(0, 40), names.join(', '))}</p>
+    </NoticeRow>
+  );
+}

@@ -1,0 +1,61 @@
+/**
+ * The stage of the page, lessons, Present and embeds: the nodes with their logs, or another view with both as an inset.
+ * Banners and notices take rows of their own, so that nothing lies over the picture.
+ */
+
+import type { ReactNode } from 'react';
+import { isFigureView } from '#scenario';
+import { lazy } from '../controls/loading/lazy.ts';
+import { useView } from '../current-view.ts';
+import { useSetup } from '../session-context.tsx';
+import { useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
+import { FeatureBar } from './feature-bar.tsx';
+import { useFollowScenes } from './follow-scenes.ts';
+import { useIsEditingLogs } from './log/editing.ts';
+import { PaperBanner } from './paper-banner.tsx';
+import { usePaper } from './print.ts';
+import { SelectionAnnouncer } from './ring/selection-announcer.tsx';
+import { InsideGestures } from './ring/zoom/ways-in.ts';
+import { RulesBanner } from './rules-banner.tsx';
+import styles from './stage.module.css';
+// A style sheet of its own would cost every link another round trip.
+import './ring/hidden-concepts.css';
+import './ring/pointing.css';
+import { StageNotices } from './stage-notices.tsx';
+import { Views, type ViewsProps } from './views.tsx';
+
+// Playing a preset's scenes needs the presets and the parser of scenario files.
+export const SceneLoader = lazy(async () => (await import('./scene-loader.tsx')).SceneLoader, 'nowhere');
+
+export function Stage(parts: ViewsProps): ReactNode {
+  const { name } = useView();
+  const { brokenRules, change, algorithm, code } = useSetup();
+  const paper = usePaper();
+  useFollowScenes();
+  const { slide } = useStageScene();
+  const isEditingLogs = useIsEditingLogs() && name === 'logs';
+  // The banner names Figure 2, and would read as the caption of a slide or of another figure.
+  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || (slide === undefined && !isFigureView(name)));
+  return (
+    <div
+      {...useSceneAttributes()}
+      ref={paper}
+      className={styles.stage}
+      data-part="stage"
+      data-view={name}
+      data-on-slide={slide !== undefined}
+    >
+      {brokenRules.length > 0 || change !== undefined ? <RulesBanner /> : hasPaperBanner && <PaperBanner />}
+      <StageNotices isPresented={slide !== undefined} />
+      <div className={styles.picture} data-part="picture">
+        <FeatureBar />
+        <div className={styles.body}>
+          <Views {...parts} isEditingLogs={isEditingLogs} />
+        </div>
+      </div>
+      <SceneLoader />
+      <SelectionAnnouncer />
+      <InsideGestures stage={paper} />
+    </div>
+  );
+}

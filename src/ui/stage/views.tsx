@@ -1,0 +1,69 @@
+/** The current view: the board of nodes and logs, or another view with the board as its inset. */
+
+import { type CSSProperties, type ReactNode, useContext } from 'react';
+import { isFigureView } from '#scenario';
+import { insetHeight } from '#view/stage';
+import { lazy } from '../controls/loading/lazy.ts';
+import { useView } from '../current-view.ts';
+import { SideContext } from '../state/comparison.ts';
+import { useIsPhone } from '../state/layout.ts';
+import { useSides } from '../state/sides.ts';
+import { useStageScene } from '../state/stage-scene.ts';
+import { Board } from './board/board.tsx';
+import styles from './stage.module.css';
+import { mainView } from './views/view-list.ts';
+
+const LogsEditor = lazy(async () => (await import('./given/editor.tsx')).LogsEditor);
+
+export interface ViewsProps {
+  /** An open panel, which stands under the logs. */
+  readonly panel?: ReactNode;
+  /** The space-time diagram, which stands under the ring. */
+  readonly diagram?: ReactNode;
+  readonly hasDivider?: boolean;
+  /** The screen can open a panel. */
+  readonly hasPanels?: boolean;
+  /** A phone's sheet, or a slide's panel, has taken the room of the logs. */
+  readonly hasSheet?: boolean;
+}
+
+export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEditingLogs: boolean }): ReactNode {
+  const { panel, diagram, hasDivider, hasPanels = false, hasSheet } = props;
+  const view = mainView(useView().name);
+  const { isLesson, hidden, slide } = useStageScene();
+  const isFixed = [slide, useContext(SideContext), useIsPhone() || undefined].some((each) => each !== undefined);
+  const sides = useSides();
+  const Body = isEditingLogs ? LogsEditor : view.Body;
+  const hidesLogs = hidden.includes('logs');
+  const hasLogs = !hidesLogs && view.withLogs && !isEditingLogs && (!hasSheet || Body === undefined);
+  if (Body === undefined) {
+    // The logs take the place of a hidden ring, unless a panel has taken theirs.
+    const hasNodes = !hidden.includes('ring') || !hasLogs || hasSheet === true || Boolean(panel);
+    const keepsPanelRoom = hidesLogs && isLesson && hasPanels && !isFixed;
+    return <Board place="main" {...{ hasNodes, hasLogs, hasSheet, hasDivider, keepsPanelRoom, panel, diagram }} />;
+  }
+  // The ring has nothing to show before the edited run starts. Inside and the figures draw the nodes themselves.
+  const drawsNodes = isEditingLogs || view.name === 'inside' || isFigureView(view.name);
+  return (
+    <div
+      className={drawsNodes ? styles.whole : styles.withInset}
+      style={{ '--inset-height': `${insetHeight(sides, hasLogs)}px` } as CSSProperties}
+      data-logs={hasLogs}
+      data-panel={Boolean(panel)}
+      data-diagram={Boolean(diagram)}
+    >
+      <div className={styles.main} data-part="main-view">
+        <Body />
+      </div>
+      <div className={styles.inset}>
+        <Board place="side" hasNodes={!drawsNodes} hasLogs={hasLogs} />
+      </div>
+      {diagram && (
+        <div className={styles.diagram} data-part="below" data-paper="no">
+          {diagram}
+        </div>
+      )}
+      {panel}
+    </div>
+  );
+}

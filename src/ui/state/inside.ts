@@ -1,0 +1,68 @@
+/** Entering and leaving the "Inside a node" view, and stepping through the small steps that it shows. */
+
+import type { NodeId } from '#raft';
+import type { LessonStep, StageView } from '#scenario';
+import type { Session } from '#session';
+import { chooseView, currentView, useView } from '../current-view.ts';
+import { useSessionState } from '../session-context.tsx';
+import { runState, sessionState } from './run-state.ts';
+import { useStageScene } from './stage-scene.ts';
+
+/** A small step that a lesson explains. */
+export type InsideStep = NonNullable<LessonStep['inside']>;
+
+/** Moves one small step. Returns false if there is none in that direction. */
+type Walk = (by: 1 | -1) => boolean;
+const walker = sessionState<{ readonly walk: Walk | undefined }>({ walk: undefined });
+
+/** The view to return to. */
+const outside = runState<{ readonly view: StageView }>({ view: { name: 'cluster' } });
+
+const nodeOfView = ({ name, target = 1 }: StageView): NodeId => (name === 'inside' ? target : 0);
+
+/** Returns the node that the stage looks into, or 0. */
+export function useInside(): NodeId {
+  return nodeOfView(useView());
+}
+
+export function nodeInside(session: Session): NodeId {
+  return nodeOfView(currentView(session));
+}
+
+/** Returns the small step that a lesson shows, unless the user has chosen another view or node. */
+export function useLed(): InsideStep | undefined {
+  const step = useStageScene(({ inside }) => inside);
+  return useSessionState(({ view }) => view === null) ? step : undefined;
+}
+
+export function lookInside(session: Session, node: NodeId): void {
+  if (nodeInside(session) === 0) outside.set(session, { view: currentView(session) });
+  chooseView(session, { name: 'inside', target: node });
+}
+
+export function leaveInside(session: Session): void {
+  chooseView(session, outside.get(session).view);
+  // The view that was left may belong to a cluster of another kind.
+  if (nodeInside(session) > 0) chooseView(session, { name: 'cluster' });
+  outside.set(session, { view: { name: 'cluster' } });
+}
+
+/** Returns the selected node, else the node of the current event, else the first. */
+export function nodeToLookInto(session: Session): NodeId {
+  const { cursor, selection } = session.store.getState();
+  const { event } = session.frame(cursor);
+  return (selection?.type === 'node' ? selection.node : 0) || (event.type === 'origin' ? 0 : event.node) || 1;
+}
+
+/** Registers the handler of the arrow keys. Returns a function that removes it. */
+export function walkWith(session: Session, walk: Walk): () => void {
+  walker.set(session, { walk });
+  return () => {
+    if (walker.get(session).walk === walk) walker.set(session, { walk: undefined });
+  };
+}
+
+/** Returns false if no node is open, or it has no step in that direction. */
+export function walkInside(session: Session, by: 1 | -1): boolean {
+  return walker.get(session).walk?.(by) === true;
+}

@@ -1,0 +1,84 @@
+/** The beats of the preset that is shown, from its own file: played in the background when somebody presents. They are nobody's bookmarks. */
+
+import { useEffect } from 'react';
+import { type Bookmark, bookmarksOf, loadRunOptions, type Scenario } from '#scenario';
+import { lastCommonFrame, loadPreset, type Session, whenIdle } from '#session';
+import { type Road, roadOf } from '#view/time';
+import { features } from '../installed-features.ts';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { freePlayStart } from './free-play.ts';
+import { inPieces } from './in-pieces.ts';
+import { currentCatalogue } from './language/language.ts';
+import { sessionState } from './run-state.ts';
+import { sceneLoading } from './scene.ts';
+
+/** Its beats one a frame, in the language of the page. */
+interface Known {
+  readonly scenario: Scenario;
+  readonly beats: readonly Bookmark[];
+}
+
+const store = sessionState<{ readonly preset: Known | undefined }>({ preset: undefined });
+/** The preset that is being played, or was played last. */
+const loading = sessionState({ key: '', stop: new AbortController(), done: Promise.resolve() });
+
+/** Milliseconds that this waits at most until what is on the screen has been drawn and can be used. */
+const BEGINS_AFTER = 100;
+
+/** Plays whatever preset is shown; its beats are there a moment later. Who calls it is drawn anew when they are. */
+export function usePresetBeats(): void {
+  const session = useSession();
+  const { language } = useText();
+  const run = useSessionState(({ name, seed }) => `${name} ${seed}`);
+  store.useValue();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run or language has other scenes.
+  useEffect(() => void loadPresetBeats(session), [session, run, language]);
+}
+
+/** Plays the open preset in the background, once for each seed and language. Resolves when its scenes are known. */
+export function loadPresetBeats(session: Session): Promise<void> {
+  const { name, seed } = session.store.getState();
+  const { language } = currentCatalogue();
+  const key = `${name} ${seed} ${language}`;
+  if (loading.get(session).key !== key) {
+    loading.get(session).stop.abort();
+    const stop = new AbortController();
+    const done = learn(session, name, seed, language, stop.signal).finally(() => {
+      if (!stop.signal.aborted) sceneLoading.set(session, { pending: undefined });
+    });
+    loading.set(session, { key, stop, done });
+    sceneLoading.set(session, { pending: done });
+  }
+  return loading.get(session).done;
+}
+
+async function learn(session: Session, name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
+  await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
+  // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
+  const preset = await loadPreset(name).catch(() => undefined);
+  const options = preset && (await loadRunOptions(preset.head(), features().loadProgram).catch(() => undefined));
+  if (stop.aborted) return;
+  const played = preset && options && (await inPieces(preset.playBeats(seed, language, options), () => {}, stop));
+  if (stop.aborted) return;
+  store.set(session, { preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
+}
+
+/** Resolves when the beats of what is shown are known. */
+export function beatsKnown(session: Session): Promise<void> {
+  return loading.get(session).done;
+}
+
+/** Calls back when beats have come. Returns how to stop. */
+export function onPresetBeats(session: Session, listener: () => void): () => void {
+  return store.subscribe(session, listener);
+}
+
+export function roadNow(session: Session): Road {
+  const { preset } = store.get(session);
+  const { bookmarks } = session.store.getState();
+  // In free play, the user's own scenes describe the run only as far as it is unchanged.
+  const changedAt = freePlayStart(session);
+  if (changedAt !== undefined && bookmarks.length > 0) return roadOf([], bookmarks, changedAt);
+  const common = preset === undefined ? -1 : lastCommonFrame(preset.scenario, session.scenario());
+  return roadOf(bookmarks, preset?.beats ?? [], common);
+}
