@@ -8,6 +8,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { KIT_IMPORTS } from './kit.ts';
+import { uiImportProblem } from './ui-folders.ts';
 
 interface Rights {
   /** The files: a pattern over their path in src/. The first that fits counts. */
@@ -188,11 +189,12 @@ function houseOf(path: string): string {
   return /^src\/(?:features\/[^/]+|[^/]+)\//.exec(path)?.[0] ?? 'src/';
 }
 
-/** A room: a folder of a floor or of a feature. Files beside the rooms stand for themselves. */
+/** A room: a folder of a floor or of a feature. Files beside the rooms stand for themselves, except in the UI. */
 function roomOf(path: string): string {
   const house = houseOf(path);
   const [first = '', ...rest] = path.slice(house.length).split('/');
-  return rest.length === 0 ? path : house + first;
+  if (rest.length > 0) return house + first;
+  return house === 'src/ui/' ? 'src/ui/state' : path;
 }
 
 /** The deprecated functions that register or load a program for all later calls. */
@@ -254,10 +256,19 @@ export function complaints(path: string, source: string): readonly string[] {
   const edges = edgesOf(source);
   return [
     ...edges.flatMap((edge) => complaintAbout(path, edge) ?? []),
+    ...uiImportProblems(path, edges),
     ...hiddenState(path, source, edges),
     ...addressUse(path, source),
     ...directStorage(path, source),
   ];
+}
+
+function uiImportProblems(path: string, edges: readonly Edge[]): readonly string[] {
+  if (!path.startsWith('src/ui/') || isTest(path)) return [];
+  return edges.flatMap(({ specifier, values }) => {
+    const target = specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : specifier;
+    return uiImportProblem(path, target, values.length === 0) ?? [];
+  });
 }
 
 /** The files that may name the browser's storage objects. */

@@ -10,7 +10,7 @@ import { type FeatureId, features } from './installed-features.ts';
 /** The page's own tools, in the order of the Details menu. Each replaces the inspector until it is closed. */
 const PAGE_TOOLS = ['client', 'outcome', 'why', 'rules', 'groups', 'time', 'text'] as const;
 
-/** The other places. `layout/follow-tabs.ts` opens those that depend on the run. */
+/** The other places. `panels/follow-tabs.ts` opens those that depend on the run. */
 const PLACES = ['events', 'network', 'legend', 'details', 'cluster', 'leader', 'disk', 'logs', 'space-time'] as const;
 
 export type ToolName = (typeof PAGE_TOOLS)[number] | FeatureId;
