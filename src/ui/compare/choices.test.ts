@@ -3,9 +3,9 @@ import { PRESETS, RULE_CATALOGUE, readVersus, ruleById, ruleSource } from '#scen
 import { sampleOf } from '#testkit/sample';
 import { SAME_CHANGE } from '#view/step';
 import { EN } from '#view/text';
+import { sideTitles } from '../state/side-titles.ts';
 import { choicesFor, matchingChoices, switchOfRule } from './choices.ts';
 import { compare, openCompared, outcomesOf, playedFile, scenarioOf } from './comparison.testkit.ts';
-import { sideTitles } from './titles.ts';
 
 const choicesAt = async (fragment) => choicesFor(EN, (await openCompared({ fragment })).session);
 

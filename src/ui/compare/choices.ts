@@ -4,7 +4,7 @@ import { type ClusterSetup, type CommandType, DEFAULT_SETUP, followsRaft } from 
 import { SEARCHED_BREAKS, switchBreak } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
 import { everydayWords, findAnswers } from '../controls/search.ts';
-import { labelOfCommand, optionTitle, ruleTitle, type TitledRun } from './titles.ts';
+import { labelOfCommand, optionTitle, ruleTitle, type TitledRun } from '../state/side-titles.ts';
 
 export type ChoiceGroup = keyof Catalogue['compare']['groups'];
 

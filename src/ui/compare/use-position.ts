@@ -10,9 +10,9 @@ import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf } from '../state/comparison.ts';
 import { useMoreDetail } from '../state/layout.ts';
 import { scenesOf, useScenes } from '../state/scene.ts';
+import { sideTitles } from '../state/side-titles.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { outcomeFrames, outcomesAt } from './outcomes.ts';
-import { sideTitles } from './titles.ts';
 
 export interface SidePosition {
   /** The step that the side narrates: the one shown, or else its latest stop. */
