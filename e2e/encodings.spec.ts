@@ -101,7 +101,7 @@ test('with reduced motion, timers show their milliseconds while there is no lead
 
 test('many nodes', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await test.step('with many nodes the leader stands in the middle; chosen nodes come into focus; zooming shows more of fewer', async () => {
+  await test.step('with many nodes the leader stands in the middle; chosen nodes come into focus', async () => {
     await cluster.open('#twenty-five?step=900');
     const focus = page.getByRole('region', { name: 'In focus' });
     await expect(focus.getByRole('listitem')).toHaveCount(1);
@@ -111,19 +111,11 @@ test('many nodes', async ({ page }) => {
     await expect(focus.getByRole('button', { name: 'Node 20, follower' })).toBeVisible();
     await cluster.button('Remove node 20 from focus').click();
     await expect(focus.getByRole('listitem')).toHaveCount(1);
-
-    // Zoomed in until the nodes' words are there.
-    await expect(cluster.node(2)).not.toContainText('follower');
-    for (let i = 0; i < 2; i++) await cluster.button('Zoom in').click();
-    await expect(cluster.node(2)).toContainText('follower');
-    await page.keyboard.press('0');
-    await expect(cluster.node(2)).not.toContainText('follower');
   });
-  await test.step('fifty nodes are groups, bundles and bars', async () => {
+  await test.step('fifty nodes have dots for messages, and shared rows for equal logs', async () => {
     await cluster.open('#fifty?step=700');
     await expect(page.getByText('×46 following, 0 up to date')).toBeVisible();
-    await expect(page.getByRole('img', { name: /^\d+ messages$/ })).not.toHaveCount(0);
-    await expect(page.getByRole('img', { name: /^matchIndex values on node 12: commit index 2, 10 followers behind it$/ })).toBeVisible();
+    await expect(page.getByRole('img', { name: /^[1-9]\d* messages/ })).not.toHaveCount(0);
     await expect(page.getByRole('rowheader', { name: /^Nodes .* follower, identical logs/ })).not.toHaveCount(0);
   });
 });

@@ -292,6 +292,8 @@ test('the divider changes the proportion by keyboard and by dragging, and does n
   await page.mouse.move(picture.x + 0.65 * picture.width, 300);
   await page.mouse.up();
   await expect.poll(share).toBe(65);
+  await page.keyboard.press('0');
+  await expect.poll(share).toBe(46);
   expect(await cluster.frame()).toBe(60);
 });
 

@@ -32,21 +32,20 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.pause();
 });
 
-test('ticked nodes and the zoom end with their run, also when undo returns to an earlier run', async ({ page }) => {
-  const cluster = new ClusterPage(page);
+test('ticked nodes and the ring’s size end with their run, also when undo returns to an earlier run', async ({ page }) => {
   const box = (node: number) => page.getByRole('checkbox', { name: `Select node ${node}` });
   await page.goto('/?layout=lab&tab=cluster#leader-crash?step=30');
   await box(4).check();
   await box(5).check();
-  await cluster.node(3).hover({ force: true });
-  await page.mouse.wheel(0, -100);
+  const divider = page.getByRole('separator', { name: 'The ring’s share of the stage' });
+  await divider.press('End');
+  await expect(divider).toHaveAttribute('aria-valuenow', '70');
   await expect(page.getByText('2 nodes selected')).toBeVisible();
-  await expect(cluster.button('Fit the cluster')).toBeEnabled();
 
   await page.evaluate(() => location.assign('#ack-before-disk'));
   await expect(box(4)).toHaveCount(0);
   await expect(page.getByText('2 nodes selected')).toHaveCount(0);
-  await expect(cluster.button('Fit the cluster')).toHaveCount(0);
+  await expect(divider).not.toHaveAttribute('aria-valuenow', '70');
 
   await box(1).check();
   await box(1).blur();

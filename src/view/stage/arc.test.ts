@@ -3,25 +3,15 @@ import { lastIndexOf } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
 import { arcLayout } from './arc.ts';
 import { movedLayout, placeOf, radiusOf } from './layout.ts';
-import { focusOf, hubOf, levelOf, sectorsOf, upToDateCounts } from './level.ts';
+import { focusOf, hubOf, sectorsOf, upToDateCounts } from './level.ts';
 import { NODE_SIZE } from './node-size.ts';
 import { layoutFor, range, STAGES } from './stages.testkit.ts';
 import { wallPart } from './walls.ts';
 
-test('detail falls with the number of nodes, and rises with the zoom', () => {
-  expect([1, 7, 8, 15, 16, 31, 32, 101].map((count) => levelOf(count, 1))).toEqual([
-    'ring',
-    'ring',
-    'compact',
-    'compact',
-    'arc',
-    'arc',
-    'field',
-    'field',
-  ]);
-  expect([0.6, 1, 1.5, 2].map((zoom) => levelOf(25, zoom))).toEqual(['field', 'arc', 'compact', 'ring']);
-  expect(levelOf(5, 0.7)).toBe('compact');
-  expect([399, 400].map((room) => levelOf(25, 1, room))).toEqual(['field', 'arc']);
+test('seated nodes get smaller as the cluster grows and the stage shrinks', () => {
+  const detail = (count: number, width: number, height: number) => layoutFor([range(1, count)], width, height).detail;
+  expect([16, 31, 32, 101].map((count) => detail(count, 690, 600))).toEqual(['small', 'small', 'tiny', 'tiny']);
+  expect([16, 101].map((count) => detail(count, 390, 212))).toEqual(['tiny', 'dot']);
 });
 
 test('the leader is always in focus, then the newest candidate, then the chosen ones, seven at most', () => {
@@ -48,12 +38,7 @@ test('followers are counted by the state of their logs, and by their side of a p
   ]);
 });
 
-test.each([
-  ['arc', 16],
-  ['arc', 31],
-  ['field', 32],
-  ['field', 101],
-] as const)('in an %s of %i nothing overlaps and nothing is cut', (level, count) => {
+test.each([16, 31, 32, 101])('with %i nodes nothing overlaps and nothing is cut', (count) => {
   const { world, leader } = settledRun({ voters: count });
   const order = {
     sectors: sectorsOf(world.head),
@@ -63,7 +48,7 @@ test.each([
       [2, 3, 4, 5, 6, 7].filter((id) => id !== leader),
     ),
   };
-  const layout = arcLayout(order, level, 690, 600);
+  const layout = arcLayout(order, 690, 600);
   expect(layout.places).toHaveLength(count);
   expect(layout.places[leader - 1]).toEqual(layout.centre);
   layout.places.forEach((a, i) => {
@@ -83,7 +68,7 @@ test('a candidate on an arc, with its halo, covers no other node', () => {
   for (const count of [16, 25, 31]) {
     const nodes = Array.from({ length: count }, (_, i) => i + 1);
     const order = { sectors: [{ nodes, class: 'leaderless', side: 0 }], leader: 0, focus: [4] } as const;
-    const { places } = arcLayout(order, 'arc', 690, 600);
+    const { places } = arcLayout(order, 690, 600);
     const [candidate] = places.slice(3) as [{ x: number; y: number }];
     const nearest = Math.min(...places.flatMap(({ x, y }, i) => (i === 3 ? [] : [Math.hypot(x - candidate.x, y - candidate.y)])));
     expect(nearest, `${count} nodes`).toBeGreaterThanOrEqual(NODE_SIZE.medium.halo + NODE_SIZE.small.extent);
@@ -124,22 +109,19 @@ test('a wall parts a side from the leader, and a moved picture moves with all it
   const { world, leader } = settledRun({ voters: 20 });
   const away = [1, 2, 3, 4].filter((id) => id !== leader);
   world.act({ type: 'partition', groups: [away, Array.from({ length: 20 }, (_, i) => i + 1).filter((id) => !away.includes(id))] });
-  const layout = arcLayout({ sectors: sectorsOf(world.head), leader, focus: [leader] }, 'arc', 690, 600);
+  const layout = arcLayout({ sectors: sectorsOf(world.head), leader, focus: [leader] }, 690, 600);
   expect(layout.walls).toHaveLength(1);
   const moved = movedLayout(layout, { x: -10, y: 5 });
   expect(moved.places[0]).toEqual({ x: (layout.places[0]?.x ?? 0) - 10, y: (layout.places[0]?.y ?? 0) + 5 });
   expect(moved.walls[0].from.x).toBe(layout.walls[0].from.x - 10);
 });
 
-test.each([
-  ['arc', 20],
-  ['field', 40],
-] as const)('in an %s of %i, a crash and an election during a partition move only leaders and candidates', (level, voters) => {
+test.each([20, 40])('with %i nodes, a crash and an election during a partition move only leaders and candidates', (voters) => {
   const { world, leader } = settledRun({ voters });
   const seats = new Map();
   const expectSeated = (frame) => {
     const focus = focusOf(frame, []);
-    const layout = arcLayout({ sectors: sectorsOf(frame), leader: hubOf(frame), focus }, level, 690, 600);
+    const layout = arcLayout({ sectors: sectorsOf(frame), leader: hubOf(frame), focus }, 690, 600);
     const seated = range(1, voters).filter((id) => !focus.includes(id));
     for (const id of seated) if (!seats.has(id)) seats.set(id, placeOf(layout, id));
     expect(seated.map((id) => placeOf(layout, id))).toEqual(seated.map((id) => seats.get(id)));

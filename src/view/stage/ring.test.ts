@@ -47,7 +47,7 @@ test.each(STAGES)('on a stage of %i by %i the nodes in focus touch no other', (w
   for (const count of [25, 50]) {
     for (const focus of [range(1, 2), range(1, 7), [1, 5, 12, 20, 25]]) {
       const sectors = [{ nodes: range(2, count), side: 0, class: 'in-step' as const }];
-      expect(faults(arcLayout({ sectors, leader: 1, focus }, 'field', width, height)), `${count}: ${focus}`).toEqual([]);
+      expect(faults(arcLayout({ sectors, leader: 1, focus }, width, height)), `${count}: ${focus}`).toEqual([]);
     }
   }
 });

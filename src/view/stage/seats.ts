@@ -31,12 +31,14 @@ interface Plan extends Pick<Seating, 'detail' | 'hub'> {
 const ROOMY = 400;
 const WIDEST = 1.7;
 const TALLEST = 1.25;
+/** In a larger cluster the seated nodes show no timers, even where they would fit, because each is painted in every animation frame. */
+const MOST_WITH_TIMERS = 31;
 const MOST_ROWS = 4;
 /** Pixels between the outer row and the edge of the stage, between two rows, and between the inner row and the node in the middle. */
 const GAP = { edge: 3, rows: 2.5, hub: 10 };
 
-export function seatingOf(count: number, level: 'arc' | 'field', width: number, height: number): Seating {
-  for (const plan of plans(level, Math.min(width, height))) {
+export function seatingOf(count: number, width: number, height: number): Seating {
+  for (const plan of plans(count, Math.min(width, height))) {
     const seating = arrange(count, plan, width, height);
     if (seating.room < (plan.hub === 'tiny' ? 0 : GAP.hub)) continue;
     if (smallestGap(plainLayout(seating.centre, seating.places, plan.detail, width, height)) >= 0) return seating;
@@ -44,9 +46,9 @@ export function seatingOf(count: number, level: 'arc' | 'field', width: number, 
   return arrange(count, { detail: 'dot', hub: 'dot', rows: MOST_ROWS }, width, height);
 }
 
-function* plans(level: 'arc' | 'field', side: number): Generator<Plan> {
+function* plans(count: number, side: number): Generator<Plan> {
   const hubs = (['full', 'medium', 'small', 'tiny'] as const).slice(side >= ROOMY ? 0 : 1);
-  if (level === 'arc') for (const hub of hubs.slice(0, 2)) yield { detail: 'small', hub, rows: 1 };
+  if (count <= MOST_WITH_TIMERS && side >= ROOMY) for (const hub of hubs.slice(0, 2)) yield { detail: 'small', hub, rows: 1 };
   for (const detail of ['tiny', 'dot'] as const)
     for (const hub of hubs) for (let rows = 1; rows <= MOST_ROWS; rows++) yield { detail, hub, rows };
 }

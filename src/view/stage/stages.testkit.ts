@@ -2,7 +2,7 @@
 import { arcLayout } from './arc.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { extentOf } from './layout.ts';
-import { levelOf } from './level.ts';
+import { FOCUS_ABOVE } from './level.ts';
 import { dividedRing, ringLayout } from './ring.ts';
 import type { Area } from './space.ts';
 
@@ -30,11 +30,9 @@ export const range = (from: number, to: number): number[] => Array.from({ length
 /** The layout of one ring. In a large cluster node 1 leads the first side. */
 export function layoutFor(sides: readonly (readonly number[])[], width: number, height: number, isInset = false): StageLayout {
   const count = sides.flat().length;
-  const level = levelOf(count, 1, Math.min(width, height));
-  if (level !== 'arc' && level !== 'field')
-    return sides.length > 1 ? dividedRing(sides, width, height, count) : ringLayout(count, width, height);
+  if (count <= FOCUS_ABOVE) return sides.length > 1 ? dividedRing(sides, width, height) : ringLayout(count, width, height);
   const sectors = sides.map((nodes, side) => ({ nodes: nodes.filter((id) => id !== 1), side, class: 'in-step' as const }));
-  return { ...arcLayout({ sectors, leader: 1, focus: [1] }, level, width, height), ...(isInset && { isInset }) };
+  return { ...arcLayout({ sectors, leader: 1, focus: [1] }, width, height), ...(isInset && { isInset }) };
 }
 
 export function intersect(a: Area, b: Area): boolean {

@@ -15,7 +15,7 @@ function labelsOf(messages, width, selected = 0) {
     isOwn: true,
     isSelected: i + 1 === selected,
   }));
-  const labels = [...wallLabels(dividedRing([range(1, 3), range(4, 10)], width, 400, 10), staged, EN).values()];
+  const labels = [...wallLabels(dividedRing([range(1, 3), range(4, 10)], width, 400), staged, EN).values()];
   return Object.fromEntries(labels.map(({ owner, cards }) => [owner, (cards.label ?? cards.short ?? cards.addressed).lines[0]]));
 }
 

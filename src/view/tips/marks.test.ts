@@ -7,22 +7,7 @@ import { stepAt } from '../step/step.ts';
 import { EN, fetchChinese } from '../text/index.ts';
 import { tipOf } from './marks.ts';
 
-const KINDS = [
-  'node',
-  'term',
-  'timer',
-  'votes',
-  'copies',
-  'halo',
-  'wall',
-  'quorum',
-  'sector 0',
-  'bundle 3',
-  'strip',
-  'stable',
-  'commit',
-  'applied',
-];
+const KINDS = ['node', 'term', 'timer', 'votes', 'copies', 'halo', 'wall', 'quorum', 'sector 0', 'strip', 'stable', 'commit', 'applied'];
 
 async function tipsOf(frame: Frame) {
   const marks = [

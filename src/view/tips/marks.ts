@@ -45,7 +45,6 @@ export function tipOf(mark: string, id: NodeId, seen: Seen): Tip | undefined {
   if (kind === 'group') return groupTip(Number(detail), seen);
   if (kind === 'wall') return seen.text.tips.wall;
   if (kind === 'sector') return sectorTip(Number(detail), seen);
-  if (kind === 'bundle') return { title: seen.text.stage.many.bundle(Number(detail)), text: seen.text.tips.bundle };
   if (kind === 'entry') return entryTip(detail, seen);
   const tell = Object.hasOwn(OF_NODE, kind) ? OF_NODE[kind as keyof typeof OF_NODE] : undefined;
   const node = nodeOf(seen.frame.nodes, id);

@@ -2,8 +2,8 @@
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import type { StagePlan } from '#view/stage';
 import { useSession, useText } from '../../session-context.tsx';
+import { RING_SHARE, setRingShare } from '../../state/ring-share.ts';
 import styles from './board.module.css';
-import { RING_SHARE, setRingShare } from './proportion.ts';
 
 /** The percentage points that each key adds to the ring's share. */
 const KEY_CHANGES: Readonly<Record<string, number>> = { ArrowLeft: -2, ArrowUp: -2, ArrowRight: 2, ArrowDown: 2, Home: -100, End: 100 };

@@ -2,22 +2,17 @@
 
 import { useContext } from 'react';
 import type { StageView } from '#scenario';
-import { loadedPreset, type Session } from '#session';
+import { loadedPreset } from '#session';
 import { logAxis, widthOfWholeLogs } from '#view/log';
 import { useView } from '../../current-view.ts';
 import { useSession, useSessionState } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
-import { runState } from '../../state/run-state.ts';
+import { RING_SHARE, useDividerShare } from '../../state/ring-share.ts';
 import { useScenes } from '../../state/scene.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 
-/** Percentages of the stage that the ring takes. */
-export const RING_SHARE = { min: 30, besideLargeLogs: 46, compared: 52, normal: 56, max: 70 } as const;
-
 /** On a narrower stage, the logs are below the ring, or the ring has nothing to spare. */
 const SHRINKS_FROM = 800;
-
-const divider = runState<{ readonly ringShare: number | undefined }>({ ringShare: undefined });
 
 type Scenes = readonly { readonly view?: StageView | undefined }[];
 
@@ -44,7 +39,7 @@ export function useRingShare(): number {
 /** Returns the share that replaces the scenario's: the divider's, or a smaller one in a link that asks for the whole logs. */
 export function useChosenShare(stageWidth: number): number | undefined {
   const session = useSession();
-  const { ringShare } = divider.useValue();
+  const ringShare = useDividerShare();
   const isSlide = useStageScene().slide !== undefined;
   const isCompared = useContext(SideContext) !== undefined;
   const logsWidth = useSessionState(({ view, cursor }) =>
@@ -54,10 +49,4 @@ export function useChosenShare(stageWidth: number): number | undefined {
   const rest = 100 - (100 * logsWidth) / stageWidth;
   const needsRoom = !isSlide && stageWidth >= SHRINKS_FROM && rest < RING_SHARE.besideLargeLogs;
   return ringShare ?? (needsRoom ? Math.max(RING_SHARE.min, rest) : undefined);
-}
-
-/** Sets the ring's share until another run opens. Undefined restores the scenario's own. */
-export function setRingShare(session: Session, share: number | undefined): void {
-  const ringShare = share === undefined ? undefined : Math.min(RING_SHARE.max, Math.max(RING_SHARE.min, Math.round(share)));
-  divider.set(session, { ringShare });
 }

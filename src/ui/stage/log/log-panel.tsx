@@ -3,19 +3,13 @@
 import type { ReactNode } from 'react';
 import { type LogPlace, STATUS_LINE } from '#view/log';
 import { type Box, heightOf, type RowPlan, widthOf } from '#view/stage';
-import { lazy } from '../../controls/loading/lazy.ts';
-import { useThrottled } from '../../controls/use-throttled.ts';
-import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
-import { useShownFrame } from '../../state/shown-frame.ts';
 import { useReportLogsShown } from '../../state/shown-logs.ts';
 import { StatusRow } from '../status/status-row.tsx';
-import { FOLDED_UPDATE, HISTOGRAM_FROM } from './columns.ts';
 import { LogGrid } from './log-grid.tsx';
 import styles from './log-panel.module.css';
 import { useScrollBox } from './use-follow.ts';
-
-const MatchHistogram = lazy(async () => (await import('./match-histogram.tsx')).MatchHistogram);
 
 interface LogsProps {
   readonly place: LogPlace;
@@ -29,20 +23,11 @@ interface LogsProps {
 export function Logs({ place, box: area, rows, hasHeads }: LogsProps): ReactNode {
   const role = usePartRole();
   const { screen } = useText();
-  const session = useSession();
-  const isLarge = useSessionState(({ cursor }) => session.frame(cursor).nodes.length >= HISTOGRAM_FROM);
   const [box, measured] = useScrollBox();
   const size = (rows === undefined ? measured : undefined) ?? { width: widthOf(area), height: heightOf(area) };
   useReportLogsShown();
   return (
-    <section
-      className={styles.panel}
-      role={role}
-      aria-label={screen.log.title}
-      data-place={place}
-      data-histogram={isLarge}
-      data-planned={rows !== undefined}
-    >
+    <section className={styles.panel} role={role} aria-label={screen.log.title} data-place={place} data-planned={rows !== undefined}>
       {place === 'main' && (
         <div className={styles.status} style={rows && { top: rows.indexTop - STATUS_LINE }}>
           <StatusRow place="logs" />
@@ -51,18 +36,6 @@ export function Logs({ place, box: area, rows, hasHeads }: LogsProps): ReactNode
       <div ref={box} className={styles.scroll}>
         <LogGrid place={place} size={size} box={box} plan={rows} hasHeads={hasHeads} />
       </div>
-      {isLarge && place === 'main' && <Histogram />}
     </section>
   );
-}
-
-function Histogram(): ReactNode {
-  const [frame] = useShownFrame();
-  const playing = useSessionState((state) => state.playing);
-  const histogram = (
-    <div className={styles.histogram}>
-      <MatchHistogram frame={frame} />
-    </div>
-  );
-  return useThrottled(histogram, playing ? FOLDED_UPDATE : undefined);
 }

@@ -2,11 +2,8 @@
 
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
-import type { Flight, Frame } from '#sim';
 import type { Box, StageLayout } from '#view/stage';
-import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, heightOf, MOST_IN_BANDS, Traffic, waitingAreas, widthOf } from '#view/stage';
-import { useLook } from '../../actions/zoom.ts';
-import { lazy } from '../../controls/loading/lazy.ts';
+import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, MOST_IN_BANDS, Traffic, waitingAreas, widthOf } from '#view/stage';
 import { magnified } from '../../controls/magnified.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
@@ -14,12 +11,14 @@ import { useShownFrame } from '../../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import { useSelectMessage } from './flight/choose-message.ts';
 import { RequestMark } from './flight/client-layer.tsx';
+import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
 import { useFadeAfterGlide } from './glide.ts';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
 import { useAnnotations } from './labels/use-annotations.ts';
 import { type FrameLabels, useFrameLabels } from './labels/use-frame-labels.ts';
+import { ManyLabels, ManyLayer } from './many-layer.tsx';
 import { Motion, MotionContext } from './motion.ts';
 import { DrawingMark } from './network/drawing-mark.tsx';
 import { useDrawing } from './network/lasso.ts';
@@ -28,23 +27,17 @@ import { Pipelines } from './network/pipelines.tsx';
 import { RefusalLabel, SideBadges } from './network/plates.tsx';
 import { Walls } from './network/walls.tsx';
 import type { NodeModel } from './node/node-lines.ts';
+import { NodePicker } from './node/node-picker.tsx';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
 import { useOverlay } from './overlay/use-overlay.ts';
 import { StageMenus } from './stage-menus.tsx';
 import { VoteLines } from './vote-lines.tsx';
 import { WithRing } from './with-ring.tsx';
 import { Above } from './zoom/above.tsx';
-import { useChosen } from './zoom/focus.ts';
+import { FocusBar } from './zoom/focus-bar.tsx';
 import { useStageLayout } from './zoom/use-layout.ts';
 
-// The first picture has none of these.
-const FlightCanvas = lazy(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas, 'page');
-const FocusBar = lazy(async () => (await import('./zoom/focus-bar.tsx')).FocusBar, 'nowhere');
-const ZoomButtons = lazy(async () => (await import('./zoom/zoom-buttons.tsx')).ZoomButtons, 'nowhere');
-const ManyLayer = lazy(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
-const ManyLabels = lazy(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
-
-/** Large clusters, and zoomed ones, have a row under the picture for the zoom buttons and the focus bar. */
+/** Large clusters have a row under the picture for the focus bar and the list of nodes. */
 const TOOLS = { height: 36, touchHeight: 48 };
 /** Matches where base.css makes buttons large enough for a finger. */
 const TOUCH = matchMedia('(pointer: coarse), (max-width: 899px)');
@@ -70,28 +63,25 @@ function Ring({ box, planned, isInset }: ClusterViewProps): ReactNode {
   const role = usePartRole();
   const session = useSession();
   const { screen } = useText();
-  const section = useRef<HTMLElement>(null);
   const motion = useMemo(() => new Motion(session), [session]);
   useEffect(() => motion.start(), [motion]);
   const [frame] = useShownFrame();
-  const isZoomed = useLook().zoom !== 1;
-  const canZoom = !isInset && planned === undefined;
-  const hasTools = canZoom && (frame.nodes.length > MOST_IN_BANDS || isZoomed);
+  const hasTools = !isInset && frame.nodes.length > FOCUS_ABOVE;
   const toolsHeight = !hasTools ? 0 : TOUCH.matches ? TOOLS.touchHeight : TOOLS.height;
   const layout = useStageLayout(frame, { ...box, bottom: Math.max(1, box.bottom - toolsHeight) }, planned, isInset);
   return (
-    <section ref={section} className={styles.cluster} role={role} aria-label={screen.stage.label} data-inset={isInset}>
+    <section className={styles.cluster} role={role} aria-label={screen.stage.label} data-inset={isInset}>
       <MotionContext.Provider value={motion}>
         <Picture layout={layout} ground={layout.rows ? { ...box, right: layout.rows.wordsEnd } : box} />
       </MotionContext.Provider>
       {hasTools && (
         <div className={styles.tools} style={{ height: toolsHeight }}>
-          {frame.nodes.length > FOCUS_ABOVE && <FocusBar frame={frame} />}
-          <ZoomButtons size={layout} />
+          <FocusBar frame={frame} />
+          <NodePicker count={frame.nodes.length} />
         </div>
       )}
       <StageMenus />
-      <Above box={section} layout={layout} canZoom={canZoom} />
+      <Above layout={layout} />
     </section>
   );
 }
@@ -110,14 +100,13 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
   const waiting = waitingAreas(traffic, frame, layout);
   const annotated = useAnnotations(frame, layout, waiting);
   const labels = useFrameLabels(frame, layout, models, annotated.space, waiting);
-  const drawnFlights = useFlightsDrawn(layout);
-  const hasCanvas = layout.sectors.length > 0 || drawnFlights(frame).length > CANVAS_ABOVE;
+  const hasCanvas = layout.sectors.length > 0 || frame.flights.length > CANVAS_ABOVE;
   const { width, height } = layout;
   const overlay = useOverlay(layout, selectMessage);
   useFadeAfterGlide(overlay.ref, layout);
   return (
     <>
-      {hasCanvas && <FlightCanvas frame={frame} flightsOf={drawnFlights} layout={layout} space={labels.space} found={dots} />}
+      {hasCanvas && <FlightCanvas frame={frame} layout={layout} space={labels.space} found={dots} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture. */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: F walks through the messages on the canvas. */}
       <svg
@@ -185,7 +174,7 @@ function Layers({ layout, models, annotated, labels, traffic, inside, withMessag
     <>
       {frame.nodes.length > MOST_IN_BANDS && <Walls layout={layout} />}
       {isCrowd ? (
-        <ManyLayer frame={frame} layout={layout} labels={labels} selected={link} onSelect={selectLink} />
+        <ManyLayer hub={hubOf(frame)} links={frame.links} layout={layout} selected={link} onSelect={selectLink} />
       ) : (
         <LinkLayer
           count={frame.nodes.length}
@@ -202,7 +191,7 @@ function Layers({ layout, models, annotated, labels, traffic, inside, withMessag
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout, traffic }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
-        {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
+        {isCrowd && <ManyLabels layout={layout} annotated={annotated} />}
         {sides.length > 0 && <SideBadges annotated={annotated} />}
         {places.refusal && <RefusalLabel place={places.refusal} />}
         {voterSets.length > 0 && <JointLabels annotated={annotated} />}
@@ -213,14 +202,6 @@ function Layers({ layout, models, annotated, labels, traffic, inside, withMessag
       </Flights>
     </>
   );
-}
-
-/** Returns a function that picks the messages to draw: all, but in a field only those of the chosen nodes, since bundles show the others. */
-function useFlightsDrawn({ level }: StageLayout): (frame: Frame) => readonly Flight[] {
-  const chosen = useChosen();
-  const selection = useSessionState((state) => state.selection);
-  const nodes = selection?.type === 'node' ? [selection.node, ...chosen] : chosen;
-  return ({ flights }) => (level === 'field' ? flightsOf(flights, nodes, selection?.type === 'message' ? selection.message : 0) : flights);
 }
 
 function Hatch() {

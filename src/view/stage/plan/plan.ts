@@ -16,7 +16,7 @@ export interface StagePlan extends Pick<Areas, 'logs' | 'panel' | 'diagram'> {
   readonly walls: readonly Box[];
   /** The area of the nodes and their messages. */
   readonly nodes: Box | undefined;
-  /** Undefined if one ring fills `nodes`. That ring can be zoomed. */
+  /** Undefined if one ring fills `nodes`. */
   readonly layout: StageLayout | undefined;
   /** Undefined if the logs stand apart from the nodes, and arrange their own rows. */
   readonly rows: RowPlan | undefined;

@@ -34,7 +34,7 @@ export const EVERYDAY_EN = [
   'previous, back, rewind, start, replay',
   'next, forward, step, event, end',
   'go to, jump, seek, timeline, time, find, search',
-  'fit, zoom, scale',
+  'ring’s size, fit, zoom, scale',
   'message, packet, drop, loss, delay, latency, flight',
   'clock, drift, skew, time',
   'disk, storage, wal, fsync, corrupt, damage, ssd',

@@ -75,7 +75,7 @@ export const ACTIONS_EN = {
   whyNot: 'Why not?',
   views: 'Next main view: cluster, space-time…',
   heartbeats: 'Heartbeats in the event list',
-  fit: 'Fit the cluster',
+  fit: 'Reset the ring’s size',
   inside: 'Look inside the selected node',
   scenarios: 'All scenarios',
   present: 'Present',

@@ -59,17 +59,11 @@ export const STAGE_EN = {
   many: {
     sector: (count: number, name: LogClass) => `×${count} ${CLASS[name]}`,
     sectorShort: (count: number) => `×${count}`,
-    bundle: (count: number) => `${count} ${count === 1 ? 'message' : 'messages'}`,
+    select: 'Select a node',
     focus: 'In focus',
-    focusHint: 'The leader, a candidate of the latest term and the nodes you keep in focus are drawn large, with all their messages.',
+    focusHint: 'The leader, a candidate of the latest term and the nodes you keep in focus are drawn large.',
     keep: (id: NodeId) => `Keep node ${id} in focus`,
     letGo: (id: NodeId) => `Remove node ${id} from focus`,
-  },
-  zoom: {
-    label: 'Zoom',
-    in: 'Zoom in',
-    out: 'Zoom out',
-    fit: 'Fit the cluster',
   },
   progress: {
     cutOff: 'This leader cannot reach a majority: new entries cannot be committed.',
@@ -102,16 +96,6 @@ export const STAGE_EN = {
   eventDetail: {
     time: 'Time',
     go: 'Go to this step',
-  },
-  histogram: {
-    title: (leader: NodeId) => `Followers by matchIndex on node ${leader}; the line marks the commit index`,
-    name: (leader: NodeId, commit: Index, behind: number) =>
-      `matchIndex values on node ${leader}: commit index ${commit}, ${behind === 0 ? 'no follower' : `${behind} ${behind === 1 ? 'follower' : 'followers'}`} behind it`,
-    bar: (count: number, from: Index, to: Index) =>
-      `${count} ${count === 1 ? 'follower matches' : 'followers match'} up to ${from === to ? from : `${from}–${to}`}`,
-    laggards: 'Lowest:',
-    laggard: (id: NodeId, match: Index) => `${id} at ${match}`,
-    more: (count: number) => `and ${count} more`,
   },
 };
 

@@ -63,7 +63,6 @@ export const TIPS_EN = {
   group: (nodes: readonly NodeId[]) => `This side of the partition: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
   groupCount: 'Only running voters count.',
   wall: { title: 'Partition', text: 'No message can cross this wall, in either direction.' },
-  bundle: 'In flight to or from the node in the middle.',
   sector: {
     'in-step': 'They lack few of the leader’s committed entries, or none.',
     behind: 'They reply to the leader, but lack many committed entries.',

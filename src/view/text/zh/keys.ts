@@ -76,7 +76,7 @@ export const ACTIONS_ZH: Words<typeof ACTIONS_EN> = {
   whyNot: '为什么没有？',
   views: '下一个主视图：集群、时空图……',
   heartbeats: '事件列表中的心跳',
-  fit: '显示整个集群',
+  fit: '恢复节点环的大小',
   inside: '查看所选节点的内部',
   scenarios: '全部场景',
   present: '演示',

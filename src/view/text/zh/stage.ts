@@ -53,13 +53,12 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
   many: {
     sector: (count, name) => `×${count} ${CLASS[name]}`,
     sectorShort: (count) => `×${count}`,
-    bundle: (count) => `${count} 条消息`,
+    select: '选择节点',
     focus: '重点显示',
-    focusHint: '领导者、最新任期的一个候选人和保持关注的节点会放大显示，并显示其全部消息。',
+    focusHint: '领导者、最新任期的一个候选人和保持关注的节点会放大显示。',
     keep: (id) => `重点显示节点 ${id}`,
     letGo: (id) => `取消重点显示节点 ${id}`,
   },
-  zoom: { label: '缩放', in: '放大', out: '缩小', fit: '显示整个集群' },
   progress: {
     cutOff: '该领导者无法联系多数派：新条目无法提交。',
     paused: '暂停，等待响应',
@@ -88,13 +87,4 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     toStart: (step) => `转到该任期的起点（第 ${step} 步）`,
   },
   eventDetail: { time: '时间', go: '转到这一步' },
-  histogram: {
-    title: (leader) => `节点 ${leader} 上各跟随者的 matchIndex 分布；竖线为提交索引`,
-    name: (leader, commit, behind) =>
-      `节点 ${leader} 上的 matchIndex：提交索引为 ${commit}，${behind === 0 ? '没有' : `${behind} 个`}跟随者落后`,
-    bar: (count, from, to) => `${count} 个跟随者匹配到 ${from === to ? from : `${from}–${to}`}`,
-    laggards: '最低：',
-    laggard: (id, match) => `${id} 匹配到 ${match}`,
-    more: (count) => `还有 ${count} 个`,
-  },
 };

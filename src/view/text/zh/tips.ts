@@ -59,7 +59,6 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
   group: (nodes) => `分区的这一侧：节点 ${nodes.join('、')}`,
   groupCount: '只计入运行中的投票者。',
   wall: { title: '分区', text: '任何消息都无法穿过这道墙，两个方向都不行。' },
-  bundle: '正在发往或发自中间的节点。',
   sector: {
     'in-step': '它们持有领导者全部或绝大部分已提交的条目。',
     behind: '它们有响应，但缺少许多已提交的条目。',

@@ -1,7 +1,7 @@
 /** Many messages at once, as dots: on a canvas under the picture while paused, and on the overlay during playback. */
 
 import { type ReactNode, type RefObject, useMemo, useRef } from 'react';
-import { type Flight, type Frame, pairKey } from '#sim';
+import { type Frame, pairKey } from '#sim';
 import { type MessageShape, messageKind, messageShape } from '#view/frame';
 import type { LinkCurve, Point, Space, StageLayout } from '#view/stage';
 import { curvePoint, detailOf, flightPose, linkCurve, NODE_SIZE, wallPart } from '#view/stage';
@@ -13,8 +13,6 @@ import { circlePath, clearCanvas, paintSprite, rectPath, type Sprite } from '../
 
 interface FlightCanvasProps {
   readonly frame: Frame;
-  /** Returns the messages of a frame that are drawn. */
-  readonly flightsOf: (frame: Frame) => readonly Flight[];
   readonly layout: StageLayout;
   /** Holds the labels, which no dot may cover. */
   readonly space: Space;
@@ -30,7 +28,7 @@ interface Way {
   readonly lostAt: number | undefined;
 }
 
-export function FlightCanvas({ frame, flightsOf, layout, space, found }: FlightCanvasProps): ReactNode {
+export function FlightCanvas({ frame, layout, space, found }: FlightCanvasProps): ReactNode {
   const { screen } = useText();
   const lit = useHighlight().messages;
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -42,7 +40,7 @@ export function FlightCanvas({ frame, flightsOf, layout, space, found }: FlightC
     const context = element?.getContext('2d');
     if (!element || !context) return;
     if (!isBlank.current) clearCanvas(context);
-    const flights = flightsOf(latest);
+    const { flights } = latest;
     isBlank.current = overlay !== undefined || flights.length === 0;
     const places = new Map<number, Point>();
     for (const flight of flights) {
@@ -70,7 +68,7 @@ export function FlightCanvas({ frame, flightsOf, layout, space, found }: FlightC
       height={Math.round(layout.height * window.devicePixelRatio)}
       style={{ width: layout.width, height: layout.height }}
       role="img"
-      aria-label={screen.stage.messagesMany(flightsOf(frame).length)}
+      aria-label={screen.stage.messagesMany(frame.flights.length)}
     />
   );
 }

@@ -1,22 +1,18 @@
-/** Places the labels that can change with every event: requests, the nodes' words, timer figures, vote marks and message counts. */
+/** Places the labels that can change with every event: requests, the nodes' words, timer figures and vote marks. */
 
 import { useRef, useSyncExternalStore } from 'react';
-import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
-import type { Area, Bundle, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
+import type { Area, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
 import {
   along,
   aroundNode,
   bandOf,
-  bundlesOf,
   codeWidth,
   detailOf,
-  hubOf,
   isOnLink,
   isTimerDecisive,
-  linkCounts,
   linkLine,
   placeNodeWords,
   placeOf,
@@ -35,7 +31,7 @@ import { insetLines, nodeLines, rowLines } from '../node/node-lines.ts';
 import { useRequests } from './use-client.ts';
 import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
-export interface FrameLabels extends CrowdLabels {
+export interface FrameLabels {
   /** Everything that messages must keep clear of. */
   readonly space: Space;
   readonly requests: readonly PlacedRequest[];
@@ -47,16 +43,9 @@ export interface FrameLabels extends CrowdLabels {
   readonly votes: readonly { readonly line: VoteLine; readonly mark: Area | undefined }[];
 }
 
-interface CrowdLabels {
-  /** The number of messages between the hub and a node, where there are several. */
-  readonly counts: ReadonlyMap<NodeId, Area & { readonly count: number }>;
-  readonly bundles: readonly (Bundle & { readonly label: Area | undefined })[];
-}
-
 /** In a narrower inset, the words of a tally would cover the links. */
 const TIGHT_WIDTH = 200;
 const DISK = { width: 14, height: 18 };
-const numberSize = (count: number) => ({ width: codeWidth(`${count}`, 12) + 2, height: 14 });
 
 /** `base` holds the nodes and the annotations. `waiting`: the places of the waiting messages, which every label avoids. */
 export function useFrameLabels(
@@ -96,8 +85,7 @@ export function useFrameLabels(
       // The mark is left out of the space, because the vote's own arrow passes through it.
       return { line, mark: layout.isInset ? undefined : space.fork().place(along(from, to, 0.1, DISK)) };
     });
-  const crowd = crowdLabels(frame, layout, space);
-  return { space: space.without(waiting), requests, words, tallies, figures, votes, ...crowd };
+  return { space: space.without(waiting), requests, words, tallies, figures, votes };
 }
 
 /** Small bands have room only for the words that differ from node to node. */
@@ -133,22 +121,6 @@ function headWords(layout: StageLayout, space: Space, models: readonly NodeModel
     return { words, tally: placeRowTally(layout, space, id, lines) };
   });
   return { words: placed.map(({ words }) => words), tallies: placed.map(({ tally }) => tally) };
-}
-
-function crowdLabels(frame: Frame, layout: StageLayout, space: Space): CrowdLabels {
-  const hub = layout.sectors.length > 0 ? hubOf(frame) : 0;
-  const counts = new Map<NodeId, Area & { count: number }>();
-  for (const [node, count] of layout.level === 'arc' ? linkCounts(frame.flights, hub) : []) {
-    const { from, to } = linkLine(layout, hub, node);
-    const area = count > 1 ? space.place(along(from, to, 0.8, numberSize(count))) : undefined;
-    if (area !== undefined) counts.set(node, { ...area, count });
-  }
-  const bundles = (layout.level === 'field' ? bundlesOf(frame.flights, layout, hub) : []).map((bundle) => {
-    const { curve, count, reply } = bundle;
-    const label = layout.isInset ? undefined : space.place(along(curve.from, curve.to, reply ? 0.35 : 0.3, numberSize(count)));
-    return { ...bundle, label };
-  });
-  return { counts, bundles };
 }
 
 function placeFigure(layout: StageLayout, space: Space, { node, role }: NodeModel, { text, setup }: Wording): Point | undefined {

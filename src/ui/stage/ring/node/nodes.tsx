@@ -113,17 +113,23 @@ function useCrashedElsewhere(): readonly string[] {
   return ids.split(',');
 }
 
+/** Returns a function that selects a node, or ticks it while the user picks the sides of a partition. */
+export function useSelectNode(): (node: NodeId) => void {
+  const session = useSession();
+  const isPicking = useIsPicking();
+  return useCallback((node) => (isPicking ? togglePick(session, node) : session.select({ type: 'node', node })), [session, isPicking]);
+}
+
 function useNodeActs(count: number) {
   const session = useSession();
   const [tabStop, setTabStop] = useState<NodeId>(1);
-  const isPicking = useIsPicking();
+  const selectNode = useSelectNode();
   const select = useCallback(
     (node: NodeId) => {
       setTabStop(node);
-      if (isPicking) togglePick(session, node);
-      else session.select({ type: 'node', node });
+      selectNode(node);
     },
-    [session, isPicking],
+    [selectNode],
   );
   const selectTerm = useCallback((term: number) => session.select({ type: 'term', term }), [session]);
   const walk = useCallback(

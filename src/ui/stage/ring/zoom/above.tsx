@@ -1,10 +1,9 @@
-/** The parts that the ring loads after its first picture: the features' additions, and the zoom wheel. */
-import type { ComponentType, RefObject } from 'react';
+/** What the features draw over the ring. */
+import type { ComponentType } from 'react';
 import type { StageLayout } from '#view/stage';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { features } from '../../../installed-features.ts';
 import { useSetup } from '../../../session-context.tsx';
-import { useWheel } from './use-wheel.ts';
 
 const NOTHING: ComponentType = () => null;
 
@@ -13,24 +12,16 @@ const OVERLAYS = features().list.flatMap(({ id, option }) =>
 );
 
 interface AboveProps {
-  /** The element that holds the ring. */
-  readonly box: RefObject<HTMLElement | null>;
   readonly layout: StageLayout;
 }
 
-export function Above({ box, layout, canZoom }: AboveProps & { readonly canZoom: boolean }) {
+export function Above({ layout }: AboveProps) {
   const setup: Readonly<Record<string, unknown>> = { ...useSetup() };
   return (
     <>
       {OVERLAYS.filter(({ option }) => setup[option] === true).map(({ id, Overlay }) => (
         <Overlay key={id} layout={layout} />
       ))}
-      {canZoom && <Wheel box={box} layout={layout} />}
     </>
   );
-}
-
-function Wheel({ box, layout }: AboveProps): null {
-  useWheel(box, layout);
-  return null;
 }

@@ -1,10 +1,6 @@
-/**
- * How people look into a node on the stage: two clicks or taps, Enter once its details are open, two fingers that move apart on it, or the
- * wheel where it is as near as can be.
- */
+/** The gestures that open the Inside view: two clicks or taps on a node, Enter once its details are open, or two fingers that move apart on it. */
 import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '#raft';
-import { useLook, ZOOM } from '../../../actions/zoom.ts';
 import { useSession } from '../../../session-context.tsx';
 import { leaveInside, lookInside, nodeInside } from '../../../state/inside.ts';
 
@@ -21,7 +17,6 @@ export function InsideGestures({ stage }: { readonly stage: StageElement }): nul
 
 function useWaysIn(stage: StageElement): void {
   const session = useSession();
-  const isNearest = useLook().zoom >= ZOOM.most;
   useEffect(() => {
     let last = { at: 0, x: 0, y: 0, node: 0 };
     const click = (event: MouseEvent) => {
@@ -40,20 +35,15 @@ function useWaysIn(stage: StageElement): void {
       event.preventDefault();
       lookInside(session, node);
     };
-    const wheel = ({ deltaY, target }: WheelEvent) => {
-      if (isNearest && deltaY < 0 && nodeAt(stage, target) > 0) lookInside(session, nodeAt(stage, target));
-    };
     // Before the page's own, which would select the node once more.
     const early = { capture: true, passive: false };
     addEventListener('click', click, early);
     addEventListener('keydown', press, early);
-    addEventListener('wheel', wheel, { capture: true, passive: true });
     return () => {
       removeEventListener('click', click, early);
       removeEventListener('keydown', press, early);
-      removeEventListener('wheel', wheel, { capture: true });
     };
-  }, [session, stage, isNearest]);
+  }, [session, stage]);
 }
 
 /** How much farther apart two fingers must be than at first, or nearer. */
