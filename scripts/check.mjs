@@ -2,7 +2,7 @@
  * `npm run check`: everything that can be said without running the product, in seconds.
  *
  * Types of the source (tests are linted only); the pure layers again without the DOM library; Biome (format, lint, the layers' allow-lists); the
- * fence of types. All four run, so that one look shows all that is wrong.
+ * fence of types; undefined CSS classes. All of them run, so that one look shows all that is wrong.
  */
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -10,7 +10,7 @@ import { resolve } from 'node:path';
 if (process.argv.length > 2) {
   const wantsHelp = ['--help', '-h'].includes(process.argv[2]);
   const usage =
-    'npm run check\n\nChecks types, format, lint and import rules. Takes no arguments. Exit codes: 0 passed, 1 failed, 2 a bad argument.';
+    'npm run check\n\nChecks types, format, lint, import rules and CSS classes. Takes no arguments. Exit codes: 0 passed, 1 failed, 2 a bad argument.';
   if (wantsHelp) console.log(usage);
   else console.error(`Unexpected argument '${process.argv[2]}'.\n\n${usage}`);
   process.exit(wantsHelp ? 0 : 2);
@@ -31,6 +31,7 @@ const STEPS = [
     args: ['ci', '--colors=off', '--diagnostic-level=warn', '--error-on-warnings', '--max-diagnostics=100'],
   },
   { name: 'fence', command: process.execPath, args: ['scripts/run.mjs', 'scripts/checks/fence-cli.ts'] },
+  { name: 'CSS classes', command: process.execPath, args: ['scripts/run.mjs', 'scripts/checks/css-classes-cli.ts'] },
 ];
 
 function run({ command, args }) {

@@ -1,3 +1,4 @@
-/** Shapes from `#view/drawing`, drawn on the page. */
+/** Shapes from `#view/drawing` and the cells of entries, drawn on the page. */
 
 export { DrawingView, Shapes } from '../pictures/shapes.tsx';
+export { EntryCellView } from '../stage/log/entry-cell.tsx';

@@ -1,6 +1,6 @@
 /**
- * The cell of an entry as shapes, for pictures other than the log grid. As there, it has the term above the command, or in a low cell before it.
- * `entryLabel` gives the command.
+ * The description of an entry's cell, and its shapes in SVG. `EntryCellView` draws the same description in HTML.
+ * A cell has the term above the command, or in a low cell before it. `entryLabel` gives the command.
  */
 import type { Term } from '#raft';
 import { type Box, rectangle, roundedRectangle } from '../drawing/drawing.ts';
@@ -14,6 +14,13 @@ export interface EntryCell {
   readonly term: Term | undefined;
   readonly label: string;
   readonly state: 'in-memory' | 'stored' | 'committed' | 'lost';
+  /** The entry is committed, but not yet on this node's disk. */
+  readonly isUnsaved?: boolean;
+}
+
+export function cellState(isOnDisk: boolean, isCommitted: boolean): Pick<EntryCell, 'state' | 'isUnsaved'> {
+  if (isCommitted) return { state: 'committed', isUnsaved: !isOnDisk };
+  return { state: isOnDisk ? 'stored' : 'in-memory' };
 }
 
 /** Pixels. A cell of the height `twoLines` has room for the term above the command. */
@@ -40,7 +47,7 @@ export function cellShapes(cell: EntryCell, box: Box): readonly Shape[] {
   const { x, y, width, height } = box;
   const colour = `term-${termLook(cell.term ?? 0).slot}`;
   const outline = roundedRectangle(box, 3);
-  const border = BORDERS[state];
+  const border = BORDERS[cell.isUnsaved ? 'in-memory' : state];
   const tint = filled(outline, colour, { opacity: TINT[state] });
   const ground = state === 'committed' ? [{ ...tint, ...border }] : [filled(outline, 'surface', border), tint];
   const strike = `M${round(x + 1)} ${round(y + height - 2)}L${round(x + width - 1)} ${round(y + 2)}`;

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { GivenLogs } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { termLook } from '#view/frame';
+import { EntryCellView } from '#ui/kit/shapes.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './question.module.css';
 
@@ -42,8 +42,8 @@ export function LogsTable({ logs, asked }: LogsTableProps): ReactNode {
             {indexes.map((index) => {
               const term = entries[index - 1]?.term;
               return (
-                <td key={index} data-slot={term && termLook(term).slot} data-asked={isAsked(node, index) || undefined}>
-                  {term}
+                <td key={index} data-asked={isAsked(node, index) || undefined}>
+                  {term !== undefined && <EntryCellView form="block" cell={{ term, label: '', state: 'stored' }} />}
                 </td>
               );
             })}

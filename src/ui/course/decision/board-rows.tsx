@@ -1,12 +1,11 @@
 /** The rows of a decision's board, with the cells of the Logs view. */
 
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { decisionWords, logAfter, type NodeAction, type Situation } from '#scenario';
-import { termLook } from '#view/frame';
-import { cellText, termText } from '#view/log';
+import { cellText } from '#view/log';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
-import cells from '../../stage/log/log-cell.module.css';
+import { EmptyCell, EntryCellView } from '../../stage/log/entry-cell.tsx';
 import styles from './board.module.css';
 
 export interface RowProps {
@@ -36,25 +35,19 @@ interface CellProps {
 }
 
 function Cell({ column, term, text, name, look, isCommitted, isWrong, isPressed, replaces, onClick }: CellProps): ReactNode {
-  const { slot, striped } = termLook(term);
-  const Element = onClick === undefined ? 'span' : 'button';
+  const state = look === 'deleted' ? 'lost' : isCommitted ? 'committed' : 'stored';
   return (
-    <Element
-      {...(onClick === undefined ? { role: 'img' } : { type: 'button' as const, 'aria-pressed': isPressed, onClick })}
-      className={`${cells.cell} ${styles.cell}`}
-      style={{ gridColumn: column, '--fill': `var(--term-${slot})`, '--ink-on': `var(--term-${slot}-ink)` } as CSSProperties}
+    <EntryCellView
+      {...(onClick === undefined ? { role: 'img' } : { isButton: true, 'aria-pressed': isPressed, onClick })}
+      form="block"
+      cell={{ term, label: text, state }}
+      replacedTerm={replaces}
+      className={styles.cell}
+      style={{ gridColumn: column }}
       aria-label={name}
       data-look={look}
-      data-striped={striped}
-      data-committed={isCommitted}
       data-broken={isWrong}
-    >
-      {replaces !== undefined && <del className={cells.struck}>{replaces}</del>}
-      <span className={cells.term} data-alone={text === '' || undefined}>
-        {termText(term, text)}
-      </span>
-      <span className={cells.value}>{text}</span>
-    </Element>
+    />
   );
 }
 
@@ -108,7 +101,7 @@ export function LogRow({ situation, action, correct, onChange }: RowProps): Reac
     const [own, now] = [state.entries[index - 1], log[index - 1]];
     const entry = now ?? own;
     const isWrong = now?.term !== expected[index - 1]?.term;
-    if (entry === undefined) return <span key={index} className={`${cells.missing} ${styles.cell}`} data-broken={isWrong} />;
+    if (entry === undefined) return <EmptyCell key={index} className={styles.cell} data-broken={isWrong} />;
     const look = now === undefined ? 'deleted' : index > previous && index <= previous + action.stored ? 'stored' : undefined;
     const name = words.entry(index, entry.term);
     const change = look === 'stored' ? { stored: index - previous - 1 } : { kept: look === 'deleted' ? state.entries.length : index - 1 };

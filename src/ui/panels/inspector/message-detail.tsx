@@ -3,13 +3,14 @@
 import type { ReactNode } from 'react';
 import type { Entry } from '#raft';
 import type { Flight, Frame } from '#sim';
-import { namedType, termLook } from '#view/frame';
+import { namedType } from '#view/frame';
 import { type MessageField, messageFields } from '#view/inspector';
 import { entryLabel } from '#view/log';
 import { CommandButton } from '../../actions/buttons.tsx';
 import { DELAY_MICROS } from '../../actions/network-actions.ts';
 import { KindChip } from '../../controls/notices/kind-chip.tsx';
 import { useSetup, useText } from '../../session-context.tsx';
+import { EntryCellView } from '../../stage/log/entry-cell.tsx';
 import { AskWhatIf } from '../../stage/menus/ask-what-if.tsx';
 import { useMessageNaming } from '../../state/language/message-naming.ts';
 import { useMoreDetail } from '../../state/layout.ts';
@@ -80,19 +81,12 @@ function Entries({ entries }: { readonly entries: readonly Entry[] }): ReactNode
   return (
     <>
       <ol className={styles.entries}>
-        {entries.slice(0, ENTRIES_SHOWN).map((entry, position) => {
-          const { slot } = termLook(entry.term);
-          return (
-            <li
-              // biome-ignore lint/suspicious/noArrayIndexKey: the entries of a proposal have no index yet.
-              key={position}
-              title={text.screen.details.entryId(entry.index, entry.term)}
-              style={{ background: `color-mix(in srgb, var(--term-${slot}) 30%, var(--surface))` }}
-            >
-              <strong>{entry.term}</strong> {entryLabel(text, entry, history, LETTERS)}
-            </li>
-          );
-        })}
+        {entries.slice(0, ENTRIES_SHOWN).map((entry, position) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the entries of a proposal have no index yet.
+          <li key={position} title={text.screen.details.entryId(entry.index, entry.term)}>
+            <EntryCellView form="block" cell={{ term: entry.term, label: entryLabel(text, entry, history, LETTERS), state: 'stored' }} />
+          </li>
+        ))}
       </ol>
       {entries.length > ENTRIES_SHOWN && words.moreEntries(entries.length - ENTRIES_SHOWN)}
     </>

@@ -99,3 +99,11 @@ test('a canvas is embedded as an image', async () => {
   root.querySelector('canvas')?.getContext('2d')?.fillRect(0, 0, 10, 10);
   expect(await coloursAt(root, [30, 30], [50, 30])).toEqual(['#000000', '#ffffff']);
 });
+
+test('a non-scaling stroke keeps its width in a stretched picture', async () => {
+  const root = show(`
+    <svg width="200" height="20" viewBox="0 0 10 10" preserveAspectRatio="none" style="display: block">
+      <path d="M0 5H10" stroke="black" stroke-width="4" vector-effect="non-scaling-stroke" />
+    </svg>`);
+  expect(await coloursAt(root, [100, 7], [100, 8], [100, 11], [100, 12])).toEqual(['#ffffff', '#000000', '#000000', '#ffffff']);
+});

@@ -86,18 +86,31 @@ function fillAttributes(sheet: Sheet, style: CSSStyleDeclaration): Attributes | 
 
 function strokeAttributes(sheet: Sheet, element: Element, style: CSSStyleDeclaration, matrix: DOMMatrixReadOnly): Attributes | undefined {
   const stroke = paintAttributes(sheet, style, 'stroke');
-  const unit = style.vectorEffect === 'non-scaling-stroke' ? 1 / Math.hypot(matrix.a, matrix.b) : 1;
-  const width = Number.parseFloat(style.strokeWidth) * unit;
+  const scale = style.vectorEffect === 'non-scaling-stroke' ? strokeScale(element, matrix) : { along: 1, across: 1 };
+  const width = Number.parseFloat(style.strokeWidth) / scale.across;
   if (stroke === undefined || width === 0) return undefined;
   return {
     ...stroke,
     'stroke-width': width,
     'stroke-linecap': style.strokeLinecap === 'butt' ? undefined : style.strokeLinecap,
     'stroke-linejoin': style.strokeLinejoin === 'miter' ? undefined : style.strokeLinejoin,
-    ...dashAttributes(element, style, unit),
+    ...dashAttributes(element, style, 1 / scale.along),
     'marker-start': reference(sheet, style.markerStart),
     'marker-end': reference(sheet, style.markerEnd),
   };
+}
+
+/** Returns how much a matrix stretches a stroke. That depends on the stroke's direction, so the result is exact only for a straight line. */
+function strokeScale(element: Element, { a, b, c, d }: DOMMatrixReadOnly): { readonly along: number; readonly across: number } {
+  const angle = element instanceof SVGGeometryElement ? directionOf(element) : 0;
+  const along = Math.hypot(a * Math.cos(angle) + c * Math.sin(angle), b * Math.cos(angle) + d * Math.sin(angle));
+  return { along, across: Math.abs(a * d - b * c) / along };
+}
+
+function directionOf(shape: SVGGeometryElement): number {
+  const start = shape.getPointAtLength(0);
+  const end = shape.getPointAtLength(shape.getTotalLength());
+  return Math.atan2(end.y - start.y, end.x - start.x);
 }
 
 /** Writes dashes in real lengths and with a positive offset, since readers ignore `pathLength` and disagree on negative offsets. */

@@ -3,9 +3,9 @@
 import { GIVEN_LIMITS } from '#sim';
 import { Button } from '../../controls/button.tsx';
 import { useWords } from '../../feature-text.ts';
+import { termColours } from '../log/entry-cell.tsx';
 import styles from './editor.module.css';
 import { Field } from './field.tsx';
-import { termColours } from './grid.tsx';
 import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import type { Editor } from './use-editor.ts';
 

@@ -1,12 +1,12 @@
 /** The editable logs: a row of entries for each node, with its term, vote, commit index and whether it is down. */
 
-import { type ClipboardEvent, type CSSProperties, type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
+import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { type Cell, electableOf, isTermStated, printLogs, verdictsOf } from '#scenario';
 import { GIVEN_LIMITS, type GivenRow } from '#sim';
-import { termLook } from '#view/frame';
 import { useWords } from '../../feature-text.ts';
 import { useSetup } from '../../session-context.tsx';
+import { EntryCellView } from '../log/entry-cell.tsx';
 import { Field } from './field.tsx';
 import styles from './grid.module.css';
 import { effectOfKey } from './grid-keys.ts';
@@ -18,10 +18,6 @@ const FIELDS = ['term', 'vote', 'commit', 'snapshot'] as const;
 /** Only a cluster with snapshots has their column. */
 function useFields(): readonly (typeof FIELDS)[number][] {
   return useSetup().snapshots ? FIELDS : FIELDS.slice(0, -1);
-}
-
-export function termColours(term: number): CSSProperties {
-  return { '--fill': `var(--term-${termLook(term).slot})`, '--ink-on': `var(--term-${termLook(term).slot}-ink)` } as CSSProperties;
 }
 
 interface GridProps {
@@ -153,29 +149,28 @@ function EntryCell({ editor, node, index, verdict, isMarked }: EntryCellProps) {
           entry.term,
           notes.filter((note) => typeof note === 'string'),
         );
-  return (
-    <button
-      type="button"
-      className={entry === undefined ? styles.append : styles.cell}
-      style={entry && termColours(entry.term)}
-      tabIndex={isSelected ? 0 : -1}
-      aria-label={name}
-      aria-current={isSelected}
-      title={name}
-      data-verdict={verdict}
-      data-committed={index <= commit}
-      data-marked={isMarked}
-      onClick={({ currentTarget }) => {
-        editor.select({ node, index });
-        // Safari does not focus a button that is clicked.
-        currentTarget.focus();
-        if (entry === undefined) editor.edit({ type: 'set-term', node, index, term: entries.at(-1)?.term ?? 1 });
-      }}
-    >
-      {entry?.term ?? '+'}
-      {entry?.command !== undefined && <small>{entry.command}</small>}
-    </button>
-  );
+  const select = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    editor.select({ node, index });
+    // Safari does not focus a button that is clicked.
+    currentTarget.focus();
+    if (entry === undefined) editor.edit({ type: 'set-term', node, index, term: entries.at(-1)?.term ?? 1 });
+  };
+  const attributes = {
+    tabIndex: isSelected ? 0 : -1,
+    title: name,
+    'aria-label': name,
+    'aria-current': isSelected,
+    'data-marked': isMarked,
+    onClick: select,
+  };
+  if (entry === undefined)
+    return (
+      <button type="button" className={styles.append} {...attributes}>
+        +
+      </button>
+    );
+  const cell = { term: entry.term, label: entry.command ?? '', state: index <= commit ? 'committed' : 'stored' } as const;
+  return <EntryCellView isButton form="block" cell={cell} className={styles.cell} data-verdict={verdict} {...attributes} />;
 }
 
 interface RowStateProps {

@@ -1,12 +1,11 @@
 /** One cell of the log grid: an entry or a gap. Its name says all that its look says. */
 
 import { memo } from 'react';
-import { termLook } from '#view/frame';
 import type { LogCell } from '#view/log';
-import { entryText, termText } from '#view/log';
+import { cellState, entryText } from '#view/log';
 import type { Tone } from '#view/step';
 import { useText } from '../../session-context.tsx';
-import styles from './log-cell.module.css';
+import { EmptyCell, EntryCellView } from './entry-cell.tsx';
 
 interface CellProps {
   readonly id: string;
@@ -53,9 +52,7 @@ export const LogCellView = memo(
     const name = useCellName(cell, label, isSkipped, lostTerm);
     if (cell.type !== 'entry') {
       return (
-        // biome-ignore lint/a11y/useSemanticElements: part of the grid.
-        <span
-          className={styles.missing}
+        <EmptyCell
           role="gridcell"
           tabIndex={-1}
           aria-colindex={column}
@@ -69,15 +66,13 @@ export const LogCellView = memo(
         />
       );
     }
-    const command = hasCommand ? label : '';
-    const look = termLook(cell.term);
-    const paint = { left, '--fill': `var(--term-${look.slot})`, '--ink-on': `var(--term-${look.slot}-ink)` } as React.CSSProperties;
+    const isCommitted = cell.state === 'committed' || cell.state === 'applied';
     return (
-      // biome-ignore lint/a11y/useSemanticElements: part of the grid; the grid's own arrow keys select it.
-      // biome-ignore lint/a11y/useKeyWithClickEvents: the same.
-      <span
+      <EntryCellView
         id={id}
-        className={styles.cell}
+        form="slot"
+        cell={{ term: cell.term, label: hasCommand ? label : '', ...cellState(cell.stable, isCommitted) }}
+        isSkipped={isSkipped}
         role="gridcell"
         tabIndex={-1}
         aria-colindex={column}
@@ -85,27 +80,17 @@ export const LogCellView = memo(
         aria-selected={selected}
         title={name}
         data-state={cell.state}
-        data-stable={cell.stable}
         data-index={cell.index}
-        data-committed={cell.state === 'committed' || cell.state === 'applied'}
         data-broken={broken}
-        data-striped={look.striped}
         data-replaces={lostTerm}
         data-lit={lit}
         data-arrived={cell.arrived}
         data-folded={isFolded}
         data-subject={outline !== undefined}
         data-tone={outline}
-        style={paint}
+        style={{ left }}
         onClick={() => onSelect(cell.index, cell.term)}
-      >
-        <span className={styles.term} data-topic="terms" data-alone={command === '' || undefined}>
-          {termText(cell.term, command)}
-        </span>
-        <span className={styles.value} data-skipped={isSkipped}>
-          {label}
-        </span>
-      </span>
+      />
     );
   },
   (a, b) =>

@@ -1,13 +1,13 @@
 /** The entries that a node has lost, whole and struck out: above their slots, or in low rows within them. */
 
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Index } from '#raft';
 import type { History } from '#sim';
 import { lettersOf } from '#view/drawing';
-import { termLook } from '#view/frame';
-import { entryLabel, lostPlace, REPLACING_WIDTH, termText } from '#view/log';
+import { entryLabel, lostPlace, REPLACING_WIDTH } from '#view/log';
 import { lostText, type MarkOf } from '#view/step';
 import { useText } from '../../session-context.tsx';
+import { EntryCellView } from './entry-cell.tsx';
 import styles from './log-marks.module.css';
 import { type GridPlace, isInSight, laneFont, spanOf } from './row-marks.tsx';
 
@@ -38,23 +38,19 @@ export function LostEntries({ mark, last, grid, history }: LostEntriesProps): Re
       const filling = Math.floor((width - 4) / (0.6 * lettersOf(`t${term} ${label}`)));
       const fontSize = Math.max(smallest, Math.min(largest, filling));
       const fits = (words: string): boolean => label !== '' && lettersOf(words) * (fontSize * 0.6 - TIGHTENING) + 2 <= width;
-      const style = { left, fontSize, '--width': `${width}px`, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
       return (
-        <span
+        <EntryCellView
           key={index}
+          form="line"
+          cell={{ term, label: fits(label) ? label : '', state: 'lost' }}
+          // Where only one fits, the command stays, because the colour also shows the term.
+          omitsTerm={fits(label) && !fits(`t${term}${label}`)}
           className={styles.lost}
-          style={style}
+          style={{ left, width, fontSize }}
           title={lostText(text, mark.node, [entry])}
           data-lost={index}
           aria-hidden="true"
-        >
-          {/* Where only one fits, the command stays, because the colour also shows the term. */}
-          {(fits(`t${term}${label}`) || !fits(label)) && <b>{termText(term, fits(label) ? label : '')}</b>}
-          {fits(label) && <span>{label}</span>}
-          <svg viewBox="0 0 10 10" preserveAspectRatio="none" aria-hidden="true">
-            <path d="M0 9 10 1" vectorEffect="non-scaling-stroke" />
-          </svg>
-        </span>
+        />
       );
     });
 }

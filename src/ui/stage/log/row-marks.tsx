@@ -1,14 +1,14 @@
 /** The marks within a log row: the leader's progress, an arriving AppendEntries, and the snapshot. */
 
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Index } from '#raft';
 import type { History } from '#sim';
-import { termLook } from '#view/frame';
-import { type AxisColumn, columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines, termText } from '#view/log';
+import { type AxisColumn, columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines } from '#view/log';
 import { codeWidth, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
+import { EntryCellView } from './entry-cell.tsx';
 import { NextSign } from './log-legend.tsx';
 import styles from './log-marks.module.css';
 
@@ -125,14 +125,16 @@ function Request({ mark, grid, history, hasName }: CheckProps): ReactNode {
     <span className={styles.request} style={{ ...whole, fontSize }} title={`${name} · ${mark.describe(text)}`} aria-hidden="true">
       {cells.map(({ index, term, label }) => {
         const { left, width } = spanOf(grid, index, index);
-        const style = { left: left - whole.left, width, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
         const words = codeWidth(`t${term} ${label}`, fontSize) + 2 < width ? label : '';
         return (
           width > 0 && (
-            <span key={index} style={style} data-previous={index === prevLogIndex}>
-              <b>{termText(term, words)}</b>
-              {words && ` ${words}`}
-            </span>
+            <EntryCellView
+              key={index}
+              form="line"
+              cell={{ term, label: words, state: 'stored' }}
+              style={{ left: left - whole.left, width }}
+              data-previous={index === prevLogIndex}
+            />
           )
         );
       })}
