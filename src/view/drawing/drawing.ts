@@ -1,7 +1,8 @@
 /** What a view looks like as a file: the pieces of a picture, colours by the names of their tokens. The page makes an SVG or a PNG of it. */
-import { lettersOf } from './letters.ts';
+
 import type { Shape } from './shapes.ts';
 import { word } from './shapes.ts';
+import { labelWidth } from './text-width.ts';
 
 export interface Box {
   readonly x: number;
@@ -34,15 +35,13 @@ const HEADING = 30;
 const STAMP = 26;
 /** Round a drawing. */
 export const MARGIN = 12;
-/** A letter of a word of 12 pixels, at most. */
-const LETTER = 7.5;
 
 export function layer(shapes: readonly Shape[], x = 0, y = 0, window?: Box): Layer {
   return { shapes, x, y, window };
 }
 
 export function widthOf(text: string): number {
-  return lettersOf(text) * LETTER;
+  return labelWidth(text, 12);
 }
 
 /** The title on the picture itself, above all else. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lettersOf } from './letters.ts';
+import { lettersOf } from './text-width.ts';
 
 test('letters of the east count twice, however a text is stored', () => {
   expect(lettersOf('3 of 5 ✓')).toBe(8);

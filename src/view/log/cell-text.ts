@@ -3,7 +3,7 @@ import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry, Term } from '#raft';
 import { assertNever } from '#raft';
 import { type ClientCall, LIMITS } from '#sim';
-import { lettersOf } from '../drawing/letters.ts';
+import { lettersOf } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { entryGlyph } from './rows.ts';
 

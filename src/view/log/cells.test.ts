@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { entryAt } from '#sim';
 import { settledRun } from '#testkit/sim/run';
-import { lettersOf } from '../drawing/letters.ts';
+import { lettersOf } from '../drawing/text-width.ts';
 import { EN } from '../text/index.ts';
 import { brokenAt } from './broken.ts';
 import { cellText, commandName } from './cell-text.ts';

@@ -2,7 +2,7 @@
 import type { ConfState, Entry, EntryId } from '#raft';
 import type { History } from '#sim';
 import { type Frame, lastIdOf, lastIndexOf } from '#sim';
-import { lettersOf } from '../drawing/letters.ts';
+import { lettersOf } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { cellText, commandName, commandText } from './cell-text.ts';
 

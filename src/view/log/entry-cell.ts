@@ -4,8 +4,8 @@
  */
 import type { Term } from '#raft';
 import { type Box, rectangle, roundedRectangle } from '../drawing/drawing.ts';
-import { lettersOf } from '../drawing/letters.ts';
 import { filled, round, type Shape, stroke, word } from '../drawing/shapes.ts';
+import { codeWidth } from '../drawing/text-width.ts';
 import { termLook } from '../frame/looks.ts';
 import { termText } from './cell-text.ts';
 
@@ -24,7 +24,7 @@ export function cellState(isOnDisk: boolean, isCommitted: boolean): Pick<EntryCe
 }
 
 /** Pixels. A cell of the height `twoLines` has room for the term above the command. */
-export const CELL = { twoLines: 28, letter: 7.26, padding: 3, rule: 2, bar: 3, minWidth: 20 } as const;
+export const CELL = { twoLines: 28, font: 12, padding: 3, rule: 2, bar: 3, minWidth: 20 } as const;
 
 const TINT = { 'in-memory': 0.08, stored: 0.3, committed: 1, lost: 0.12 } as const;
 const BORDERS = {
@@ -38,7 +38,9 @@ const BORDERS = {
 export function cellWidth({ term, label }: Pick<EntryCell, 'term' | 'label'>, height: number): number {
   const name = term === undefined ? '' : termText(term, label);
   const words =
-    height >= CELL.twoLines ? Math.max(...[name, label].map((line) => codeWidth(line))) : codeWidth(name + label) + 2 * CELL.rule;
+    height >= CELL.twoLines
+      ? Math.max(...[name, label].map((line) => codeWidth(line, CELL.font)))
+      : codeWidth(name + label, CELL.font) + 2 * CELL.rule;
   return Math.max(CELL.minWidth, words + 2 * CELL.padding);
 }
 
@@ -64,14 +66,10 @@ function cellWords({ term, label }: EntryCell, { x, y, width, height }: Box, ink
   if (label === '') return [word(centre, middle + 5, `${term}`, ink, { bold: true })];
   const name = termText(term, label);
   if (height >= CELL.twoLines) return [word(centre, middle - 1, name, ink, { bold: true }), word(centre, middle + 10.5, label, ink)];
-  const rule = centre + (codeWidth(name) - codeWidth(label)) / 2;
+  const rule = centre + (codeWidth(name, CELL.font) - codeWidth(label, CELL.font)) / 2;
   return [
     word(rule - CELL.rule, middle + 4.5, name, ink, { bold: true, anchor: 'end' }),
     stroke(`M${round(rule)} ${round(middle - 6)}v12`, ink, 1, { opacity: 0.45 }),
     word(rule + CELL.rule, middle + 4.5, label, ink, { anchor: 'start' }),
   ];
-}
-
-function codeWidth(text: string): number {
-  return Math.ceil(lettersOf(text) * CELL.letter);
 }

@@ -3,7 +3,7 @@
  * is short, columns are folded to their term numbers: first the oldest on which all nodes agree, and never one that the step names.
  */
 
-import { lettersOf } from '../drawing/letters.ts';
+import { lettersOf, letterWidth } from '../drawing/text-width.ts';
 
 /** Where the grid stands: beside the ring, or small beside another view. */
 export type LogPlace = 'main' | 'side';
@@ -115,8 +115,8 @@ const SHORT_COMMAND = { letters: 3, column: 34 };
 /** The width that a term takes on the line of its command. */
 const INLINE_TERM = 18;
 /** The widths of a digit in a label, and of a letter in a cell, at 12 pixels. */
-const DIGIT = 6.5;
-const LETTER = 7;
+const DIGIT = letterWidth('index', 12);
+const LETTER = letterWidth('command', 12);
 /** The room after the last column, for the sign of nextIndex. */
 const END_GAP = 10;
 const SCROLLBAR = 10;

@@ -2,6 +2,7 @@
 
 import type { EntryId, Message, Term } from '#raft';
 import type { History, NodeView } from '#sim';
+import { textWidth } from '../drawing/text-width.ts';
 import { isFigure2Message } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
@@ -10,7 +11,6 @@ import { entryGlyph } from '../log/rows.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { CardLook } from './message-spots.ts';
 import type { Size } from './space.ts';
-import { textWidth } from './text-width.ts';
 
 /** A log cell in a message. `x` is its centre. A cell without a term counts the entries that are left out. */
 export interface MessageCell {

@@ -1,6 +1,7 @@
 /** The space that nodes take, and the places of the words beside them. */
 import { polygonContains } from 'd3';
 import type { NodeId } from '#raft';
+import { textWidth } from '../drawing/text-width.ts';
 import { beside, directions } from './candidates.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { bandOf, extentOf, placeOf, WORDS } from './layout.ts';
@@ -8,7 +9,6 @@ import type { Area, Size } from './space.ts';
 import { crosses, Space } from './space.ts';
 import { STRIP } from './strip.ts';
 import type { TallyRow } from './tally.ts';
-import { textWidth } from './text-width.ts';
 import { wallPart } from './walls.ts';
 
 /** The space taken by the nodes, the headings and, in rows, the nodes' words and logs. `padding` is added around each node. */

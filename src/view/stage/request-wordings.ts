@@ -1,8 +1,9 @@
 /** The wordings of a request's label, from the full one to one that fits beside any row. */
+
+import { fitText, textWidth } from '../drawing/text-width.ts';
 import type { StageLayout } from './layout.ts';
 import { widestSlot } from './row-labels.ts';
 import type { Size } from './space.ts';
-import { fitText, textWidth } from './text-width.ts';
 
 /** The request, and its outcome if it has one. */
 type Lines = readonly string[];

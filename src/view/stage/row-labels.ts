@@ -1,10 +1,10 @@
 /** The labels around the head of a row: slots on its left for messages and requests, and the node's words on its right. */
 import { range } from 'd3';
 import type { NodeId } from '#raft';
+import { fitText } from '../drawing/text-width.ts';
 import { bandOf, placeOf, type RowColumns, type StageLayout, WORDS } from './layout.ts';
 import type { NodeLines, NodeWordsPlace } from './node-labels.ts';
 import type { Area, Size, Space } from './space.ts';
-import { fitText } from './text-width.ts';
 
 /** Pixels left of the heads: the lines on which messages travel down and up, and the right edge of the slots. */
 export const TRUNK = { down: 12, up: 19, slots: 23 } as const;

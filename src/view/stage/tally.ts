@@ -1,9 +1,9 @@
 /** Lays out a tally: a numbered dot for each voter, or a bar for many, then the count and the majority in words. */
 import type { NodeId } from '#raft';
 import type { Half } from '#sim';
+import { textWidth } from '../drawing/text-width.ts';
 import type { Majority } from '../frame/majority.ts';
 import type { Catalogue } from '../text/catalogue.ts';
-import { textWidth } from './text-width.ts';
 
 /** Pixels from one dot to the next and of a bar, and the most voters that get dots. */
 export const TALLY = { pitch: 17, bar: 84, mostDots: 9 } as const;

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '#raft';
 import type { CallRecord } from '#sim';
-import { lettersOf } from '#view/drawing';
+import { codeWidth } from '#view/drawing';
 import type { CallsText } from '../text/index.ts';
 import { AFTER, type CallAxis, callAxis, callRuler, type Ruler, xAt } from './axis.ts';
 import { type CallFate, callFate, callLabel } from './calls.ts';
@@ -49,8 +49,7 @@ export const RULER = 24;
 const LANE = 50;
 const MIDDLE = 27;
 const BETWEEN = 6;
-/** A letter of a label, and what a label has round it. */
-const LETTER = 7.3;
+/** The padding of a label. */
 const ROUND = 14;
 /** A bar without an answer goes on so far behind what is known of it. */
 const TAIL = 30;
@@ -114,7 +113,7 @@ interface Extent {
 }
 
 function lengthOf(label: string): number {
-  return lettersOf(label) * LETTER + ROUND;
+  return codeWidth(label, 12) + ROUND;
 }
 
 function extentOf(axis: CallAxis, { call, endedIn }: CallRecord, point: number | undefined): Extent {

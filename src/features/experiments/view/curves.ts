@@ -1,4 +1,5 @@
 /** The cumulative distribution of a measure, with one curve for each variant. */
+
 import {
   curveStepAfter,
   extent,
@@ -12,8 +13,9 @@ import {
   scaleLog,
   scaleSymlog,
 } from 'd3';
+import { labelWidth } from '#view/drawing';
 import { labelMarks } from './labels.ts';
-import { areaOf, axisMarks, colourOf, lineMark, type Mark, type Plot, type PlotStyle, type Point, textMark, textWidth } from './marks.ts';
+import { areaOf, axisMarks, colourOf, lineMark, type Mark, type Plot, type PlotStyle, type Point, textMark } from './marks.ts';
 import { figureText, plottedSamples, type Report } from './report.ts';
 import { seriesLine } from './series.ts';
 
@@ -74,8 +76,8 @@ function paperMarks(
 ): readonly Mark[] {
   const { font, palette } = style;
   // A narrow plot has no space for the vertical axis's title beside the key.
-  const keyLeft = style.width - textWidth(words.paperMarks, font) - font;
-  const isWide = keyLeft > textWidth(words.shareOfRuns, font) + 2 * font;
+  const keyLeft = style.width - labelWidth(words.paperMarks, font) - font;
+  const isWide = keyLeft > labelWidth(words.shareOfRuns, font) + 2 * font;
   const marks = (reference?.paperPercentiles ?? []).flatMap((values, variant) =>
     values.flatMap((value, index) => {
       const [level, colour] = [y(PAPER_SHARES[index] ?? 0), colourOf(palette, variant)];

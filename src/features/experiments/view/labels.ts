@@ -1,18 +1,8 @@
 /** Places each curve's label beside it, where it covers the least. */
+
 import { least, range, sum } from 'd3';
-import {
-  type Area,
-  areaOf,
-  boxMark,
-  colourOf,
-  lineMark,
-  type Mark,
-  type PlotStyle,
-  type Point,
-  shortened,
-  textMark,
-  textWidth,
-} from './marks.ts';
+import { labelWidth } from '#view/drawing';
+import { type Area, areaOf, boxMark, colourOf, lineMark, type Mark, type PlotStyle, type Point, shortened, textMark } from './marks.ts';
 
 /** The distances of a label from its curve, in font sizes. A line connects the two if they are far apart or another curve is near. */
 const GAPS = [0.9, 1.8, 3, 5, 8];
@@ -38,7 +28,7 @@ export function labelMarks(
   const placed: Area[] = [];
   return labels.flatMap((whole, variant) => {
     const label = shortened(whole, font, (area.right - area.left) / 2);
-    const width = textWidth(label, font);
+    const width = labelWidth(label, font);
     const candidates = rows.flatMap(({ share, y, occupied }) => {
       const x = traces[variant]?.find((point) => point[1] <= y)?.[0];
       if (x === undefined || reserved.some((height) => Math.abs(height - y) < font)) return [];

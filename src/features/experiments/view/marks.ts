@@ -1,6 +1,6 @@
 /** The elements of a plot as data, so that the page and the command draw the same picture. */
 import { format, type ScaleLinear } from 'd3';
-import { lettersOf } from '#view/drawing';
+import { fitText, labelWidth } from '#view/drawing';
 
 export interface Mark {
   readonly tag: 'path' | 'text';
@@ -56,16 +56,9 @@ export function colourOf({ series, ink }: Palette, variant: number): string {
   return series[variant % series.length] ?? ink;
 }
 
-export function textWidth(text: string, font: number): number {
-  return lettersOf(text) * font * 0.62;
-}
-
 /** Cuts a text that is wider than `width`. */
 export function shortened(text: string, font: number, width: number): string {
-  if (textWidth(text, font) <= width) return text;
-  const letters = [...text];
-  while (letters.length > 1 && textWidth(`${letters.join('')}…`, font) > width) letters.pop();
-  return `${letters.join('')}…`;
+  return fitText(text, width, font, labelWidth);
 }
 
 export function textMark(text: string, [x, y]: Point, fill: string, more: Mark['attributes'] = {}): Mark {
@@ -104,7 +97,7 @@ export function axisMarks(
   ]);
   let free = Number.POSITIVE_INFINITY;
   const values = ticks.toReversed().flatMap(([x, label]) => {
-    const half = textWidth(label, font) / 2;
+    const half = labelWidth(label, font) / 2;
     const tick = lineMark(`M${x} ${bottom}v${0.3 * font}`, palette.grid, 1);
     if (label === '' || x + half > free) return [tick];
     const centre = Math.min(x, style.width - half);

@@ -1,7 +1,9 @@
 /** Chooses the plot of a measure, and writes it as an SVG file. */
+
+import { labelWidth } from '#view/drawing';
 import { barPlot, barValues } from './bars.ts';
 import { curvePlot } from './curves.ts';
-import { FILE_PALETTE, type Mark, type Plot, type PlotStyle, textMark, textWidth } from './marks.ts';
+import { FILE_PALETTE, type Mark, type Plot, type PlotStyle, textMark } from './marks.ts';
 import { describe, type Report } from './report.ts';
 
 export function plotOf(report: Report, style: PlotStyle): Plot {
@@ -31,7 +33,7 @@ function markup({ tag, attributes, text = '' }: Mark): string {
 
 /** A line of text across the picture. A long one gets a smaller font. */
 function caption(text: string, y: number, size: number, fill: string, fontWeight = 400): Mark {
-  const fontSize = Math.min(size, Math.floor((WIDTH - 2 * MARGIN) / textWidth(text, 1)));
+  const fontSize = Math.min(size, Math.floor((WIDTH - 2 * MARGIN) / labelWidth(text, 1)));
   return textMark(text, [MARGIN, y], fill, { textAnchor: 'start', fontSize, fontWeight });
 }
 
@@ -39,7 +41,7 @@ function caption(text: string, y: number, size: number, fill: string, fontWeight
 function wrapped(text: string, font: number): readonly string[] {
   const lines = [''];
   for (const word of text.split(/(?<=[，。、]|[^\d] )/)) {
-    if (textWidth(lines.at(-1) + word, font) > WIDTH - 2 * MARGIN) lines.push(word);
+    if (labelWidth(lines.at(-1) + word, font) > WIDTH - 2 * MARGIN) lines.push(word);
     else lines[lines.length - 1] += word;
   }
   return lines;

@@ -1,7 +1,9 @@
 /** The log three times over one line of indexes, what a power failure would take, and how far it is committed and applied. */
+
 import { useWords } from '#ui/feature-text.ts';
 import { useStep } from '#ui/kit/run.ts';
 import { Shapes } from '#ui/kit/shapes.ts';
+import { letterWidth } from '#view/drawing';
 import { cellShapes } from '#view/log';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type Cell, cellLabel, type InsideScene } from '../view/index.ts';
@@ -149,7 +151,7 @@ function Snapshot({ snapshot: { row, to, index, onDisk }, scene: { places } }: S
     <g className={styles.snapshot} data-kept={onDisk}>
       <rect x={columns.x + 2} y={y + (height - high) / 2} width={width} height={high} rx="5" />
       <text x={columns.x + 2 + width / 2} y={y + height / 2} dy="0.36em">
-        {long.length * 7.4 < width ? long : `…${index}`}
+        {long.length * letterWidth('label', 12) < width ? long : `…${index}`}
       </text>
     </g>
   );

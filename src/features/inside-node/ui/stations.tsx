@@ -1,7 +1,9 @@
 /** The parts of a node, with their names in its program. Those that the substep uses have the accent colour. */
+
 import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { useSetup } from '#ui/session-context.tsx';
+import { letterWidth } from '#view/drawing';
 import { INSIDE_WORDS } from '../text/index.ts';
 import {
   type Contents,
@@ -18,9 +20,6 @@ import { CoreBox } from './core-box.tsx';
 import styles from './inside.module.css';
 import { ReadyList } from './ready-list.tsx';
 
-/** The average width of a letter, as a part of the font size. */
-const LETTER = 0.6;
-
 export function Stations({ scene, contents }: { readonly scene: InsideScene; readonly contents: Contents }): ReactNode {
   const { inside: words, marks } = useWords(INSIDE_WORDS);
   const { places, inner, isUp } = scene;
@@ -29,7 +28,9 @@ export function Stations({ scene, contents }: { readonly scene: InsideScene; rea
   const stored = (room: number) => {
     if (inner.loaded !== undefined) return words.compacted(inner.loaded);
     if (server === undefined)
-      return inner.pairs.size === 0 ? words.holds.pairs([]) : pairsLabel(inner.pairs, Math.floor(room / LETTER / places.fontSize));
+      return inner.pairs.size === 0
+        ? words.holds.pairs([])
+        : pairsLabel(inner.pairs, Math.floor(room / letterWidth('code', places.fontSize)));
     const all = [etcd.revision(server.revision), etcd.watches(server.watches.length), etcd.leases(server.leases.length)].join(', ');
     return labelWidth(all, places.fontSize) <= room ? all : etcd.revision(server.revision);
   };
@@ -87,7 +88,7 @@ function Part({ scene: { places, lit }, station, title, content }: PartProps): R
       <text className={styles.title} x={x + margin} y={top} dy="0.35em">
         {title}
       </text>
-      {!(isOneLine && held !== '') && name.length * LETTER * 12 <= beside && (
+      {!(isOneLine && held !== '') && name.length * letterWidth('code', 12) <= beside && (
         <text className={styles.second} x={x + width - margin} y={top} dy="0.35em" textAnchor="end">
           {name}
         </text>

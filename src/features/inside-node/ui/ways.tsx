@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import { useWords } from '#ui/feature-text.ts';
+import { letterWidth } from '#view/drawing';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type Contents, channelArrows, connectionLine, fixedArrows, type InsideScene, rounded, rowWay } from '../view/index.ts';
 import { loadOf } from '../view/load.ts';
@@ -101,7 +102,7 @@ function Load({ path, text }: { readonly path: string; readonly text: string }) 
     const animation = mark.current?.animate(keyframes, { duration: LASTS, easing: 'ease-in-out' });
     return () => animation?.cancel();
   }, []);
-  const width = 14 + text.length * 7.4;
+  const width = 14 + text.length * letterWidth('label', 12);
   return (
     <>
       <path ref={line} d={path} fill="none" />

@@ -1,9 +1,11 @@
 /** The packets under the columns. Each travels along an arrow from its sender to its receiver, and lists its regions. */
+
 import type { CSSProperties } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup, useShownTime } from '#ui/session-context.tsx';
+import { averageWidth } from '#view/drawing';
 import { messageKind } from '#view/frame';
 import { pointsAt, type Scene } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
@@ -46,7 +48,7 @@ export function PacketLane({ frame, packets, columns, layout, scene }: LaneProps
     const title = packetTitle(packet, text);
     const rest = regions.length - LISTED_REGIONS;
     const chips = [...regions.slice(0, LISTED_REGIONS).map(names.short), ...(rest > 0 ? [`+${rest}`] : [])];
-    const width = font * (1 + textWidth(title) + chips.reduce((sum, chip) => sum + textWidth(chip) + 0.8, 0));
+    const width = font * (1 + averageWidth(title, 1) + chips.reduce((sum, chip) => sum + averageWidth(chip, 1) + 0.8, 0));
     const [from, to] = [centerOf(packet.from), centerOf(packet.to)];
     const travel = Math.max(0, Math.abs(to - from) - width - 2 * STAGGER * (tracks + 1));
     const center = (from + to) / 2 + Math.sign(to - from) * travel * (progressOf(packet, now) - 0.5);
@@ -92,11 +94,6 @@ export function PacketLane({ frame, packets, columns, layout, scene }: LaneProps
       )}
     </div>
   );
-}
-
-/** Estimates the width of a text, in ems. */
-function textWidth(text: string): number {
-  return [...text].reduce((sum, character) => sum + (character > '~' ? 1 : 0.56), 0);
 }
 
 function progressOf({ status, sentAt, due }: Packet, now: number): number {

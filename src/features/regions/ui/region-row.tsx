@@ -1,9 +1,11 @@
 /** One region of the Regions view: its name and key range, its replicas, and a split or a move that is under way. */
+
 import { memo } from 'react';
 import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { termStyle } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { letterWidth } from '#view/drawing';
 import { textWidth } from '#view/stage';
 import { REGIONS_WORDS } from '../text/index.ts';
 import {
@@ -30,7 +32,7 @@ const TERM_FROM: Partial<Record<Replica['state'], number>> = {
   'pre-candidate': 118,
 };
 /** Pixels of each further digit of a term. */
-const DIGIT_WIDTH = 8;
+const DIGIT_WIDTH = letterWidth('wide', 12);
 
 interface RowProps {
   readonly summary: RegionSummary;

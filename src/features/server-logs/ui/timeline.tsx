@@ -1,8 +1,10 @@
 /** The timeline of an incident: who led, and under it what each member was. */
+
 import { useMemo } from 'react';
 import { magnified } from '#ui/controls/magnified.ts';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { letterWidth } from '#view/drawing';
 import type { Micros, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { type Bar, clockOf, lengthText, type TimelineDrawing, timelineDrawing } from '../view/index.ts';
@@ -13,8 +15,7 @@ const LEADING = 34;
 const LANE = 26;
 const GAP = 8;
 const RULER = 18;
-/** A letter is about so wide. */
-const LETTER = 8;
+const LETTER = letterWidth('wide', 12);
 
 interface TimelineProps {
   readonly report: Report;

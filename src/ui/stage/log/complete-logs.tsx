@@ -1,6 +1,7 @@
 /** The log grid at a size at which no row or column is folded or scrolls. It stands outside the screen, to be exported. */
 
 import type { ReactNode, Ref } from 'react';
+import { letterWidth } from '#view/drawing';
 import { logAxis, recentCommandLetters } from '#view/log';
 import { useText } from '../../session-context.tsx';
 import { useStep } from '../../state/step.ts';
@@ -10,12 +11,12 @@ import { LogLegend } from './log-legend.tsx';
 import styles from './log-panel.module.css';
 
 /** Pixels: the room for a row, for a letter of a command, and for everything but the entries. */
-const SIZE = { row: 68, letter: 8, margins: 640 };
+const SIZE = { row: 68, margins: 640 };
 const NO_BOX = { current: null };
 
 export function CompleteLogs({ title, ref }: { readonly title: string; readonly ref: Ref<HTMLElement> }): ReactNode {
   const { frame, history } = useStep();
-  const column = SIZE.letter * Math.max(7, recentCommandLetters(useText(), frame, history));
+  const column = letterWidth('wide', 12) * Math.max(7, recentCommandLetters(useText(), frame, history));
   const width = SIZE.margins + Math.max(4, logAxis(frame, history.highestIndex).columns) * column;
   const height = ((frame.nodes.length >= FOLD_FROM ? SHARED_ROWS : frame.nodes.length) + 1.4) * SIZE.row;
   return (

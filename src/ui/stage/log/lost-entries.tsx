@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Index } from '#raft';
 import type { History } from '#sim';
-import { lettersOf } from '#view/drawing';
+import { lettersOf, letterWidth } from '#view/drawing';
 import { entryLabel, lostPlace, REPLACING_WIDTH } from '#view/log';
 import { lostText, type MarkOf } from '#view/step';
 import { useText } from '../../session-context.tsx';
@@ -35,9 +35,9 @@ export function LostEntries({ mark, last, grid, history }: LostEntriesProps): Re
       const sharesSlot = lostPlace(geometry) === 'left' && index <= last;
       const width = sharesSlot ? slot - Math.min(REPLACING_WIDTH, slot / 2) : slot;
       const label = entryLabel(text, entry, history, geometry.letters);
-      const filling = Math.floor((width - 4) / (0.6 * lettersOf(`t${term} ${label}`)));
+      const filling = Math.floor((width - 4) / (letterWidth('code', 1) * lettersOf(`t${term} ${label}`)));
       const fontSize = Math.max(smallest, Math.min(largest, filling));
-      const fits = (words: string): boolean => label !== '' && lettersOf(words) * (fontSize * 0.6 - TIGHTENING) + 2 <= width;
+      const fits = (words: string): boolean => label !== '' && lettersOf(words) * (letterWidth('code', fontSize) - TIGHTENING) + 2 <= width;
       return (
         <EntryCellView
           key={index}

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Index } from '#raft';
 import type { History } from '#sim';
+import { letterWidth } from '#view/drawing';
 import { type AxisColumn, columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines } from '#view/log';
 import { codeWidth, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
@@ -165,7 +166,7 @@ export function SnapshotBlock({
   const hasGap = geometry.snapshots > 0 && isHidden(snapshot.index + 1) && !isHidden(last);
   const width = Math.max(geometry.snapshots, endOf(grid, compacted) - left) - (hasGap ? GAP_MARK : 2);
   const fontSize = Math.max(12, Math.min(20, Math.floor(Math.min(geometry.cell * 0.34, width / 16))));
-  const lines = snapshotLines(text, snapshot, (width - 4) / (fontSize * 0.6));
+  const lines = snapshotLines(text, snapshot, (width - 4) / letterWidth('code', fontSize));
   const isShown = (line: string): boolean => codeWidth(line, fontSize) <= width;
   const name = mark.describe(text);
   return (

@@ -2,7 +2,7 @@
 
 import { useContext } from 'react';
 import type { ClusterSetup, NodeView } from '#sim';
-import { lettersOf } from '#view/drawing';
+import { lettersOf, letterWidth } from '#view/drawing';
 import { columnOf, conflictingIndexes, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
 import type { RowPlan } from '#view/stage';
 import { marksOf, pointsAt, type Step } from '#view/step';
@@ -22,7 +22,7 @@ export interface BoxSize {
 const TAG_WIDTH = { values: 50, narrowValues: 36, members: 58, largeMembers: 78, state: 66, match: 48, progress: 112 };
 /** Narrower logs have no room for match and next. */
 const PROGRESS_FROM = 540;
-const VALUE = { letters: 12, letterWidth: 7.5 };
+const VALUE = { letters: 12, letterWidth: letterWidth('label', 12) };
 const LARGE_MEMBERS_FROM = 380;
 const RESERVES_VALUES_FROM = 560;
 /** In a narrower grid, a comparison folds its entries instead of scrolling. */

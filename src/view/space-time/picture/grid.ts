@@ -4,9 +4,9 @@
  */
 import type { Box } from '../../drawing/drawing.ts';
 import { round, type Shape, type WordShape, word } from '../../drawing/shapes.ts';
+import { textWidth } from '../../drawing/text-width.ts';
 import { CELL } from '../../log/entry-cell.ts';
 import type { Point } from '../../stage/index.ts';
-import { textWidth } from '../../stage/text-width.ts';
 
 export interface GridOptions {
   readonly isDown: boolean;
