@@ -220,3 +220,15 @@ test('a round’s summary names the part that was wrong', async ({ page }) => {
   await button(page, 'Continue').click();
   await expect(lessonArea(page)).toContainText('Decisions with a mistake: Append entries (wrong commit index);');
 });
+
+test('the term of a replaced entry stands in a badge on the corner of its cell', async ({ page }) => {
+  await page.goto('./#?lesson=decide/repair-1');
+  await button(page, /^Step 3 of/).click();
+  await button(page, /^Store entry 4/).click();
+  const badge = page.locator('[data-part="decision"] del').first();
+  await expect(badge).toHaveText('3');
+  const corner = await badge.boundingBox();
+  const cell = await badge.locator('..').boundingBox();
+  expect(corner.y).toBeLessThan(cell.y);
+  expect(corner.x + corner.width).toBeGreaterThan(cell.x + cell.width);
+});

@@ -184,7 +184,7 @@ test('variants are printed in black and white, with the key on its own page', as
   }
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button')).toHaveCount(0);
-  const cell = page.locator('td').first();
+  const cell = page.locator('td > span').first();
   await expect(cell).toHaveCSS('color', 'rgb(0, 0, 0)');
   await expect(cell).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
   expect((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);

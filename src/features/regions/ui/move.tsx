@@ -42,7 +42,7 @@ export function Move({ region: { region, members }, own }: { readonly region: Re
     if (next?.command !== undefined) void giveCommand(session, next.command);
   };
   return (
-    <section className={styles.move} aria-label={words.move(region)}>
+    <section aria-label={words.move(region)}>
       <div className={styles.split}>
         {pick(here, from, words.moveFrom(region), (node) => setChosen([node, to]))}
         {pick(free, to, words.moveTo, (node) => setChosen([from, node]))}

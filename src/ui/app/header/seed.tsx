@@ -12,7 +12,7 @@ export function Seed() {
   const another = () => void session.reseed(crypto.getRandomValues(new Uint32Array(1))[0] as number);
   return (
     <div className={styles.seed}>
-      <span className={styles.seedText}>
+      <span>
         {top.seed} <span className="number">{seed}</span>
       </span>
       <Button kind="icon" label={top.anotherSeed} data-paper="no" onClick={another}>

@@ -28,7 +28,7 @@ export function GoOn({ label, text, onGoOn, onStay }: GoOnProps) {
         <Icon name="forward" />
       </Button>
       {text !== undefined && (
-        <Button kind="plain" className={styles.stay} onClick={onStay}>
+        <Button kind="plain" onClick={onStay}>
           {words.stay}
         </Button>
       )}

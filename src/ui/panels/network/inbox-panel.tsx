@@ -78,7 +78,7 @@ function NodeInbox({ box, asked, onAsk }: NodeInboxProps) {
         )}
       </header>
       {flights.length > 0 && (
-        <ol className={styles.list}>
+        <ol>
           {flights.slice(0, SHOWN).map((flight) => (
             <InboxItem key={flight.id} flight={flight} asked={asked === flight.id} onAsk={onAsk} />
           ))}

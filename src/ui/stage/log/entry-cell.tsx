@@ -31,13 +31,13 @@ export function EntryCellView(props: EntryCellViewProps): ReactNode {
   const Element = isButton ? 'button' : 'span';
   return (
     <Element
-      {...attributes}
       type={isButton ? 'button' : undefined}
       className={className === undefined ? FORMS[form] : `${FORMS[form]} ${className}`}
       style={{ ...style, ...termColours(term) }}
       data-stable={state === 'lost' ? undefined : state !== 'in-memory' && !isUnsaved}
       data-committed={state === 'committed'}
       data-striped={termLook(term).striped}
+      {...attributes}
     >
       {state === 'lost' && <Strike />}
       {replacedTerm !== undefined && <del className={styles.replaced}>{replacedTerm}</del>}

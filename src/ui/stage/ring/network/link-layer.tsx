@@ -174,7 +174,7 @@ function Signs({ signs, x, y }: { readonly signs: readonly LinkSign[]; readonly 
   return (
     <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
       {signs.map((sign, i) => (
-        <g key={sign} className={styles.sign} transform={`translate(${left + i * DISC} 0)`}>
+        <g key={sign} transform={`translate(${left + i * DISC} 0)`}>
           <circle className={styles.plate} r="9" />
           <path className={styles.icon} d={networkIconPath(ICONS[sign])} transform="translate(-7.5 -7.5) scale(0.75)" />
         </g>
