@@ -8,7 +8,7 @@ test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
 
 test('a correct first try sends the reply, and Learn ticks its kind', async ({ page }) => {
-  await page.goto('./#learn');
+  await page.goto('./#learn?part=practice');
   await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
   await expect(lessonArea(page)).toContainText('The run stops 3 times');
   await button(lessonArea(page), 'Start').click();
@@ -88,7 +88,7 @@ test('a decision in homework keeps its first answer after a reload', async ({ pa
 });
 
 test('Practice offers one generated question after another', async ({ page }) => {
-  await page.goto('./#learn');
+  await page.goto('./#learn?part=practice');
   await page.getByRole('link', { name: /^Can these logs occur/ }).click();
   await page.getByRole('radio').first().check();
   await button(page, 'Submit answer').click();
@@ -152,7 +152,7 @@ test('on a phone, the label of the previous entry is whole beside a long log', a
 const secondDecision = (page: Page) => page.getByRole('region', { name: 'Decision 2 of 3' });
 
 async function missFirstDecision(page: Page): Promise<void> {
-  await page.goto('./#learn');
+  await page.goto('./#learn?part=practice');
   await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
   for (const name of ['Start', 'Deny', 'Continue', 'Continue']) await button(lessonArea(page), name).click();
   await expect(secondDecision(page)).toBeVisible();
@@ -174,19 +174,21 @@ test('a half-done round continues after a reload, after Back, and in a second ta
   await page.goForward();
   await expect(secondDecision(page)).toBeVisible();
   const other = await context.newPage();
-  await other.goto('./#learn');
+  await other.goto('./#learn?part=practice');
   await finishFromLearn(other);
 });
 
 test('a backup takes a half-done round to a new profile', async ({ page, browser }) => {
   await missFirstDecision(page);
   await page.goBack();
+  await page.getByRole('link', { name: 'All chapters' }).click();
   await page.getByText('Keep a backup.').click();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download all work').click()]);
   const other = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
   await other.goto(new URL('#learn', page.url()).href);
   await other.getByText('Keep a backup.').click();
   await other.locator('details input[type="file"]').setInputFiles(await file.path());
+  await other.getByRole('link', { name: /^Practice/ }).click();
   await finishFromLearn(other);
   await other.close();
 });

@@ -47,7 +47,7 @@ test('Continue leads by keyboard through a chapter’s text, a run and a challen
   await page.goto('./#learn');
   await expect(page.getByRole('main').getByRole('button').first()).toHaveText('Start: Why replicate?');
   await page.getByRole('main').getByRole('button').first().press('Enter');
-  await expect(page.getByRole('article')).toContainText('Any two majorities share a node.');
+  await expect(page.getByRole('article')).toContainText('any two majorities of the same nodes have a node in common.');
   await figure1(page).getByRole('link').press('Enter');
   const lesson = lessonOf(page);
   await lesson.getByRole('button', { name: 'Step 4 of 4' }).press('Enter');

@@ -178,6 +178,7 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   await moreDetail.check();
   expect(await cluster.share()).not.toContain('layout');
   await cluster.button('Learn').click();
+  await page.getByRole('link', { name: /^Raft in etcd/ }).click();
   await page.getByRole('link', { name: /Rejoining with PreVote/ }).click();
   await cluster.button('Leave the lesson').click();
   await page.reload();

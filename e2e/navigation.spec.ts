@@ -141,6 +141,7 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await page.goto(`./${LINKS.preset}`);
   await click(page, 'Learn');
   await expect(page).toHaveTitle('Learn · Flotilla');
+  await page.getByRole('link', { name: /^Raft in etcd/ }).click();
   await page.getByRole('link', { name: /The paper and etcd/ }).click();
   await expectOnly(page, 'lesson', 'the lesson');
   await page.goBack();

@@ -74,7 +74,7 @@ const HINTS = {
     },
   ],
   '23-overwrite-by-hand': [
-    'Drop the messages that carry the entry. Then elect another node, and write again.',
+    'While node 1 leads, write a new value and drop its messages. Then elect another node, and write again.',
     async (player) => {
       for (const name of ['Write', 'Drop all']) await player.press(name);
       await player.node(2, 'Time out');

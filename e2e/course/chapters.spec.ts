@@ -125,6 +125,14 @@ test('Back to the lesson returns to the end of a finished lesson', async ({ page
   await expect(lesson).toContainText('Lesson complete. Correct answers: 0 of 1.');
 });
 
+test('repeating a chapter’s run in the laboratory does not improve its first answer', async ({ page }) => {
+  await page.goto('./#?lesson=lessons/unit-retry');
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  for (const name of ['Start', 'x = 1', 'Step 2 of', 'x = 2', 'Continue']) await lesson.getByRole('button', { name }).click();
+  await page.goto('./#learn');
+  await expect(page.getByRole('link', { name: /Clients and reads/ })).toContainText('Right at the first try: 0/1.');
+});
+
 test('Back returns to a picture above the activity from which the reader had continued', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#learn?chapter=membership&after=12-restored-backup');

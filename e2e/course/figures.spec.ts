@@ -1,4 +1,5 @@
-/** Proofs, runs and pairs play in their chapter, one at a time, and the page keeps its height. */
+/** Proofs, runs, pairs and generated questions are taken in their chapter. */
+import { expectNoViolation } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 
 const button = (parent, name) => parent.getByRole('button', { name, exact: true });
@@ -8,14 +9,12 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#learn?chapter=consensus');
-  const proof = page.getByRole('figure', { name: 'Step 1 of 5' });
-  await button(proof, 'Next').click();
+  const proof = page.getByRole('figure', { name: 'Proof: Majorities overlap' });
+  await button(proof, 'Line 1').click();
+  await expect(proof).toContainText('Not quite. Line 1 is not affected.');
+  await button(proof, 'Line 2').click();
+  await expect(proof.getByRole('img', { name: 'done, but not all at the first try' })).toBeVisible();
   const height = await pageHeight(page);
-  await page.keyboard.press('ArrowRight');
-  await button(proof, 'Crashed nodes do not count').click();
-  await expect(proof).toContainText('Not quite. They do count.');
-  await button(proof, 'Each has more than half').click();
-  await expect(button(proof, 'Replay')).toBeFocused();
 
   const run = page.getByRole('figure', { name: 'Watch: How many nodes are enough?' });
   for (const name of ['Start', 'Next', 'Yes', 'Next', 'Next', 'Yes']) await button(run, name).click();
@@ -28,34 +27,67 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await expect(page.locator('[data-live]')).toHaveCount(0);
 
   await proof.getByRole('link').click();
-  await button(page, 'Back to the chapter').click();
-  await expect(button(proof, 'Replay')).toBeInViewport();
+  await expect(page).toHaveURL(/#rule-majority/);
+  await expect(proof).toBeHidden();
+  await page.goBack();
+  await expect(proof.getByRole('link')).toBeInViewport();
   await page.getByRole('link', { name: 'All chapters' }).click();
-  await expect(page.getByRole('link', { name: /Why replicate.*2 of 4/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /Why replicate.*first try: 1\/3.*2 of 4/ })).toBeVisible();
 });
 
-test('Back passes a question without answering it', async ({ page }) => {
-  await page.goto('./#learn?chapter=consensus');
-  const proof = page.getByRole('figure', { name: 'Step 1 of 5' });
-  for (const name of ['Next', 'Next', 'Each has more than half']) await button(proof, name).click();
-  await button(proof, 'Back').dblclick();
-  await expect(proof).toContainText('2 of 4');
-  await expect(button(proof, 'Back')).toBeFocused();
-});
-
-test('a chapter keeps its place across a reload and a generated question', async ({ page }) => {
+test('on a phone, the schematic stays in sight and follows the selected line', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#learn?chapter=commit-rule');
-  const link = page.getByRole('link', { name: 'whether an entry can still be overwritten' });
-  await link.click();
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /^Another/ })
-    .click();
-  await page.getByRole('button', { name: /^Back to/ }).click();
-  await expect(link).toBeInViewport();
+  const proof = page.getByRole('figure', { name: 'Proof: Leader Completeness' });
+  const log = proof.locator('[data-log="L"]');
+  await expect(log).toHaveText('L’s log????');
+  await proof.getByRole('button', { name: /In the second case/ }).click();
+  await expect(log).toHaveText('L’s log…E…Z');
+  await expect(log).toBeInViewport({ ratio: 1 });
+  await expect(proof.getByRole('listitem')).toHaveCount(8);
+  await expectNoViolation(page, ['light', 'dark'], 'a proof', '[data-kind="proof"]');
+});
+
+test('a run asks over its own picture, and neither Next nor Back picks an answer', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=commit-rule');
+  const run = page.getByRole('figure', { name: 'Watch: Figure 8, the other ending' });
+  for (const name of ['Start', 'Next']) await button(run, name).click();
+  const choices = run.getByRole('group', { name: /Does node 1 now commit/ });
+  await choices.waitFor();
+  const parts = [run.locator('[data-part="stage"]'), choices, button(run, 'Next')];
+  const [picture, answers, next] = await Promise.all(parts.map((part) => part.boundingBox()));
+  expect(picture.y + picture.height).toBeLessThanOrEqual(answers.y);
+  expect(answers.y + answers.height).toBeLessThanOrEqual(next.y);
+  await expect(button(run, 'Next')).toBeDisabled();
+  await button(run, 'No: its term is too old').click();
+  await expect(button(run, 'Next')).toBeFocused();
+  await button(run, 'Back').dblclick();
+  await expect(run.getByText('1 of 4', { exact: true })).toBeVisible();
+  await expect(button(run, 'Back')).toBeFocused();
+});
+
+test('a generated question is answered in its chapter, which keeps its place across a reload', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?chapter=commit-rule&after=entry');
+  const practice = page.locator('[data-figure="entry"]');
+  await expect(practice).toBeInViewport();
   await page.reload();
-  await expect(link).toBeInViewport();
+  await expect(practice).toBeInViewport();
+  await practice.getByText('Practice: what becomes').click();
+  await practice.getByRole('radio').first().check();
+  await button(practice, 'Submit answer').click();
+  await expect(practice.getByRole('status')).not.toBeEmpty();
+  await button(practice, 'Another question').click();
+  await expect(practice.getByRole('status')).toBeEmpty();
+});
+
+test('the first challenge has no button that crashes the leader', async ({ page }) => {
+  await page.goto('./#?lesson=challenges/20-two-nodes-down');
+  await expect(page.getByText('Your commands: 0')).toBeVisible();
+  await expect(page.locator('[data-act="write"]')).toBeEnabled();
+  await expect(page.locator('[data-act="crash"]')).toBeHidden();
 });
 
 test('a pair plays to its pictures, and then stops', async ({ page }) => {
@@ -66,6 +98,7 @@ test('a pair plays to its pictures, and then stops', async ({ page }) => {
   await button(pair, 'Play both runs').click();
   await expect(pair.locator('[data-live]')).toHaveCount(2);
   await expect(pair.getByText('Violated:')).toBeHidden();
+  await expect(pair.getByText('node 5 has applied')).toBeVisible();
   await expect(page.locator('[data-live]')).toHaveCount(0, { timeout: 30_000 });
   await expect(pair.getByText('node 5 has applied')).toBeVisible();
   await expect(pair.getByText('Violated:')).toBeVisible();
@@ -75,7 +108,10 @@ test('the presenter’s keys go through the proof before they leave its slide', 
   await page.goto('./#?screen=present&from=lecture&unit=safety&item=11');
   await expect(page.getByText('Part 11 of')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.getByRole('heading', { name: 'Step 5 of 5: State Machine Safety 5 of 5' })).toBeVisible();
+  const selected = page.locator('[data-slide] [aria-current="true"]');
+  await expect(page.getByRole('heading', { name: 'State Machine Safety' })).toBeVisible();
+  await expect(selected).toContainText('2. Nodes apply only');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('[data-slide]')).toContainText('The answer is “Leader Completeness”.');
+  await expect(page.locator('[data-slide]')).toContainText('Which is the first line');
+  await expect(selected).toHaveCount(0);
 });

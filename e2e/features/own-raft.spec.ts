@@ -152,6 +152,7 @@ test.describe('with the service worker', () => {
     await context.setOffline(true);
     await page.reload();
     await page.getByRole('button', { name: 'Learn' }).first().click();
+    await page.getByRole('link', { name: /^Programming exercises/ }).click();
     await page.getByRole('link', { name: /Bug 2: vanishing entries/ }).click();
     await expect(editor(page)).toContainText('This program has one bug');
     await checkAndRunExercise(page);

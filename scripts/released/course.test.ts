@@ -4,9 +4,11 @@ import { drillSource, questionsOf, readRoundId, roundSource, runLesson, writeAct
 import { FakeStorage } from '#testkit/page/storage';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { keyOf, sensible } from '#ui/actions/keys/bindings.ts';
-import { chapterProgress, placeToContinue, statusOf } from '#ui/course/lesson/chapter-progress.ts';
+import { chapterProgress, firstAnswers, placeToContinue, statusOf } from '#ui/course/lesson/chapter-progress.ts';
 import { ALL_CHAPTERS, COURSE_CHAPTERS } from '#ui/course/lesson/chapters.ts';
 import { answerKept, editionOfFinish, forgetProgress, isBegun, masteredKinds, nextRound, stepReached } from '#ui/course/lesson/progress.ts';
+import { answerProofQuestion, isSolved } from '#ui/course/lesson/proof/answers.ts';
+import { PROOF_FIGURES } from '#ui/course/lesson/proof/figures.ts';
 import { savedAttempt } from '#ui/course/lesson/stored-attempts.ts';
 import { takePictures } from '#ui/course/lesson/unit/pictures.ts';
 import { storedProgress } from '#ui/state/stored-progress.ts';
@@ -14,6 +16,9 @@ import { browserProfile, golden, testFormats } from './released.testkit.ts';
 
 const PROFILE = JSON.parse(golden('progress-1.3.0.json'));
 const CHAPTER_PROFILES = JSON.parse(golden('chapters-1.3.0.json'));
+const PROOF_PROFILES = JSON.parse(golden('chapters-1.4.0.json'));
+const PROOF = { kind: 'lessons', id: 'proof-leader-completeness' };
+const PROOF_QUESTIONS = PROOF_FIGURES[PROOF.id].questions;
 const PICTURES = JSON.parse(golden('pictures-1.3.0.json'));
 const CHAPTER_IDS = 'consensus elections replication repair restriction commit-rule persistence membership clients'.split(' ');
 
@@ -71,6 +76,46 @@ testFormats([
       return { open: ALL_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done'), place: placeToContinue(progress) };
     },
     means: { open: [], place: undefined },
+  },
+  {
+    format: 'a course of 1.4.0 that was left in the middle of a proof',
+    open() {
+      const progress = loadProgress(PROOF_PROFILES.half);
+      const { chapter, after } = placeToContinue(progress);
+      const statusAfterEachAnswer = PROOF_QUESTIONS.map((question) => {
+        answerProofQuestion(PROOF.id, question, question.failingLine);
+        return statusOf(storedProgress.get(), PROOF);
+      });
+      return {
+        chapters: COURSE_CHAPTERS.map((each) => chapterProgress(progress, each).status),
+        place: [chapter.id, after],
+        proof: statusOf(progress, PROOF),
+        answers: firstAnswers(progress, [PROOF]),
+        solved: PROOF_QUESTIONS.filter((question) => isSolved(progress, PROOF.id, question)),
+        statusAfterEachAnswer,
+      };
+    },
+    means: {
+      chapters: ['done', 'done', 'done', 'done', 'done', 'begun', 'new', 'new', 'new'],
+      place: ['commit-rule', 'commit-rule-1'],
+      proof: 'begun',
+      answers: { right: 1, total: 2 },
+      solved: [],
+      statusAfterEachAnswer: ['begun', 'begun', 'done'],
+    },
+  },
+  {
+    format: 'a finished course of 1.4.0, also after a wrong answer to a new question',
+    open() {
+      const stored = loadProgress(PROOF_PROFILES.finished);
+      answerProofQuestion(PROOF.id, PROOF_QUESTIONS[0], 1);
+      const progress = storedProgress.get();
+      return {
+        open: ALL_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done'),
+        changed: Object.keys(progress).filter((key) => progress[key] !== stored[key]),
+      };
+    },
+    means: { open: [], changed: ['proof-leader-completeness/election-restriction'] },
   },
   {
     format: 'editions in course progress',

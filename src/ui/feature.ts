@@ -130,7 +130,7 @@ export interface ScreenFeature {
   readonly screens?: readonly FeatureScreen[];
   /** A cluster option: opening a run that has it opens the feature's panel, or else its first screen. */
   readonly opensFor?: 'code';
-  /** Its `ui/index.tsx` exports a `CourseSection`, which stands after the course, or before it with `first`. */
+  /** Its `ui/index.tsx` exports a `CourseSection`, which stands on Learn’s page on programming, or before the course with `first`. */
   readonly inCourse?: true | 'first';
   /** Loads the function that lists the author's work of this feature. */
   readonly authored?: () => Promise<(language: keyof Label) => readonly AuthoredItem[]>;
@@ -195,6 +195,8 @@ export interface Screen {
   readonly CourseSection?: ComponentType;
   /** Its generated questions, as cards under Practice. */
   readonly PracticeCards?: ComponentType;
+  /** Generated questions of one kind, answered within a chapter. */
+  readonly ChapterQuestion?: ComponentType<{ readonly kind: 'repair' | 'electable' | 'possible' | 'entry' }>;
   /** The rules of the paper's algorithm, shown in place of the rulebook. */
   readonly Rules?: ComponentType;
   /** The same rules without the values of the run, for a student who decides for a node. */

@@ -8,7 +8,7 @@ export const ELECTION_RULES = {
     switches: ['M30'],
     course: 'majorities',
     paper: '5.2',
-    protects: 'overlap',
+    protects: ['overlap'],
     pair: {
       cluster: [...ETCD, 'voters: 4'],
       steps: ['at 10ms: partition 1 2 | 3 4', 'campaign 1', 'campaign 3'],
@@ -50,7 +50,7 @@ export const ELECTION_RULES = {
     relatedBreaks: ['M06'],
     course: 'election-safety',
     paper: '5.2',
-    protects: 'election-safety',
+    protects: ['election-safety'],
     pair: {
       cluster: [...PAPER, 'voters: 3'],
       steps: ['at 10ms: partition 1 2 | 3', 'campaign 1', 'at 50ms: partition 1 | 2 3', 'campaign 3'],
@@ -87,7 +87,7 @@ export const ELECTION_RULES = {
     course: 'timeouts',
     paper: '5.2',
     dissertation: '9.2',
-    protects: 'liveness',
+    protects: ['liveness'],
     pair: {
       cluster: ['algorithm: paper', 'voters: 3', 'jitter: 0ms'],
       steps: [],
@@ -101,7 +101,7 @@ export const ELECTION_RULES = {
     switches: ['ignore-heartbeats'],
     course: 'heartbeats',
     paper: '5.2',
-    protects: 'liveness',
+    protects: ['liveness'],
     pair: {
       cluster: [...TIMED, 'algorithm: paper'],
       steps: [],
@@ -115,7 +115,8 @@ export const ELECTION_RULES = {
     switches: ['ignore-higher-term'],
     course: 'roles',
     paper: '5.1',
-    protects: 'liveness',
+    // The pair shows a leader that ignores the term. One that adopted the term and kept its role would be that term's second leader.
+    protects: ['election-safety', 'liveness'],
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -130,7 +131,7 @@ export const ELECTION_RULES = {
     switches: ['accept-lower-term'],
     course: 'old-leader',
     paper: '5.1',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -153,7 +154,7 @@ export const ELECTION_RULES = {
     switches: ['vote-for-any-log', 'M04'],
     course: 'restriction',
     paper: '5.4.1',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -168,7 +169,7 @@ export const ELECTION_RULES = {
     switches: ['longer-log-wins', 'M05'],
     course: 'last-term',
     paper: '5.4.1',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: PAPER,
       logs: ['1: 1(x=1) 1(x=2); term 2', '2: 2(x=3); commit 1', '3: 2(x=3); commit 1'],

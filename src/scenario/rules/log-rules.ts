@@ -8,7 +8,7 @@ export const LOG_RULES = {
     switches: ['commit-alone'],
     course: 'replication',
     paper: '5.3',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -36,7 +36,7 @@ export const LOG_RULES = {
     switches: ['check-index-only', 'M07'],
     course: 'consistency-check',
     paper: '5.3',
-    protects: 'log-matching',
+    protects: ['log-matching'],
     pair: {
       cluster: PAPER,
       logs: ['1: 2(x=2); commit 1', '2: 1(x=1); term 2', '3: 2(x=2); commit 1'],
@@ -51,7 +51,7 @@ export const LOG_RULES = {
     switches: ['leader-deletes'],
     course: 'repair',
     paper: '5.3',
-    protects: 'log-matching',
+    protects: ['log-matching'],
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -66,7 +66,7 @@ export const LOG_RULES = {
     switches: ['always-truncate', 'M09'],
     course: 'conflicts',
     paper: '5.3',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: [...PAPER, 'reorder: on'],
       logs: FIRST_TERM,
@@ -104,7 +104,7 @@ export const LOG_RULES = {
     switches: ['commit-any-term', 'M01'],
     course: 'commit-rule',
     paper: '5.4.2',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: PAPER,
       logs: ['1: 1(x=1); term 2', '2: -; term 2', '3: 2(x=2)'],
@@ -136,7 +136,7 @@ export const LOG_RULES = {
     course: 'persistence',
     paper: '5.2',
     dissertation: '3.8',
-    protects: 'election-safety',
+    protects: ['election-safety'],
     pair: {
       cluster: [...PAPER, 'voters: 3'],
       steps: ['at 10ms: partition 1 2 | 3', 'campaign 1', 'at 50ms: partition 1 | 2 3', 'crash 2', 'restart 2', 'at 60ms: campaign 3'],
@@ -151,7 +151,7 @@ export const LOG_RULES = {
     course: 'persistence',
     paper: '5.1',
     dissertation: '3.8',
-    protects: 'election-safety',
+    protects: ['election-safety'],
     pair: {
       cluster: [...ETCD, 'voters: 3'],
       steps: [
@@ -173,7 +173,7 @@ export const LOG_RULES = {
     switches: ['M13'],
     course: 'fsync',
     dissertation: '3.8',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: [...ETCD, 'voters: 3'],
       steps: [
@@ -198,7 +198,7 @@ export const LOG_RULES = {
     switches: ['snapshot-discards-log'],
     course: 'install-snapshot',
     paper: '7',
-    protects: 'leader-completeness',
+    protects: ['leader-completeness'],
     pair: {
       cluster: [...PAPER, 'snapshots: on'],
       logs: FIRST_TERM,

@@ -36,7 +36,7 @@ export interface RuleDefinition {
   readonly paper?: string;
   readonly dissertation?: string;
   /** Set if the course's summary lists the rule. */
-  readonly protects?: Guarantee;
+  readonly protects?: readonly Guarantee[];
   readonly pair: RulePair;
 }
 

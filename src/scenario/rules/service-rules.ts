@@ -9,7 +9,7 @@ export const SERVICE_RULES = {
     course: 'joint-consensus',
     paper: '6',
     dissertation: '4.3',
-    protects: 'overlap',
+    protects: ['overlap'],
     pair: {
       cluster: [...ETCD, 'voters: 3', 'membership: paper'],
       steps: [
@@ -69,7 +69,7 @@ export const SERVICE_RULES = {
     course: 'serial-numbers',
     paper: '8',
     dissertation: '6.3',
-    protects: 'clients',
+    protects: ['clients'],
     pair: {
       cluster: [...ETCD, 'voters: 3', 'callTimeout: 300ms', 'clientRetries: 3'],
       steps: ['at 10ms: campaign 1', 'at 80ms: put x = 1 at 1', 'at 93ms: crash 1', 'at 100ms: campaign 2', 'at 160ms: put x = 2 at 2'],
@@ -85,7 +85,7 @@ export const SERVICE_RULES = {
     course: 'read-index',
     paper: '8',
     dissertation: '6.4',
-    protects: 'clients',
+    protects: ['clients'],
     pair: {
       cluster: [...ETCD, 'voters: 3'],
       steps: [

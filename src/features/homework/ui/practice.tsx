@@ -40,13 +40,32 @@ export function PracticeScreen(): ReactNode {
       {kind === undefined || !/^\d{1,10}$/.test(number) ? (
         <p role="alert">{words.practice.unknown}</p>
       ) : (
-        <Exercise key={`${kind} ${number}`} kind={kind} number={Number(number)} />
+        <div className={styles.card}>
+          <h2>{words.kinds[kind]}</h2>
+          <Exercise
+            key={`${kind} ${number}`}
+            kind={kind}
+            number={Number(number)}
+            onNext={(next) => setRouteParameters({ number: `${next}` })}
+          />
+        </div>
       )}
     </ScreenPage>
   );
 }
 
-function Exercise({ kind, number }: { readonly kind: QuestionKind; readonly number: number }): ReactNode {
+export function ChapterQuestion({ kind }: { readonly kind: QuestionKind }): ReactNode {
+  const [number, setNumber] = useState(1);
+  return <Exercise key={number} kind={kind} number={number} onNext={setNumber} />;
+}
+
+interface ExerciseProps {
+  readonly kind: QuestionKind;
+  readonly number: number;
+  readonly onNext: (number: number) => void;
+}
+
+function Exercise({ kind, number, onNext }: ExerciseProps): ReactNode {
   const { homework: words, course } = useWords(HOMEWORK_WORDS);
   const question = useMemo(
     () => generateQuestion({ question: kind, nodes: 5, ...(kind === 'entry' && { generator: 2 }) }, number),
@@ -54,14 +73,13 @@ function Exercise({ kind, number }: { readonly kind: QuestionKind; readonly numb
   );
   const [answer, setAnswer] = useState<string>();
   return (
-    <div className={styles.card}>
-      <h2>{words.kinds[kind]}</h2>
+    <>
       <LogQuestionForm title={words.question.number(`${number}`)} question={question} answer={answer} onAnswer={setAnswer} />
       <div className={styles.row}>
-        <Button kind={answer === undefined ? 'quiet' : 'strong'} onClick={() => setRouteParameters({ number: `${number + 1}` })}>
+        <Button kind={answer === undefined ? 'quiet' : 'strong'} onClick={() => onNext(number + 1)}>
           {course.another}
         </Button>
       </div>
-    </div>
+    </>
   );
 }

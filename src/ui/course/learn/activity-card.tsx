@@ -5,10 +5,11 @@ import type { Catalogue } from '#view/text';
 import { Icon } from '../../controls/icon.tsx';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
-import { type ActivityStatus, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
+import { type ActivityStatus, type FirstAnswers, firstAnswers, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
 import type { Activity } from '../lesson/chapters.ts';
 import { builtInFile } from '../lesson/course-content.ts';
 import { CourseCard } from '../lesson/course-list.tsx';
+import styles from '../lesson/learn-screen.module.css';
 import { useProgress } from '../lesson/progress.ts';
 import { lessonLink } from '../lesson/titles.ts';
 
@@ -19,17 +20,20 @@ export function ActivityCard({ of: activity, label }: { readonly of: Activity; r
   const { title, about } = describeActivity(useText(), of);
   return (
     <CourseCard href={lessonLink(of)} onOpen={() => openLesson({ kind: of.kind, id: of.id })} label={label} title={title} about={about}>
-      <StatusMark status={status} />
+      <StatusMark status={status} answers={firstAnswers(progress, [activity])} />
     </CourseCard>
   );
 }
 
-export function StatusMark({ status }: { readonly status: ActivityStatus }): ReactNode {
+/** The tick is filled only if no question needed a second try. */
+export function StatusMark({ status, answers }: { readonly status: ActivityStatus; readonly answers: FirstAnswers }): ReactNode {
   const { course: words } = useText();
   if (status !== 'done') return status === 'begun' && <small>{words.begun}</small>;
+  const isFlawless = answers.right === answers.total;
+  const label = isFlawless ? words.finished : words.finishedWithMistakes;
   return (
-    <span role="img" aria-label={words.finished}>
-      <Icon name="check" />
+    <span className={styles.tick} role="img" aria-label={label} title={label} data-flawless={isFlawless}>
+      <Icon name="check" size={16} />
     </span>
   );
 }

@@ -1,5 +1,5 @@
 /** One chapter of Learn: its explanations and activities in reading order, then its optional ones. */
-import { type ReactNode, useEffect, useRef } from 'react';
+import { Fragment, type ReactNode, useEffect, useRef } from 'react';
 import { setRouteParameters } from '#page/route.ts';
 import { focusContent, offerFocus } from '../../controls/offer-focus.ts';
 import { ScreenPage } from '../../controls/screens/screen-page.tsx';
@@ -10,11 +10,11 @@ import { type Activity, type Chapter, COURSE_CHAPTERS, chapterNumber } from '../
 import { ContinueChapter } from '../lesson/continue-chapter.tsx';
 import styles from '../lesson/learn-screen.module.css';
 import { useProgress } from '../lesson/progress.ts';
-import { fullChapterTitle } from '../lesson/titles.ts';
+import { activityIntroduction } from '../lesson/unit/sections.ts';
 import { ActivityCard } from './activity-card.tsx';
 import { RunFigure } from './figures/run-figure.tsx';
 import { useReadingPosition } from './reading-position.ts';
-import { Section } from './section.tsx';
+import { Prose, Section } from './section.tsx';
 import { ContinueWithEtcd, ContinueWithSummary } from './ways-on.tsx';
 
 const PAPER = 'https://raft.github.io/raft.pdf';
@@ -36,8 +36,7 @@ export function ChapterPage({ chapter, after, section, picture }: ChapterPagePro
     const activities = [...(article.current?.querySelectorAll<HTMLElement>('a, [data-figure]') ?? [])];
     const card = activities.find((each) => each.dataset.figure === after || each.getAttribute('href')?.split(/[/=]/).at(-1) === after);
     offerFocus(card);
-    // A link within a sentence needs the text before it.
-    card?.scrollIntoView({ block: card.closest('p') ? 'center' : 'start' });
+    card?.scrollIntoView({ block: 'start' });
     setRouteParameters({ after: undefined });
   }, [after]);
   useEffect(() => {
@@ -53,7 +52,7 @@ export function ChapterPage({ chapter, after, section, picture }: ChapterPagePro
     <ScreenPage label={words.course}>
       <article ref={article} className={styles.chapter}>
         <a href="#learn">{words.allChapters}</a>
-        <h2>{words.title(chapterNumber(chapter)?.toString(), fullChapterTitle(text, chapter))}</h2>
+        <h2>{words.title(chapterNumber(chapter)?.toString(), words.chapters[chapter.id].title)}</h2>
         <p>
           {text.screen.sentences([words.chapters[chapter.id].about, words.takes(minutesOf(chapter))])}{' '}
           {paper !== undefined && (
@@ -64,9 +63,14 @@ export function ChapterPage({ chapter, after, section, picture }: ChapterPagePro
         </p>
         {chapter.parts.map((part) =>
           part.kind === 'explanation' ? (
-            <Section key={part.id} id={part.id} chapter={chapter} />
+            <Section key={part.id} explanation={part} chapter={chapter} />
           ) : (
-            <ChapterActivity key={`${part.kind}/${part.id}`} activity={part} chapter={chapter} />
+            <Fragment key={`${part.kind}/${part.id}`}>
+              <div className={styles.introduction}>
+                <Prose text={activityIntroduction(part.id, text.language)} />
+              </div>
+              <ChapterActivity activity={part} chapter={chapter} />
+            </Fragment>
           ),
         )}
         <OptionalActivities title={words.extraPractice} about={words.aboutExtraPractice} items={chapter.practice ?? []} />

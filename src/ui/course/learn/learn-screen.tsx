@@ -1,4 +1,4 @@
-/** Learn: the chapters, practice and "Raft in etcd", with the progress stored on this device. */
+/** Learn: the chapters with the progress stored on this device, and links to the pages of further material. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
@@ -10,15 +10,22 @@ import { StoredWork } from '../../files/stored-work.tsx';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
 import { minutesOf } from '../lesson/chapter-minutes.ts';
-import { chapterProgress, placeToContinue } from '../lesson/chapter-progress.ts';
-import { ALL_CHAPTERS, type Chapter, CORE_CHAPTERS, COURSE_CHAPTERS, chapterNumber, DISK_CHAPTER } from '../lesson/chapters.ts';
+import { chapterProgress, firstAnswers, placeToContinue } from '../lesson/chapter-progress.ts';
+import {
+  ALL_CHAPTERS,
+  activitiesOf,
+  type Chapter,
+  CORE_CHAPTERS,
+  COURSE_CHAPTERS,
+  chapterNumber,
+  DISK_CHAPTER,
+} from '../lesson/chapters.ts';
 import { ContinueChapter, openChapter } from '../lesson/continue-chapter.tsx';
 import { etcdLessons, furtherChallenges } from '../lesson/course-content.ts';
 import { CourseCard } from '../lesson/course-list.tsx';
 import styles from '../lesson/learn-screen.module.css';
 import { PracticeCards } from '../lesson/practice-cards.tsx';
 import { useProgress } from '../lesson/progress.ts';
-import { fullChapterTitle } from '../lesson/titles.ts';
 import { SlideText } from '../slides/slide-text.tsx';
 import { ActivityCard, StatusMark } from './activity-card.tsx';
 import { ChapterPage } from './chapter-page.tsx';
@@ -35,8 +42,14 @@ const FEATURE_SECTIONS = features()
     Section: lazy(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)),
   }));
 
+/** The values of the parameter `part` that have a page of their own. */
+const FURTHER_PARTS = ['practice', 'etcd', 'challenges', 'programming'] as const;
+type FurtherPart = (typeof FURTHER_PARTS)[number];
+
 export function LearnScreen(): ReactNode {
-  const { chapter: id, after, section, picture } = useRoute().parameters;
+  const { chapter: id, after, section, picture, part } = useRoute().parameters;
+  const further = FURTHER_PARTS.find((name) => name === part);
+  if (id === undefined && further !== undefined) return <FurtherPage key={further} name={further} />;
   if (id === SUMMARY) return <SummaryPage />;
   const chapter = ALL_CHAPTERS.find((each) => each.id === id);
   if (chapter === undefined) return <Contents unknownChapter={id} />;
@@ -68,21 +81,17 @@ function Contents({ unknownChapter }: { readonly unknownChapter: string | undefi
         ))}
         <CourseCard href={`#learn?chapter=${SUMMARY}`} onOpen={openSummary} title={words.summary.title} about={words.summary.about} />
       </Part>
-      <Part name="practice">
-        <PracticeCards />
-      </Part>
-      <Part name="etcd" introduction={words.differences.join('\n')}>
-        {etcdLessons().map((of) => (
-          <ActivityCard key={of.id} of={of} />
-        ))}
-        <ChapterCard chapter={DISK_CHAPTER} />
-      </Part>
-      <Part name="challenges">
-        {furtherChallenges().map((of) => (
-          <ActivityCard key={of.id} of={of} />
+      <Part name="further">
+        {FURTHER_PARTS.map((part) => (
+          <CourseCard
+            key={part}
+            href={`#learn?part=${part}`}
+            onOpen={() => navigate({ screen: 'learn', parameters: { part } })}
+            title={words.sections[part]}
+            about={words.aboutFurther[part]}
+          />
         ))}
       </Part>
-      <FeatureSections first={false} />
       <div className={styles.more}>
         <Button onClick={() => navigate({ screen: 'teach' })}>
           <Icon name="pencil" size={16} />
@@ -97,13 +106,43 @@ function Contents({ unknownChapter }: { readonly unknownChapter: string | undefi
   );
 }
 
+function FurtherPage({ name }: { readonly name: FurtherPart }): ReactNode {
+  const { course: words } = useText();
+  return (
+    <ScreenPage label={words.course} className={styles.course}>
+      <a href="#learn">{words.allChapters}</a>
+      {name === 'practice' && (
+        <Part name={name}>
+          <PracticeCards />
+        </Part>
+      )}
+      {name === 'etcd' && (
+        <Part name={name} introduction={words.differences.join('\n')}>
+          {etcdLessons().map((of) => (
+            <ActivityCard key={of.id} of={of} />
+          ))}
+          <ChapterCard chapter={DISK_CHAPTER} />
+        </Part>
+      )}
+      {name === 'challenges' && (
+        <Part name={name}>
+          {furtherChallenges().map((of) => (
+            <ActivityCard key={of.id} of={of} />
+          ))}
+        </Part>
+      )}
+      {name === 'programming' && <FeatureSections first={false} />}
+    </ScreenPage>
+  );
+}
+
 function FeatureSections({ first }: { readonly first: boolean }): ReactNode {
   return FEATURE_SECTIONS.filter(({ isFirst }) => isFirst === first).map(({ id, Section }) => <Section key={id} />);
 }
 
 interface PartProps {
-  /** The value of the parameter `part` that scrolls here. */
-  readonly name: 'lessons' | 'service' | 'practice' | 'etcd' | 'challenges';
+  /** The value of the parameter `part` that leads here. */
+  readonly name: 'lessons' | 'service' | 'further' | FurtherPart;
   readonly introduction?: string;
   readonly children: ReactNode;
 }
@@ -113,7 +152,8 @@ function Part({ name, introduction, children }: PartProps): ReactNode {
   const route = useRoute();
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (route.parameters.part === name) section.current?.scrollIntoView();
+    const hasOwnPage = FURTHER_PARTS.some((part) => part === name);
+    if (route.parameters.part === name && !hasOwnPage) section.current?.scrollIntoView();
   }, [route, name]);
   return (
     <section ref={section} aria-label={title}>
@@ -131,17 +171,20 @@ function Part({ name, introduction, children }: PartProps): ReactNode {
 function ChapterCard({ chapter }: { readonly chapter: Chapter }): ReactNode {
   const text = useText();
   const { course: words } = text;
-  const { status, done, total } = chapterProgress(useProgress(), chapter);
+  const progress = useProgress();
+  const { status, done, total } = chapterProgress(progress, chapter);
+  const answers = firstAnswers(progress, activitiesOf(chapter));
+  const score = answers.total === 0 ? [] : [words.firstAnswers(answers.right, answers.total)];
   return (
     <CourseCard
       href={`#learn?chapter=${chapter.id}`}
       onOpen={() => openChapter({ chapter })}
       number={chapterNumber(chapter)}
       picture={<Miniature picture={chapter.picture} />}
-      title={fullChapterTitle(text, chapter)}
-      about={text.screen.sentences([words.chapters[chapter.id].about, words.takes(minutesOf(chapter))])}
+      title={words.chapters[chapter.id].title}
+      about={text.screen.sentences([words.chapters[chapter.id].about, words.takes(minutesOf(chapter)), ...score])}
     >
-      {done > 0 && status !== 'done' ? <small>{words.partlyDone(done, total)}</small> : <StatusMark status={status} />}
+      {done > 0 && status !== 'done' ? <small>{words.partlyDone(done, total)}</small> : <StatusMark status={status} answers={answers} />}
     </CourseCard>
   );
 }

@@ -4,8 +4,10 @@ import type { Catalogue } from '#view/text';
 
 /** Returns the table as the text of a slide. */
 export function ruleTable({ compare: { ruleTable: words }, language }: Catalogue): string {
-  const rows = RULE_CATALOGUE.flatMap((rule) =>
-    rule.protects === undefined ? [] : [`| [${rule[language].title}](${ruleAddress(rule)}) | ${words.guarantees[rule.protects]} |`],
-  );
+  const list = new Intl.ListFormat(language);
+  const rows = RULE_CATALOGUE.flatMap((rule) => {
+    const guarantees = rule.protects?.map((guarantee) => words.guarantees[guarantee]);
+    return guarantees === undefined ? [] : [`| [${rule[language].title}](${ruleAddress(rule)}) | ${list.format(guarantees)} |`];
+  });
   return [`| ${words.rule} | ${words.protects} |`, '| --- | --- |', ...rows].join('\n');
 }

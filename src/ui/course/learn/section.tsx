@@ -1,25 +1,25 @@
-/** A section of a chapter: the problem, the rule with its picture, pair or proof, and the reasons with theirs. */
+/** A section of a chapter: the problem, the rule in a box, and the reasons, with their pictures, pairs and proofs. */
 import type { ReactNode } from 'react';
 import { useText } from '../../session-context.tsx';
-import type { Chapter } from '../lesson/chapters.ts';
-import { isProofId, type PlacedPicture, pairsIn, splitAtPictures, takePictures } from '../lesson/unit/pictures.ts';
+import type { Chapter, Explanation } from '../lesson/chapters.ts';
+import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../lesson/unit/pictures.ts';
 import { courseSection } from '../lesson/unit/sections.ts';
 import { RunPicture } from '../slides/pictures/run-picture.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
+import { LogQuestion } from './figures/log-question.tsx';
 import { PairFigure } from './figures/pair-figure.tsx';
 import { ProofFigure } from './figures/proof-figure.tsx';
 import styles from './section.module.css';
 
-/** A link to a generated question names its place in the chapter, to which that screen's Back returns. */
-function withWayBack(text: string, { id }: Chapter): string {
-  return text.replace(/\(#practice\?question=(\w+)\)/g, `(#practice?question=$1&chapter=${id}&after=$1)`);
+/** Keeps a command such as "x = 5" on one line. */
+export function Prose({ text }: { readonly text: string }): ReactNode {
+  return <SlideText text={text.replace(/(?<=\b[xy]) = /g, '\u00a0=\u00a0')} />;
 }
 
-export function Section({ id, chapter }: { readonly id: string; readonly chapter: Chapter }): ReactNode {
+export function Section({ explanation, chapter }: { readonly explanation: Explanation; readonly chapter: Chapter }): ReactNode {
+  const { id, logQuestions = [] } = explanation;
   const { title, problem, rule, reason } = courseSection(id, useText().language);
   const pairs = pairsIn([problem, rule, reason].join('\n'));
-  const { text, pictures } = takePictures(rule);
-  const isBeside = pictures.some(({ name }) => !isProofId(name) && !pairs.has(name));
 
   /** A pair stands at the place of its first picture. */
   const figureOf = (picture: PlacedPicture): ReactNode => {
@@ -31,25 +31,16 @@ export function Section({ id, chapter }: { readonly id: string; readonly chapter
     return !isInPair && <RunPicture key={name} {...picture} page="" chapter={chapter.id} />;
   };
   const prose = (whole: string): ReactNode =>
-    whole !== '' &&
-    splitAtPictures(whole).map((part) =>
-      typeof part === 'string' ? (
-        <SlideText key={part} text={withWayBack(part, chapter).replace(/(?<=\bx) = /g, '\u00a0=\u00a0')} />
-      ) : (
-        figureOf(part)
-      ),
-    );
+    whole !== '' && splitAtPictures(whole).map((part) => (typeof part === 'string' ? <Prose key={part} text={part} /> : figureOf(part)));
   return (
     <section className={styles.section} data-section={id}>
       <h3>{title}</h3>
       {prose(problem)}
-      {rule !== '' && (
-        <div className={styles.rule} data-illustrated={isBeside}>
-          {prose(text)}
-          {pictures.map(figureOf)}
-        </div>
-      )}
+      <div className={styles.rule}>{prose(rule)}</div>
       {prose(reason)}
+      {logQuestions.map((kind) => (
+        <LogQuestion key={kind} kind={kind} />
+      ))}
     </section>
   );
 }

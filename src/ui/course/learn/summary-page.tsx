@@ -6,7 +6,9 @@ import { ScreenPage } from '../../controls/screens/screen-page.tsx';
 import { usePrintedPage } from '../../files/share/printed-page.ts';
 import { useText } from '../../session-context.tsx';
 import styles from '../lesson/learn-screen.module.css';
+import { proofText } from '../lesson/proof/words.ts';
 import { courseSection } from '../lesson/unit/sections.ts';
+import { ProofLines } from '../slides/proof/lines.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
 import { ruleTable } from './rule-table.ts';
 import { ContinueWithEtcd } from './ways-on.tsx';
@@ -15,6 +17,7 @@ export function SummaryPage(): ReactNode {
   const text = useText();
   const { course: words, language } = text;
   const argument = courseSection('summary-argument', language);
+  const proof = proofText('proof-leader-completeness', language);
   const printedPage = usePrintedPage();
   const page = useIsPrinting() ? printedPage : '';
   return (
@@ -25,6 +28,11 @@ export function SummaryPage(): ReactNode {
         <section>
           <h3>{argument.title}</h3>
           <SlideText text={argument.problem} page={page} />
+        </section>
+        <section>
+          <h3>{words.proof.title(proof.title)}</h3>
+          <p>{proof.claim}</p>
+          <ProofLines lines={proof.lines.map(({ brief }) => brief)} />
         </section>
         <section>
           <h3>{text.compare.ruleTable.title}</h3>

@@ -3,6 +3,7 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, commandCount, saidIn } from '#scenario';
+import type { Command } from '#sim';
 import type { Catalogue } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
@@ -25,9 +26,20 @@ import styles from './lesson.module.css';
 import { Next } from './next.tsx';
 import { type Attempt, useAttempt } from './use-attempt.ts';
 
+/**
+ * The course's first challenge comes before elections, so its controls do not offer to crash the leader, node 1.
+ * Its file still allows that command, so that shared solutions stay valid.
+ */
+function isWithheld(challenge: string, command: Command): boolean {
+  return challenge === '20-two-nodes-down' && command.type === 'crash' && command.node === 1;
+}
+
 export function Challenge({ run }: { readonly run: OpenRun }): ReactNode {
-  const { file } = run;
-  const challengeRule = useCallback<ChallengeRule>((command) => allowsCommand(file.course, command), [file]);
+  const { file, of } = run;
+  const challengeRule = useCallback<ChallengeRule>(
+    (command) => allowsCommand(file.course, command) && !isWithheld(of.id, command),
+    [file, of.id],
+  );
   useShowScene({ view: file.view, hidden: file.course.hide ?? [], isGuided: true, challengeRule });
   const attempt = useAttempt(run);
   return attempt.isOpen && <OpenChallenge run={run} attempt={attempt} />;

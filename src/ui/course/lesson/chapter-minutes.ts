@@ -2,10 +2,9 @@
 import { decisionCount, type RoundId, readRoundId } from '#scenario';
 import type { Chapter } from './chapters.ts';
 import { builtInFile } from './course-content.ts';
-import { PROOF_FIGURES } from './proof/figures.ts';
-import { questionAt, sentenceAt } from './proof/words.ts';
+import { proofText } from './proof/words.ts';
 import { isProofId, takePictures } from './unit/pictures.ts';
-import { courseSection } from './unit/sections.ts';
+import { activityIntroduction, courseSection } from './unit/sections.ts';
 
 /**
  * A word takes as long as at 150 words a minute. A decision includes reading its verdict.
@@ -19,11 +18,13 @@ function readingSeconds(text: string): number {
 
 function pictureSeconds(name: string): number {
   if (!isProofId(name)) return SECONDS.picture;
-  const { stops } = PROOF_FIGURES[name];
-  return stops.reduce(
-    (sum, stop) => sum + (questionAt(stop, 'en') ? SECONDS.question : SECONDS.scene + readingSeconds(sentenceAt(stop, 'en'))),
-    0,
-  );
+  const { method, lines, questions } = proofText(name, 'en');
+  const text = [method, ...lines.map((line) => line.text), ...questions.map(({ explanation }) => explanation)].join(' ');
+  return readingSeconds(text) + SECONDS.scene * lines.length + SECONDS.question * questions.length;
+}
+
+function introductionSeconds({ kind, id }: Chapter['parts'][number]): number {
+  return kind === 'explanation' ? 0 : readingSeconds(activityIntroduction(id, 'en'));
 }
 
 function secondsOf({ kind, id }: Chapter['parts'][number]): number {
@@ -44,7 +45,8 @@ const estimates = new WeakMap<Chapter, number>();
 
 /** Optional parts are not included. */
 export function minutesOf(chapter: Chapter): number {
-  const minutes = estimates.get(chapter) ?? Math.round(chapter.parts.reduce((sum, part) => sum + secondsOf(part), 0) / 60);
+  const minutes =
+    estimates.get(chapter) ?? Math.round(chapter.parts.reduce((sum, part) => sum + introductionSeconds(part) + secondsOf(part), 0) / 60);
   estimates.set(chapter, minutes);
   return minutes;
 }

@@ -1,6 +1,6 @@
 /** Derives the learner's place in the chapters from the stored progress. */
 import { type Activity, activitiesOf, type Chapter, COURSE_CHAPTERS } from './chapters.ts';
-import { COURSE_EDITION, editionOfFinish, isDone, type Progress } from './progress.ts';
+import { answersIn, COURSE_EDITION, editionOfFinish, isDone, type Progress } from './progress.ts';
 
 export type ActivityStatus = 'new' | 'begun' | 'done';
 
@@ -37,6 +37,18 @@ export function countedActivities(progress: Progress, chapter: Chapter): readonl
     if (listed.length > 0 && listed.every(({ id, replaces = id }) => wasFinished(id) || wasFinished(replaces))) return listed;
   }
   return all;
+}
+
+export interface FirstAnswers {
+  readonly right: number;
+  readonly total: number;
+}
+
+/** Counts the questions that the learner has tried, and those that were right at the first try. */
+export function firstAnswers(progress: Progress, activities: readonly Pick<Activity, 'id' | 'replaces'>[]): FirstAnswers {
+  const ids = new Set(activities.flatMap(({ id, replaces = id }) => [id, replaces]));
+  const answers = [...ids].flatMap((id) => answersIn(progress, id));
+  return { right: answers.filter((answer) => answer === 'right').length, total: answers.length };
 }
 
 export interface ChapterProgress {

@@ -6,7 +6,7 @@ import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, lis
 import { builtInFile, builtInSource, etcdLessons, furtherChallenges } from './course-content.ts';
 import type { Progress } from './progress.ts';
 import { isProofId, PROOF_IDS, pairsIn, RUN_PICTURES, takePictures } from './unit/pictures.ts';
-import { courseSection } from './unit/sections.ts';
+import { activityIntroduction, courseSection } from './unit/sections.ts';
 
 const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
 const MISCONCEPTIONS = COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions);
@@ -47,9 +47,18 @@ test.each([...SECTIONS, 'summary-argument'])('%s has the same paragraphs, pictur
   expect(outline('zh')).toEqual(outline('en'));
 });
 
-test('every rule has a picture', () => {
-  const rules = SECTIONS.map((id) => courseSection(id, 'en').rule).filter((rule) => rule !== '');
-  expect(rules.filter((rule) => takePictures(rule).pictures.length !== 1)).toEqual([]);
+test.each(SECTIONS)('%s has a problem, a rule, and a picture that a paragraph introduces', (id) => {
+  const { problem, rule, reason } = courseSection(id, 'en');
+  expect([problem, rule]).not.toContain('');
+  expect(takePictures(reason).pictures).not.toEqual([]);
+  expect(reason).not.toMatch(/^!\[/);
+});
+
+test('every run, round and challenge is introduced in both languages', () => {
+  for (const { id } of ALL_CHAPTERS.flatMap(({ parts }) => parts).filter(({ kind }) => kind !== 'explanation')) {
+    expect(activityIntroduction(id, 'en')).toMatch(/\.$/);
+    expect(activityIntroduction(id, 'zh')).toMatch(/\p{Script=Han}/u);
+  }
 });
 
 test('no picture shows what follows a question of a later run', () => {
@@ -145,7 +154,7 @@ test('an unlisted misconception leads to the listed one with the same title', ()
 const TERMS = [
   ...['cluster', 'log', 'entry', 'committed', 'majority', 'follower', 'candidate', 'term', 'heartbeats', 'election timeout'],
   ...['RequestVote', 'AppendEntries', 'nextIndex', 'matchIndex', 'leaderCommit', 'fsync', 'no-op', 'snapshot', 'configuration'],
-  ...['up-to-date', 'Byzantine', 'ReadIndex', 'CheckQuorum'],
+  ...['up-to-date', 'Byzantine', 'ReadIndex', 'CheckQuorum', 'RPCs', 'prefix', 'prevLogIndex', 'prevLogTerm', 'votedFor'],
 ];
 
 test.each(TERMS)('the first part that uses “%s” defines it', (term) => {

@@ -3,12 +3,16 @@ import { type CourseId, readRoundId } from '#scenario';
 import type { Catalogue } from '#view/text';
 import type { ProofId } from './unit/pictures.ts';
 
+export type LogQuestionKind = keyof Catalogue['course']['logQuestions'];
+
 /** A section in `unit/sections`. */
 export interface Explanation {
   readonly kind: 'explanation';
   readonly id: string;
   /** The figure of the safety proof that the section places. It counts as an activity. */
   readonly proof?: Activity;
+  /** The generated questions that follow the section. They are optional. */
+  readonly logQuestions?: readonly LogQuestionKind[];
 }
 
 export interface Activity extends CourseId {
@@ -23,8 +27,6 @@ export interface Chapter {
   readonly id: keyof Catalogue['course']['chapters'];
   /** The chapter's sections of the paper, and the page of the extended version that their link opens. */
   readonly paper?: { readonly sections: string; readonly page: number };
-  /** The steps of the safety proof that it holds. */
-  readonly proofSteps?: readonly number[];
   /** The scene that the chapter's card shows. */
   readonly picture: { readonly run: string; readonly scene: string };
   readonly parts: readonly (Explanation | Activity)[];
@@ -45,7 +47,6 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     id: 'consensus',
     paper: { sections: '2', page: 2 },
     picture: { run: 'unit-majority', scene: 'A majority again' },
-    proofSteps: [1],
     parts: [
       section('problem'),
       section('state-machines'),
@@ -61,7 +62,6 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     id: 'elections',
     paper: { sections: '5.1, 5.2', page: 5 },
     picture: { run: 'unit-election', scene: 'A leader' },
-    proofSteps: [2],
     parts: [
       section('roles'),
       section('heartbeats'),
@@ -99,9 +99,8 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     id: 'repair',
     paper: { sections: '5.3', page: 7 },
     picture: { run: 'unit-repair', scene: 'The logs in Figure 7' },
-    proofSteps: [3],
     parts: [
-      section('repair'),
+      { ...section('repair'), logQuestions: ['repair'] },
       run('unit-partition', '06-partition'),
       run('unit-repair'),
       round('repair-1'),
@@ -118,7 +117,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     picture: { run: 'unit-restriction', scene: 'The longest log' },
     parts: [
       section('restriction'),
-      section('last-term'),
+      { ...section('last-term'), logQuestions: ['electable', 'possible'] },
       run('unit-restriction', '05-crash'),
       run('unit-overlap'),
       round('restriction-1'),
@@ -130,7 +129,6 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     id: 'commit-rule',
     paper: { sections: '5.4.2, 5.4.3', page: 8 },
     picture: { run: 'unit-figure-8', scene: '(c) On a majority' },
-    proofSteps: [4, 5],
     parts: [
       section('earlier-terms'),
       run('unit-figure-8', '07-majority-is-not-enough'),
@@ -138,7 +136,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('unit-figure-8e'),
       round('commit-rule-1'),
       section('no-op'),
-      proofStep('leader-completeness', 'proof-leader-completeness'),
+      { ...proofStep('leader-completeness', 'proof-leader-completeness'), logQuestions: ['entry'] },
       proofStep('state-machine-safety', 'proof-state-machine-safety'),
       challenge('25-figure-8-by-hand'),
     ],
@@ -193,7 +191,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
 /** The core ends with the last step of the safety proof. */
 export const CORE_CHAPTERS: readonly Chapter[] = COURSE_CHAPTERS.slice(
   0,
-  COURSE_CHAPTERS.findLastIndex(({ proofSteps }) => proofSteps !== undefined) + 1,
+  COURSE_CHAPTERS.findLastIndex(({ parts }) => parts.some((part) => 'proof' in part)) + 1,
 );
 
 /** It has no number, and is listed under "Raft in etcd". */

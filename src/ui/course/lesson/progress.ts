@@ -2,6 +2,7 @@
  * What has been done of the course, on this device only. By the name of each lesson the step reached; once it has been taken to the end, or solved,
  * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `round/TOPIC` the number of the last round begun,
  * and by `decision/KIND` that this kind was right at the first try. By `edition/name` the edition in which it was first finished, unless that is 1.
+ * A proof's question has its rule's id in place of a step, and `solved/name/RULE` once it has been answered correctly.
  */
 
 import { DONE, EDITION_PREFIX, type Progress } from '#page/work/progress.ts';
@@ -82,12 +83,17 @@ export function keepAnswer(of: CourseId, step: number, guess: Choice | undefined
   record(of, `${of.id}/${step}`, ANSWERS.indexOf(answer));
 }
 
-export function answerKept(of: CourseId, step: number): Answer | undefined {
+export function answerKept(of: CourseId, step: number | string): Answer | undefined {
   return ANSWERS[progressIn(of)[`${of.id}/${step}`] ?? DONE];
 }
 
+/** Returns the stored answers to all questions of one activity. */
+export function answersIn(progress: Progress, id: string): readonly Answer[] {
+  return Object.entries(progress).flatMap(([key, value]) => (key.startsWith(`${id}/`) ? (ANSWERS[value] ?? []) : []));
+}
+
 /** Stores the result of a decision, unless it has been tried before. `mastered`: the kind to tick in Learn. */
-export function keepFirstTry(of: CourseId, step: number, isRight: boolean, mastered: DecisionKind | undefined): void {
+export function keepFirstTry(of: CourseId, step: number | string, isRight: boolean, mastered: DecisionKind | undefined): void {
   if (answerKept(of, step) !== undefined) return;
   record(of, `${of.id}/${step}`, ANSWERS.indexOf(isRight ? 'right' : 'guessed'));
   if (of.kind === 'decide' && mastered) course.update((progress) => ({ ...progress, [`decision/${mastered}`]: 1 }));

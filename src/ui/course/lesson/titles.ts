@@ -2,18 +2,11 @@
 import { type CourseId, type CourseRun, courseFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import type { OpenLesson } from '../../state/open-lesson.ts';
-import type { Chapter } from './chapters.ts';
 
 export function titleOf({ course, language }: Catalogue, { of, file }: Pick<CourseRun, 'of' | 'file'>): string {
   // Learn numbers its chapters, so a built-in lesson shows no number of its own.
   const number = of.source === undefined ? undefined : file.course.lesson;
   return of.kind === 'practice' ? course.kinds.practice : course.title(number, saidIn(file.title, file, language));
-}
-
-/** The title on a chapter's card and page, which also says which steps of the proof it holds. */
-export function fullChapterTitle({ course: words }: Catalogue, { id, proofSteps }: Chapter): string {
-  const { title } = words.chapters[id];
-  return proofSteps === undefined ? title : words.withProof(title, proofSteps);
 }
 
 /** Undefined: nothing follows. */

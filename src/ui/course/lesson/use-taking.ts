@@ -8,6 +8,7 @@ import { useSession, useSessionState } from '../../session-context.tsx';
 import { freePlayStart, useIsFreePlay, useSlide } from '../../state/free-play.ts';
 import { allowsFreePlay, leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
 import { continuesFreePlay } from './continued-free-play.ts';
+import { chapterRunSource } from './course-content.ts';
 import { type OpenRun, openLessonRun, playTo, useLessonPace } from './course-run.ts';
 import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 
@@ -162,7 +163,9 @@ function firstPlace(run: OpenRun): Place {
 function recordAnswer({ of, steps }: OpenRun, step: number, guess: Choice | undefined): void {
   const question = steps[step]?.question;
   const isFirst = answerKept(of, step) === undefined;
-  if (isFirst || question?.decision === undefined) keepAnswer(of, step, guess);
+  // Learn counts the first answers in a chapter's runs, so a later answer must not replace them.
+  const keepsFirst = question?.decision !== undefined || chapterRunSource(of.id) !== undefined;
+  if (isFirst || !keepsFirst) keepAnswer(of, step, guess);
   if (!isFirst || question === undefined || guess === undefined) return;
   const index = questionsOf({ steps: steps.slice(0, step) }).length;
   of.host?.onAnswer?.({ index, question, choice: question.choices.indexOf(guess) });

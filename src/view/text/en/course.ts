@@ -1,19 +1,24 @@
 /** English: the course. What lessons say stands in their own files (scenario/course). */
 export const COURSE_EN = {
   course: 'Learn Raft',
-  about:
-    'In each chapter you read, watch, decide, and then try it yourself. The figures are those of the Raft paper, whose Figure 2 lists the rules.',
+  about: 'This course is for anyone who can program. Each chapter explains a part of Raft, shows it running, and lets you try it yourself.',
   sections: {
     lessons: 'The core',
     service: 'Beyond the core',
     practice: 'Practice',
     etcd: 'Raft in etcd',
     challenges: 'Challenges on etcd’s Raft',
+    programming: 'Programming exercises',
+    further: 'Go further',
+  },
+  aboutFurther: {
+    practice: 'Make a node’s decisions yourself, and answer generated questions about logs.',
+    etcd: 'See how a widely used store implements Raft, and where it differs from the paper.',
+    challenges: 'Take the controls, and steer a cluster towards a goal.',
+    programming: 'Work on Raft’s code, and test it in the simulator.',
   },
   aboutCore: (minutes: number) => `These chapters explain Raft, and prove that it is safe. They take about ${minutes} minutes.`,
   takes: (minutes: number) => `About\u00a0${minutes}\u00a0min.`,
-  withProof: (title: string, ids: readonly number[]) =>
-    `${title} (safety proof, ${ids.length > 1 ? 'steps' : 'step'}\u00a0${ids.join(' and ')})`,
   chapters: {
     consensus: {
       title: 'Why replicate?',
@@ -47,15 +52,29 @@ export const COURSE_EN = {
   /** A figure that plays in its chapter. */
   figure: {
     watch: (title: string) => `Watch: ${title}`,
-    proofStep: (step: number, title: string) => `Step ${step} of 5: ${title}`,
     back: 'Back',
     next: 'Next',
     skip: 'Skip',
     wrong: 'Not quite.',
     open: 'Open in the laboratory',
-    wholeArgument: 'The whole argument as text',
     playBoth: 'Play both runs',
     pause: 'Pause',
+  },
+  proof: {
+    title: (title: string) => `Proof: ${title}`,
+    select: 'Select a line to see it in the diagram.',
+    logOf: (node: string) => `${node}’s log`,
+    whichLine: 'Which is the first line of the proof that fails?',
+    line: (number: number) => `Line ${number}`,
+    stillHolds: (number: number) => `Line ${number} is not affected. Look for a line whose reasoning relies on what has changed.`,
+    failsEarlier: (number: number) => `The proof breaks down before it reaches line ${number}.`,
+    seeRule: 'See what goes wrong without this rule.',
+  },
+  logQuestions: {
+    repair: 'Practice: how many requests are rejected?',
+    electable: 'Practice: who can win?',
+    possible: 'Practice: can these logs occur?',
+    entry: 'Practice: what becomes of this entry?',
   },
   summary: {
     title: 'Raft on one page',
@@ -64,7 +83,10 @@ export const COURSE_EN = {
     online: (address: string) => `The runs are linked at ${address}`,
   },
   activities: { lessons: 'Watch', decide: 'Decide', challenges: 'Try it yourself' },
-  questions: (count: number) => (count === 0 ? 'A short run.' : `A run with ${count === 1 ? '1 question' : `${count} questions`}.`),
+  questions: (count: number) =>
+    count === 0
+      ? 'This run plays one scene at a time.'
+      : `This run plays one scene at a time, and stops to ask you ${count === 1 ? 'a question' : `${count} questions`}.`,
   extraPractice: 'Extra practice',
   aboutExtraPractice: 'This optional round has the rarer cases, which homework may ask.',
   aboutMisconceptions: 'Each of these optional runs disproves the quoted belief.',
@@ -91,6 +113,8 @@ export const COURSE_EN = {
   unknownChapter: (name: string) => `This version of Flotilla has no chapter “${name}”.`,
   partlyDone: (done: number, of: number) => `${done} of ${of}`,
   finished: 'done',
+  finishedWithMistakes: 'done, but not all at the first try',
+  firstAnswers: (right: number, total: number) => `Right at the first try: ${right}/${total}.`,
   kinds: { lessons: 'Lessons', practice: 'Practice', challenges: 'Challenges', misconceptions: 'Common misconceptions' },
   begun: 'in progress',
   forget: 'Reset my progress',

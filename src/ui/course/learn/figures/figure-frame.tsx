@@ -4,13 +4,12 @@ import type { Choice } from '#scenario';
 import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
 import { useText } from '../../../session-context.tsx';
-import type { FigureQuestion } from '../../lesson/proof/words.ts';
 import styles from './figure.module.css';
+import type { FigureQuestion } from './plain-questions.ts';
 
 interface FigureFrameProps {
   readonly ref: RefObject<HTMLElement | null>;
   readonly id: string;
-  readonly kind: 'proof' | 'run';
   readonly title: string;
   /** The learner's progress, and the link to the laboratory. */
   readonly status: ReactNode;
@@ -20,7 +19,7 @@ interface FigureFrameProps {
   readonly text: ReactNode;
   /** Every text that the figure can show. The longest sets the height. */
   readonly texts: readonly string[];
-  /** Replaces the text and Next. Back keeps its place, so that going back never picks a choice. */
+  /** Replaces the text. Its choices have a row of their own, so that a repeated click on Next or Back never picks one. */
   readonly question: FigureQuestion | undefined;
   readonly onChoose: (choice: Choice) => void;
   readonly onBack: () => void;
@@ -31,7 +30,7 @@ interface FigureFrameProps {
 }
 
 export function FigureFrame(props: FigureFrameProps): ReactNode {
-  const { ref, id, kind, title, status, link, place, text, texts, question, onChoose, onBack, onNext, nextLabel, children } = props;
+  const { ref, id, title, status, link, place, text, texts, question, onChoose, onBack, onNext, nextLabel, children } = props;
   const { course: words } = useText();
   const [missed, setMissed] = useState<{ readonly question: string; readonly choice: Choice }>();
   const mistake = missed?.question === question?.text ? missed?.choice : undefined;
@@ -49,7 +48,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   };
   useKeptFocus(ref, question === undefined);
   return (
-    <figure ref={ref} className={styles.figure} aria-label={title} tabIndex={-1} data-figure={id} data-kind={kind} onKeyDown={onKeyDown}>
+    <figure ref={ref} className={styles.figure} aria-label={title} tabIndex={-1} data-figure={id} data-kind="run" onKeyDown={onKeyDown}>
       <div className={styles.head}>
         <b>{title}</b>
         {status}
@@ -66,14 +65,9 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       <div className={styles.body}>
         <div className={styles.picture}>{children}</div>
         {question === undefined ? (
-          <div className={styles.buttons}>
-            <Button kind={isLast ? 'quiet' : 'strong'} data-next="" onClick={onNext}>
-              {nextLabel ?? (isLast ? words.again : words.figure.next)}
-            </Button>
-            <small>{place && words.partlyDone(place.at + 1, place.count)}</small>
-          </div>
+          <small className={styles.place}>{place && words.partlyDone(place.at + 1, place.count)}</small>
         ) : (
-          <fieldset className={styles.choices} aria-label={question.text} data-count={question.choices.length}>
+          <fieldset className={styles.choices} aria-label={question.text}>
             {question.choices.map((choice) => (
               <Button key={choice.text} data-wrong={choice.text === mistake?.text} onClick={() => choose(choice)}>
                 {choice.text}
@@ -88,18 +82,26 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
           <Icon name="left" size={16} />
           {words.figure.back}
         </Button>
+        <Button
+          kind={isLast ? 'quiet' : 'strong'}
+          aria-disabled={question !== undefined}
+          data-next=""
+          onClick={() => question === undefined && onNext()}
+        >
+          {nextLabel ?? (isLast ? words.again : words.figure.next)}
+        </Button>
       </div>
     </figure>
   );
 }
 
-/** Buttons and choices replace each other. The focus stays in the figure, but not on a choice, which a second Enter would pick. */
-function useKeptFocus(figure: RefObject<HTMLElement | null>, hasButtons: boolean): void {
+/** Choices come and go. The focus stays in the figure, but not on a choice, which a second Enter would pick. */
+function useKeptFocus(figure: RefObject<HTMLElement | null>, canGoOn: boolean): void {
   const hadFocus = useRef(false);
   hadFocus.current = figure.current?.contains(document.activeElement) ?? false;
   useLayoutEffect(() => {
     if (!hadFocus.current || document.activeElement?.matches('[data-back]')) return;
-    const target = hasButtons ? figure.current?.querySelector<HTMLElement>('[data-next]') : figure.current;
+    const target = canGoOn ? figure.current?.querySelector<HTMLElement>('[data-next]') : figure.current;
     target?.focus({ preventScroll: true });
-  }, [figure, hasButtons]);
+  }, [figure, canGoOn]);
 }

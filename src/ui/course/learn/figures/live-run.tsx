@@ -1,11 +1,10 @@
 /** The stage of a run that plays in its chapter, in a session of its own. It takes no input, so touches scroll the page. */
 
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
-import { type CourseRun, decisionWords, type Place, situationText } from '#scenario';
-import { SessionContext, useSession, useSessionState, useText } from '../../../session-context.tsx';
+import type { CourseRun, Place } from '#scenario';
+import { SessionContext, useSession, useSessionState } from '../../../session-context.tsx';
 import { Stage } from '../../../stage/stage.tsx';
 import { WithScene } from '../../../state/stage-scene.ts';
-import { DecisionPicture } from '../../decision/board.tsx';
 import { playTo, useLessonPace } from '../../lesson/course-run.ts';
 import { lessonStill, useOwnSession, usePictureText, useStillScene } from '../../slides/still-stage.tsx';
 import styles from './figure.module.css';
@@ -32,13 +31,11 @@ export function LiveRun(props: LiveRunProps): ReactNode {
 
 function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
   const session = useSession();
-  const { language } = useText();
   const target = useMemo(() => lessonStill(run, stop), [run, stop]);
   const isHere = useSessionState(({ cursor }) => cursor === target.frame);
   // On the way, the stage keeps the view of the previous stop.
   const [previous, setPrevious] = useState(target);
   const shown = isHere ? target : previous;
-  const decision = isHere ? target.decision : undefined;
   const notice = useSessionState((state) => state.notice);
   // A notice, such as that of a violation, refers to controls that a figure lacks.
   useLayoutEffect(() => {
@@ -56,23 +53,24 @@ function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
     onArrive(stop);
   }, [isHere, target, stop, onArrive]);
   return (
-    <Described label={decision && situationText(decisionWords(language), decision)} hasLogs={!shown.hidden.includes('logs')}>
-      <WithScene scene={scene}>{decision ? <DecisionPicture situation={decision} /> : <Stage />}</WithScene>
+    <Described hasLogs={!shown.hidden.includes('logs')}>
+      <WithScene scene={scene}>
+        <Stage />
+      </WithScene>
     </Described>
   );
 }
 
 interface DescribedProps {
-  readonly label: string | undefined;
   readonly hasLogs: boolean;
   readonly children: ReactNode;
 }
 
 /** It renders at every frame, so the stage is its child. */
-function Described({ label, hasLogs, children }: DescribedProps): ReactNode {
+function Described({ hasLogs, children }: DescribedProps): ReactNode {
   const description = usePictureText(hasLogs);
   return (
-    <div className={styles.stage} role="img" aria-label={label ?? description} data-live="">
+    <div className={styles.stage} role="img" aria-label={description} data-live="">
       <div inert>{children}</div>
     </div>
   );

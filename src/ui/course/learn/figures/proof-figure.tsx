@@ -1,106 +1,84 @@
-/** A step of the safety proof in its chapter. The learner goes through its sentences, and must answer its questions to go on. */
-
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Choice, CourseId } from '#scenario';
+/** A part of the safety proof in its chapter: numbered lines beside a schematic, and questions about where each rule is needed. */
+import { type ReactNode, useState } from 'react';
+import { ruleAddress } from '#scenario';
+import { Button } from '../../../controls/button.tsx';
 import { useText } from '../../../session-context.tsx';
-import { countedActivities } from '../../lesson/chapter-progress.ts';
+import { countedActivities, firstAnswers } from '../../lesson/chapter-progress.ts';
 import type { Chapter } from '../../lesson/chapters.ts';
-import { isDone, keepFirstTry, reach, stepReached, useProgress } from '../../lesson/progress.ts';
-import { PROOF_FIGURES, type ProofScene, type ProofStop } from '../../lesson/proof/figures.ts';
-import { proofTitle, questionAt, sentenceAt } from '../../lesson/proof/words.ts';
+import { isDone, useProgress } from '../../lesson/progress.ts';
+import { answerProofQuestion, isSolved } from '../../lesson/proof/answers.ts';
+import { proofQuestions, proofText, type WordedQuestion } from '../../lesson/proof/words.ts';
 import type { ProofId } from '../../lesson/unit/pictures.ts';
-import { usePlayedRun, usePreparedRuns } from '../../slides/pictures/played-run.ts';
-import { pictureFragment } from '../../slides/pictures/scene.ts';
-import { useIsDue } from '../../slides/pictures/visibility.ts';
 import { ProofDrawing } from '../../slides/proof/drawing.tsx';
+import { ProofLines } from '../../slides/proof/lines.tsx';
 import { StatusMark } from '../activity-card.tsx';
-import styles from './figure.module.css';
-import { FigureFrame } from './figure-frame.tsx';
-
-/** The figures that were left at their last stop during this visit. Stored progress starts a finished one again. */
-const lastStops = new Set<ProofId>();
+import frame from './figure.module.css';
+import styles from './proof-figure.module.css';
 
 export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly chapter: Chapter }): ReactNode {
-  const text = useText();
-  const { course: words, language } = text;
+  const { course: words, language } = useText();
   const progress = useProgress();
-  const element = useRef<HTMLElement>(null);
-  const figure = PROOF_FIGURES[id];
-  const { stops } = figure;
-  const last = stops.length - 1;
-  const of: CourseId = { kind: 'lessons', id };
-  const [{ at, isCorrect }, setPlace] = useState(() => ({
-    at: lastStops.has(id) && isDone(progress, id) ? last : Math.min(stepReached(of), last),
-    isCorrect: false,
-  }));
-  const stop = stops[at] as ProofStop;
-  const mayPlay = useIsDue(element);
-  usePreparedRuns(at === 0 ? [] : stops);
-  const goTo = (next: number, isAnswer = false): void => {
-    setPlace({ at: next, isCorrect: isAnswer });
-    reach(of, next, next === last);
-    lastStops[next === last ? 'add' : 'delete'](id);
-  };
-  const choose = ({ isRight }: Choice): void => {
-    keepFirstTry(of, at, isRight, undefined);
-    if (isRight) goTo(at + 1, true);
-  };
-  const texts = stops.flatMap((each, position) => {
-    const question = questionAt(each, language);
-    const verdict = questionAt(stops[position - 1], language) === undefined ? '' : words.right;
-    return (
-      question?.choices.map(({ reply }) => `${question.text} ${words.figure.wrong} ${reply}`) ?? `${verdict} ${sentenceAt(each, language)}`
-    );
-  });
+  const [selected, select] = useState(1);
+  const { title, method, lines } = proofText(id, language);
   const isCounted = countedActivities(progress, chapter).some((each) => each.id === id);
+  const label = isCounted ? words.proof.title(title) : `${words.proof.title(title)} · ${words.extraPractice}`;
   return (
-    <div>
-      <FigureFrame
-        ref={element}
-        id={id}
-        kind="proof"
-        title={isCounted ? proofTitle(text, figure) : `${proofTitle(text, figure)} · ${words.extraPractice}`}
-        status={isDone(progress, id) && <StatusMark status="done" />}
-        link={<LaboratoryLink scene={stop} mayPlay={mayPlay} origin={`&chapter=${chapter.id}&picture=${id}`} />}
-        place={{ at, count: stops.length }}
-        text={
-          <>
-            {isCorrect && <strong>{words.right} </strong>}
-            {sentenceAt(stop, language)}
-          </>
-        }
-        texts={texts}
-        question={questionAt(stop, language)}
-        onChoose={choose}
-        onBack={() => goTo(at - 1)}
-        onNext={() => goTo(at === last ? 0 : at + 1)}
-      >
-        <ProofDrawing figure={figure} stop={stop} mayPlay={mayPlay} />
-      </FigureFrame>
-      <details className={styles.argument}>
-        <summary>{words.figure.wholeArgument}</summary>
-        {stops.map((each) => 'sentence' in each && <p key={each.sentence}>{sentenceAt(each, language)}</p>)}
-      </details>
-    </div>
+    <figure className={`${frame.figure} ${styles.proof}`} aria-label={label} tabIndex={-1} data-figure={id} data-kind="proof">
+      <div className={frame.head}>
+        <b>{label}</b>
+        {isDone(progress, id) && <StatusMark status="done" answers={firstAnswers(progress, [{ id }])} />}
+      </div>
+      <p>{method}</p>
+      <p className={styles.help}>{words.proof.select}</p>
+      <div className={styles.argument}>
+        <div className={styles.schematic}>
+          <ProofDrawing id={id} line={selected} />
+        </div>
+        <ProofLines lines={lines.map(({ text }) => text)} selected={selected} onSelect={select} />
+      </div>
+      {proofQuestions(id, language).map((question) => (
+        <LineQuestion key={question.rule} id={id} question={question} />
+      ))}
+    </figure>
   );
 }
 
-interface LaboratoryLinkProps {
-  readonly scene: ProofScene;
-  readonly mayPlay: boolean;
-  readonly origin: string;
-}
-
-function LaboratoryLink({ scene: { run: id, scene }, mayPlay, origin }: LaboratoryLinkProps): ReactNode {
-  const { course: words } = useText();
-  const run = usePlayedRun(id, mayPlay);
-  const [fragment, setFragment] = useState<string>();
-  useEffect(() => {
-    let isWanted = true;
-    if (typeof run === 'object') void pictureFragment(run, { run: id, scene }).then((link) => isWanted && setFragment(link));
-    return () => {
-      isWanted = false;
-    };
-  }, [run, id, scene]);
-  return <a href={fragment && fragment + origin}>{words.figure.open}</a>;
+function LineQuestion({ id, question }: { readonly id: ProofId; readonly question: WordedQuestion }): ReactNode {
+  const { course: words, screen, language } = useText();
+  const { rule, failingLine, text, explanation } = question;
+  const wasSolved = isSolved(useProgress(), id, question);
+  const [lastChoice, setLastChoice] = useState<number>();
+  const chosen = lastChoice ?? (wasSolved ? failingLine : undefined);
+  const numbers = proofText(id, language).lines.map((_line, at) => at + 1);
+  const choose = (line: number): void => {
+    setLastChoice(line);
+    answerProofQuestion(id, question, line);
+  };
+  return (
+    <fieldset className={styles.question}>
+      <legend>{screen.sentences([text, words.proof.whichLine])}</legend>
+      <div className={styles.numbers}>
+        {numbers.map((line) => (
+          <Button key={line} aria-label={words.proof.line(line)} aria-pressed={line === chosen} onClick={() => choose(line)}>
+            {line}
+          </Button>
+        ))}
+      </div>
+      <p aria-live="polite">
+        {chosen === failingLine && (
+          <>
+            <strong>{words.right}</strong> {explanation} <a href={ruleAddress({ id: rule })}>{words.proof.seeRule}</a>
+          </>
+        )}
+        {chosen !== undefined && chosen !== failingLine && (
+          <span className={frame.mistake}>
+            {screen.sentences([
+              words.figure.wrong,
+              chosen < failingLine ? words.proof.stillHolds(chosen) : words.proof.failsEarlier(chosen),
+            ])}
+          </span>
+        )}
+      </p>
+    </fieldset>
+  );
 }

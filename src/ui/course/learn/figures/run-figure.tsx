@@ -1,23 +1,12 @@
 /** A run that is only watched, played in its chapter with its predictions. It shares its progress with the lesson's own screen. */
 import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useRef, useState } from 'react';
-import {
-  type Choice,
-  type CourseId,
-  type CourseRun,
-  decisionWords,
-  type Place,
-  type Question,
-  ruleOf,
-  type ScenarioFile,
-  saidIn,
-  stopsOf,
-} from '#scenario';
+import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn, stopsOf } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { useText } from '../../../session-context.tsx';
 import { useIsPhone } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
-import { statusOf } from '../../lesson/chapter-progress.ts';
+import { firstAnswers, statusOf } from '../../lesson/chapter-progress.ts';
 import type { Activity } from '../../lesson/chapters.ts';
 import { builtInFile } from '../../lesson/course-content.ts';
 import { useCourseRun } from '../../lesson/course-run.ts';
@@ -28,6 +17,7 @@ import { Poster } from '../../slides/pictures/run-picture.tsx';
 import { useHasBeenNear, useLive } from '../../slides/pictures/visibility.ts';
 import { describeActivity, StatusMark } from '../activity-card.tsx';
 import { FigureFrame } from './figure-frame.tsx';
+import { plainQuestion } from './plain-questions.ts';
 
 const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
 
@@ -54,10 +44,13 @@ function sceneTexts({ course: words, language }: Catalogue, file: ScenarioFile):
   });
 }
 
-/** A wrong decision without a correction of its own gets the rule as its reason. */
-function withReasons({ language }: Catalogue, question: Question): Question {
-  const rule = question.decision === undefined ? '' : ruleOf(decisionWords(language), question.decision);
-  return { ...question, choices: question.choices.map((choice) => ({ ...choice, reply: choice.reply || rule })) };
+/** Returns each question together with each reply to a wrong answer. */
+function questionTexts({ course: words, language }: Catalogue, id: string, file: ScenarioFile): readonly string[] {
+  const written = file.steps.flatMap(({ action }) => (action.type === 'ask' ? { text: action.question, choices: action.choices } : []));
+  const plain = plainQuestion(id, language);
+  return [...written, ...(plain ? [plain] : [])].flatMap(({ text, choices }) =>
+    choices.map(({ reply }) => `${saidIn(text, file, language)} ${words.figure.wrong} ${saidIn(reply, file, language)}`),
+  );
 }
 
 export function RunFigure({ activity }: { readonly activity: Activity }): ReactNode {
@@ -67,13 +60,15 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
   const of = useMemo((): CourseId => ({ kind: 'lessons', id }), [id]);
   const file = useMemo(() => builtInFile(id) as ScenarioFile, [id]);
   const { title, about } = useMemo(() => describeActivity(text, of), [text, of]);
-  const status = statusOf(useProgress(), activity);
+  const progress = useProgress();
+  const status = statusOf(progress, activity);
   const element = useRef<HTMLElement>(null);
   const isNear = useHasBeenNear(element);
   const { isLive, start } = useLive(element);
   const { run, failure } = useCourseRun(isLive ? of : null);
   const { stops, target, stop, isHere, setArrived, goTo } = useStops(of, run);
   const step = stop && run?.steps[stop.step];
+  const question = step?.question?.decision ? plainQuestion(id, text.language) : step?.question;
   const choose = ({ isRight }: Choice): void => {
     keepFirstTry(of, stop?.step ?? 0, isRight, undefined);
     if (isRight) goTo({ at: target.at + 1, by: 'answer' });
@@ -95,14 +90,13 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
       <FigureFrame
         ref={element}
         id={id}
-        kind="run"
         title={words.figure.watch(title)}
-        status={status === 'done' && <StatusMark status={status} />}
+        status={status === 'done' && <StatusMark status={status} answers={firstAnswers(progress, [activity])} />}
         link={<LessonLink of={of} />}
         place={stop && { at: target.at, count: stops.length }}
         text={scene ?? failure ?? about}
-        texts={sceneTexts(text, file)}
-        question={isHere && stop?.hasActed && step?.question ? withReasons(text, step.question) : undefined}
+        texts={[...sceneTexts(text, file), ...questionTexts(text, id, file)]}
+        question={isHere && stop?.hasActed ? question : undefined}
         onChoose={choose}
         onBack={() => goTo({ at: target.at - 1, by: 'jump' })}
         onNext={next}

@@ -1,164 +1,126 @@
-/** The five figures of the safety proof. Each stop is a sentence or a question, drawn on a scene of a real run. */
-import type { Index, NodeId, Term } from '#raft';
+/**
+ * The five parts of the safety proof: a schematic for each line, and the answers to the questions.
+ * The schematics do not come from runs, because no run can show an assumption that turns out to be impossible.
+ */
+import type { CatalogueRule } from '#scenario';
 import type { ProofId } from '../unit/pictures.ts';
-import type { PROOF_EN } from './text/en.ts';
 
-type Words = typeof PROOF_EN;
+/** The positions of the first and the last node of a group, counted from 0. */
+export type Group = readonly [first: number, last: number];
 
-export interface Majority {
-  /** Consecutive ids, so that one outline holds them. */
-  readonly nodes: readonly NodeId[];
-  readonly label: keyof Words['majorities'];
+/** Stands for a part of a log about which the proof knows nothing yet. */
+export const UNKNOWN = '?';
+
+export interface Schematic {
+  /** The symbols of five nodes. A node that the proof does not name has an empty one. */
+  readonly nodes?: readonly string[];
+  readonly groups?: readonly [Group, Group];
+  /** The cells of each named node's log. `…` stands for any number of entries. */
+  readonly logs?: Readonly<Record<string, readonly string[]>>;
+  /** The number of leading cells in which the logs are known to be identical. */
+  readonly sharedCells?: number;
+  readonly deletedEntry?: string;
 }
 
-/** Every copy of the entry is outlined. */
-export interface NamedEntry {
-  readonly symbol: string;
-  readonly index: Index;
-  readonly term: Term;
-  /** The symbol of its term. */
-  readonly termSymbol?: string;
-  /** The symbol stands under the logs, because another entry at that index has the place above them. */
-  readonly isBelow?: true;
+export interface ProofQuestion {
+  /** The rule that the question takes away. It is also the question's key in stored progress. */
+  readonly rule: CatalogueRule['id'];
+  /** The number of the first line that fails without the rule. */
+  readonly failingLine: number;
 }
 
-export interface ProofScene {
-  readonly run: string;
-  readonly scene: string;
-  /** The first is outlined with its logs, and the second with a dashed line. */
-  readonly majorities?: readonly Majority[];
-  readonly nodes?: Readonly<Record<string, NodeId>>;
-  readonly entries?: readonly NamedEntry[];
-  /** Logs that are identical up to an index. */
-  readonly prefix?: { readonly nodes: readonly NodeId[]; readonly index: Index };
+export interface ProofText {
+  readonly title: string;
+  readonly claim: string;
+  /** The paragraph before the first line. */
+  readonly method: string;
+  readonly groups?: readonly [string, string];
+  /** A line's `note` stands under its schematic. */
+  readonly lines: readonly { readonly text: string; readonly brief: string; readonly note: string }[];
+  readonly questions: readonly { readonly text: string; readonly explanation: string }[];
 }
 
-export type ProofStop = ProofScene &
-  ({ readonly sentence: keyof Words['sentences'] } | { readonly question: keyof Words['questions']; readonly answer: number });
+export type ProofTexts = Readonly<Record<ProofId, ProofText>>;
 
-export interface ProofFigure {
-  readonly step: number;
-  readonly rows: number;
-  /** `commands` leaves out terms and roles, which chapter 1 has not explained. */
-  readonly shows: 'commands' | 'votes' | 'logs';
-  /** The sentence after a question explains its answer. */
-  readonly stops: readonly ProofStop[];
+/** Both lists are in the order of the proof's text. */
+interface ProofFigure {
+  readonly schematics: readonly Schematic[];
+  readonly questions: readonly ProofQuestion[];
 }
 
-const upper = (label: Majority['label']): Majority => ({ nodes: [1, 2, 3], label });
-const lower = (label: Majority['label']): Majority => ({ nodes: [3, 4, 5], label });
-
-const OVERLAP: ProofScene = { run: 'majorities', scene: 'crashed', majorities: [upper('a'), lower('b')] };
-
-const RIVAL: ProofScene = {
-  run: 'proof-votes',
-  scene: 'rival',
-  majorities: [upper('elected'), lower('rivalNeeds')],
-  nodes: { L: 1, V: 3, M: 5 },
-};
-
-const NEW_ENTRY: NamedEntry = { symbol: 'E', index: 3, term: 3, termSymbol: 'T' };
-const CREATED: ProofScene = { run: 'proof-matching', scene: 'created', nodes: { L: 1 }, entries: [NEW_ENTRY] };
-const COPIED: ProofScene = { ...CREATED, scene: 'copied', nodes: { L: 1, F: 2 }, entries: [{ symbol: 'P', index: 2, term: 2 }, NEW_ENTRY] };
-
-const E: NamedEntry = { symbol: 'E', index: 2, term: 2, termSymbol: 'T' };
-const STORED = upper('stored');
-const COMMITTED: ProofScene = { run: 'proof-completeness', scene: 'committed', entries: [E] };
-const CANDIDATE: ProofScene = { ...COMMITTED, scene: 'candidate', majorities: [STORED, lower('needs')], nodes: { L: 5 } };
-const VOTER: ProofScene = { ...CANDIDATE, nodes: { V: 3, L: 5 } };
-const SAME_TERM: ProofScene = {
-  ...COMMITTED,
-  scene: 'same term',
-  majorities: [STORED, { nodes: [2, 3, 4], label: 'voted' }],
-  nodes: { L: 2, V: 3 },
-};
-const LATER_TERM: ProofScene = { ...COMMITTED, scene: 'later term', majorities: [STORED, lower('voted')], nodes: { M: 2, V: 3, L: 4 } };
-const FIGURE_8: ProofScene = {
-  run: 'unit-figure-8',
-  scene: '(c) On a majority',
-  majorities: [upper('storedLate'), lower('votedEarly')],
-  nodes: { V: 3, L: 5 },
-  entries: [E],
-};
-
-/** In step 5, T is the term in which E was committed, which may be later than its own. */
-const APPLIED_ENTRY: NamedEntry = { symbol: 'E', index: 2, term: 2 };
-const APPLIED: ProofScene = { ...COMMITTED, entries: [APPLIED_ENTRY] };
-const OTHER_ENTRY: ProofScene = {
-  ...COMMITTED,
-  scene: 'later term',
-  nodes: { A: 1, B: 5 },
-  entries: [APPLIED_ENTRY, { symbol: 'E′', index: 2, term: 1, isBelow: true }],
-};
+const LEFT_THREE: Group = [0, 2];
+const OVERLAPPING = [LEFT_THREE, [2, 4]] as const;
+const SEPARATE = [LEFT_THREE, [3, 4]] as const;
+const UNNAMED = ['', '', '', '', ''];
+const RIVALS = ['L', '', '', '', 'M'];
+const RIVALS_AND_VOTER = ['L', '', 'V', '', 'M'];
+const SHARED_VOTER: Schematic = { nodes: ['', '', 'V', '', 'L'], groups: OVERLAPPING };
+const UNKNOWN_LOG = [UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN];
+const UP_TO_E = ['…', 'P', 'E'];
+const WITH_E = ['…', 'E', '…'];
+const WITH_E_AND_Z = [...WITH_E, 'Z'];
+const APPLIED = { A: ['…', 'E'], B: ['…', 'E′'] };
 
 export const PROOF_FIGURES: Readonly<Record<ProofId, ProofFigure>> = {
   'proof-overlap': {
-    step: 1,
-    rows: 5,
-    shows: 'commands',
-    stops: [
-      { ...OVERLAP, scene: 'stored', majorities: [upper('a')], sentence: 'firstMajority' },
-      { ...OVERLAP, sentence: 'secondMajority' },
-      { ...OVERLAP, question: 'overlap', answer: 1 },
-      { ...OVERLAP, nodes: { V: 3 }, sentence: 'sharedNode' },
+    schematics: [
+      { nodes: UNNAMED, groups: SEPARATE },
+      { nodes: UNNAMED, groups: OVERLAPPING },
+      { nodes: UNNAMED, groups: OVERLAPPING },
+      { nodes: ['', '', 'V', '', ''], groups: OVERLAPPING },
     ],
+    questions: [{ rule: 'majority', failingLine: 2 }],
   },
   'proof-election-safety': {
-    step: 2,
-    rows: 5,
-    shows: 'votes',
-    stops: [
-      { ...RIVAL, scene: 'elected', majorities: [upper('elected')], nodes: { L: 1 }, sentence: 'elected' },
-      { ...RIVAL, sentence: 'rival' },
-      { ...RIVAL, question: 'secondVote', answer: 2 },
-      { ...RIVAL, scene: 'denied', sentence: 'oneVote' },
+    schematics: [
+      { nodes: RIVALS },
+      { nodes: RIVALS, groups: OVERLAPPING },
+      { nodes: RIVALS_AND_VOTER, groups: OVERLAPPING },
+      { nodes: RIVALS_AND_VOTER, groups: SEPARATE },
+      { nodes: RIVALS_AND_VOTER, groups: SEPARATE },
     ],
+    questions: [{ rule: 'saved-vote', failingLine: 4 }],
   },
   'proof-log-matching': {
-    step: 3,
-    rows: 3,
-    shows: 'logs',
-    stops: [
-      { ...CREATED, sentence: 'created' },
-      { ...CREATED, prefix: { nodes: [1], index: 3 }, sentence: 'claim' },
-      { ...COPIED, sentence: 'checked' },
-      { ...COPIED, question: 'induction', answer: 0 },
-      { ...COPIED, prefix: { nodes: [1, 2], index: 3 }, sentence: 'extended' },
-      { ...CREATED, scene: 'repaired', prefix: { nodes: [1, 2, 3], index: 3 }, sentence: 'matching' },
+    schematics: [
+      { logs: { L: [UNKNOWN, UNKNOWN, 'E'], F: [UNKNOWN, UNKNOWN, 'E'] } },
+      { logs: { L: [], F: [] } },
+      { logs: { L: ['…', '…', 'E'], F: [UNKNOWN, UNKNOWN, UNKNOWN] } },
+      { logs: { L: ['…', '…', 'E'], F: [UNKNOWN, UNKNOWN, 'X'] }, deletedEntry: 'X' },
+      { logs: { L: UP_TO_E, F: [UNKNOWN, 'P', 'E'] } },
+      { logs: { L: UP_TO_E, F: UP_TO_E }, sharedCells: 2 },
+      { logs: { L: UP_TO_E, F: UP_TO_E }, sharedCells: 3 },
+    ],
+    questions: [
+      { rule: 'consistency-check', failingLine: 5 },
+      { rule: 'one-vote', failingLine: 1 },
     ],
   },
   'proof-leader-completeness': {
-    step: 4,
-    rows: 5,
-    shows: 'logs',
-    stops: [
-      { ...COMMITTED, majorities: [STORED], sentence: 'committed' },
-      { ...CANDIDATE, sentence: 'suppose' },
-      { ...CANDIDATE, question: 'voter', answer: 2 },
-      { ...VOTER, sentence: 'storedFirst' },
-      { ...VOTER, sentence: 'kept' },
-      { ...VOTER, scene: 'denied', sentence: 'denied' },
-      { ...SAME_TERM, sentence: 'sameTerm' },
-      { ...LATER_TERM, sentence: 'laterTerm' },
-      { ...LATER_TERM, question: 'earlierLeader', answer: 0 },
-      { ...LATER_TERM, prefix: { nodes: [2, 4], index: 3 }, sentence: 'inherited' },
-      { ...LATER_TERM, sentence: 'contradiction' },
-      { ...FIGURE_8, sentence: 'figure8' },
-      { ...FIGURE_8, question: 'failingSentence', answer: 1 },
-      { ...FIGURE_8, scene: '(b) A different entry', majorities: [upper('storesLater'), lower('votedEarly')], sentence: 'votedFirst' },
-      { ...FIGURE_8, scene: '(d) The entry is overwritten', majorities: [], nodes: { L: 5 }, entries: [], sentence: 'overwritten' },
+    schematics: [
+      { nodes: ['', '', '', '', 'L'], logs: { L: UNKNOWN_LOG } },
+      { ...SHARED_VOTER, logs: { L: UNKNOWN_LOG, V: ['…', 'E'] } },
+      { ...SHARED_VOTER, logs: { L: UNKNOWN_LOG, V: ['…', 'E'] } },
+      { ...SHARED_VOTER, logs: { L: UNKNOWN_LOG, V: WITH_E } },
+      { ...SHARED_VOTER, logs: { L: [UNKNOWN, UNKNOWN, UNKNOWN, 'Z'], V: WITH_E } },
+      { ...SHARED_VOTER, logs: { L: WITH_E_AND_Z, V: WITH_E }, sharedCells: 3 },
+      { ...SHARED_VOTER, logs: { L: WITH_E_AND_Z, M: WITH_E_AND_Z }, sharedCells: 4 },
+      { ...SHARED_VOTER, logs: { L: WITH_E_AND_Z, V: WITH_E } },
+    ],
+    questions: [
+      { rule: 'election-restriction', failingLine: 5 },
+      { rule: 'conflicts-only', failingLine: 4 },
+      { rule: 'own-term-commit', failingLine: 3 },
     ],
   },
   'proof-state-machine-safety': {
-    step: 5,
-    rows: 5,
-    shows: 'logs',
-    stops: [
-      { ...APPLIED, nodes: { A: 1 }, sentence: 'applied' },
-      { ...OTHER_ENTRY, sentence: 'otherEntry' },
-      { ...OTHER_ENTRY, question: 'laterLeader', answer: 2 },
-      { ...OTHER_ENTRY, nodes: { A: 1, L: 4, B: 5 }, sentence: 'sameEntry' },
-      { ...APPLIED, scene: 'applied', nodes: { A: 1, L: 4, B: 5 }, sentence: 'sameStates' },
+    schematics: [
+      { logs: APPLIED },
+      { logs: APPLIED },
+      { logs: { ...APPLIED, L: ['…', 'E′'] } },
+      { logs: { ...APPLIED, L: ['…', 'E, E′'] } },
+      { logs: { A: ['…', 'E'], B: ['…', 'E'], L: ['…', 'E'] }, sharedCells: 2 },
     ],
+    questions: [{ rule: 'follower-commit', failingLine: 2 }],
   },
 };

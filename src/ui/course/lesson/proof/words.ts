@@ -1,27 +1,16 @@
-/** The sentences and questions of the proof's stops, in the page's language. */
-import type { Question } from '#scenario';
-import type { Catalogue, Language } from '#view/text';
-import type { ProofFigure, ProofStop } from './figures.ts';
+/** The text and the questions of a proof, in the page's language. */
+import type { Language } from '#view/text';
+import type { ProofId } from '../unit/pictures.ts';
+import { PROOF_FIGURES, type ProofQuestion, type ProofText } from './figures.ts';
 import { PROOF_EN } from './text/en.ts';
 import { PROOF_ZH } from './text/zh.ts';
 
-export type FigureQuestion = Pick<Question, 'text' | 'choices'>;
+export type WordedQuestion = ProofQuestion & ProofText['questions'][number];
 
-export function proofWords(language: Language): typeof PROOF_EN {
-  return language === 'zh' ? PROOF_ZH : PROOF_EN;
+export function proofText(id: ProofId, language: Language): ProofText {
+  return (language === 'zh' ? PROOF_ZH : PROOF_EN)[id];
 }
 
-export function proofTitle({ course, language }: Catalogue, { step }: ProofFigure): string {
-  return course.figure.proofStep(step, proofWords(language).titles[step - 1] ?? '');
-}
-
-/** Empty at a question. */
-export function sentenceAt(stop: ProofStop, language: Language): string {
-  return 'sentence' in stop ? proofWords(language).sentences[stop.sentence].replaceAll(' = ', '\u00a0=\u00a0') : '';
-}
-
-export function questionAt(stop: ProofStop | undefined, language: Language): FigureQuestion | undefined {
-  if (stop === undefined || !('question' in stop)) return undefined;
-  const { text, choices } = proofWords(language).questions[stop.question];
-  return { text, choices: choices.map(([label = '', reply = ''], at) => ({ text: label, reply, node: 0, isRight: at === stop.answer })) };
+export function proofQuestions(id: ProofId, language: Language): readonly WordedQuestion[] {
+  return proofText(id, language).questions.map((words, at) => ({ ...words, ...(PROOF_FIGURES[id].questions[at] as ProofQuestion) }));
 }

@@ -1,6 +1,6 @@
 /** Figure 8 refutes "on a majority, so every later leader has it". The entry must be stored on a majority in its own term. */
 import { expect, test } from 'vitest';
-import { proofWords } from '../proof/words.ts';
+import { proofText } from '../proof/words.ts';
 import { unitSections } from './files.ts';
 import { courseSection } from './sections.ts';
 
@@ -13,14 +13,14 @@ const WORDS = [
     majority: /majorit/i,
     conclusion: /(?:later|future) leader|cannot be (?:lost|overwritten|forgotten)|(?:it|entry|term) is safe/i,
     premise: /own term/,
-    step4: 'By step 4',
+    citation: 'By Leader Completeness',
   },
   {
     language: 'zh',
     majority: /多数/,
     conclusion: /(?:之后|未来)的?每个领导者|不会再?被?(?:丢失|替换|覆盖|遗忘)/,
     premise: /自己的?任期/,
-    step4: '根据第 4 步',
+    citation: '根据领导者完整性',
   },
 ];
 
@@ -30,10 +30,14 @@ test.each(WORDS)('in $language, a paragraph that infers safety from a majority n
   expect(inferences.filter((line) => !words.premise.test(line))).toEqual([]);
 });
 
-test.each(WORDS)('in $language, the box, the figure, the slide and the summary have the commit rule', ({ language, premise, step4 }) => {
-  const { title, rule } = courseSection('leader-completeness', language);
-  const slide = unitSections('safety', language).find(({ head }) => title.toLowerCase().endsWith(head.slice(2).toLowerCase()));
-  const [, , , completeness, safety] = courseSection('summary-argument', language).problem.split('\n');
-  for (const text of [rule, slide.text, completeness, proofWords(language).sentences.committed]) expect(text).toMatch(premise);
-  expect(safety).toContain(step4);
-});
+test.each(WORDS)(
+  'in $language, the chapter, the figure, the slide and the summary have the commit rule',
+  ({ language, premise, citation }) => {
+    const { title, reason } = courseSection('leader-completeness', language);
+    const slide = unitSections('safety', language).find(({ head }) => title.toLowerCase().endsWith(head.slice(2).toLowerCase()));
+    const [, , , completeness, safety] = courseSection('summary-argument', language).problem.split('\n');
+    const { claim, method } = proofText('proof-leader-completeness', language);
+    for (const text of [reason, slide.text, completeness, claim, method]) expect(text).toMatch(premise);
+    expect(safety).toContain(citation);
+  },
+);

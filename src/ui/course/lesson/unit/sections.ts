@@ -1,7 +1,7 @@
 /**
- * The explanations that the chapters of Learn share with the built-in lectures. Each chapter has a file `sections/NAME.LANGUAGE.md`.
- * There, `# ID | TITLE` starts a section with its problem. `@ rule` starts the rule with its picture, and `@ reason` the reasons for it.
- * A chapter shows all three. A slide shows the rule, and has the reasons in its speaker notes.
+ * The text of the chapters of Learn. Each chapter has a file `sections/NAME.LANGUAGE.md`, in reading order.
+ * There, `# ID | TITLE` starts a section with its problem, `@ rule` starts its rule, and `@ reason` the discussion of the rule.
+ * `# before ID` starts the paragraph that introduces a run, a round or a challenge.
  */
 import type { Language } from '#view/text';
 
@@ -14,12 +14,20 @@ export interface CourseSection {
   readonly reason: string;
 }
 
-export function courseSection(id: string, language: Language): CourseSection {
-  const head = `# ${id} | `;
+/** Returns the text between `head` and the next heading. */
+function textAfter(head: string, language: Language): string {
   const files = Object.entries(FILES).filter(([path]) => path.endsWith(`.${language}.md`));
-  const found = files.flatMap(([, text]) => text.split(/^(?=# )/m)).find((section) => section.startsWith(head));
-  if (found === undefined) throw new Error(`The course has no section "${id}".`);
-  const [title = '', ...lines] = found.slice(head.length).split(/\r?\n/);
+  const found = files.flatMap(([, text]) => text.replaceAll('\r', '').split(/^(?=# )/m)).find((section) => section.startsWith(head));
+  if (found === undefined) throw new Error(`The course has no heading "${head.trim()}".`);
+  return found.slice(head.length);
+}
+
+export function activityIntroduction(id: string, language: Language): string {
+  return textAfter(`# before ${id}\n`, language).trim();
+}
+
+export function courseSection(id: string, language: Language): CourseSection {
+  const [title = '', ...lines] = textAfter(`# ${id} | `, language).split('\n');
   const [problem = '', rule = '', reason = ''] = lines.join('\n').split(/^@ (?:rule|reason)$/m);
   return { title, problem: problem.trim(), rule: rule.trim(), reason: reason.trim() };
 }

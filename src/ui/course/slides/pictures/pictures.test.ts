@@ -45,7 +45,10 @@ const CLAIMS = {
   'late-request-truncated': ['commit == 2 and nodes[2].last == 1 and nodes[3].last == 0'],
   'log-matching': [1, 2, 3].flatMap((node) => log(node, 1, 2, 3)),
   'log-matching-broken': [...log(1, 1, 2, 3), ...log(2, 1, 1, 3)],
-  restriction: ['not nodes[1].up and nodes[2].last == 1 and nodes[3].last == 0 and nodes[2].vote == 0', role(3, 'candidate')],
+  restriction: [
+    'not nodes[1].up and nodes[2].last == 1 and nodes[3].last == 0 and nodes[2].vote == 0 and nodes[2].commit == 0',
+    role(3, 'candidate'),
+  ],
   'restriction-ignored': ['leader == 3 and nodes[3].last == 0'],
   'last-term': [...log(1, 1, 1, 1), every([2, 3], 'nodes[N].commit == 2 and nodes[N].lastTerm == 2 and nodes[N].vote == 0')],
   'last-term-ignored': ['leader == 1 and termAt(1, 2) == 1 and committedTerm(2) == 2'],

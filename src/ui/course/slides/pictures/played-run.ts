@@ -24,20 +24,12 @@ function prepare(id: string): Promise<unknown> {
   return run.catch(() => pending.delete(id));
 }
 
-/** Plays the runs of later scenes ahead, so that a drawing is not blank when its run changes. */
-export function usePreparedRuns(scenes: readonly { readonly run: string }[]): void {
-  const ids = [...new Set(scenes.map(({ run }) => run))].join(' ');
-  useEffect(() => {
-    if (ids !== '') for (const id of ids.split(' ')) void prepare(id);
-  }, [ids]);
-}
-
 /** Undefined until the run has been played. After a failure, the next caller tries again. */
-export function usePlayedRun(id: string, mayPlay: boolean = true): CourseRun | 'failed' | undefined {
+export function usePlayedRun(id: string): CourseRun | 'failed' | undefined {
   const [settled, setSettled] = useState<string>();
   useEffect(() => {
-    if (mayPlay) void prepare(id).then(() => setSettled(id));
-  }, [id, mayPlay]);
+    void prepare(id).then(() => setSettled(id));
+  }, [id]);
   return played.get(id) ?? (settled === id ? 'failed' : undefined);
 }
 

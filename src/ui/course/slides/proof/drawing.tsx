@@ -1,185 +1,100 @@
-/** One stop of the proof: the nodes and logs of its scene, with the argument's symbols and majorities. */
+/** The schematic of one line of a proof. It has the same size for all lines of that proof. */
 import type { ReactNode } from 'react';
-import type { NodeId } from '#raft';
-import { entryAt, type Frame, lastIdOf } from '#sim';
-import { roleOf } from '#view/frame';
-import { cellShapes, cellText } from '#view/log';
+import { cellShapes } from '#view/log';
 import { Shapes } from '../../../pictures/shapes.tsx';
 import { useText } from '../../../session-context.tsx';
-import { NodeShape } from '../../../stage/ring/node/node-shape.tsx';
-import { termStyle } from '../../../stage/ring/node/term-style.ts';
-import type { Majority, ProofFigure, ProofScene } from '../../lesson/proof/figures.ts';
-import { proofWords } from '../../lesson/proof/words.ts';
-import { sceneFrame, usePlayedRun } from '../pictures/played-run.ts';
+import { PROOF_FIGURES, type ProofText, type Schematic, UNKNOWN } from '../../lesson/proof/figures.ts';
+import { proofText } from '../../lesson/proof/words.ts';
+import type { ProofId } from '../../lesson/unit/pictures.ts';
 import styles from './drawing.module.css';
 
-type Node = Frame['nodes'][number];
-
 /** In pixels, at the width of a phone. */
-const SIZE = { width: 340, top: 38, bottom: 26, row: 46, column: 52, cell: { width: 46, height: 32 } } as const;
-const X = { voters: 22, symbol: 46, holders: 66, node: 94, logs: 130 } as const;
+const WIDTH = 340;
+const NODES = { height: 78, left: 58, spacing: 56, middle: 46, radius: 15 } as const;
+const LOGS = { left: 96, row: 36, column: 54 } as const;
+const CELL = { width: 48, height: 28 } as const;
+const NOTE_HEIGHT = 26;
 
-const rowTop = (node: NodeId): number => SIZE.top + (node - 1) * SIZE.row;
-const rowMiddle = (node: NodeId): number => rowTop(node) + SIZE.row / 2;
-const columnLeft = (index: number): number => X.logs + (index - 1) * SIZE.column;
-const columnMiddle = (index: number): number => columnLeft(index) + SIZE.cell.width / 2;
+const nodeCentre = (position: number): number => NODES.left + position * NODES.spacing;
 
-/** Returns the box of a log's cells from one index to another, with a margin. */
-function cellsBox(node: NodeId, from: number, to: number, margin: number): Record<'x' | 'y' | 'width' | 'height', number> {
-  const { width, height } = SIZE.cell;
-  return {
-    x: columnLeft(from) - margin,
-    y: rowMiddle(node) - height / 2 - margin,
-    width: (to - from) * SIZE.column + width + 2 * margin,
-    height: height + 2 * margin,
-  };
-}
-
-interface ProofDrawingProps {
-  readonly figure: ProofFigure;
-  readonly stop: ProofScene;
-  /** While false, the drawing stays empty unless its run has been played already. */
-  readonly mayPlay?: boolean;
-}
-
-export function ProofDrawing({ figure: { rows, shows }, stop, mayPlay }: ProofDrawingProps): ReactNode {
-  const { course } = useText();
-  const run = usePlayedRun(stop.run, mayPlay);
-  const frame = typeof run === 'object' ? sceneFrame(run, stop.scene) : undefined;
-  const description = useDescription(frame, stop, shows) ?? (run === 'failed' ? course.picture.failed : course.picture.drawing);
-  const height = rowTop(rows + 1) + SIZE.bottom;
+/** `line` is counted from 1. */
+export function ProofDrawing({ id, line }: { readonly id: ProofId; readonly line: number }): ReactNode {
+  const { lines, groups } = proofText(id, useText().language);
+  const { schematics } = PROOF_FIGURES[id];
+  const schematic = schematics[line - 1] as Schematic;
+  const note = lines[line - 1]?.note;
+  const logsTop = schematic.nodes === undefined ? 2 : NODES.height;
+  const rows = Math.max(...schematics.map(({ logs = {} }) => Object.keys(logs).length));
+  const height = logsTop + rows * LOGS.row + NOTE_HEIGHT;
   return (
-    <svg
-      className={styles.drawing}
-      viewBox={`0 0 ${SIZE.width} ${height}`}
-      role="img"
-      aria-label={description}
-      aria-busy={run === undefined}
-      data-part="proof"
-    >
-      {run === 'failed' && (
-        <text x={SIZE.width / 2} y={height / 2}>
-          {course.picture.failed}
-        </text>
-      )}
-      {frame !== undefined && <Scene frame={frame} stop={stop} shows={shows} />}
+    <svg className={styles.drawing} viewBox={`0 0 ${WIDTH} ${height}`} role="img" aria-label={note} data-part="proof">
+      <Nodes {...schematic} labels={groups} />
+      <g transform={`translate(${LOGS.left} ${logsTop})`}>
+        <Logs {...schematic} />
+      </g>
+      <text className={styles.centred} x={WIDTH / 2} y={height - 7}>
+        {note}
+      </text>
     </svg>
   );
 }
 
-function useDescription(frame: Frame | undefined, stop: ProofScene, shows: ProofFigure['shows']): string | undefined {
-  const text = useText();
-  const words = proofWords(text.language);
-  const rows = frame?.nodes.map((node) => {
-    const symbols = Object.entries(stop.nodes ?? {}).flatMap(([symbol, id]) => (id === node.id ? symbol : []));
-    const majorities = stop.majorities?.flatMap(({ nodes, label }) => (nodes.includes(node.id) ? words.majorities[label] : [])) ?? [];
-    const cells = entriesOf(node).map((entry) => `${shows === 'logs' ? `t${entry.term} ` : ''}${cellText(text, entry, 6)}`);
-    return `${text.screen.node(node.id)}: ${[...symbols, ...majorities, ...cells].join(', ')}`;
-  });
-  return rows?.join('; ');
-}
-
-function entriesOf({ log }: Node): readonly NonNullable<ReturnType<typeof entryAt>>[] {
-  return Array.from({ length: lastIdOf(log).index }, (_, at) => entryAt(log, at + 1) ?? []).flat();
-}
-
-interface SceneProps {
-  readonly frame: Frame;
-  readonly stop: ProofScene;
-  readonly shows: ProofFigure['shows'];
-}
-
-function Scene({ frame: { nodes }, stop, shows }: SceneProps): ReactNode {
-  const words = proofWords(useText().language);
-  const { majorities: [holders, voters] = [], entries = [], prefix } = stop;
-  const indexes = Array.from({ length: Math.max(...nodes.map(({ log }) => lastIdOf(log).index)) }, (_, at) => at + 1);
-  const newestTerm = Math.max(...nodes.flatMap((node) => (roleOf(node) === 'leader' ? node.term : [])));
+function Nodes({ nodes, groups, labels }: Schematic & { readonly labels: ProofText['groups'] }): ReactNode {
   return (
     <>
-      {holders && <MajorityOutline majority={holders} left={X.holders} right={columnLeft(3) - 1} kind="holders" />}
-      {voters && <MajorityOutline majority={voters} left={X.voters} right={X.logs - 9} kind="voters" />}
-      {prefix?.nodes.map((node) => (
-        <rect key={node} className={styles.prefix} rx={7} {...cellsBox(node, 1, prefix.index, 5)} />
-      ))}
-      {indexes.map((index) => (
-        <text key={index} className={styles.index} x={columnMiddle(index)} y={12}>
-          {index}
-        </text>
-      ))}
-      {nodes.map((node) => (
-        <Row key={node.id} node={node} shows={shows} isStale={roleOf(node) === 'leader' && node.term < newestTerm} />
-      ))}
-      {entries.map(({ symbol, index, term, termSymbol, isBelow }) => (
-        <g key={symbol} className={styles.entry} data-below={isBelow}>
-          <text x={columnMiddle(index)} y={isBelow ? rowTop(nodes.length + 1) + 15 : SIZE.top - 7}>
-            {termSymbol === undefined ? symbol : words.entry(symbol, termSymbol)}
+      {groups?.map(([first, last], at) => {
+        // The second outline is larger, so that both stay visible where they overlap.
+        const margin = NODES.radius + 5 + 4 * at;
+        const width = (last - first) * NODES.spacing + 2 * margin;
+        return (
+          <g key={first} className={at === 0 ? styles.firstGroup : styles.secondGroup}>
+            <rect x={nodeCentre(first) - margin} y={NODES.middle - margin} width={width} height={2 * margin} rx={margin} />
+            <text className={styles.centred} x={nodeCentre((first + last) / 2)} y={15}>
+              {labels?.[at]}
+            </text>
+          </g>
+        );
+      })}
+      {nodes?.map((symbol, position) => (
+        <g key={nodeCentre(position)} className={styles.node} transform={`translate(${nodeCentre(position)} ${NODES.middle})`}>
+          <circle r={NODES.radius} />
+          <text className={styles.centred} y={5}>
+            {symbol}
           </text>
-          {nodes.map(({ id, log }) => entryAt(log, index)?.term === term && <rect key={id} rx={5} {...cellsBox(id, index, index, 2)} />)}
         </g>
-      ))}
-      {Object.entries(stop.nodes ?? {}).map(([symbol, node]) => (
-        <text key={symbol} className={styles.symbol} x={X.symbol} y={rowMiddle(node) + 7}>
-          {symbol}
-        </text>
       ))}
     </>
   );
 }
 
-interface MajorityOutlineProps {
-  readonly majority: Majority;
-  readonly left: number;
-  readonly right: number;
-  readonly kind: 'holders' | 'voters';
-}
-
-function MajorityOutline({ majority: { nodes, label }, left, right, kind }: MajorityOutlineProps): ReactNode {
-  const words = proofWords(useText().language);
-  const top = rowTop(Math.min(...nodes));
-  const bottom = rowTop(Math.max(...nodes) + 1);
-  // The voters' label stands under the last row, and a line leads to it.
-  const place = kind === 'holders' ? { x: X.logs + 22, y: top - 7 } : { x: 0, y: rowTop(6) + 17 };
-  return (
-    <g className={styles[kind]}>
-      <rect x={left} y={top} width={right - left} height={bottom - top} rx={10} />
-      {kind === 'voters' && <path d={`M${left + 14} ${bottom}V${place.y - 12}`} />}
-      <text {...place}>{words.majorities[label]}</text>
-    </g>
-  );
-}
-
-function Row({ node, shows, isStale }: { readonly node: Node; readonly shows: SceneProps['shows']; readonly isStale: boolean }): ReactNode {
-  const text = useText();
-  const hasTerms = shows !== 'commands';
-  const role = hasTerms || roleOf(node) === 'down' ? roleOf(node) : 'follower';
-  const cells = entriesOf(node).flatMap((entry) =>
-    cellShapes(
-      {
-        term: hasTerms ? entry.term : undefined,
-        label: cellText(text, entry, 6),
-        state: entry.index <= node.commit ? 'committed' : 'stored',
-      },
-      cellsBox(node.id, entry.index, entry.index, 0),
-    ),
-  );
+function Logs({ logs = {}, sharedCells, deletedEntry }: Schematic): ReactNode {
+  const { proof: words } = useText().course;
+  const rows = Object.entries(logs);
   return (
     <>
-      <g
-        className={styles.node}
-        style={hasTerms ? termStyle(node.term) : undefined}
-        transform={`translate(${X.node} ${rowMiddle(node.id)})`}
-        data-filled={role === 'leader' && !isStale}
-      >
-        <NodeShape role={role} radius={17} stale={isStale} />
-        <text y={hasTerms ? -1 : 5}>{node.id}</text>
-        {hasTerms && <text className={styles.term} y={11}>{`t${node.term}`}</text>}
-      </g>
-      <Shapes shapes={cells} />
-      {shows === 'votes' && node.vote !== 0 && (
-        <text className={styles.vote} x={X.logs + 4} y={rowMiddle(node.id) + 5}>
-          {proofWords(text.language).vote(node.vote)}
-        </text>
+      {sharedCells !== undefined && (
+        <rect className={styles.shared} x={-3} width={sharedCells * LOGS.column} height={rows.length * LOGS.row} rx={6} />
       )}
+      {rows.map(([node, cells], row) => (
+        <g key={node} transform={`translate(0 ${row * LOGS.row + 4})`} data-log={node}>
+          <text x={-12} y={19} textAnchor="end">
+            {words.logOf(node)}
+          </text>
+          {cells.map((label, column) => {
+            const box = { x: column * LOGS.column, y: 0, ...CELL };
+            const state = label === deletedEntry ? 'lost' : 'stored';
+            if (label !== UNKNOWN) return <Shapes key={box.x} shapes={cellShapes({ term: undefined, label, state }, box)} />;
+            return (
+              <g key={box.x} className={styles.unknown}>
+                <rect {...box} rx={3} />
+                <text className={styles.centred} x={box.x + CELL.width / 2} y={19}>
+                  {label}
+                </text>
+              </g>
+            );
+          })}
+        </g>
+      ))}
     </>
   );
 }

@@ -1,12 +1,12 @@
-/** The figures of the proof in a lecture: one stop at a time on a slide, and all their sentences on paper. */
+/** The proof in a lecture. A slide shows one part with all its lines in brief, and a handout has the full text. */
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import type { Language } from '#view/text';
 import { Button } from '../../../controls/button.tsx';
 import { useText } from '../../../session-context.tsx';
-import { PROOF_FIGURES } from '../../lesson/proof/figures.ts';
-import { proofTitle, questionAt, sentenceAt } from '../../lesson/proof/words.ts';
+import { proofQuestions, proofText, type WordedQuestion } from '../../lesson/proof/words.ts';
 import type { PlacedPicture, ProofId } from '../../lesson/unit/pictures.ts';
-import { usePreparedRuns } from '../pictures/played-run.ts';
 import { ProofDrawing } from './drawing.tsx';
+import { ProofLines } from './lines.tsx';
 import { setProofStepper } from './presented.ts';
 import styles from './slide.module.css';
 
@@ -17,14 +17,24 @@ interface ProofSlideProps {
   readonly presentedFrom: 'start' | 'end' | undefined;
 }
 
+interface Stop {
+  readonly id: ProofId;
+  readonly caption: string;
+  /** The selected line. At a question it is the answer, and undefined until that is revealed. */
+  readonly line?: number;
+  readonly question?: WordedQuestion;
+}
+
+function stopsOf({ name, caption }: PlacedPicture, language: Language): readonly Stop[] {
+  const id = name as ProofId;
+  const lines = proofText(id, language).lines.map((_line, at) => ({ line: at + 1 }));
+  const questions = proofQuestions(id, language).flatMap((question) => [{ question }, { question, line: question.failingLine }]);
+  return [...lines, ...questions].map((stop) => ({ id, caption, ...stop }));
+}
+
 export function ProofSlide({ proofs, presentedFrom }: ProofSlideProps): ReactNode {
-  const text = useText();
-  const { course: words, language } = text;
-  const stops = proofs.flatMap(({ name, caption }) => {
-    const figure = PROOF_FIGURES[name as ProofId];
-    return figure.stops.map((stop, position) => ({ figure, caption, stop, position }));
-  });
-  usePreparedRuns(stops.map(({ stop }) => stop));
+  const { course: words, screen, language } = useText();
+  const stops = proofs.flatMap((proof) => stopsOf(proof, language));
   const count = stops.length;
   const [at, setAt] = useState(presentedFrom === 'end' ? count - 1 : 0);
   // Several keys can arrive before the next render.
@@ -39,24 +49,26 @@ export function ProofSlide({ proofs, presentedFrom }: ProofSlideProps): ReactNod
       return true;
     });
   }, [presentedFrom, count]);
-  const { figure, caption, stop, position } = stops[at] as (typeof stops)[number];
-  const question = questionAt(stop, language);
-  const answer = questionAt(figure.stops[position - 1], language)?.choices.find(({ isRight }) => isRight);
+  const { id, caption, line, question } = stops[at] as Stop;
+  const { title, claim, lines } = proofText(id, language);
   return (
     <div className={styles.proof}>
+      <header>
+        <h3>{words.named(title)}</h3> {caption || claim}
+      </header>
+      <ProofLines lines={lines.map(({ brief }) => brief)} selected={line} />
       <div>
-        <h3>
-          {proofTitle(text, figure)} <small>{words.partlyDone(position + 1, figure.stops.length)}</small>
-        </h3>
-        <p className={styles.claim}>{caption}</p>
-        {answer !== undefined && <p className={styles.answer}>{words.answer(words.choice(answer.text))}</p>}
-        <p>{question === undefined ? sentenceAt(stop, language) : <strong>{question.text}</strong>}</p>
-        {question?.choices.some((choice) => Number.isNaN(Number(choice.text))) && (
-          <ol>
-            {question.choices.map((choice) => (
-              <li key={choice.text}>{choice.text}</li>
-            ))}
-          </ol>
+        {question === undefined ? (
+          <ProofDrawing id={id} line={line ?? 1} />
+        ) : (
+          <p>
+            <strong>{screen.sentences([question.text, words.proof.whichLine])}</strong>
+          </p>
+        )}
+        {question !== undefined && line !== undefined && (
+          <p>
+            <strong className={styles.answer}>{words.named(words.proof.line(line))}</strong> {question.explanation}
+          </p>
         )}
         {presentedFrom === undefined && (
           <p className={styles.buttons}>
@@ -69,28 +81,22 @@ export function ProofSlide({ proofs, presentedFrom }: ProofSlideProps): ReactNod
           </p>
         )}
       </div>
-      <ProofDrawing figure={figure} stop={stop} />
     </div>
   );
 }
 
 export function ProofOnPaper({ name, caption }: PlacedPicture): ReactNode {
-  const text = useText();
-  const figure = PROOF_FIGURES[name as ProofId];
-  const sentences = figure.stops.filter((stop) => 'sentence' in stop);
+  const { course: words, language } = useText();
+  const id = name as ProofId;
+  const { title, claim, method, lines } = proofText(id, language);
   return (
     <div className={styles.paper}>
       <p>
-        <strong>{text.course.named(proofTitle(text, figure))}</strong> {caption}
+        <strong>{words.named(title)}</strong> {caption || claim}
       </p>
-      <ol>
-        {sentences.map((stop) => (
-          <li key={stop.sentence}>
-            <ProofDrawing figure={figure} stop={stop} />
-            {sentenceAt(stop, text.language)}
-          </li>
-        ))}
-      </ol>
+      <p>{method}</p>
+      <ProofLines lines={lines.map(({ text }) => text)} />
+      <ProofDrawing id={id} line={lines.length} />
     </div>
   );
 }

@@ -1,0 +1,20 @@
+/** Optional generated questions about logs, answered in their chapter. The feature that generates them loads when they are opened. */
+import { type ReactNode, useState } from 'react';
+import { lazy } from '../../../controls/loading/lazy.ts';
+import { features } from '../../../installed-features.ts';
+import { useText } from '../../../session-context.tsx';
+import type { LogQuestionKind } from '../../lesson/chapters.ts';
+import styles from './figure.module.css';
+
+const ChapterQuestion = lazy(async () => (await features().fetchScreen('homework')).ChapterQuestion ?? (() => null));
+
+export function LogQuestion({ kind }: { readonly kind: LogQuestionKind }): ReactNode {
+  const { course: words } = useText();
+  const [wasOpened, setOpened] = useState(false);
+  return (
+    <details className={styles.practice} data-figure={kind} onToggle={() => setOpened(true)}>
+      <summary>{words.logQuestions[kind]}</summary>
+      {wasOpened && <ChapterQuestion kind={kind} />}
+    </details>
+  );
+}

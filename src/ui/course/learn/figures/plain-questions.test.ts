@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { questionsOf, runLesson } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { ALL_CHAPTERS } from '../../lesson/chapters.ts';
+import { builtInSource } from '../../lesson/course-content.ts';
+import { PLAIN_QUESTIONS, plainQuestion } from './plain-questions.ts';
+
+test('every decision in a watched run has a plain question about what the node really does', () => {
+  const runs = ALL_CHAPTERS.flatMap(({ parts }) => parts).filter(({ kind }) => kind === 'lessons');
+  const decisions = runs.flatMap(({ id }) => {
+    const { run } = runLesson(builtInSource(id), 'en', WITH_PROGRAMS);
+    return questionsOf(run).flatMap(({ decision }) => (decision ? [[id, decision.kind]] : []));
+  });
+  expect(Object.entries(PLAIN_QUESTIONS).map(([id, { kind }]) => [id, kind])).toEqual(decisions);
+});
+
+test.each(Object.keys(PLAIN_QUESTIONS))('%s has one right choice, the same in both languages', (id) => {
+  const [english, chinese] = ['en', 'zh'].map((language) => plainQuestion(id, language).choices.map(({ isRight }) => isRight));
+  expect(english.filter(Boolean)).toHaveLength(1);
+  expect(chinese).toEqual(english);
+});
