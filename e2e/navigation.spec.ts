@@ -145,6 +145,8 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await page.getByRole('link', { name: /The paper and etcd/ }).click();
   await expectOnly(page, 'lesson', 'the lesson');
   await page.goBack();
+  await expect(page.getByRole('heading', { name: 'Raft in etcd' })).toBeVisible();
+  await page.goBack();
   await expectOnly(page, 'learn', 'Back');
   await page.goBack();
   await expectOnly(page, 'preset', 'Back again');
