@@ -140,6 +140,7 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
+          env: Object.fromEntries(Object.entries(process.env).filter(([name]) => name.startsWith('FLOTILLA_SCENES'))),
           globalSetup: ['scripts/testing/node-hashes.ts'],
           setupFiles: ['scripts/testing/default-seed.ts'],
           testTimeout: 180_000,
@@ -148,7 +149,11 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
-            provider: playwright({ launchOptions: process.env.VITEST ? windowlessOptions() : {} }),
+            provider: playwright({
+              launchOptions: process.env.VITEST ? windowlessOptions() : {},
+              // Vitest scales a test's frame down to this window, and its screenshots with it.
+              contextOptions: { viewport: { width: 1366, height: 844 } },
+            }),
             instances: [{ browser: 'chromium' }],
           },
         },

@@ -1,9 +1,7 @@
 /** A demonstration in front of a room: beats, a clicker, drawing, the speaker's window, and back when it goes off the road. */
 import type { BrowserContext } from 'playwright/test';
-import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { letFall, readQr } from './support/handing.ts';
-import { momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const LINK = '#calm-election?step=5&mark=20:The%20vote%20%7C%20Ask%20who%20wins&mark=60:A%20leader&mark=90:Calm';
@@ -171,57 +169,6 @@ interface Box {
 
 function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}
-
-const PROJECTORS = [
-  [1024, 768, 'no-preference'],
-  [1920, 1080, 'no-preference'],
-  [1280, 720, 'reduce'],
-] as const;
-
-for (const [width, height, reducedMotion] of sampleOf(PROJECTORS, 2)) {
-  test(`on a projector of ${width} by ${height} the ring and the logs use its width, and nothing covers or cuts a name, a number or a word`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion });
-    const cluster = new ClusterPage(page);
-    for (const moment of [
-      await momentOfPreset('calm-election', votesFly),
-      await momentOfPreset('minority-partition', twoLeadersApart),
-      await momentOfPreset('leader-crash', oneCrashed),
-      '#figure-8?step=140',
-    ]) {
-      await cluster.open(`${moment}&view=cluster`);
-      await page.keyboard.press('p');
-      await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
-      await expect(async () => {
-        const { words, timers, pills, used, right } = await page.evaluate(() => {
-          const boxOf = (element: Element) => {
-            const { x, y, width: w, height: h } = element.getBoundingClientRect();
-            return { x, y, width: w, height: h, says: element.textContent };
-          };
-          const seen = (selector: string) => [...document.querySelectorAll(selector)].map(boxOf).filter(({ width: w }) => w > 0);
-          const all = [...seen('[data-node]'), ...seen('[role="grid"] [role="gridcell"], [role="columnheader"]')];
-          const stage = document.querySelector('[data-node]')?.closest('svg')?.getBoundingClientRect();
-          return {
-            right: stage?.right ?? 0,
-            words: seen('[data-node] text:not([data-mark="timer"])'),
-            timers: seen('text[data-mark="timer"]'),
-            pills: seen('[data-message] > g > path:first-of-type, [data-tip] rect'),
-            used: Math.max(...all.map((box) => box.x + box.width)) - Math.min(...all.map(({ x }) => x)),
-          };
-        });
-        expect(words.length).toBeGreaterThan(10);
-        expect([...words, ...timers].filter((word) => word.x + word.width > right + 1)).toEqual([]);
-        expect(words.flatMap((word) => pills.filter((pill) => overlap(word, pill)).map(({ says }) => `${says} over ${word.says}`))).toEqual(
-          [],
-        );
-        expect(used / width).toBeGreaterThan(0.8);
-      }).toPass({ timeout: 10_000 });
-      await page.keyboard.press('Escape');
-    }
-  });
 }
 
 test('ink stays until the next beat, Ctrl points, Q shows a code that opens the moment', async ({ page }) => {

@@ -1,4 +1,6 @@
 /** The Space-time view as a stage: what it shows, how it fits, and what can be done in it. */
+
+import { diagramFaults } from '#testkit/ui/stage/fit/diagram-faults';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
@@ -10,10 +12,6 @@ class SpaceTimePage extends ClusterPage {
 
   part(name: string | RegExp): Locator {
     return this.diagram.getByRole('button', { name });
-  }
-
-  async scrolls(): Promise<boolean> {
-    return (await this.diagram.locator('[data-fits]').getAttribute('data-fits')) === 'false';
   }
 }
 
@@ -115,37 +113,6 @@ test('the Text view lists the diagram', async ({ page }) => {
   ).toBeVisible();
 });
 
-/** Returns the texts in view that overlap each other, or that the diagram's box cuts across the lanes. */
-function layoutFaults(diagram: Locator): Promise<readonly string[]> {
-  return diagram.evaluate((section) => {
-    const isDown = section.querySelector('[data-down="true"]') !== null;
-    const outer = section.getBoundingClientRect();
-    const view = (section.querySelector('[data-fits]') as Element).getBoundingClientRect();
-    const texts = [...section.querySelectorAll('[data-fits] text')]
-      .map((element) => ({ name: element.textContent, box: element.getBoundingClientRect() }))
-      .filter(({ name, box }) => name !== '' && (isDown ? box.top >= view.top : box.left >= view.left));
-    const cut = texts.filter(({ box }) => box.right > outer.right + 1 || box.top < outer.top - 1 || box.bottom > outer.bottom + 1);
-    // A text's box is higher than its letters.
-    const overlap = (a: DOMRect, b: DOMRect, slack = 0.34 * Math.min(a.height, b.height)) =>
-      a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - slack && b.top < a.bottom - slack;
-    const pairs = texts.flatMap((a, i) => texts.slice(0, i).flatMap((b) => (overlap(a.box, b.box) ? `${a.name} overlaps ${b.name}` : [])));
-    return [...cut.map(({ name }) => `${name} is cut`), ...pairs];
-  });
-}
-
-test('at 1280x720, an election, a write, a split vote and Figure 8 each fit on one slide', async ({ page, firstVisit }) => {
-  for (const fragment of ['#calm-election?step=30', '#log-replication?step=75', '#split-vote?step=35', FIGURE_8]) {
-    await firstVisit(fragment, async () => {
-      await page.setViewportSize({ width: 1280, height: 720 });
-      await page.goto(`./${fragment}&view=space-time&screen=present`);
-      const cluster = new SpaceTimePage(page);
-      await expect(cluster.part(STANDS).first()).toBeInViewport();
-      await expect.poll(() => cluster.scrolls()).toBe(false);
-      await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
-    });
-  }
-});
-
 const PLACES = [
   { name: 'under the ring', size: { width: 1366, height: 768 }, query: '?layout=debug', isDown: false },
   { name: 'a phone', size: { width: 390, height: 664 }, query: '?view=space-time', isDown: true },
@@ -161,7 +128,7 @@ test('in a small box the diagram scrolls, and shows all lanes and the latest eve
       await expect(cluster.part(/node 4: stores entry 2 of term 3/)).toBeInViewport();
       await expect(cluster.part(/^Lane of node 5/)).toBeInViewport();
       await expect(cluster.diagram.locator('[data-down]')).toHaveAttribute('data-down', `${isDown}`);
-      await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
+      await expect.poll(() => cluster.diagram.evaluate(diagramFaults)).toEqual([]);
       await cluster.diagram.locator('[data-fits="false"]').hover();
       await page.mouse.wheel(0, -5_000);
       await expect(cluster.part(/gets the request put x=2/)).toBeInViewport();

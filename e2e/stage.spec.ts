@@ -1,7 +1,5 @@
-import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
-import { momentOfPreset, twoLeadersApart, votesFly } from './support/moments.ts';
-import { ringFaults } from './support/ring-faults.ts';
+import { momentOfPreset } from './support/moments.ts';
 import { expect, test } from './support/test.ts';
 
 /** The middle of a node's shape on the screen. */
@@ -104,42 +102,6 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
 });
 
 const joint = () => momentOfPreset('joint-consensus', ({ nodes, links }) => nodes[0]?.conf.votersOutgoing.length !== 0 && links.length > 0);
-
-// On a narrow screen, the space-time diagram has no inset.
-const SCREENS = [
-  [1366, 768, '?layout=learn', 'space-time'],
-  [390, 844, '?layout=learn', 'disk'],
-  [800, 480, '?embed=1', 'disk'],
-] as const;
-
-for (const [turn, [width, height, query, withInset]] of SCREENS.entries()) {
-  test(`at ${width}x${height} nothing covers a text of the ring, as the main view or as the inset`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    const cluster = new ClusterPage(page);
-    const moments = [
-      ...['#leader-crash?step=60', '#figure-7?step=400', '#etcd-put?step=200', '#twenty-five?step=90', '#fifty?step=120'],
-      await momentOfPreset('split-vote', votesFly),
-      await momentOfPreset('minority-partition', twoLeadersApart),
-      await joint(),
-    ];
-    await page.goto(`./${query}#calm-election`);
-    await cluster.settled();
-    // A sample takes each moment on one of the screens.
-    for (const moment of moments.filter((_, position) => (position + turn) % sampleSize(1, SCREENS.length) === 0)) {
-      for (const view of ['cluster', withInset]) {
-        await cluster.follow(`${moment}&view=${view}`);
-        await expect(page.locator(`section[data-inset="${view !== 'cluster'}"] [data-node="1"]`)).toBeVisible();
-        if (view === 'cluster') await expect(page.locator('[data-node="2"] > text').first()).toHaveText('2');
-        for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-          await page.emulateMedia({ reducedMotion });
-          // The labels are placed in the animation frame after the change.
-          await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-          await expect.poll(() => ringFaults(page), { message: `${moment}, ${view}, ${reducedMotion}` }).toEqual([]);
-        }
-      }
-    }
-  });
-}
 
 test('in the inset, the step’s messages have labels, and a node answers to the pointer, the keyboard and the menu', async ({ page }) => {
   const cluster = new ClusterPage(page);

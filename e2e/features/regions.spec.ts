@@ -201,25 +201,6 @@ test('a link shows the region of its scene, and the client has the same outcome 
   await expect(segment(page, /^Region 3/)).toHaveAttribute('aria-current', 'true');
 });
 
-for (const [place, viewport] of [
-  ['in Present', { width: 1280, height: 720 }],
-  ['on a phone', { width: 390, height: 844 }],
-] as const) {
-  test(`${place}, all twelve regions fit, with those that lost a replica and those being repaired`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    await new ClusterPage(page).open('#machine-gone?step=1199', 'learn');
-    if (place === 'in Present') {
-      await page.keyboard.press('p');
-      await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
-    }
-    await expect(segment(page, /2 of 3 voters available/)).toHaveCount(7);
-    await expect(overview(page).locator('[data-move="2 4"], [data-move="2 1"]')).toHaveCount(2);
-    const replicas = overview(page).getByRole('button', { name: /^Region \d+ on node/ });
-    await expect(replicas).toHaveCount(38);
-    for (const each of await segment(page, /./).or(replicas).all()) await expect(each).toBeInViewport({ ratio: 0.99 });
-  });
-}
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

@@ -1,5 +1,5 @@
 /** Each documented parameter of an embed has its effect, and leaves nothing covered or clipped. */
-import { layoutFaults } from '../scenes/layout-faults.ts';
+import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -44,7 +44,7 @@ test('each parameter has its effect in a large and in a small frame', async ({ p
         for (const part of [...shown, role('button', /Flotilla/)]) await expect(part(page)).toBeInViewport();
         for (const part of absent) await expect(part(page)).toHaveCount(0);
         for (const node of await page.locator('[data-mark="node"] > :first-child').all()) await expect(node).toBeInViewport({ ratio: 0.7 });
-        await expect.poll(() => layoutFaults(page), `${size.width} pixels wide`).toEqual([]);
+        await expect.poll(() => page.evaluate(layoutFaults), `${size.width} pixels wide`).toEqual([]);
       }
     });
   }
@@ -58,7 +58,7 @@ test('height=N makes an embed that high, with every node in it', async ({ page, 
       await cluster.settled();
       expect((await cluster.root.boundingBox()).height).toBe(height);
       await expect(page.locator('[data-mark="node"]')).toHaveCount(5);
-      await expect.poll(() => layoutFaults(page)).toEqual([]);
+      await expect.poll(() => page.evaluate(layoutFaults)).toEqual([]);
     });
   }
 });

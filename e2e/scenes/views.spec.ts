@@ -1,13 +1,14 @@
 /** The view switch, the rows above the picture, and the entry points. */
+
+import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { letFall } from '../support/handing.ts';
 import { expect, type Page, test } from '../support/test.ts';
-import { layoutFaults } from './layout-faults.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
 const showsView = (page: Page, name: string) => expect(page.locator('[data-part="stage"]')).toHaveAttribute('data-view', name);
-const hasNoFaults = (page: Page) => expect.poll(() => layoutFaults(page)).toEqual([]);
+const hasNoFaults = (page: Page) => expect.poll(() => page.evaluate(layoutFaults)).toEqual([]);
 
 test('the switch changes the view, and the link and a reload keep the choice', async ({ page }) => {
   const cluster = new ClusterPage(page);
@@ -69,24 +70,6 @@ test('the inset is usable: a node’s menu crashes it and looks inside, and Esc 
   await expect(page.getByRole('region', { name: /^Inside node 2/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await showsView(page, 'logs');
-});
-
-test('seven logs of 24 entries fit at 1280x720, on the page and in Present', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await new ClusterPage(page).open('', 'learn');
-  const puts = Array.from({ length: 23 }, (_, i) => `  when agreed: put x = ${i} at leader\n`).join('');
-  await letFall(page, 'long.raft', `scenario: Long\nview: logs\ncluster:\n  voters: 7\nsteps:\n${puts}  when agreed: beat "All"\n`);
-  const cells = page.locator('[data-part="logs"] [data-state][data-index]');
-  for (const key of ['Shift', 'p']) {
-    await page.keyboard.press(key);
-    await expect(cells).toHaveCount(7 * 24);
-    const overflow = (grid) => {
-      const { scrollWidth, clientWidth, scrollHeight, clientHeight } = grid.parentElement.parentElement;
-      return [scrollWidth - clientWidth, scrollHeight - clientHeight];
-    };
-    await expect.poll(() => page.locator('[data-part="logs"] [role="grid"]').evaluate(overflow)).toEqual([0, 0]);
-  }
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
 });
 
 for (const viewport of [

@@ -1,13 +1,10 @@
 /** Finds text and controls that are covered, clipped, overlapping or too small. */
-import type { Page } from 'playwright/test';
 
-/** Returns one line for each fault on the screen. A presentation or a modal dialog counts as the whole screen. */
-export function layoutFaults(page: Page): Promise<string[]> {
-  return page.evaluate(findFaults);
-}
-
-/** Runs in the page, so it uses nothing from outside. */
-function findFaults(): string[] {
+/**
+ * Returns one line for each fault on the screen. A presentation or a modal dialog counts as the whole screen.
+ * End-to-end tests send this function to the page, so it must use nothing from outside.
+ */
+export function layoutFaults(): string[] {
   /** Shortened on purpose, with the whole text one click away: rows of tabs, and the scenario's name and summary in the top bar. */
   const MAY_BE_CUT = '[role="tablist"], main > header button[aria-haspopup="dialog"]';
   /** These must fit without scrolling. */
