@@ -71,8 +71,8 @@ test('a message has one label in the ring and in the diagram, and the legend fol
   await cluster.open('#leader-crash?step=112', 'lab');
   await cluster.choose('details', 'Legend');
   const legend = page.getByRole('region', { name: 'Legend' });
-  await expect(page.locator('[data-message] text').getByText('AppendEntries').first()).toBeVisible();
-  await expect(legend).toContainText(/AppendEntries carries these entries.*tally one dot for each voter/);
+  await expect(page.locator('[data-names] text').getByText('AppendEntries').first()).toBeVisible();
+  await expect(legend).toContainText(/AppendEntries carries entries.*tally one dot for each voter/);
   await expect(legend).not.toContainText(/RequestVote|learner/);
   await expect(legend).toContainText(/in memory.*matchIndex/);
   await expect(legend).not.toContainText('learns of a commit');

@@ -103,11 +103,12 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
 
 const joint = () => momentOfPreset('joint-consensus', ({ nodes, links }) => nodes[0]?.conf.votersOutgoing.length !== 0 && links.length > 0);
 
-test('in the inset, the step’s messages have labels, and a node answers to the pointer, the keyboard and the menu', async ({ page }) => {
+test('in the inset, the step’s messages are named, and a node answers to the pointer, the keyboard and the menu', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=7&view=space-time', 'learn');
   const inset = page.locator('section[data-inset="true"]');
-  await expect(inset.locator('[data-message]:not([data-look="sign"], [data-look="none"])')).toHaveCount(4);
+  await expect(inset.locator('[data-message][data-look="sign"]')).toHaveCount(4);
+  await expect(inset.locator('[data-names="sent"]')).toHaveText(/vote/i);
   await cluster.follow('#leader-crash?step=60&view=disk');
   await cluster.node(2).locator('[data-mark="term"]').hover();
   await expect(page.getByRole('tooltip')).toContainText('term 1');

@@ -3,11 +3,11 @@
 import type { ReactNode } from 'react';
 import { createContext, useContext, useMemo } from 'react';
 import { type StoreApi, useStore } from 'zustand';
-import type { Session, SessionState } from '#session';
+import type { SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
 import { type Catalogue, EN, withMessageNames } from '#view/text';
 import { INTERVALS, throttlePlayback } from './state/context/throttled-store.ts';
-import { SessionContext, useSession } from './state/context/use-session.ts';
+import { SessionContext, StoreContext, useSession } from './state/context/use-session.ts';
 import { useCatalogue } from './state/language/language.ts';
 import { useMessageNaming } from './state/language/message-naming.ts';
 
@@ -33,7 +33,7 @@ export const useFirstPageText: () => Catalogue = useText;
 type Rate = keyof typeof INTERVALS;
 
 const ThrottledContext = createContext<Rate | undefined>(undefined);
-const throttledStores = new WeakMap<Session, Partial<Record<Rate, StoreApi<SessionState>>>>();
+const throttledStores = new WeakMap<StoreApi<SessionState>, Partial<Record<Rate, StoreApi<SessionState>>>>();
 
 interface ThrottledProps {
   readonly when?: boolean;
@@ -49,10 +49,11 @@ export function Throttled({ when = true, rate = 'fast', children }: ThrottledPro
 function useSessionStore(): StoreApi<SessionState> {
   const session = useSession();
   const rate = useContext(ThrottledContext);
-  if (rate === undefined) return session.store;
-  const stores = throttledStores.get(session) ?? {};
-  throttledStores.set(session, stores);
-  stores[rate] ??= throttlePlayback(session.store, requestAnimationFrame, INTERVALS[rate]);
+  const source = useContext(StoreContext) ?? session.store;
+  if (rate === undefined) return source;
+  const stores = throttledStores.get(source) ?? {};
+  throttledStores.set(source, stores);
+  stores[rate] ??= throttlePlayback(source, requestAnimationFrame, INTERVALS[rate]);
   return stores[rate];
 }
 

@@ -5,18 +5,20 @@ import { isClusterView, type ViewName } from '#scenario';
 import { entryAt, type Flight, lastIndexOf } from '#sim';
 import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
 import { cellText } from '#view/log';
-import { arcPath, CARD, FOCUS_ABOVE, tallyRow } from '#view/stage';
+import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, isWaiting, TOKEN, tallyRow, tokenOf } from '#view/stage';
 import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSessionState, useText } from '../session-context.tsx';
 import { LegendRow } from '../stage/legend-row.tsx';
 import { LogLegend } from '../stage/log/log-legend.tsx';
-import { Card, Cell, MessageSample, Sign } from '../stage/ring/flight/message-body.tsx';
+import { CauseMark } from '../stage/ring/flight/cause-mark.tsx';
+import { Card, Cell, MessageSample } from '../stage/ring/flight/message-body.tsx';
+import { TokenShape } from '../stage/ring/flight/token.tsx';
 import { useContents } from '../stage/ring/flight/use-content.ts';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
 import { Tally } from '../stage/ring/node/node-words.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
-import { useHidesLogs } from '../state/stage-scene.ts';
+import { useHidesLogs, useIsAsking } from '../state/stage-scene.ts';
 import { useMarks } from '../state/step.ts';
 import styles from './legend-panel.module.css';
 
@@ -44,6 +46,7 @@ function StageRows({ view }: { readonly view: ViewName }): ReactNode {
   return [...ring, ...logs];
 }
 
+const SAMPLE_ARROW = { ...arrowPaths({ from: { x: -30, y: 0 }, to: { x: 30, y: 0 } }, 5), thickness: 5 };
 const SAMPLE_DOTS = (['filled', 'empty', 'struck'] as const).map((state, position) => ({ id: position + 1, state }));
 
 /** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
@@ -51,6 +54,7 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
   const { layout, ring, screen, messageName } = useText();
   const [frame] = useShownFrame();
   const { contentOf, hasLabel } = useContents(frame);
+  const isAsking = useIsAsking();
   if (!isWanted || frame.nodes.length > FOCUS_ABOVE) return [];
   const wordsOf = (flight: Flight): readonly [name: string, means: string] => {
     const { message, status } = flight;
@@ -69,14 +73,15 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
     const [name, means] = wordsOf(flight);
     if (rows.has(means)) continue;
     const { message, status } = flight;
-    const { label, short, carries } = contentOf(flight);
-    const card = hasLabel(flight) ? (short ?? label) : undefined;
+    const { label, short } = contentOf(flight);
+    const card = isWaiting(flight) ? (short ?? label) : undefined;
+    const token = tokenOf(message, contentOf(flight), TOKEN.medium, isAsking);
     const body = { shape: messageShape(message.type), degrees: 0, isLost: status === 'lost' };
     rows.set(
       means,
-      <LegendRow key={means} name={name} means={means} size={card}>
-        <MessageSample kind={messageKind(message.type)} shape={body.shape} status={status} isRejection={message.reject}>
-          {card ? <Card {...body} card={card} /> : <Sign {...body} carries={carries} />}
+      <LegendRow key={means} name={name} means={means} size={card ?? token}>
+        <MessageSample term={message.term} shape={body.shape} status={status}>
+          {card ? <Card {...body} card={card} /> : <TokenShape token={token} degrees={0} isLost={body.isLost} />}
         </MessageSample>
       </LegendRow>,
     );
@@ -140,6 +145,7 @@ function useStepRows(isInLogs: boolean): readonly ReactNode[] {
     const row = mark.shape === 'tally' ? tallyRow('', SAMPLE_DOTS) : undefined;
     return (
       <LegendRow key={name} name={name} means={mark.legend?.(text)[1] ?? ''}>
+        {mark.shape === 'cause' && <CauseMark arrow={SAMPLE_ARROW} />}
         {mark.shape === 'halo' && <circle className={styles.halo} r={13} />}
         {mark.shape === 'tally' && row !== undefined && (
           <g transform={`translate(${-row.width / 2} 0)`}>

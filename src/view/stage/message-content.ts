@@ -7,6 +7,7 @@ import { isFigure2Message } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
 import { entryLabel, snapshotLines } from '../log/contents.ts';
+import { cellWidth, type EntryCell } from '../log/entry-cell.ts';
 import { entryGlyph } from '../log/rows.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { CardLook } from './message-spots.ts';
@@ -32,6 +33,10 @@ export type MessageCards = Partial<Record<CardLook, MessageCard>>;
 
 export interface MessageContent {
   readonly carries: 'entries' | 'commit' | 'heartbeat' | 'other';
+  /** The last entry that it carries, as far as the scene shows entries. */
+  readonly lastEntry?: EntryCell | undefined;
+  /** Its name with what it carries, and shorter forms of that, longest first. */
+  readonly names: readonly string[];
   readonly label: MessageCard;
   /** The payload without the name, for where the label has no room. */
   readonly short: MessageCard | undefined;
@@ -43,22 +48,21 @@ export interface MessageContent {
   readonly stacked: () => MessageCard;
 }
 
-type FullContent = Omit<MessageContent, 'brief' | 'addressed' | 'stacked'>;
+type FullContent = Omit<MessageContent, 'names' | 'brief' | 'addressed' | 'stacked'>;
 
 /** Pixels: the height of a line and of a cell, and the padding around them. */
 export const CARD = { line: 15, cell: 31, padding: 3 } as const;
 
+function itemWidth({ term, values, text }: Omit<MessageCell, 'x' | 'width'>): number {
+  if (term === undefined) return textWidth(text, 12);
+  if (values === undefined) return cellWidth({ term, label: text }, CARD.cell);
+  return Math.max(CARD.cell, textWidth(text, 12) + 6, textWidth(values, 12) + 6);
+}
+
 export function card(lines: readonly string[], items: readonly Omit<MessageCell, 'x' | 'width'>[] = []): MessageCard {
   let rowWidth: number = CARD.padding;
   const cells = items.map((item) => {
-    const width =
-      item.term === undefined
-        ? textWidth(item.text, 12)
-        : Math.max(
-            item.text === '' ? textWidth(`${item.term}`, 12) + 8 : CARD.cell,
-            textWidth(item.text, 12) + 6,
-            textWidth(item.values ?? '', 12) + 6,
-          );
+    const width = itemWidth(item);
     rowWidth += width + CARD.padding;
     return { ...item, width, x: rowWidth - CARD.padding - width / 2 };
   });
@@ -74,6 +78,10 @@ interface ContentOptions {
   readonly history?: History;
   /** The concepts that a lesson has not introduced yet. */
   readonly hidden?: readonly string[];
+  /** It answers a request without entries, and so looks like the reply to a heartbeat. */
+  readonly isRoutineReply?: boolean;
+  /** The run was read from server logs, which do not say what a message carried. */
+  readonly isFromLogs?: boolean;
 }
 
 /** `receiver` is the receiving node when the message was sent. A message without entries shows its commit index only if that was new to it. */
@@ -87,8 +95,30 @@ export function messageContent(
   const brief = briefText(message, content.short ?? content.label, text);
   // Without the colon, a list of members would continue the receiver's number.
   const link = `${message.from}→${message.to}${/^\d/.test(brief) ? ':' : ''}`;
+  // Beside a heartbeat's reply, "ok" would read as if an entry were acknowledged.
+  const lastResort = content.carries === 'heartbeat' ? [] : [brief];
   const stacked = (): MessageCard => card([`${message.from}→${message.to}`, brief]);
-  return { ...content, brief: card([brief]), addressed: card([`${link} ${brief}`]), stacked };
+  return {
+    ...content,
+    names: [...new Set([...namesOf(message, content, text, options), ...lastResort])],
+    brief: card([brief]),
+    addressed: card([`${link} ${brief}`]),
+    stacked,
+  };
+}
+
+function namesOf(message: Message, { label, lastEntry }: FullContent, { ring }: Catalogue, options: ContentOptions): readonly string[] {
+  const { type, reject, index, entries } = message;
+  const [name = '', line] = label.lines;
+  if (type === 'MsgVoteResp') return [ring.names.vote(!reject), name];
+  if (type === 'MsgPreVoteResp') return [ring.names.preVote(!reject), name];
+  if (options.isFromLogs) return [name];
+  // In the paper's algorithm, a reply carries no index.
+  const confirmsIndex = type === 'MsgAppResp' && !reject && index > 0 && !isFigure2Message(message);
+  if (confirmsIndex && !options.hidden?.includes('logs')) return [ring.names.hasEntry(index), name];
+  const indexes = lastEntry && ring.names.entries(entries[0]?.index ?? 0, entries.at(-1)?.index ?? 0);
+  const payload = line ?? ((entries.length === 1 && lastEntry?.label) || indexes);
+  return payload === undefined ? [name] : [ring.names.carrying(name, payload), ...(lastEntry ? [name, payload] : [payload])];
 }
 
 /** `smallest` is the message's smallest other card. */
@@ -112,7 +142,7 @@ function fullContent(
   message: Message,
   receiver: NodeView | undefined,
   text: Catalogue,
-  { history, hidden = [] }: ContentOptions,
+  { history, hidden = [], isRoutineReply }: ContentOptions,
 ): FullContent {
   const { type, entries, commit } = message;
   const name = messageLabel(message, text);
@@ -126,6 +156,7 @@ function fullContent(
       .map((entry) => cellText(text, entry));
     return {
       carries: writes.length > 0 ? 'entries' : 'heartbeat',
+      lastEntry: writes.map((label): EntryCell => ({ term: undefined, label, state: 'stored' }))[0],
       label: card([name, ...writes]),
       short: writes.length > 0 ? card(writes) : undefined,
     };
@@ -136,7 +167,10 @@ function fullContent(
       const omitted = shown === entries ? [] : [{ term: undefined, text: `${entries.length - shown.length}+` }];
       return [...omitted, ...shown.map((entry) => ({ term: entry.term, text: entryLabel(text, entry, history) }))];
     };
-    return { carries: 'entries', label: card([name], cells(3)), short: card([], cells(2)) };
+    const lastEntry = entries
+      .slice(-1)
+      .map((entry): EntryCell => ({ term: entry.term, label: entryLabel(text, entry, history), state: 'stored' }))[0];
+    return { carries: 'entries', lastEntry, label: card([name], cells(3)), short: card([], cells(2)) };
   }
   const withLine = (carries: MessageContent['carries'], line: string): FullContent => ({
     carries,
@@ -152,7 +186,8 @@ function fullContent(
   if (type === 'MsgApp') return isNewCommit ? withLine('commit', text.ring.commit(commit)) : withLine('heartbeat', text.ring.empty);
   if (type === 'MsgHeartbeat' && isNewCommit && receiver?.health === 'up') return withLine('commit', text.ring.commit(commit));
   if (type === 'MsgHeartbeat' && isFigure2Message(message)) return withLine('heartbeat', text.ring.heartbeat);
-  return { carries: type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' ? 'heartbeat' : 'other', label: card([name]), short: undefined };
+  const isRoutine = isRoutineReply || type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp';
+  return { carries: isRoutine ? 'heartbeat' : 'other', label: card([name]), short: undefined };
 }
 
 function snapshotContent(name: string, { index, term }: EntryId, text: Catalogue, history: History | undefined): FullContent {

@@ -1,11 +1,11 @@
 /** Places messages so that no label covers another, and no labelled arrow passes through a node or a label. */
+
 import { sum } from 'd3';
 import { fractions } from './candidates.ts';
 import type { Box, Point } from './layout.ts';
+import type { MessageName } from './message-names.ts';
 import type { Area, Segment, Size, Space } from './space.ts';
 import { crosses, GAP, overlaps } from './space.ts';
-
-export const SIGN: Size = { width: 12, height: 12 };
 
 /** The labels of a message, largest first. `addressed` names the sender and the receiver, and needs no arrow. */
 export const CARD_LOOKS = ['label', 'short', 'brief', 'addressed'] as const;
@@ -24,12 +24,19 @@ export interface Traveller {
   readonly priority: number;
   /** How much of its trip is done (0..1). */
   readonly progress: number;
-  /** Where it would be if it were alone, where its trip ends, and the range in which it may slide. */
+  /** Where it would be if it were alone, the farthest place for resting, and the range in which it may slide. */
   readonly wanted: number;
   readonly end: number;
   readonly least: number;
   readonly most: number;
-  /** Empty if it is only a sign. */
+  /** The size of the look `sign`. */
+  readonly token: Size;
+  /** Set if a name should stand beside its token. */
+  readonly name?: MessageName | undefined;
+  readonly namePlaces?: ((token: Area, name: Size) => readonly Area[]) | undefined;
+  /** The arrow of the step's cause, which its token keeps clear of if it can. */
+  readonly avoids?: Segment | undefined;
+  /** Empty if it is only a token. */
   readonly cards: Partial<Record<CardLook, Size>>;
   /** Returns the fixed places of a look, best first. Undefined for one that slides along the line. */
   readonly slots?: ((look: MessageLook, size: Size) => Iterable<Point> | undefined) | undefined;
@@ -39,8 +46,6 @@ export interface Traveller {
   readonly endsAtWall?: boolean | undefined;
   /** Set if it waits for the user. It keeps its spot for as long as this value stays the same. */
   readonly waitsIn?: string | undefined;
-  /** It leaves its spot at once, so a rough search for one is enough. */
-  readonly isMoving?: boolean;
 }
 
 export interface Spot {
@@ -77,8 +82,8 @@ function spotAt(line: Segment, { x, y }: Point): Pick<Spot, 'part' | 'aside'> {
   return { part: ((x - from.x) * ux + (y - from.y) * uy) / length, aside: (y - from.y) * ux - (x - from.x) * uy };
 }
 
-export function lookSize({ cards }: Pick<Traveller, 'cards'>, look: MessageLook): Size {
-  return look === 'sign' ? SIGN : (cards[look] ?? SIGN);
+export function lookSize({ cards, token }: Pick<Traveller, 'cards' | 'token'>, look: MessageLook): Size {
+  return look === 'sign' ? token : (cards[look] ?? token);
 }
 
 export function spotArea(traveller: Traveller, spot: Spot): Area {
@@ -124,8 +129,8 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 const ASIDE = { label: [0, 9, -9, 18, -18, 27, -27], sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 49, -49, 63, -63] } as const;
 /** In rows, no arrow follows a sign aside, so it tries only this many offsets. */
 const OFFSETS_IN_ROWS = 7;
-/** A rough search tries one place in this many, along the line and across it. */
-const ROUGH = 3;
+/** Pixels between a token and the middle of the cause's arrow. */
+const CAUSE_CLEARANCE = 3;
 /** The least fraction of a lane by which a message is ahead of the next. */
 const LEAD = 0.01;
 
@@ -158,7 +163,7 @@ class Placement {
     const area = traveller.endsAtWall ? { ...whole, height: whole.height - 2 * GAP } : whole;
     const { top = area.y - area.height, bottom = area.y + area.height } = traveller.box ?? {};
     if (area.y - area.height / 2 < top || area.y + area.height / 2 > bottom || !isFree(area)) return false;
-    if (spot.look === 'sign') return true;
+    if (spot.look === 'sign') return traveller.avoids === undefined || !crosses(area, traveller.avoids, CAUSE_CLEARANCE);
     const tip = tipArea(traveller, spot, area);
     if (tip !== undefined && !isFree(tip)) return false;
     if (this.#trails.some(({ lane, trail }) => lane !== traveller.lane && crosses(area, trail))) return false;
@@ -195,12 +200,11 @@ function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
     for (const point of slots) yield { ...spotAt(line, point), look, isFixed: true };
     return;
   }
-  const every = traveller.isMoving && look !== 'sign' ? ROUGH : 1;
   const offsets = ASIDE[look === 'sign' ? 'sign' : 'label'].slice(0, traveller.trailTo ? undefined : OFFSETS_IN_ROWS);
   // Beside a short link, a waiting label would seem to belong to the next link.
   const reach = traveller.waitsIn === undefined ? Number.POSITIVE_INFINITY : lengthOf(line) / 3;
-  for (const aside of offsets.filter((each, i) => i % every === 0 && Math.abs(each) <= reach)) {
-    for (const part of fractions(wanted, lengthOf(line) / every, least, most)) yield { part, aside, look };
+  for (const aside of offsets.filter((each) => Math.abs(each) <= reach)) {
+    for (const part of fractions(wanted, lengthOf(line), least, most)) yield { part, aside, look };
   }
 }
 
@@ -210,7 +214,7 @@ function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller
   for (const traveller of travellers) lanes.set(traveller.lane, [...(lanes.get(traveller.lane) ?? []), traveller]);
   return [...lanes.values()].map((lane) => {
     const ordered = lane.sort((a, b) => b.progress - a.progress);
-    const spans = ordered.map(({ line, cards }) => spanOn(line, cards.label ?? cards.short ?? SIGN));
+    const spans = ordered.map(({ line, cards, token }) => spanOn(line, cards.label ?? cards.short ?? token));
     return ordered.map((each, i) => {
       const behind = sum(spans.slice(i + 1));
       return behind === 0 ? each : { ...each, wanted: Math.max(each.wanted, Math.min(behind + (spans[i] ?? 0), each.end)) };
@@ -269,7 +273,7 @@ export function placeMessages(
   const withRest = (labels: Placement): Placement => {
     for (const look of ['short', 'brief', 'addressed'] as const) for (const { traveller } of queue) labels.place(traveller, look);
     inOrder(labels, (each) => (mayBeSign(each) ? 'sign' : undefined));
-    for (const traveller of signs) labels.place(traveller, 'sign');
+    for (const traveller of signs) labels.place({ ...traveller, avoids: undefined }, 'sign');
     return labels;
   };
   withRest(placement);

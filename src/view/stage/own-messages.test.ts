@@ -9,7 +9,7 @@ test.each([
   ['commit notices sent with TimeoutNow', [own('notice'), own('news')], false, [false, true]],
   ['the step’s heartbeats beside earlier ones', [earlier('routine'), own('routine')], false, [false, true]],
   ['a step that sends nothing', [earlier('news'), earlier('routine')], false, [false, false]],
-  ['a scene with entries in flight', [earlier('news'), own('routine')], true, [true, false]],
-])('labels: %s', (_, messages, isScene, labelled) => {
-  expect(messages.map(ownAmong(messages, isScene))).toEqual(labelled);
+  ['an open question with entries in flight', [earlier('news'), own('routine')], true, [true, false]],
+])('labels: %s', (_, messages, isAsking, labelled) => {
+  expect(messages.map(ownAmong(messages, isAsking))).toEqual(labelled);
 });

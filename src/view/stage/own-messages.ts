@@ -1,4 +1,4 @@
-/** Decides which messages are the step's own. Only those have labels. */
+/** Decides which messages are the step's own. Only those are named. */
 
 /** `routine`: a heartbeat or its reply. `notice`: it carries only a commit index. */
 export type Importance = 'routine' | 'notice' | 'news';
@@ -12,11 +12,11 @@ export interface WeighedMessage {
 const WEIGHT = { routine: 0, notice: 1, news: 2 } as const;
 
 /**
- * Returns a test for the most important kind among the step's messages. A scene describes a state, and not one event, so it also owns
- * the news that earlier events have sent.
+ * Returns a test for the most important kind among the step's messages. An open question asks what the messages in flight will cause,
+ * so it also owns the news that earlier events have sent.
  */
-export function ownAmong(messages: readonly WeighedMessage[], isScene: boolean): (message: WeighedMessage) => boolean {
-  const belongs = ({ importance, isOfStep }: WeighedMessage): boolean => isOfStep || (isScene && importance === 'news');
+export function ownAmong(messages: readonly WeighedMessage[], isAsking: boolean): (message: WeighedMessage) => boolean {
+  const belongs = ({ importance, isOfStep }: WeighedMessage): boolean => isOfStep || (isAsking && importance === 'news');
   const subject = Math.max(...messages.filter(belongs).map(({ importance }) => WEIGHT[importance]));
   return (message) => belongs(message) && WEIGHT[message.importance] === subject;
 }

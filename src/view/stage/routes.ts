@@ -1,13 +1,15 @@
 /** The way of a message: straight across a ring, in a bracket between two rows, or up to a wall. */
+
 import { range } from 'd3';
 import type { NodeId } from '#raft';
-import { inside, near } from './candidates.ts';
-import { bandOf, extentOf, linkCurve, type Point, placeOf, radiusOf, type StageLayout, wayBetween } from './layout.ts';
+import { directions, inside, near } from './candidates.ts';
+import { bandOf, extentOf, type Point, placeOf, radiusOf, type StageLayout } from './layout.ts';
 import type { MessageLook, Traveller } from './message-spots.ts';
 import { slotsBeside, TRUNK, waitingSlots } from './row-labels.ts';
-import type { Segment, Size } from './space.ts';
+import type { Area, Segment, Size } from './space.ts';
+import { tokenSide } from './token.ts';
 
-export interface Route extends Pick<Traveller, 'line' | 'slots' | 'trailTo' | 'endsAtWall'> {
+export interface Route extends Pick<Traveller, 'line' | 'slots' | 'trailTo' | 'endsAtWall' | 'namePlaces'> {
   /** Returns the SVG path of the arrow for a message that stands at a point. */
   readonly pathTo: (point: Point, look: MessageLook) => string;
   /** The direction of a label's arrowhead or cross, in degrees. `receiver`: it points there. `none`: the path has the arrowhead. */
@@ -20,6 +22,8 @@ const ADDRESSED_REACH = 150;
 const WALL_STEP = 10;
 const CROSS = 16;
 const CORNER = 7;
+/** Pixels between a token and its name. */
+const NAME_GAP = 5;
 
 const round = Math.round;
 const straight = ({ from, to }: Segment): string => `M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`;
@@ -28,15 +32,35 @@ function withStraightTrail(trailTo: (label: Point) => Segment): Pick<Route, 'tra
   return { trailTo, pathTo: (point, look) => (look === 'addressed' ? '' : straight(trailTo(point))) };
 }
 
+/** Each direction of a link has its own lane, on its right-hand side. The lanes are so far apart that their tokens can pass. */
+export function laneOf(layout: StageLayout, sender: NodeId, receiver: NodeId): Segment {
+  const [start, end] = [placeOf(layout, sender), placeOf(layout, receiver)];
+  const length = Math.max(1, Math.hypot(end.x - start.x, end.y - start.y));
+  const [x, y] = [(end.x - start.x) / length, (end.y - start.y) / length];
+  const aside = Math.min(tokenSide(layout), layout.radius) / 2;
+  const at = (along: number): Point => ({ x: start.x + x * along - y * aside, y: start.y + y * along + x * aside });
+  const edgeOf = (node: NodeId): number => Math.min(length * 0.48, (radiusOf(layout, node) + extentOf(layout, node)) / 2);
+  return { from: at(edgeOf(sender)), to: at(length - edgeOf(receiver)) };
+}
+
+/** Returns the places around a token, those on the outer side of its lane first. */
+function aroundToken({ from, to }: Segment, token: Area, size: Size): readonly Area[] {
+  const [across, down] = [(token.width + size.width) / 2 + NAME_GAP, (token.height + size.height) / 2 + NAME_GAP];
+  return directions({ x: from.y - to.y, y: to.x - from.x }, false).map(({ x, y }) => {
+    const longer = Math.max(Math.abs(x), Math.abs(y));
+    return { ...size, x: token.x + (x / longer) * across, y: token.y + (y / longer) * down };
+  });
+}
+
 /** `line` replaces the link, for a message that has a connection of its own. */
 export function ringRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, line?: Segment): Route {
-  const { from, to } = line ?? linkCurve(layout, sender, receiver);
-  const source = line?.from ?? wayBetween(placeOf(layout, sender), placeOf(layout, receiver), radiusOf(layout, sender), 0).from;
+  const { from, to } = line ?? laneOf(layout, sender, receiver);
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   return {
     line: { from, to },
+    namePlaces: (token, size) => aroundToken({ from, to }, token, size),
     slots: (look, size) => (look === 'addressed' ? near(bandOf(layout, receiver).box, middle, ADDRESSED_REACH, size) : undefined),
-    ...withStraightTrail((label) => ({ from: source, to: label })),
+    ...withStraightTrail((label) => ({ from, to: label })),
     arrowhead: (look) => (look === 'addressed' ? 'none' : 'receiver'),
   };
 }
@@ -95,6 +119,7 @@ export function rowRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, 
   const rows = [...new Set([own, other, ...bandOf(layout, receiver).nodes])];
   return {
     line,
+    namePlaces: (_, size) => [...slotsBeside(layout, own, size)],
     slots: (look, size) => {
       if (look === 'sign') return undefined;
       return look === 'addressed' ? rows.flatMap((node) => waitingSlots(layout, node, size)) : slotsBeside(layout, own, size);

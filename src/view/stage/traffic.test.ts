@@ -6,7 +6,7 @@ import { messageKind } from '../frame/looks.ts';
 import { EN } from '../text/index.ts';
 import type { StageLayout } from './layout.ts';
 import { messageContent } from './message-content.ts';
-import { lookSize, SIGN } from './message-spots.ts';
+import { lookSize } from './message-spots.ts';
 import { nodeSpace } from './node-labels.ts';
 import { isRingLegible } from './plan/ring-plan.ts';
 import { collisions, intersect, layoutFor, range, STAGES } from './stages.testkit.ts';
@@ -49,7 +49,7 @@ test.each([2, 3, 5, 7, 9])('in every paused frame of %i nodes each message is dr
       const where = `frame ${frame.number} on ${layout.width} by ${layout.height}`;
       const shown = show(new Traffic(), layout, frame, frame.time, 'paused', i % 2 === 1);
       const labels = shown.flatMap(({ trip, pose }) => (pose.look !== 'sign' ? [{ ...pose, ...lookSize(trip, pose.look) }] : []));
-      const signs = shown.flatMap(({ pose }) => (pose.look !== 'sign' ? [] : [{ ...pose, ...SIGN }]));
+      const signs = shown.flatMap(({ trip, pose }) => (pose.look !== 'sign' ? [] : [{ ...pose, ...trip.token }]));
       expect(
         signs.filter((sign) => sign.isCrowded),
         where,
@@ -69,11 +69,13 @@ test.each([2, 3, 5, 7, 9])('in every paused frame of %i nodes each message is dr
 
 const firstBroadcast = (frames: readonly Frame[]) => frames.find(({ flights }) => flights.length >= 4) as Frame;
 
-test.each(STAGES.slice(0, 5))('on a stage of %i by %i a message to each of four followers keeps its label', (width, height) => {
+test.each(STAGES.slice(0, 5))('on a stage of %i by %i a broadcast has four tokens and one name', (width, height) => {
   const frame = firstBroadcast(busyFrames(5));
   const flights = frame.flights.filter(({ message }) => message.type === 'MsgApp').slice(0, 4);
-  const shown = show(new Traffic(), layoutFor([range(1, 5)], width, height), { ...frame, flights }, frame.time, 'paused');
-  expect(shown.map(({ pose }) => pose.look !== 'sign')).toEqual([true, true, true, true]);
+  const [traffic, layout] = [new Traffic(), layoutFor([range(1, 5)], width, height)];
+  const shown = show(traffic, layout, { ...frame, flights }, frame.time, 'paused');
+  expect(shown.map(({ pose }) => pose.isCrowded)).toEqual([false, false, false, false]);
+  expect(traffic.names(nodeSpace(layout), undefined).map(({ text }) => text)).toEqual([expect.stringMatching(/^AppendEntries|^x=1$/)]);
 });
 
 function waitingTravellers(layout: StageLayout, count: number) {
@@ -161,6 +163,19 @@ test.each([STAGES[0], STAGES[4]])('during playback on %i by %i no message moves 
       const changes = steps.filter(({ before, after }) => (before.pose.look === 'sign') !== (after.pose.look === 'sign'));
       if (holdsEvery > frames.length) expect(changes.length).toBeLessThanOrEqual(2);
     }
+  }
+});
+
+test.each([STAGES[0], STAGES[7]])('during playback on %i by %i a token covers at least 80%% of its lane', (width, height) => {
+  const frames = busyFrames(5);
+  const unfinished = [frames[0], frames.at(-1)].flatMap(({ flights }) => flights.map(({ id }) => `message ${id}`));
+  for (const holdsEvery of [4, Number.POSITIVE_INFINITY]) {
+    const histories = play(new Traffic(), layoutFor([range(1, 5)], width, height), frames, holdsEvery);
+    const shares = histories
+      .filter(([{ trip }]) => !unfinished.includes(trip.key))
+      .map(([{ trip, pose }, ...later]) => (progress(trip, later.at(-1).pose) - progress(trip, pose)) / progress(trip, trip.line.to));
+    expect(shares.length).toBeGreaterThan(10);
+    expect(Math.min(...shares)).toBeGreaterThanOrEqual(0.8);
   }
 });
 

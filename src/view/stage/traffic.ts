@@ -1,13 +1,17 @@
 /**
  * Moves the messages from one animation frame to the next. Whenever time stands still, all of them are placed again and glide there.
- * While time runs, only new ones are placed, and the others travel on from their spots, always forwards.
+ * While time runs, nothing searches for a place: each token travels along its lane to its receiver, always forwards.
  * A message that waits for the user is placed once, and stays there.
  */
+
+import { groups } from 'd3';
 import { placeCounter } from './annotations.ts';
+import type { CauseArrow } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
+import { type PlacedName, placeName, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
 import { isLabelled, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
-import type { Area, Space } from './space.ts';
+import type { Area, Size, Space } from './space.ts';
 import { overlaps } from './space.ts';
 
 /** `holding`: playback is on, but time stands still for a sentence. */
@@ -34,6 +38,9 @@ export interface Overflow {
 
 /** The widths of a count with words, and of a bare one, in pixels. */
 const COUNTER = { worded: 88, bare: 32 };
+
+/** Pixels that a name keeps from the tokens of other messages, if it can. */
+const NAME_APART = 9;
 
 /** A glide ends within this many pixels of its spot. */
 const SETTLED = 0.3;
@@ -74,15 +81,20 @@ export class Traffic {
 
   #place(space: Space, travellers: readonly Traveller[], pace: Pace): void {
     const previous = this.#tracks;
-    const kept = travellers.flatMap((traveller) => keptTrack(previous.get(traveller.key), traveller, pace) ?? []);
-    this.#tracks = new Map(withoutMeetingLabels(kept).map((track) => [track.traveller.key, track]));
+    const kept = travellers.flatMap(
+      (traveller) =>
+        (travels(traveller, pace)
+          ? travelled(previous.get(traveller.key), traveller)
+          : keptTrack(previous.get(traveller.key), traveller, pace)) ?? [],
+    );
+    this.#tracks = new Map(kept.map((track) => [track.traveller.key, track]));
     const unplaced = travellers
       .filter(({ key }) => !this.#tracks.has(key))
       .map((each) => {
         const track = previous.get(each.key);
         const staysAhead = pace !== 'paused' && track?.spot.isFixed === undefined && each.progress >= (track?.traveller.progress ?? 2);
         const least = staysAhead && track ? Math.min(each.most, track.spot.part) : each.least;
-        return { ...each, least, isMoving: pace === 'running' && each.waitsIn === undefined };
+        return { ...each, least };
       });
     const spots = placeMessages(space, unplaced, [...this.#tracks.values()]);
     for (const traveller of unplaced) {
@@ -90,9 +102,27 @@ export class Traffic {
       if (found === undefined && traveller.waitsIn !== undefined) continue;
       const part = traveller.endsAtWall ? 1 : Math.max(traveller.wanted, traveller.least);
       const spot: Spot = found ?? { part, aside: 0, look: 'sign' };
-      const shown = previous.get(traveller.key)?.shown ?? { part: spot.part, aside: spot.aside };
-      this.#tracks.set(traveller.key, { traveller, spot, shown, isCrowded: found === undefined });
+      // During playback, a new token leaves from its sender, and stays in sight even where it has no room.
+      const isUnderWay = pace === 'holding' && travels(traveller, 'running');
+      const start = isUnderWay ? { part: traveller.progress, aside: 0 } : { part: spot.part, aside: spot.aside };
+      const shown = previous.get(traveller.key)?.shown ?? start;
+      this.#tracks.set(traveller.key, { traveller, spot, shown, isCrowded: found === undefined && !isUnderWay });
     }
+  }
+
+  /** Places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
+  names(space: Space, cause: CauseArrow | undefined, counter?: Area): readonly PlacedName[] {
+    const tracks = [...this.#tracks.values()].filter(({ isCrowded }) => !isCrowded);
+    const free = space.fork();
+    for (const { traveller, spot } of tracks) free.take(spotArea(traveller, spot));
+    if (counter !== undefined) free.take(counter);
+    const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
+    named.sort((a, b) => b.traveller.priority - a.traveller.priority);
+    const wanted = groups(named, ({ traveller }) => traveller.name?.key).flatMap(([, broadcast]) => wantedName(broadcast, tracks) ?? []);
+    const lanes = named.map(({ traveller }) => traveller.line);
+    const ofCause = cause && placeName(free, cause.name, lanes);
+    if (cause !== undefined) free.takeLine(cause.line);
+    return [ofCause, ...wanted.map((name) => placeName(free, name, lanes))].filter((name) => name !== undefined);
   }
 
   /** Moves every message the fraction `by` of the way to its spot. Returns whether any has yet to arrive. */
@@ -114,10 +144,10 @@ export class Traffic {
   }
 }
 
-/** Returns the track that a message continues on, or undefined if it must be placed again. */
+/** Returns the track of a message that stays where it is, or undefined if it must be placed again. */
 function keptTrack(track: Track | undefined, traveller: Traveller, pace: Pace): Track | undefined {
   if (track === undefined || track.traveller.waitsIn !== traveller.waitsIn) return undefined;
-  const { look, isFixed } = track.spot;
+  const { look } = track.spot;
   const hasSameLook = look === 'sign' ? isLabelled(traveller) === isLabelled(track.traveller) : traveller.cards[look] !== undefined;
   if (!hasSameLook) return undefined;
   if (traveller.waitsIn !== undefined) return { ...track, traveller };
@@ -126,30 +156,34 @@ function keptTrack(track: Track | undefined, traveller: Traveller, pace: Pace): 
     return undefined;
   const hasSameLine = traveller.line.from.x === track.traveller.line.from.x && traveller.line.to.y === track.traveller.line.to.y;
   if (pace !== 'running' || !hasSameLine || traveller.progress < track.traveller.progress) return undefined;
-  return isFixed ? { ...track, traveller } : advance(track, traveller);
+  return { ...track, traveller };
 }
 
-/** Of two travelling labels that meet, the later one shrinks to its sign until time stands still. */
-function withoutMeetingLabels(tracks: readonly Track[]): readonly Track[] {
-  const labels: Area[] = [];
-  return tracks.map((track) => {
-    const { traveller, spot } = track;
-    if (spot.look === 'sign') return track;
-    const area = spotArea(traveller, spot);
-    const mayShrink = traveller.waitsIn === undefined && !spot.isFixed;
-    if (mayShrink && labels.some((other) => overlaps(area, other, -4))) return { ...track, spot: { ...spot, look: 'sign' } };
-    labels.push(area);
-    return track;
-  });
+/** A broadcast's name may stand beside any of its tokens, within their band. */
+function wantedName(broadcast: readonly Track[], all: readonly Track[]): WantedName | undefined {
+  const beside = (size: Size): readonly Area[] =>
+    broadcast.flatMap(({ traveller, spot }) => {
+      const { top = -Infinity, bottom = Infinity } = traveller.box ?? {};
+      const places = traveller.namePlaces?.(spotArea(traveller, spot), size) ?? [];
+      return places.filter(({ y, height }) => y - height / 2 >= top && y + height / 2 <= bottom);
+    });
+  const name = broadcast[0]?.traveller.name;
+  const others = all.filter((track) => !broadcast.includes(track)).map(({ traveller, spot }) => spotArea(traveller, spot));
+  const apart = (size: Size): readonly Area[] => beside(size).filter((area) => !others.some((other) => overlaps(area, other, NAME_APART)));
+  return name && { ...name, places: [apart, beside] };
 }
 
-/** Covers the same share of the remaining way as the message itself has, so that it arrives on time wherever it started. */
-function advance(track: Track, traveller: Traveller): Track {
-  const before = track.traveller.wanted;
-  const share = traveller.end > before ? Math.max(0, Math.min(1, (traveller.wanted - before) / (traveller.end - before))) : 0;
-  const moved = ({ part, aside }: Track['shown']): Track['shown'] => ({
-    part: part + Math.max(0, traveller.end - part) * share,
-    aside: aside * (1 - share),
-  });
-  return { traveller, spot: { ...moved(track.spot), look: track.spot.look }, shown: moved(track.shown), isCrowded: false };
+function travels({ waitsIn, endsAtWall }: Traveller, pace: Pace): boolean {
+  return pace === 'running' && waitsIn === undefined && !endsAtWall;
+}
+
+/** A token that has rested elsewhere covers the same share of its remaining way as the message does, so that it arrives on time. */
+function travelled(track: Track | undefined, traveller: Traveller): Track {
+  const { progress } = traveller;
+  const before = track?.traveller.progress ?? 1;
+  const continues = track !== undefined && !track.spot.isFixed && before <= progress && before < 1;
+  const { part, aside } = continues ? track.shown : { part: progress, aside: 0 };
+  const share = continues ? (progress - before) / (1 - before) : 0;
+  const shown = { part: part + (1 - part) * share, aside: aside * (1 - share) };
+  return { traveller, spot: { ...shown, look: 'sign' }, shown, isCrowded: false };
 }

@@ -6,17 +6,20 @@ import type { FlightPose } from './flight.ts';
 import { flightPose } from './flight.ts';
 import { bandOf, placeOf, type StageLayout } from './layout.ts';
 import type { MessageCards, MessageContent } from './message-content.ts';
+import type { MessageName } from './message-names.ts';
 import type { Traveller } from './message-spots.ts';
-import { SIGN, spanOn } from './message-spots.ts';
+import { spanOn } from './message-spots.ts';
 import type { Pipeline } from './pipeline.ts';
 import { type Route, ringRoute, rowRoute, wallRoute } from './routes.ts';
 import { widestWaitingLabel } from './row-labels.ts';
-import type { Area } from './space.ts';
+import type { Area, Segment } from './space.ts';
+import { TOKEN, type Token, tokenOf, tokenSide } from './token.ts';
 import type { Traffic } from './traffic.ts';
 import type { WallLabel } from './wall-labels.ts';
 import { wallBetween } from './walls.ts';
 
-export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitsIn'> {
+export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitsIn' | 'name'> {
+  readonly token: Token;
   readonly cards: MessageCards;
   /** Set if the label of another message stands for this one. */
   readonly drawnBy: MessageId | undefined;
@@ -36,6 +39,7 @@ interface TripOptions {
   readonly isSelected?: boolean;
   /** It has just been delivered. */
   readonly hasArrived?: boolean;
+  readonly hidesVerdict?: boolean;
   readonly pipeline?: Pipeline | undefined;
   readonly wallLabel?: WallLabel | undefined;
 }
@@ -76,6 +80,13 @@ function cardsOf(
   return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
 }
 
+function nameOf(layout: StageLayout, { message }: Flight, { names }: MessageContent): MessageName {
+  const fontSize = tokenSide(layout) === TOKEN.large ? 14 : 12;
+  // The replies to one node share a name, as the requests of one node do.
+  const node = messageShape(message.type) === 'reply' ? message.to : message.from;
+  return { key: `${node} ${message.term} ${names[0]}`, wordings: names, fontSize, term: message.term };
+}
+
 export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptions): Trip {
   const { content, isOwn, isSelected = false, hasArrived = false, pipeline, wallLabel } = options;
   // A member that has never started counts as being in the centre, which a single node occupies.
@@ -89,12 +100,15 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
   const open = (): Route =>
     layout.rows ? rowRoute(layout, from, to, messageShape(type) === 'reply') : ringRoute(layout, from, to, connection);
   const route = wall === undefined ? open() : wallRoute(layout, from, to, wall);
-  const plain = isFaint || layout.isInset ? {} : cardsOf(layout, content, waits, isSelected);
+  const plain = (waits || isSelected) && !layout.isInset ? cardsOf(layout, content, waits, isSelected) : {};
+  const token = tokenOf(flight.message, content, tokenSide(layout), options.hidesVerdict);
   const band = bandOf(layout, from);
   const stopsEarly = isLost && flight.waypoint === undefined && wall === undefined;
   return {
     ...route,
     key: keyOf(flight),
+    token,
+    name: isFaint || hasArrived || layout.isInset ? undefined : nameOf(layout, flight, content),
     box: band.nodes.includes(to) ? band.box : undefined,
     lane: `${from}-${to}${pipeline ? ' pipeline' : ''}`,
     waitsIn: waits && !layout.isInset ? placeKey(ring, flight) : undefined,
@@ -102,7 +116,7 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
     drawnBy: wallLabel?.owner === flight.id ? undefined : wallLabel?.owner,
     isSelected,
     isFaint,
-    priority: isSelected ? 4 : type === 'MsgSnap' ? 3 : 2 * Number(!isFaint) - Number(isLost),
+    priority: isSelected ? 4 : type === 'MsgSnap' ? 3 : 2 * Number(!isFaint) - Number(isLost || content.carries === 'heartbeat'),
     reaches: stopsEarly ? flightPose(flight, flight.due, { still: true }).part : 1,
     poseAt: (now, still) => {
       const pose = hasArrived ? ARRIVED : flightPose(flight, now, { still });
@@ -122,12 +136,12 @@ export function departedFlights({ event, flights, number }: Frame, before: Frame
 /** The largest fraction of a line that is left free at each end. */
 const MARGIN = 0.45;
 /** The fraction that is left free beside a message at each end, for its trail and its arrowhead. */
-const CLEARANCE = 0.18;
+const CLEARANCE = 0.25;
 
-/** The trip at `part` (0..1). Its ends are moved inwards, so that the label starts and ends beside the nodes, not on them. */
-export function travellerOf(trip: Trip, part: number): Traveller {
-  const { key, lane, line, box, cards, slots, trailTo, endsAtWall, priority, waitsIn, reaches } = trip;
-  const margin = Math.min(MARGIN, spanOn(line, cards.label ?? cards.short ?? SIGN) / 2 + CLEARANCE);
+/** The trip at `part` (0..1). At rest it keeps a distance from both nodes, so that its trail shows where it comes from. */
+export function travellerOf(trip: Trip, part: number, cause?: Segment): Traveller {
+  const { key, lane, line, box, token, name, namePlaces, cards, slots, trailTo, endsAtWall, priority, waitsIn, reaches } = trip;
+  const margin = Math.min(MARGIN, spanOn(line, cards.label ?? cards.short ?? token) / 2 + CLEARANCE);
   const inside = (value: number): number => margin + value * (1 - 2 * margin);
   const end = reaches < 1 ? Math.max(margin, Math.min(reaches, 1 - margin)) : inside(1);
   const wanted = reaches < 1 ? margin + Math.min(1, part / (reaches || 1)) * (end - margin) : inside(part);
@@ -136,6 +150,11 @@ export function travellerOf(trip: Trip, part: number): Traveller {
     lane,
     line,
     box,
+    token,
+    name,
+    namePlaces,
+    // In rows, all arrows share two lines.
+    avoids: trailTo && cause,
     cards,
     slots,
     trailTo,

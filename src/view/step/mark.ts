@@ -1,6 +1,7 @@
 /** A mark is something that the picture adds to the nodes, logs and messages. Topics create marks; the views draw each shape. */
 
 import type { Entry, Index, NodeId } from '#raft';
+import type { Flight } from '#sim';
 import type { Majority } from '../frame/majority.ts';
 import type { SnapshotContent } from '../log/contents.ts';
 import type { TagColumn } from '../log/geometry.ts';
@@ -12,6 +13,8 @@ import type { AppendCheck } from './replication/append-check.ts';
 /** The shapes, each with its anchor. */
 export type Shape =
   | { readonly shape: 'halo'; readonly node: NodeId }
+  /** An arrow for the message that the node has just received. */
+  | { readonly shape: 'cause'; readonly node: NodeId; readonly flight: Flight }
   /** A few words beside a node. */
   | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: Catalogue) => string; readonly isProminent?: boolean }
   | { readonly shape: 'tally'; readonly node: NodeId; readonly majority: Majority }

@@ -6,6 +6,7 @@
 import { type EventKind, type Frame, type FrameNumber, paceOf, Stops } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { type Sentence, sentenceOf, withReferences } from '../text/references.ts';
+import { causeMarks } from './cause.ts';
 import { type RunEvent, runEventOf, sentences } from './context.ts';
 import { manualHint } from './manual/topic.ts';
 import type { Mark } from './mark.ts';
@@ -79,7 +80,12 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
     decision,
     // Lists of steps need only their sentences.
     get marks(): readonly Mark[] {
-      marks ??= [...subjectMarks(subject, scene, own.frame), ...topics.flatMap((topic) => topic.marks?.(context) ?? [])];
+      marks ??= [
+        ...subjectMarks(subject, scene, own.frame),
+        // An outcome sums up many events.
+        ...(outcome === undefined ? causeMarks(context, key?.kind) : []),
+        ...topics.flatMap((topic) => topic.marks?.(context) ?? []),
+      ];
       return marks;
     },
     sentences: (text) => {

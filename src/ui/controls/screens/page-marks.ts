@@ -1,12 +1,13 @@
 /** The attributes that end-to-end tests wait for: the step shown, and that nothing is pending. They change with every frame, so React does not render them. */
+
 import { type RefObject, useEffect, useRef } from 'react';
 import type { Session } from '#session';
+import { arrival, isArriving } from '../../state/arrival.ts';
 import { secondSessionOf } from '../../state/comparison.ts';
 
 export function useStateAttributes(session: Session): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
-    // The element itself: its reference is gone while something in it waits for its words.
     const element = root.current;
     if (element === null) return;
     let turn = 0;
@@ -15,13 +16,16 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
       const now = ++turn;
       const marks = { frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16), settled: 'false' };
       for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
-      if (playing || status !== 'ready') return;
+      if (playing || status !== 'ready' || isArriving(session)) return;
       void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
         if (now === turn) Object.assign(element.dataset, { second: secondStepOf(session), canUndo, settled: 'true' });
       });
     };
     mark();
-    return session.store.subscribe(mark);
+    const stops = [session.store.subscribe(mark), arrival.subscribe(session, mark)];
+    return () => {
+      for (const stop of stops) stop();
+    };
   }, [session]);
   return root;
 }

@@ -14,6 +14,7 @@ import { BandLabels } from './band-labels.tsx';
 import styles from './board.module.css';
 import { boxStyle } from './box-style.ts';
 import { Divider } from './divider.tsx';
+import { Lagging } from './lagging.tsx';
 import { usePlan } from './use-plan.ts';
 
 export interface BoardProps {
@@ -54,14 +55,18 @@ export function Board(props: BoardProps): ReactNode {
       ))}
       {plan?.nodes && (
         <div className={styles.nodes} style={boxStyle({ ...plan.nodes, left: 0, top: 0 })} data-part="ring">
-          <ClusterView box={plan.nodes} planned={plan.layout} isInset={place === 'side'} />
+          <Lagging when>
+            <ClusterView box={plan.nodes} planned={plan.layout} isInset={place === 'side'} />
+          </Lagging>
         </div>
       )}
       {plan !== undefined && plan.walls.length > 0 && <BandLabels plan={plan} />}
       {hasDivider && plan?.divider && <Divider {...plan.divider} />}
       {plan?.logs && (
         <div className={styles.logs} style={boxStyle(plan.logs)} data-part={place === 'main' ? 'logs' : 'side-logs'}>
-          <Logs place={place} box={plan.logs} rows={plan.rows} hasHeads={hasRows} />
+          <Lagging when={plan.nodes !== undefined}>
+            <Logs place={place} box={plan.logs} rows={plan.rows} hasHeads={hasRows} />
+          </Lagging>
         </div>
       )}
       {plan?.diagram && (

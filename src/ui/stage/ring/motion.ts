@@ -7,6 +7,7 @@ import { createContext, useContext, useLayoutEffect, useRef } from 'react';
 import type { Session } from '#session';
 import type { Frame, VirtualTime } from '#sim';
 import type { Pace } from '#view/stage';
+import { ARRIVAL_TIME, arrival } from '../../state/arrival.ts';
 import { shownFrame } from '../../state/shown-frame.ts';
 import { Overlay } from './overlay/overlay.ts';
 import { Sprites } from './overlay/sprites.ts';
@@ -44,6 +45,8 @@ export interface Moment {
   /** During playback, the latest frame. The elements of a large cluster follow it with a short delay. */
   readonly latest?: Frame | undefined;
   readonly step?: Step | undefined;
+  /** Set while a step's message travels to its receiver. `progress` rises from 0 to 1. */
+  readonly arriving?: { readonly message: number; readonly progress: number };
 }
 
 /** Returns true to ask for another animation frame. */
@@ -122,6 +125,7 @@ export class Motion {
 
   #frame(real: number): void {
     this.#handle = 0;
+    if (this.#paintArrival(real)) return;
     const { playing, cursor, region } = this.#session.store.getState();
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
@@ -155,6 +159,21 @@ export class Motion {
     // The elements keep moving until the overlay is on the screen, so that nothing blinks.
     const wantsMore = !this.overlay.isShown() && this.#paint(this.#hasOverlay ? { ...moment, elapsed: 0 } : moment);
     if (playing || isGliding || wantsMore) this.wake();
+  }
+
+  /** During an arrival, only its message moves. Returns false if there is none. */
+  #paintArrival(real: number): boolean {
+    const { flight, begun } = arrival.get(this.#session);
+    const { steppedFrom } = this.#session.store.getState();
+    if (flight === undefined || steppedFrom === null || this.#hasOverlay) return false;
+    // A further press finishes the movement of the previous step.
+    this.#glide = undefined;
+    this.#shown = this.#session.frame(steppedFrom).time;
+    const arriving = { message: flight.id, progress: Math.max(0, Math.min(1, (real - begun) / (ARRIVAL_TIME - LONGEST_FRAME))) };
+    const atRest = { now: this.#shown, still: false, rushing: false, pace: 'paused', elapsed: Number.POSITIVE_INFINITY } as const;
+    this.#paint({ ...atRest, overlay: undefined, sprites: this.#sprites, arriving });
+    this.wake();
+    return true;
   }
 
   /** Returns true if a painter asks for another animation frame. */

@@ -4,7 +4,7 @@
  */
 import type { VoteLine } from '#view/frame';
 import type { Point, StageLayout } from '#view/stage';
-import { linkLine } from '#view/stage';
+import { laneOf } from '#view/stage';
 import { useText } from '../../session-context.tsx';
 import type { FrameLabels } from './labels/use-frame-labels.ts';
 import styles from './vote-lines.module.css';
@@ -15,7 +15,7 @@ export function VoteLines({ votes, layout }: { readonly votes: FrameLabels['vote
 
 function Line({ line, at, layout }: { readonly line: VoteLine; readonly at: Point | undefined; readonly layout: StageLayout }) {
   const name = useText().stage.vote(line.from, line.to, line.durable);
-  const { from, to } = linkLine(layout, line.from, line.to);
+  const { from, to } = laneOf(layout, line.from, line.to);
   return (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
     <g className={styles.vote} data-durable={line.durable} role="img" aria-label={name} data-tip={name}>

@@ -1,6 +1,7 @@
 /** The session that surrounds a component. */
 import { createContext, useContext } from 'react';
-import type { Session } from '#session';
+import type { StoreApi } from 'zustand';
+import type { Session, SessionState } from '#session';
 
 export const SessionContext = createContext<Session | null>(null);
 
@@ -9,3 +10,6 @@ export function useSession(): Session {
   if (session === null) throw new Error('a panel needs a session around it');
   return session;
 }
+
+/** Replaces the session's store for a part of the page that follows it with a delay. */
+export const StoreContext = createContext<StoreApi<SessionState> | undefined>(undefined);

@@ -17,6 +17,15 @@ export const RING_EN = {
   voters: { old: voterLabels('old'), new: voterLabels('new') },
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
   commit: (index: Index) => `commit ${index}`,
+  cause: (name: string, from: NodeId, to: NodeId) => `${name} from node ${from} has reached node ${to}.`,
+  /** The names beside a token or an arrow. */
+  names: {
+    vote: (isGranted: boolean) => (isGranted ? 'vote granted' : 'vote denied'),
+    preVote: (isGranted: boolean) => (isGranted ? 'pre-vote granted' : 'pre-vote denied'),
+    hasEntry: (index: Index) => `has entry ${index}`,
+    entries: (first: Index, last: Index) => (first === last ? `entry ${first}` : `entries ${first}–${last}`),
+    carrying: (name: string, payload: string) => `${name}: ${payload}`,
+  },
   /** A message that ends at a wall. */
   to: (name: string, receivers: string) => `${name} to ${receivers}`.trimStart(),
   lostTo: (count: number, receivers: string) => `${count} lost, to ${receivers}`,
@@ -33,10 +42,12 @@ export const RING_EN = {
   brief: { vote: 'vote?', preVote: 'pre-vote?', snapshot: 'snapshot', yes: 'yes', no: 'no', ok: 'ok', term: (term: number) => `t${term}` },
   legend: {
     reply: 'reply',
-    replyMeans: 'is outlined; its trail starts at the sender',
-    entries: 'carries these entries',
+    replyMeans: 'is outlined; a tick means yes, and a cross no',
+    entries: 'carries entries, and shows the last one',
     commit: 'carries the commit index, but no entries',
     status: { lost: 'will not arrive', held: 'waits until it is released', waiting: 'waits until the node resumes' },
+    cause: 'amber arrow',
+    causeMeans: 'the message that has just arrived and caused this step',
     halo: 'halo',
     haloMeans: 'the node that this step is about',
   },

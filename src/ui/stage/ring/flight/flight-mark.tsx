@@ -3,11 +3,13 @@
 import { memo, type ReactNode, useCallback } from 'react';
 import type { Flight } from '#sim';
 import { messageKind, messageLabel, messageShape, namedType } from '#view/frame';
-import { CARD_LOOKS, type MessageCards, type MessageContent, type QueuePlace } from '#view/stage';
+import { CARD_LOOKS, type MessageCards, type QueuePlace, type Token } from '#view/stage';
 import { useText } from '../../../session-context.tsx';
+import { termStyle } from '../node/term-style.ts';
 import { DropCross } from './drop-cross.tsx';
 import styles from './flight-mark.module.css';
-import { type Arrowhead, Card, Sign } from './message-body.tsx';
+import { type Arrowhead, Card } from './message-body.tsx';
+import { TokenShape } from './token.tsx';
 import type { Register } from './use-traffic.ts';
 
 /** Where a message stands to the event or message that is selected. */
@@ -22,12 +24,11 @@ interface TrailProps {
 
 export const Trail = memo(function Trail({ tripKey, flight: { message }, isFaint, register }: TrailProps): ReactNode {
   const connect = useCallback((element: SVGPathElement | null) => register(tripKey, 'trail', element), [register, tripKey]);
-  return (
-    <path ref={connect} className={styles.trail} data-kind={messageKind(message.type)} data-dimmed={isFaint} data-reject={message.reject} />
-  );
+  return <path ref={connect} className={styles.trail} style={termStyle(message.term)} data-dimmed={isFaint} />;
 });
 
-interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<MessageContent, 'carries'> {
+interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards {
+  readonly token: Token;
   readonly degrees: number;
   /** The message whose label stands for this one, if they share it. */
   readonly drawnBy: number | undefined;
@@ -46,7 +47,7 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards, Pick<Mes
 }
 
 export const FlightMark = memo(function FlightMark(props: FlightMarkProps): ReactNode {
-  const { tripKey, flight, carries, degrees, selected, selects, arrived, register, onSelect } = props;
+  const { tripKey, flight, token, degrees, selected, selects, arrived, register, onSelect } = props;
   const { message, status } = flight;
   const select = ({ parentElement }: Element): void => {
     if (selects !== flight.id) parentElement?.querySelector<SVGElement>(`[data-message="${selects}"]`)?.focus({ preventScroll: true });
@@ -58,6 +59,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
     <g
       ref={useCallback((element: SVGGElement | null) => register(tripKey, 'element', element), [register, tripKey])}
       className={styles.flight}
+      style={termStyle(message.term)}
       opacity="0"
       role="button"
       tabIndex={-1}
@@ -86,7 +88,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
     >
       <g data-face="sign">
         <circle className={styles.target} r={11} />
-        <Sign {...body} carries={carries} />
+        <TokenShape token={token} degrees={degrees} isLost={body.isLost} />
       </g>
       {CARD_LOOKS.map(
         (look) =>

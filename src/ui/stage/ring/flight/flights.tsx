@@ -1,11 +1,26 @@
 /** The messages in flight as buttons, with their trails. */
 
 import { type ReactNode, useMemo } from 'react';
-import type { Frame } from '#sim';
+import type { Flight, Frame } from '#sim';
 import type { Area, Space, StageLayout, Traffic } from '#view/stage';
-import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, pipelineOf, queuePlace, wallLabels } from '#view/stage';
+import {
+  CANVAS_ABOVE,
+  causeArrow,
+  departedFlights,
+  flightQueues,
+  flightTrip,
+  isWaiting,
+  pipelineOf,
+  queuePlace,
+  wallLabels,
+} from '#view/stage';
+import { marksOf } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
+import { arrival } from '../../../state/arrival.ts';
 import { useHighlight } from '../../../state/highlight.ts';
+import { useIsAsking } from '../../../state/stage-scene.ts';
+import { useMarks } from '../../../state/step.ts';
+import { CauseMark, MessageNames } from './cause-mark.tsx';
 import { useCauses } from './causes.ts';
 import { canChooseMessage } from './choose-message.ts';
 import { FlightMark, Trail } from './flight-mark.tsx';
@@ -34,12 +49,12 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
   const text = useText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const playing = useSessionState((state) => state.playing);
-  const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
   const lit = useHighlight();
   const causeOf = useCauses(lit.frame);
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
   const { contentOf, hasLabel, isRoutine } = useContents(frame);
-  const departed = withMessages && (playing || before) ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
+  const isAsking = useIsAsking();
+  const departed = useDeparted(frame, withMessages);
   const messages = (withMessages ? [...frame.flights, ...departed] : []).map((flight, i) => {
     const hasArrived = i >= frame.flights.length;
     return { flight, hasArrived, content: contentOf(flight), isOwn: hasLabel(flight), isSelected: flight.id === selected && !hasArrived };
@@ -48,28 +63,33 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
   const staying = wallLabels(layout, messages.slice(0, frame.flights.length), text);
   const leaving = wallLabels(layout, messages.slice(frame.flights.length), text);
   const trips = messages.map(({ flight, ...options }) => {
-    const { hasArrived, content } = options;
+    const { hasArrived } = options;
     const wallLabel = (hasArrived ? leaving : staying).get(flight.id);
-    const trip = flightTrip(layout, flight, { ...options, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
-    return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight, carries: content.carries };
+    const hidesVerdict = isAsking && !options.isOwn;
+    const trip = flightTrip(layout, flight, { ...options, hidesVerdict, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
+    return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight };
   });
-  const { register, overflow } = useTraffic(traffic, space, trips, counter);
+  const cause = useCause();
+  const arrow = cause && causeArrow(layout, cause.message, contentOf(cause).names);
+  const { register, overflow, names } = useTraffic(traffic, space, trips, counter, arrow);
   const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
   const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
   return (
     <>
       <g data-part="trails">
         {trips.map(({ key, flight, isFaint }) => (
-          <Trail key={key} tripKey={key} {...{ flight, isFaint, register }} />
+          <Trail key={key} tripKey={key} isFaint={isFaint || (isRoutine(flight) && !isWaiting(flight))} {...{ flight, register }} />
         ))}
+        {cause && arrow && <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} />}
       </g>
       {children}
+      <MessageNames store={names} />
       <g>
-        {trips.map(({ key, flight, line, cards, arrowhead, carries, isFaint, isSelected, hasArrived, drawnBy }) => (
+        {trips.map(({ key, flight, line, cards, arrowhead, token, isFaint, isSelected, hasArrived, drawnBy }) => (
           <FlightMark
             key={key}
             tripKey={key}
-            {...{ flight, carries, isFaint, drawnBy, register, onSelect }}
+            {...{ flight, token, isFaint, drawnBy, register, onSelect }}
             {...cards}
             {...queuePlace(queues, flight.id)}
             degrees={degreesOf(line)}
@@ -87,4 +107,22 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
       {overflow && <MessageCount {...overflow} />}
     </>
   );
+}
+
+/** Returns the messages that are not in flight at the frame, but are drawn while they move to their receivers. */
+function useDeparted(frame: Frame, isWanted: boolean): readonly Flight[] {
+  const session = useSession();
+  const playing = useSessionState((state) => state.playing);
+  const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
+  const { flight: arriving } = arrival.useValue();
+  if (!isWanted) return [];
+  // A step can skip the event that sent its message.
+  if (arriving !== undefined) return frame.flights.some(({ id }) => id === arriving.id) ? [] : [arriving];
+  return playing || before ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
+}
+
+/** The previous step's arrow leaves as soon as the next message begins to arrive. */
+function useCause(): Flight | undefined {
+  const [mark] = marksOf(useMarks(), 'cause');
+  return arrival.useValue().flight === undefined ? mark?.flight : undefined;
 }

@@ -1,8 +1,12 @@
-/** The two forms of a message: a card with its name and payload, and a small sign. The legend draws the same. */
+/** The card of a message that waits, is selected or ends at a wall, with its name and payload. The legend draws the same. */
+
 import { memo, type ReactNode } from 'react';
-import { type MessageKind, type MessageShape, termLook } from '#view/frame';
-import { termText } from '#view/log';
-import { arrowheadOffset, CARD, type MessageCard, type MessageContent, type Point, type Trip } from '#view/stage';
+import type { Term } from '#raft';
+import type { MessageShape } from '#view/frame';
+import { cellShapes } from '#view/log';
+import { arrowheadOffset, CARD, type MessageCard, type Point, type Trip } from '#view/stage';
+import { Shapes } from '../../../pictures/shapes.tsx';
+import { termStyle } from '../node/term-style.ts';
 import { rectPath } from '../overlay/paint.ts';
 import styles from './flight-mark.module.css';
 import { arrowheadTransform } from './flight-shape.ts';
@@ -51,7 +55,7 @@ export const Card = memo(function Card({ card, shape, degrees, isLost, arrowhead
   );
 });
 
-/** An entry as the logs draw it: its term above its command, in the colour of the term. */
+/** An entry, the block of a snapshot, or the count of the entries that are left out. */
 export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][number] & { readonly y: number }): ReactNode {
   if (term === undefined)
     return (
@@ -59,18 +63,15 @@ export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][n
         {text}
       </text>
     );
+  const box = { x: x - width / 2, y: y - CARD.cell / 2, width, height: CARD.cell };
+  if (values === undefined) return <Shapes shapes={cellShapes({ term, label: text, state: 'stored' }, box)} />;
   return (
     <>
-      <path
-        className={styles.cell}
-        data-snapshot={values !== undefined}
-        d={rectPath(x - width / 2, y - CARD.cell / 2, width, CARD.cell, 3)}
-        style={{ color: `var(--term-${termLook(term).slot})` }}
-      />
-      <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={text === '' ? y : y - CARD.line / 2} dy="0.36em">
-        {values ?? termText(term, text)}
+      <path className={styles.snapshot} d={rectPath(box.x, box.y, width, CARD.cell, 3)} />
+      <text className={styles.snapshotText} x={x} y={text === '' ? y : y - CARD.line / 2} dy="0.36em">
+        {values}
       </text>
-      <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={y + CARD.line / 2} dy="0.36em">
+      <text className={styles.snapshotText} x={x} y={y + CARD.line / 2} dy="0.36em">
         {text}
       </text>
     </>
@@ -78,45 +79,26 @@ export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][n
 }
 
 /** Marks a lost message. On a card it replaces the arrowhead, so the words stay readable. */
-function Cross({ x, y }: Point): ReactNode {
+export function Cross({ x, y }: Point): ReactNode {
   return <path className={styles.cross} data-cross d={`M${(x - 5).toFixed(1)} ${(y - 5).toFixed(1)}l10 10m0-10-10 10`} />;
 }
 
-const SIGNS = {
-  arrow: 'M-6-4.5 6.5 0-6 4.5-4 0Z',
-  payload: 'M-6-5H2L7 0 2 5H-6Z',
-  heartbeat: 'M0-3.5 6 0 0 3.5A3.9 3.9 0 1 1 0-3.5Z',
-} as const;
-
-/** An arrowhead in the direction of travel. Its back is square if it carries entries or a snapshot, and round for a heartbeat. */
-export function Sign({ shape, carries, degrees, isLost }: BodyProps & Pick<MessageContent, 'carries'>): ReactNode {
-  const d = SIGNS[carries === 'heartbeat' ? carries : carries === 'entries' || shape === 'box' ? 'payload' : 'arrow'];
-  return (
-    <>
-      <path className={styles.body} d={d} transform={`rotate(${degrees.toFixed(1)})`} />
-      {isLost && <Cross x={0} y={0} />}
-    </>
-  );
-}
-
 interface MessageSampleProps {
-  readonly kind: MessageKind;
+  readonly term: Term;
   readonly shape: MessageShape;
   readonly status: string;
-  readonly isRejection: boolean;
   readonly children: ReactNode;
 }
 
-/** Gives a card or a sign its colours outside the ring. */
-export function MessageSample({ kind, shape, status, isRejection, children }: MessageSampleProps): ReactNode {
+/** Gives a card or a token its colours outside the ring. */
+export function MessageSample({ term, shape, status, children }: MessageSampleProps): ReactNode {
   return (
     <g
       className={styles.flight}
       pointerEvents="none"
-      data-kind={kind}
+      style={termStyle(term)}
       data-shape={shape}
       data-status={status}
-      data-reject={isRejection}
       data-crossed={status === 'lost'}
     >
       {children}

@@ -1,11 +1,13 @@
 import { useMemo } from 'react';
 import type { Message } from '#raft';
+import type { Session } from '#session';
 import { type Flight, type Frame, nodeOf } from '#sim';
+import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
 import { historyAt, marksOf, pointsAt } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { useHeartbeats } from '../../../state/heartbeats.ts';
-import { useStageScene } from '../../../state/stage-scene.ts';
+import { useIsAsking, useStageScene } from '../../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../../state/step.ts';
 
 interface Contents {
@@ -17,18 +19,13 @@ interface Contents {
 
 /** Returns the contents of a frame's messages, and which of them have labels: those of the step or the headline, and those that wait. */
 export function useContents({ flights, number }: Frame): Contents {
-  const session = useSession();
   const [showsHeartbeats] = useHeartbeats();
   const { scene, event, subject, marks } = useStep();
   const playing = useSessionState((state) => state.playing);
   const moment = useSessionState((state) => (state.playing && state.byMeaning ? state.telling.moment : undefined));
+  const isAsking = useIsAsking();
   const contentOf = useContentOf();
-  const acknowledgesNothingNew = ({ message, sentIn }: Flight): boolean => {
-    if (message.type !== 'MsgAppResp' || message.reject) return false;
-    const { event } = session.frame(sentIn);
-    return event.type === 'deliver' && event.flight.message.type === 'MsgApp' && event.flight.message.entries.length === 0;
-  };
-  const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat' || acknowledgesNothingNew(flight);
+  const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
   // Entries in flight would outweigh a scene about configurations or overwritten entries.
   const hidesEntries = scene !== undefined && (pointsAt(scene, 'members') || marksOf(marks, 'lost').length > 0);
   const weigh = (flight: Flight): WeighedMessage => {
@@ -40,16 +37,24 @@ export function useContents({ flights, number }: Frame): Contents {
     const importance: Importance = isRoutine(flight) || isEarlierLoss ? 'routine' : carries === 'commit' ? 'notice' : 'news';
     return hidesEntries && carries === 'entries' ? { importance: 'routine', isOfStep: false } : { importance, isOfStep };
   };
-  const isOwn = ownAmong(playing ? [] : flights.map(weigh), scene !== undefined);
+  const isOwn = ownAmong(playing ? [] : flights.map(weigh), isAsking);
   // With More detail, every event is a headline.
   const isOfHeadline = ({ message, sentIn }: Flight): boolean =>
     moment === undefined || (moment?.parts.some(({ node, frame }) => node === message.from && frame <= sentIn) ?? false);
   const hasLabel = (flight: Flight): boolean => {
     if (isWaiting(flight) || (showsHeartbeats && isRoutine(flight))) return true;
     if (playing) return !isRoutine(flight) && isOfHeadline(flight);
-    return pointsAt(scene, 'messages') || isOwn(weigh(flight));
+    // The name of a reply is its verdict, which may be the answer to an open question.
+    const mayRevealAnswer = isAsking && messageShape(flight.message.type) === 'reply';
+    return pointsAt(scene, 'messages') || (!mayRevealAnswer && isOwn(weigh(flight)));
   };
   return { contentOf, isRoutine, hasLabel };
+}
+
+function acknowledgesNothingNew(session: Session, { message, sentIn }: Flight): boolean {
+  if (message.type !== 'MsgAppResp' || message.reject) return false;
+  const { event } = session.frame(sentIn);
+  return event.type === 'deliver' && event.flight.message.type === 'MsgApp' && event.flight.message.entries.length === 0;
 }
 
 function useContentOf(): Contents['contentOf'] {
@@ -58,12 +63,15 @@ function useContentOf(): Contents['contentOf'] {
   const { hidden } = useStageScene();
   return useMemo(() => {
     const known = new WeakMap<Message, MessageContent>();
-    return ({ message, sentIn }) => {
+    return (flight) => {
+      const { message, sentIn } = flight;
       const content =
         known.get(message) ??
         messageContent(message, nodeOf(session.frame(sentIn).nodes, message.to), text, {
           history: historyAt(narratedRun(session), sentIn),
           hidden,
+          isRoutineReply: acknowledgesNothingNew(session, flight),
+          isFromLogs: session.setup().logs !== undefined,
         });
       known.set(message, content);
       return content;

@@ -1,8 +1,10 @@
 /** Moves all messages in each animation frame, to the places that `Traffic` gives them: on the overlay during playback, else as elements. */
+
 import { useCallback, useRef, useState } from 'react';
+import { createStore, type StoreApi } from 'zustand';
 import type { Flight } from '#sim';
 import type { Area, MessageLook, Overflow, Point, Space, Traffic, Trip } from '#view/stage';
-import { headingOf, lookSize, stepPose, travellerOf } from '#view/stage';
+import { type CauseArrow, headingOf, lookSize, type PlacedName, stepPose, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
@@ -12,7 +14,7 @@ import { arrowheadTransform } from './flight-shape.ts';
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
 const GLIDE = 45;
 /** Real milliseconds in which a message fades in as it leaves, and shrinks away as it arrives. */
-const LEAVING = 200;
+const LEAVING = 100;
 const LANDING = 240;
 
 export interface DrawnTrip extends Trip {
@@ -48,15 +50,24 @@ interface Mark {
 interface TrafficView {
   readonly register: Register;
   readonly overflow: Overflow | undefined;
+  readonly names: StoreApi<readonly PlacedName[]>;
 }
 
 /** `space` holds everything that messages must keep clear of. */
-export function useTraffic(traffic: Traffic, space: Space, trips: readonly DrawnTrip[], counter: Area | undefined): TrafficView {
+export function useTraffic(
+  traffic: Traffic,
+  space: Space,
+  trips: readonly DrawnTrip[],
+  counter: Area | undefined,
+  cause: CauseArrow | undefined,
+): TrafficView {
+  const [names] = useState(() => createStore<readonly PlacedName[]>(() => []));
+  const placedNames = useRef<readonly PlacedName[]>([]);
   const [overflow, setOverflow] = useState<Overflow>();
   const [marks] = useState(() => new Map<string, Mark>());
   const painted = useRef<readonly unknown[]>([]);
   usePainter((moment) => {
-    const { still, rushing, pace, elapsed, overlay, step } = moment;
+    const { still, rushing, pace, elapsed, overlay, step, arriving } = moment;
     // During a step, messages get their final places at once, and `stepped` moves them there.
     const now = step?.time ?? moment.now;
     const isPaused = pace === 'paused';
@@ -67,11 +78,17 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
         if (trip.drawnBy !== undefined || (trip.hasArrived && (isPaused || still))) return false;
         return isPaused || trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat));
       });
-      const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part));
+      const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
       const next = traffic.update(space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
+      // Names are placed only at rest. While time runs, they stay until their messages have arrived.
+      const isCurrent = ({ key }: PlacedName): boolean => key === cause?.name.key || trips.some(({ name }) => name?.key === key);
+      placedNames.current = pace === 'running' ? placedNames.current.filter(isCurrent) : traffic.names(space, cause, next?.place);
       painted.current = inputs;
     }
+    // During a step, a token is named once it has stopped.
+    const shownNames = step || arriving ? placedNames.current.filter(({ term }) => term === undefined) : placedNames.current;
+    if (JSON.stringify(shownNames) !== JSON.stringify(names.getState())) names.setState(shownNames, true);
     const isGliding = traffic.glide(step ? 1 : 1 - Math.exp(-elapsed / GLIDE));
     const waits = step !== undefined && trips.some(({ hasArrived }) => hasArrived);
     for (const { trip, pose } of poses) {
@@ -84,6 +101,7 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
       const placed = at && (trip.isSelected || !at.isCrowded) ? { ...at, opacity: isKept ? 1 : pose.opacity, crossed } : undefined;
       if (step?.progress === 0) mark.before = mark.pose;
       mark.pose = step ? stepped(trip, mark.before, placed, step, waits) : placed;
+      if (trip.flight.id === arriving?.message) mark.pose = arrivingPose(trip, placed, arriving.progress);
       if (overlay === undefined) Object.assign(mark, { age: LEAVING, landed: 0 });
       // In rows, an arrow needs no room of its own, so a counted message keeps it.
       const arrow = isPaused && at?.isCrowded && trip.trailTo === undefined ? { ...at, opacity: 1, crossed } : undefined;
@@ -97,7 +115,12 @@ export function useTraffic(traffic: Traffic, space: Space, trips: readonly Drawn
       void (element === null ? marks.delete(key) : marks.set(key, { age: 0, landed: 0, ...marks.get(key), [part]: element })),
     [marks],
   );
-  return { register, overflow };
+  return { register, overflow, names };
+}
+
+function arrivingPose({ line }: Trip, rest: Pose | undefined, progress: number): Pose {
+  const { x, y } = rest ?? line.from;
+  return { x: x + (line.to.x - x) * progress, y: y + (line.to.y - y) * progress, look: 'sign', opacity: 1, crossed: false };
 }
 
 function stepped(trip: DrawnTrip, before: Pose | undefined, after: Pose | undefined, step: Step, waits: boolean): Pose | undefined {
@@ -138,8 +161,8 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   const part = element && partOf(element, pose.look);
   if (element === undefined || trail === undefined || part === undefined) return undefined;
   for (const each of [element, trail]) draw(each, { 'data-crossed': String(pose.crossed) });
-  const { kind, shape, reject, status, selected, lit, cause } = element.dataset;
-  const colours = `${look} ${kind} ${reject} ${trail.dataset.dimmed}`;
+  const { shape, status, selected, lit, cause } = element.dataset;
+  const colours = `${look} ${trail.getAttribute('style')} ${trail.dataset.dimmed}`;
   const context = [colours, shape, status, selected, lit, cause].join();
   const shapes = pose.crossed ? 'path:not([data-arrowhead]), text' : 'path:not([data-cross]), text';
   return {

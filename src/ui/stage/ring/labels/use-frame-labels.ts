@@ -5,23 +5,7 @@ import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
 import type { Area, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
-import {
-  along,
-  aroundNode,
-  bandOf,
-  codeWidth,
-  detailOf,
-  isOnLink,
-  isTimerDecisive,
-  linkLine,
-  placeNodeWords,
-  placeOf,
-  placeRequests,
-  placeRowTally,
-  requestSize,
-  rowWords,
-  WORDS,
-} from '#view/stage';
+import { along, aroundNode, bandOf, codeWidth, detailOf, isOnLink, isTimerDecisive, laneOf, placeNodeWords, placeOf, placeRequests, placeRowTally, requestSize, rowWords, WORDS } from '#view/stage';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import { useStep } from '../../../state/step.ts';
@@ -81,7 +65,7 @@ export function useFrameLabels(
   const votes = votesShown(frame, selection)
     .filter(sharesRing)
     .map((line) => {
-      const { from, to } = linkLine(layout, line.from, line.to);
+      const { from, to } = laneOf(layout, line.from, line.to);
       // The mark is left out of the space, because the vote's own arrow passes through it.
       return { line, mark: layout.isInset ? undefined : space.fork().place(along(from, to, 0.1, DISK)) };
     });

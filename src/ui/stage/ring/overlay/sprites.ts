@@ -4,6 +4,9 @@ import { type Brush, type Caption, circlePath, type Outline, rectPath, type Spri
 /** A cache holds at most this many sprites before it starts again. */
 const KEPT = 500;
 
+/** The attributes that can change an element's style. */
+const STYLING = ['class', 'style', 'fill', 'fill-opacity', 'stroke'];
+
 interface ShapeStyle {
   readonly brush: Brush;
   readonly font: string;
@@ -29,7 +32,7 @@ export class Sprites {
   /** Like `readSprite`, for sprites that differ in shape but share styles. `context` must name all that the ancestors add to a style. */
   read(group: Element, selector: string, context: string): Sprite {
     return [...group.querySelectorAll<SVGGraphicsElement>(selector)].map((element) => {
-      const key = [context, element.getAttribute('class'), element.getAttribute('style'), ...Object.entries(element.dataset)].join();
+      const key = [context, ...STYLING.map((name) => element.getAttribute(name)), ...Object.entries(element.dataset)].join();
       const style = this.#styles.get(key) ?? readStyle(element);
       this.#styles.set(key, style);
       return readShape(element, group, style);
@@ -64,7 +67,7 @@ function readStyle(element: Element): ShapeStyle {
     lineCap: style.strokeLinecap as CanvasLineCap,
     lineJoin: style.strokeLinejoin as CanvasLineJoin,
     dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(Number.parseFloat),
-    opacity: Number(style.opacity),
+    opacity: Number(style.opacity) * Number(style.fillOpacity),
   };
   return { brush, font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, fontSize: Number.parseFloat(style.fontSize) };
 }

@@ -1,0 +1,92 @@
+/** The arrow of the message that has caused a step, from its sender to its receiver. */
+
+import type { Message } from '#raft';
+import { messageShape } from '../frame/index.ts';
+import { along, near } from './candidates.ts';
+import { bandOf, type Point, type StageLayout } from './layout.ts';
+import type { WantedName } from './message-names.ts';
+import { ringRoute, rowRoute } from './routes.ts';
+import { slotsBeside, slotsInBand } from './row-labels.ts';
+import { type Area, crosses, distanceTo, type Segment, type Size } from './space.ts';
+import { TOKEN, tokenSide } from './token.ts';
+
+export interface CauseArrow {
+  /** The line that tokens and names keep clear of. */
+  readonly line: Segment;
+  readonly thickness: number;
+  /** SVG paths: the shaft is stroked, and the head is filled. In rows, the shaft has its own head. */
+  readonly shaft: string;
+  readonly head: string;
+  readonly name: WantedName;
+}
+
+/** The fractions of the arrow beside which its name may stand, best first. */
+const NAME_AT = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+/** Pixels from the middle of the arrow within which a name without such a place looks for room. */
+const NAME_REACH = 96;
+
+/** Returns undefined if one of the two nodes is not on the stage. */
+export function causeArrow(
+  layout: StageLayout,
+  message: Pick<Message, 'type' | 'from' | 'to'>,
+  wordings: readonly string[],
+): CauseArrow | undefined {
+  const { from, to } = message;
+  if (from === to || [from, to].some((node) => layout.places[node - 1] === undefined)) return undefined;
+  const side = tokenSide(layout);
+  const name = {
+    key: `cause ${from} ${to} ${wordings[0]}`,
+    wordings: layout.isInset ? [] : wordings,
+    fontSize: side === TOKEN.large ? 16 : 12,
+    term: undefined,
+  };
+
+  if (layout.rows !== undefined) {
+    const isReply = messageShape(message.type) === 'reply';
+    const { line, pathTo } = rowRoute(layout, from, to, isReply);
+    // The sender's row comes first, which leaves the receiver's row to its reply.
+    const inRows = (size: Size): readonly Area[] => [from, to].flatMap((node) => [...slotsBeside(layout, node, size)]);
+    const places = [inRows, (size: Size) => slotsInBand(layout, from, size)];
+    return { line, thickness: 4, shaft: pathTo(line.to, 'sign'), head: '', name: { ...name, places } };
+  }
+
+  const { line } = ringRoute(layout, from, to);
+  const thickness = Math.round(side * 0.3);
+  const middle = { x: (line.from.x + line.to.x) / 2, y: (line.from.y + line.to.y) / 2 };
+  const { box } = bandOf(layout, to);
+  const isInBand = ({ y, height }: Area): boolean => y - height / 2 >= box.top && y + height / 2 <= box.bottom;
+  const leavesEnds = (area: Area): boolean => [line.from, line.to].every((end) => distanceTo(area, end) > 4 * thickness);
+  const atArrow = (size: Size): readonly Area[] => [
+    ...besideLine(line, thickness, size).filter(isInBand),
+    ...[...along(line.from, line.to, 0.5, size)].filter(leavesEnds),
+  ];
+  const nearby = (size: Size): readonly Area[] =>
+    [...near(box, middle, NAME_REACH, size)].filter((area) => !crosses(area, line, thickness));
+  const places = [atArrow, nearby];
+  return { line, thickness, ...arrowPaths(line, thickness), name: { ...name, places } };
+}
+
+function directionOf({ from, to }: Segment): Point & { readonly length: number } {
+  const length = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
+  return { x: (to.x - from.x) / length, y: (to.y - from.y) / length, length };
+}
+
+export function arrowPaths(line: Segment, thickness: number): Pick<CauseArrow, 'shaft' | 'head'> {
+  const { x, y, length } = directionOf(line);
+  const head = Math.min(3 * thickness, length * 0.7);
+  const point = (back: number, aside: number): string =>
+    `${(line.to.x - x * back - y * aside).toFixed(1)} ${(line.to.y - y * back + x * aside).toFixed(1)}`;
+  return {
+    shaft: `M${point(length, 0)}L${point(head, 0)}`,
+    head: `M${point(0, 0)}L${point(head, 1.5 * thickness)}L${point(head, -1.5 * thickness)}Z`,
+  };
+}
+
+/** Returns areas at the distance `gap` from a line. Its right-hand side comes first, because the opposite lane is on its left. */
+function besideLine(line: Segment, gap: number, size: Size): readonly Area[] {
+  const { x, y, length } = directionOf(line);
+  const distance = gap + (Math.abs(y) * size.width + Math.abs(x) * size.height) / 2;
+  return [distance, -distance].flatMap((aside) =>
+    NAME_AT.map((part) => ({ ...size, x: line.from.x + x * length * part - y * aside, y: line.from.y + y * length * part + x * aside })),
+  );
+}

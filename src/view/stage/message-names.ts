@@ -1,0 +1,53 @@
+/** Places the names that stand beside tokens and beside the arrow of a step's cause. */
+
+import type { Term } from '#raft';
+import { type Area, crosses, type Segment, type Size, type Space } from './space.ts';
+import { textWidth } from '../drawing/text-width.ts';
+
+export interface MessageName {
+  /** The same for all messages of a broadcast, which is named once. */
+  readonly key: string;
+  /** Longest first. */
+  readonly wordings: readonly string[];
+  readonly fontSize: number;
+  /** The term that gives it its colour. Undefined for the cause, which stands on an amber plate. */
+  readonly term: Term | undefined;
+}
+
+export interface WantedName extends MessageName {
+  /** The candidates for a label of a size, in groups. A shorter wording in an earlier group beats a longer one in a later group. */
+  readonly places: readonly ((size: Size) => Iterable<Area>)[];
+}
+
+export interface PlacedName extends Area, Omit<MessageName, 'wordings'> {
+  readonly text: string;
+}
+
+function sizeOf(text: string, { fontSize, term }: MessageName): Size {
+  const hasPlate = term === undefined;
+  return { width: textWidth(text, fontSize) + (hasPlate ? 12 : 2), height: fontSize + (hasPlate ? 8 : 3) };
+}
+
+/** Takes the first free place. It lies on none of the `lines`, unless there is no other. */
+export function placeName(space: Space, name: WantedName, lines: readonly Segment[]): PlacedName | undefined {
+  const { key, fontSize, term } = name;
+  for (const candidates of name.places) {
+    for (const text of name.wordings) {
+      const area = firstFree(space, candidates(sizeOf(text, name)), lines);
+      if (area === undefined) continue;
+      space.take(area);
+      return { ...area, key, text, fontSize, term };
+    }
+  }
+  return undefined;
+}
+
+function firstFree(space: Space, candidates: Iterable<Area>, lines: readonly Segment[]): Area | undefined {
+  let onLine: Area | undefined;
+  for (const area of candidates) {
+    if (!space.isFree(area)) continue;
+    if (!lines.some((line) => crosses(area, line, 1))) return area;
+    onLine ??= area;
+  }
+  return onLine;
+}

@@ -1,0 +1,90 @@
+/**
+ * The token that stands for a message in flight. Messages about elections are round, those about the log are square, and those about
+ * reads are diamonds. A request is filled and a reply is outlined. Entries look as they do in a log.
+ */
+
+import type { Message, MessageType } from '#raft';
+import type { Shape } from '../drawing/index.ts';
+import { messageKind, messageShape } from '../frame/index.ts';
+import { CELL, cellShapes, cellWidth, type EntryCell } from '../log/entry-cell.ts';
+import type { StageLayout } from './layout.ts';
+import type { MessageContent } from './message-content.ts';
+import type { Size } from './space.ts';
+import { textWidth } from '../drawing/text-width.ts';
+
+export interface Token extends Size {
+  readonly outline: 'round' | 'square' | 'diamond';
+  /** `commit` is the bar of a committed entry. */
+  readonly sign?: 'tick' | 'cross' | 'commit' | 'snapshot' | undefined;
+  readonly text?: string | undefined;
+  /** The last entry that it carries, around the origin. */
+  readonly entry?: readonly Shape[];
+  readonly hasMoreEntries?: boolean;
+  /** A pre-vote binds nobody, and has a broken border. */
+  readonly isTentative?: boolean;
+}
+
+/** The sides of a token, in pixels. */
+export const TOKEN = { large: 24, medium: 19, small: 15 } as const;
+/** The side of a heartbeat, as a fraction of that. */
+const HEARTBEAT = 0.62;
+/** Pixels by which the token shows around an entry, in the colour of the message's own term. */
+const RIM = 1.5;
+
+const TEXTS: Partial<Record<MessageType, string>> = {
+  MsgVote: '?',
+  MsgPreVote: '?',
+  MsgTimeoutNow: '!',
+  MsgTransferLeader: '»',
+  MsgProp: '+',
+  gRPC: '+',
+};
+
+export function tokenSide({ detail, rows, isInset }: StageLayout): number {
+  if (rows !== undefined || isInset) return TOKEN.small;
+  return detail === 'full' ? TOKEN.large : detail === 'medium' ? TOKEN.medium : TOKEN.small;
+}
+
+/** A message keeps its token from frame to frame, so that it is not drawn again. */
+const KNOWN = new WeakMap<MessageContent, { readonly side: number; readonly hidesVerdict: boolean; readonly token: Token }>();
+
+/** `hidesVerdict`: a reply has neither tick nor cross, because it could answer an open question. */
+export function tokenOf(message: Message, content: MessageContent, side: number, hidesVerdict: boolean = false): Token {
+  const known = KNOWN.get(content);
+  if (known?.side === side && known.hidesVerdict === hidesVerdict) return known.token;
+  const token = newToken(message, content, side, hidesVerdict);
+  KNOWN.set(content, { side, hidesVerdict, token });
+  return token;
+}
+
+function newToken(message: Message, content: MessageContent, side: number, hidesVerdict: boolean): Token {
+  const { type, reject, context } = message;
+  const kind = messageKind(type);
+  const isReply = messageShape(type) === 'reply';
+  const verdict = isReply && !hidesVerdict ? (reject ? 'cross' : 'tick') : undefined;
+  const sized = (length: number): Size => ({ width: length, height: length });
+  const square = { ...sized(side), outline: 'square' } as const;
+
+  if (kind === 'vote' || kind === 'transfer')
+    return { ...square, outline: 'round', sign: verdict, text: TEXTS[type], isTentative: type.startsWith('MsgPreVote') };
+  if (kind === 'read' || (kind === 'heartbeat' && context !== undefined))
+    return { ...sized(side + 4), outline: 'diamond', sign: verdict, text: isReply ? undefined : '?' };
+  if (kind === 'snapshot') return { ...square, sign: 'snapshot' };
+  if (content.lastEntry !== undefined) return entryToken(content.lastEntry, message.entries.length, side);
+  if (content.carries === 'heartbeat' && verdict !== 'cross') return { ...square, ...sized(Math.round(side * HEARTBEAT)) };
+  if (content.carries !== 'commit') return { ...square, sign: verdict, text: TEXTS[type] };
+  const text = side > TOKEN.small ? `${message.commit}` : undefined;
+  return { ...square, width: Math.max(side, textWidth(text ?? '', 12) + 4), sign: 'commit', text };
+}
+
+/** A large token shows the entry's term and its command, a medium one the command in the colour of the term, and a small one the term. */
+function entryToken(whole: EntryCell, count: number, side: number): Token {
+  const cell = side > TOKEN.small ? whole : { ...whole, label: '' };
+  const worded = side === TOKEN.medium && cell.label !== '' ? { ...cell, term: undefined } : cell;
+  const height = worded.label !== '' && worded.term !== undefined ? CELL.twoLines : side;
+  const width = cell.label === '' && (cell.term ?? 0) < 10 ? side : cellWidth(worded, CELL.twoLines);
+  const box = { x: -width / 2, y: -height / 2, width, height };
+  const ground = cellShapes({ ...cell, label: '' }, box).filter(({ type }) => type === 'path');
+  const words = cellShapes(worded, box).filter(({ type }) => type !== 'path');
+  return { width: width + 2 * RIM, height: height + 2 * RIM, outline: 'square', entry: [...ground, ...words], hasMoreEntries: count > 1 };
+}

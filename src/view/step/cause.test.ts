@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { PRESETS, randomScenario, readScenarioFile, runScenario, runScenarioFile } from '#scenario';
+import { sampleSize } from '#testkit/sample';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { marksOf } from './mark.ts';
+import { stepAt } from './step.ts';
+import { narratedRun } from './stories.testkit.ts';
+
+function presetRun(id) {
+  const { file } = readScenarioFile(PRESETS.find((preset) => preset.id === id).text);
+  const { scenario, frames, steps } = runScenarioFile(file, WITH_PROGRAMS);
+  return { ...narratedRun(scenario.cluster, frames), scenes: steps };
+}
+
+const causesAt = (run, step, isDetailed = false) => marksOf(stepAt(run, step, isDetailed).marks, 'cause').map(({ flight }) => flight);
+const nameOf = ({ message }) => `${message.type} ${message.from}→${message.to}`;
+
+test.each([
+  ['the deciding vote', 'calm-election', 17, ['MsgVoteResp 1→3']],
+  ['the request that a disk write completes', 'log-replication', 56, ['MsgApp 2→4']],
+  ['the acknowledgement that commits', 'log-replication', 64, ['MsgAppResp 4→2']],
+  ['nothing at a command', 'log-replication', 47, []],
+])('the cause is %s', (_, id, step, causes) => {
+  expect(causesAt(presetRun(id), step).map(nameOf)).toEqual(causes);
+});
+
+test('a scene that happens to stop on an unrelated delivery has no cause', () => {
+  const run = presetRun('log-replication');
+  const { frame } = run.scenes.at(-1);
+  expect(stepAt(run, frame).decision.message).toBeDefined();
+  expect(causesAt(run, frame)).toEqual([]);
+});
+
+test('in random runs, each event has its own delivery as its cause, unless an outcome sums it up', () => {
+  for (let seed = 1; seed <= sampleSize(30, 3); seed++) {
+    const scenario = randomScenario(seed);
+    const { frames } = runScenario(scenario, 200);
+    const run = narratedRun(scenario.cluster, frames);
+    for (const { number, event } of frames.filter(({ manual }) => manual === undefined)) {
+      const hasCause = event.type === 'deliver' && run.outcomes.at(run, number) === undefined;
+      expect(causesAt(run, number, true)).toEqual(hasCause ? [event.flight] : []);
+    }
+  }
+});
