@@ -3,17 +3,21 @@
 import { useCallback, useContext, useMemo } from 'react';
 import type { Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
+import { nodeOf } from '#sim';
 import {
   type EventSentences,
   eventSentences,
   haloMark,
+  isOldResponse,
   type Mark,
+  marksOf,
   type NarratedRun,
   OUTCOMES,
   requestMarks,
   type Step,
   stepAt,
   TOPICS,
+  withHeldTallies,
 } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
@@ -115,12 +119,33 @@ export function useMarks(): readonly Mark[] {
   });
   const [current, headline] = [useStep(), useStep(held)];
   const isAllowed = useMarkFilter();
-  const { node = 0, atHarm } = side ?? {};
+  const ofMajority = useMajorityMarks();
+  const headlineTime = useSessionState(({ playing, byMeaning, telling }) =>
+    playing && byMeaning ? (telling.moment?.time ?? 0) : undefined,
+  );
+  const { node = 0, atHarm, isAtResult } = side ?? {};
   return useMemo(() => {
-    const marks = [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)];
+    const all = [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)];
+    const newsFrom = isAtResult || atHarm || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
+    const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
     return (atHarm?.(marked) ?? marked).filter(isAllowed);
-  }, [current, headline, node, atHarm, isAllowed]);
+  }, [current, headline, ofMajority, headlineTime, node, atHarm, isAtResult, isAllowed]);
+}
+
+const NO_MARKS: readonly Mark[] = [];
+
+/** While playback holds a headline about a majority, returns the marks of the step in which that majority was reached. */
+export function useMajorityMarks(): readonly Mark[] {
+  const session = useSession();
+  const reachedAt = useSessionState(({ playing, byMeaning, cursor, telling: { moment, calm, heldSince } }) => {
+    if (!playing || !byMeaning || calm || heldSince === null || moment === null) return undefined;
+    const isAboutMajority = moment.type === 'win' || moment.type === 'commit' || moment.type === 'term-commit';
+    const stillLeads = nodeOf(session.frame(cursor).nodes, moment.parts[0]?.node ?? 0)?.state === 'StateLeader';
+    return isAboutMajority && stillLeads ? moment.frame : undefined;
+  });
+  const step = useStep(reachedAt);
+  return reachedAt === undefined ? NO_MARKS : step.marks;
 }
 
 /** Returns a test for the marks that the scene and its question allow. */

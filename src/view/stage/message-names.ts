@@ -1,8 +1,8 @@
 /** Places the names that stand beside tokens and beside the arrow of a step's cause. */
 
 import type { Term } from '#raft';
-import { type Area, crosses, type Segment, type Size, type Space } from './space.ts';
 import { textWidth } from '../drawing/text-width.ts';
+import { type Area, crosses, type Segment, type Size, type Space } from './space.ts';
 
 export interface MessageName {
   /** The same for all messages of a broadcast, which is named once. */

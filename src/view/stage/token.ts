@@ -5,12 +5,12 @@
 
 import type { Message, MessageType } from '#raft';
 import type { Shape } from '../drawing/index.ts';
+import { textWidth } from '../drawing/text-width.ts';
 import { messageKind, messageShape } from '../frame/index.ts';
 import { CELL, cellShapes, cellWidth, type EntryCell } from '../log/entry-cell.ts';
 import type { StageLayout } from './layout.ts';
 import type { MessageContent } from './message-content.ts';
 import type { Size } from './space.ts';
-import { textWidth } from '../drawing/text-width.ts';
 
 export interface Token extends Size {
   readonly outline: 'round' | 'square' | 'diamond';

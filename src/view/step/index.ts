@@ -11,6 +11,7 @@ export { recoverySteps } from './faults/recovery-text.ts';
 export { isHarm, mainViolation } from './harm.ts';
 export type { RequestState, Tone } from './mark.ts';
 export { type Mark, type MarkOf, marksOf, markTexts, note } from './mark.ts';
+export { isOldResponse, withHeldTallies } from './news.ts';
 export { describeOutcome, type OutcomeLine, type OutcomeText } from './outcome/describe.ts';
 export { hasOutcomes } from './outcome/outcome.ts';
 export { outcomeAt, outcomeStart } from './outcome/outcome-at.ts';

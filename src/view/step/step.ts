@@ -3,7 +3,7 @@
  * however the step was reached. Only its sentences depend on the language.
  */
 
-import { type EventKind, type Frame, type FrameNumber, paceOf, Stops } from '#sim';
+import { type EventKind, type Frame, type FrameNumber, paceOf, Stops, type VirtualTime } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { type Sentence, sentenceOf, withReferences } from '../text/references.ts';
 import { causeMarks } from './cause.ts';
@@ -12,7 +12,7 @@ import { manualHint } from './manual/topic.ts';
 import type { Mark } from './mark.ts';
 import type { OutcomeText } from './outcome/describe.ts';
 import type { NarratedRun } from './run.ts';
-import { historyAt } from './run.ts';
+import { historyAt, pointsAt } from './run.ts';
 import { eventSentences, keyEventSentences } from './step-text.ts';
 import { pointedSubject, subjectMarks, subjectOf } from './subject.ts';
 import type { MarkContext } from './topic.ts';
@@ -22,6 +22,8 @@ export interface Step extends MarkContext {
   readonly kind: EventKind | 'routine';
   /** The event that "Why?" explains: the step's own, the decision that its disk write completes, or what Deliver all has caused. */
   readonly decision: RunEvent;
+  /** Returns the time from which the step tells what has happened: since the previous stop or scene, or all that its outcome sums up. */
+  readonly newsFrom: () => VirtualTime;
   readonly marks: readonly Mark[];
   readonly sentences: (text: Catalogue) => StepSentences;
 }
@@ -78,6 +80,12 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
     ...context,
     kind: run.keyEvents().at(number)?.kind ?? 'routine',
     decision,
+    newsFrom: () => {
+      if (own.frame.violations.length > 0 || pointsAt(scene, 'client')) return 0;
+      if (outcome !== undefined) return run.frame(outcome.from).time;
+      const told = scene === undefined ? Math.min(context.since, stopsOf(run).skippedBefore(number)?.from ?? number) : (previousScene ?? 0);
+      return Math.min(run.frame(Math.max(0, told)).time + 1, own.frame.time);
+    },
     // Lists of steps need only their sentences.
     get marks(): readonly Mark[] {
       marks ??= [

@@ -7,6 +7,7 @@ import { sentenceOf } from '#view/text';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
 import { useIsUprightPhone } from '../../state/layout.ts';
 import { useScene } from '../../state/scene.ts';
+import { useIntroduction } from './introduction.ts';
 import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
 import { AllLinesButton, OutcomeBlock } from './outcome/outcome-block.tsx';
@@ -106,6 +107,8 @@ function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactN
   const { headline, reason, skipped, outcome } = narration;
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
   const event = useIsUprightPhone() && !isDetailed ? undefined : narration.event;
+  const introduction = useIntroduction();
+  const explanation = reason ? <Sentence>{reason}</Sentence> : introduction;
   const showsSkipped = !playing && idea === undefined;
   const position = [scene && story.scene(place, of), showsSkipped && skipped, isLeaping && story.state.fastForward];
   const allLinks = (
@@ -123,7 +126,7 @@ function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactN
         <Sentence>{headline}</Sentence>
       </h2>
       <p className={styles.reason}>
-        <span>{playing && idea ? idea.text : reason && <Sentence>{reason}</Sentence>}</span>
+        <span>{playing && idea ? idea.text : explanation}</span>
         {event === undefined && allLinks}
       </p>
       {event !== undefined && (

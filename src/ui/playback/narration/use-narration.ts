@@ -25,7 +25,8 @@ export function useNarration(): ShownNarration {
   const session = useSession();
   const narration = useSentences();
   const isHeld = useSessionState(isHolding);
-  const headlineLetters = isHeld ? lettersOf(narration.headline.text) : undefined;
+  // An outcome follows a headline that has been read. With the outcome's length, that headline would count as unread and return.
+  const headlineLetters = isHeld && narration.outcome === undefined ? lettersOf(narration.headline.text) : undefined;
   useEffect(() => {
     if (headlineLetters !== undefined) session.setPlay({ headlineLetters });
   }, [session, headlineLetters]);

@@ -17,13 +17,13 @@ import {
   REPLACING_WIDTH,
   scrollTarget,
 } from '#view/log';
-import { entryMarks, type Mark, marksOf, playbackTallies, pointsAt, type Step } from '#view/step';
+import { entryMarks, type Mark, type MarkOf, marksOf, playbackTallies, pointsAt, type Step, withHeldTallies } from '#view/step';
 import { useThrottled } from '../../controls/use-throttled.ts';
 import { useView } from '../../current-view.ts';
 import { useSessionState, useText } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
-import { useMarkFilter, useMarks, useStep } from '../../state/step.ts';
+import { useMajorityMarks, useMarkFilter, useMarks, useStep } from '../../state/step.ts';
 import { useChosen } from '../ring/zoom/focus.ts';
 import { arrangeRows } from './arrange-rows.ts';
 import { FOLD_FROM, FOLDED_UPDATE } from './columns.ts';
@@ -67,9 +67,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
   const { frame, decision, history, scene, subject } = step;
   const id = useId();
   const { marks, pointed } = useLogMarks(allMarks, frame);
-  const isAllowed = useMarkFilter();
-  const counts = playing ? playbackTallies(step).filter(isAllowed) : marks;
-  const tallies = marksOf(counts, 'tally').filter(({ majority }) => majority.of === 'copies');
+  const tallies = useCopyTallies(step, marks, playing);
   const steps = useComparedSteps(step);
   const axis = logAxis({ nodes: steps.flatMap((each) => each.frame.nodes) }, Math.max(...steps.map((each) => each.history.highestIndex)));
   const named = useNamedIndexes(steps, marks, playing).map((index) => columnOf(axis, index));
@@ -145,6 +143,13 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       {axis.columns === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
+}
+
+function useCopyTallies(step: Step, marks: readonly Mark[], playing: boolean): readonly MarkOf<'tally'>[] {
+  const isAllowed = useMarkFilter();
+  const ofMajority = useMajorityMarks();
+  const counts = playing ? withHeldTallies(playbackTallies(step), ofMajority).filter(isAllowed) : marks;
+  return marksOf(counts, 'tally').filter(({ majority }) => majority.of === 'copies');
 }
 
 /** The narrowest grid with room for a sentence about empty logs. */

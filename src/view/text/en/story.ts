@@ -106,6 +106,10 @@ export const STORY_EN = {
     down: 'All nodes are down.',
     fastForward: 'Fast-forward',
   },
+  introduction: {
+    purpose: 'Raft keeps the same log of commands on several servers, so that a service survives when some of them fail.',
+    noOp: 'A new leader first appends a no-op, an entry without a command, and copies it to the other logs.',
+  },
   try: {
     crash: (voters: number) =>
       `${NUMBERS[voters] ?? voters} ${voters === 1 ? 'node has' : 'nodes have'} elected a leader. Try crashing it.`,

@@ -87,6 +87,10 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     down: '所有节点均已宕机。',
     fastForward: '快进',
   },
+  introduction: {
+    purpose: 'Raft 让多台服务器保存同一份命令日志，这样即使其中一些发生故障，服务也能继续。',
+    noOp: '新领导者先追加一个不含命令的空操作条目（no-op），再把它复制到其他节点的日志。',
+  },
   try: {
     crash: (voters) => `${voters} 个节点已选出领导者。试着让它宕机。`,
     partition: '宕机后集群仍可用。接下来制造网络分区。',

@@ -10,6 +10,7 @@ import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
 import { readShape } from '../overlay/sprites.ts';
 import { arrowheadTransform } from './flight-shape.ts';
+import { paintNames } from './paint-names.ts';
 
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
 const GLIDE = 45;
@@ -88,7 +89,10 @@ export function useTraffic(
     }
     // During a step, a token is named once it has stopped.
     const shownNames = step || arriving ? placedNames.current.filter(({ term }) => term === undefined) : placedNames.current;
-    if (JSON.stringify(shownNames) !== JSON.stringify(names.getState())) names.setState(shownNames, true);
+    const asElements = overlay === undefined ? shownNames : [];
+    const isPainted = overlay === undefined || overlay.isShown();
+    if (isPainted && JSON.stringify(asElements) !== JSON.stringify(names.getState())) names.setState(asElements, true);
+    if (overlay !== undefined) paintNames(overlay, moment.sprites, shownNames);
     const isGliding = traffic.glide(step ? 1 : 1 - Math.exp(-elapsed / GLIDE));
     const waits = step !== undefined && trips.some(({ hasArrived }) => hasArrived);
     for (const { trip, pose } of poses) {

@@ -5,7 +5,23 @@ import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
 import type { Area, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
-import { along, aroundNode, bandOf, codeWidth, detailOf, isOnLink, isTimerDecisive, laneOf, placeNodeWords, placeOf, placeRequests, placeRowTally, requestSize, rowWords, WORDS } from '#view/stage';
+import {
+  along,
+  aroundNode,
+  bandOf,
+  codeWidth,
+  detailOf,
+  isOnLink,
+  isTimerDecisive,
+  laneOf,
+  placeNodeWords,
+  placeOf,
+  placeRequests,
+  placeRowTally,
+  requestSize,
+  rowWords,
+  WORDS,
+} from '#view/stage';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import { useStep } from '../../../state/step.ts';

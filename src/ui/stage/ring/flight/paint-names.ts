@@ -1,0 +1,22 @@
+/** Paints the names of messages on the overlay, as `MessageNames` draws them while the run is paused. */
+import { termColour } from '#view/frame';
+import type { PlacedName } from '#view/stage';
+import type { Overlay } from '../overlay/overlay.ts';
+import { rectPath, type Sprite } from '../overlay/paint.ts';
+import type { Sprites } from '../overlay/sprites.ts';
+
+export function paintNames(overlay: Overlay, sprites: Sprites, names: readonly PlacedName[]): void {
+  for (const name of names) {
+    const sprite = sprites.get(`name ${name.term} ${name.fontSize} ${name.text}`, () => spriteOf(name));
+    overlay.paint(sprite, { x: name.x, y: name.y });
+  }
+}
+
+function spriteOf({ text, width, height, fontSize, term }: PlacedName): Sprite {
+  const style = getComputedStyle(document.documentElement);
+  const variable = (name: string): string => style.getPropertyValue(`--${name}`);
+  const words = { text, font: `600 ${fontSize}px ${variable('font-text')}`, x: 0, y: 0.36 * fontSize };
+  if (term !== undefined) return [{ ...words, fill: variable(termColour(term)) }];
+  const plate = { d: rectPath(-width / 2, -height / 2, width, height, 4), fill: variable('subject') };
+  return [plate, { ...words, fill: variable('subject-ink') }];
+}
