@@ -78,6 +78,18 @@ test.each(STAGES.slice(0, 5))('on a stage of %i by %i a broadcast has four token
   expect(traffic.names(nodeSpace(layout), undefined).map(({ text }) => text)).toEqual([expect.stringMatching(/^AppendEntries|^x=1$/)]);
 });
 
+test('during playback a broadcast is named at once, and its name stands still', () => {
+  const frame = firstBroadcast(busyFrames(5));
+  const flights = frame.flights.filter(({ message }) => message.type === 'MsgApp').slice(0, 4);
+  const [traffic, layout] = [new Traffic(), layoutFor([range(1, 5)], 956, 465)];
+  const [first, later] = [0, 3_000].map((delay) => {
+    show(traffic, layout, { ...frame, flights }, frame.time + delay, 'running');
+    return traffic.laneNames(nodeSpace(layout), undefined);
+  });
+  expect(first.map(({ text }) => text)).toEqual(['AppendEntries: x=1']);
+  expect(later).toEqual(first);
+});
+
 function waitingTravellers(layout: StageLayout, count: number) {
   const flights = busyFrames(5).flatMap((frame) => frame.flights.filter(({ message }) => message.entries.length > 0));
   return [...new Map(flights.map((flight) => [flight.id, flight])).values()].slice(0, count).map((flight) => {

@@ -48,6 +48,8 @@ const SETTLED = 0.3;
 /** Invariant: each message of the last update has a track, unless it waits and has no room. */
 export class Traffic {
   #tracks = new Map<string, Track>();
+  /** The names of playback by key; undefined for one that found no room. */
+  #laneNames = new Map<string, PlacedName | undefined>();
 
   /** Returns the area of a message that already waits. */
   waitingArea(key: string, waitsIn: string): Area | undefined {
@@ -110,8 +112,9 @@ export class Traffic {
     }
   }
 
-  /** Places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
+  /** For a paused step, places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
   names(space: Space, cause: CauseArrow | undefined, counter?: Area): readonly PlacedName[] {
+    this.#laneNames.clear();
     const tracks = [...this.#tracks.values()].filter(({ isCrowded }) => !isCrowded);
     const free = space.fork();
     for (const { traveller, spot } of tracks) free.take(spotArea(traveller, spot));
@@ -123,6 +126,26 @@ export class Traffic {
     const ofCause = cause && placeName(free, cause.name, lanes);
     if (cause !== undefined) free.takeLine(cause.line);
     return [ofCause, ...wanted.map((name) => placeName(free, name, lanes))].filter((name) => name !== undefined);
+  }
+
+  /** During playback, a name is placed once, beside the middle of its lane. It stays there until its messages have arrived. */
+  laneNames(space: Space, cause: CauseArrow | undefined): readonly PlacedName[] {
+    const tracks = [...this.#tracks.values()];
+    const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
+    const midway = named.map((track): Track => ({ ...track, spot: { part: 0.5, aside: 0, look: 'sign' } }));
+    const broadcasts = groups(midway, ({ traveller }) => traveller.name?.key).flatMap(([, each]) => wantedName(each, []) ?? []);
+    const wanted = cause === undefined ? broadcasts : [cause.name, ...broadcasts];
+    const known = new Map([...this.#laneNames].filter(([key]) => wanted.some((name) => name.key === key)));
+    for (const name of wanted.filter(({ key }) => !known.has(key))) {
+      const free = space.fork();
+      for (const area of known.values()) if (area !== undefined) free.take(area);
+      for (const { traveller, spot } of tracks) if (spot.look !== 'sign') free.take(spotArea(traveller, spot));
+      if (cause !== undefined && name !== cause.name) free.takeLine(cause.line);
+      const lanes = named.map(({ traveller }) => traveller.line);
+      known.set(name.key, placeName(free, name, lanes));
+    }
+    this.#laneNames = known;
+    return [...known.values()].filter((name) => name !== undefined);
   }
 
   /** Moves every message the fraction `by` of the way to its spot. Returns whether any has yet to arrive. */

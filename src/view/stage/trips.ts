@@ -80,11 +80,13 @@ function cardsOf(
   return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
 }
 
-function nameOf(layout: StageLayout, { message }: Flight, { names }: MessageContent): MessageName {
+function nameOf(layout: StageLayout, { message }: Flight, { names, lastEntry }: MessageContent): MessageName {
   const fontSize = tokenSide(layout) === TOKEN.large ? 14 : 12;
+  const shownByToken = tokenSide(layout) > TOKEN.small ? lastEntry?.label : undefined;
+  const wordings = names.filter((name) => name !== shownByToken);
   // The replies to one node share a name, as the requests of one node do.
   const node = messageShape(message.type) === 'reply' ? message.to : message.from;
-  return { key: `${node} ${message.term} ${names[0]}`, wordings: names, fontSize, term: message.term };
+  return { key: `${node} ${message.term} ${names[0]}`, wordings, fontSize, term: message.term };
 }
 
 export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptions): Trip {

@@ -82,9 +82,9 @@ export function useTraffic(
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
       const next = traffic.update(space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
-      // Names are placed only at rest. While time runs, they stay until their messages have arrived.
-      const isCurrent = ({ key }: PlacedName): boolean => key === cause?.name.key || trips.some(({ name }) => name?.key === key);
-      placedNames.current = pace === 'running' ? placedNames.current.filter(isCurrent) : traffic.names(space, cause, next?.place);
+      const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
+      if (isPaused || still) placedNames.current = traffic.names(space, cause, next?.place);
+      else if (isNewPicture) placedNames.current = traffic.laneNames(space, cause);
       painted.current = inputs;
     }
     // During a step, a token is named once it has stopped.
