@@ -14,8 +14,8 @@ import { useFollowScenes } from './follow-scenes.ts';
 import { useIsEditingLogs } from './log/editing.ts';
 import { PaperBanner } from './paper-banner.tsx';
 import { usePaper } from './print.ts';
+import { InsideGestures } from './ring/focus/ways-in.ts';
 import { SelectionAnnouncer } from './ring/selection-announcer.tsx';
-import { InsideGestures } from './ring/zoom/ways-in.ts';
 import { RulesBanner } from './rules-banner.tsx';
 import styles from './stage.module.css';
 // A style sheet of its own would cost every link another round trip.

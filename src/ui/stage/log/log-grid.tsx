@@ -24,7 +24,7 @@ import { useSessionState, useText } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { useMajorityMarks, useMarkFilter, useMarks, useStep } from '../../state/step.ts';
-import { useChosen } from '../ring/zoom/focus.ts';
+import { useChosen } from '../ring/focus/focus.ts';
 import { arrangeRows } from './arrange-rows.ts';
 import { FOLD_FROM, FOLDED_UPDATE } from './columns.ts';
 import { useComparedSteps } from './compared-steps.ts';

@@ -13,6 +13,9 @@ import { useSelectMessage } from './flight/choose-message.ts';
 import { RequestMark } from './flight/client-layer.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
+import { Above } from './focus/above.tsx';
+import { FocusBar } from './focus/focus-bar.tsx';
+import { useStageLayout } from './focus/use-layout.ts';
 import { useFadeAfterGlide } from './glide.ts';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
@@ -33,9 +36,6 @@ import { useOverlay } from './overlay/use-overlay.ts';
 import { StageMenus } from './stage-menus.tsx';
 import { VoteLines } from './vote-lines.tsx';
 import { WithRing } from './with-ring.tsx';
-import { Above } from './zoom/above.tsx';
-import { FocusBar } from './zoom/focus-bar.tsx';
-import { useStageLayout } from './zoom/use-layout.ts';
 
 /** Large clusters have a row under the picture for the focus bar and the list of nodes. */
 const TOOLS = { height: 36, touchHeight: 48 };
