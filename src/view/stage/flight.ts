@@ -23,7 +23,7 @@ function clamp(part: number): number {
 const GONE: FlightPose = { part: 1, opacity: 0, crossed: false };
 
 interface Circumstances {
-  /** Reduced motion: whatever flies stands in the middle of its way. */
+  /** Reduced motion: whatever flies stands at the start of its way. */
   readonly still: boolean;
   /** How far a lost one gets. */
   readonly lostAt?: number | undefined;

@@ -48,7 +48,9 @@ export function FlightCanvas({ frame, layout, space, found }: FlightCanvasProps)
       const way = ways.get(pairKey(from, to)) ?? wayOf(layout, from, to);
       ways.set(pairKey(from, to), way);
       const { part, opacity, crossed } = flightPose(flight, now, { still, lostAt: way.lostAt });
-      const { x, y } = curvePoint(way.curve, crossed ? (way.lostAt ?? part) : part);
+      // With reduced motion, the dots of a broadcast would otherwise all lie on their sender.
+      const flown = still ? Math.max(0.5, part) : part;
+      const { x, y } = curvePoint(way.curve, crossed ? (way.lostAt ?? part) : flown);
       places.set(flight.id, { x, y });
       const [kind, shape, isLit] = [messageKind(type), crossed ? 'cross' : messageShape(type), lit.has(flight.id)] as const;
       const sprite = sprites.get(`dot ${kind} ${shape} ${isLit}`, () =>
