@@ -137,6 +137,8 @@ export default defineConfig({
       {
         extends: true,
         plugins: [oneFileWorkers()],
+        // With an outdated cache, Vite finds a dependency in the middle of the run, and then serves a second copy of React.
+        optimizeDeps: { force: true },
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],

@@ -113,11 +113,24 @@ export function headingOf(line: Segment, label: Point): Point {
 
 /** Returns the area of a label's arrowhead or cross. A label in the slot of a row has neither. */
 function tipArea({ line, endsAtWall }: Traveller, spot: Spot, label: Area): Area | undefined {
+  if (spot.look === 'sign') return tokenTip(line, label);
   if (endsAtWall) return { x: label.x - label.width / 2 - ARROWHEAD, y: label.y, width: ARROWHEAD, height: ARROWHEAD };
   if (spot.isFixed) return undefined;
   const heading = headingOf(line, label);
   const { x, y } = arrowheadOffset(label, heading.x, heading.y);
   return { x: label.x + x, y: label.y + y, width: ARROWHEAD - 4, height: ARROWHEAD - 4 };
+}
+
+/** A token's arrowhead is smaller, and always points along its lane. */
+function tokenTip({ from, to }: Segment, token: Area): Area {
+  const { x, y } = arrowheadOffset({ width: token.width - 4, height: token.height - 4 }, to.x - from.x, to.y - from.y);
+  return { x: token.x + x, y: token.y + y, width: 4, height: 4 };
+}
+
+/** Returns the areas of a message and of its arrowhead. */
+export function coveredAreas({ traveller, spot }: PlacedMessage): readonly Area[] {
+  const area = spotArea(traveller, spot);
+  return [area, tipArea(traveller, spot, area)].filter((each) => each !== undefined);
 }
 
 /** The fraction of a line that an area on it covers. */
@@ -126,7 +139,10 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 }
 
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
-const ASIDE = { label: [0, 9, -9, 18, -18, 27, -27], sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 49, -49, 63, -63] } as const;
+const ASIDE = {
+  label: [0, 9, -9, 18, -18, 27, -27],
+  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63],
+} as const;
 /** In rows, no arrow follows a sign aside, so it tries only this many offsets. */
 const OFFSETS_IN_ROWS = 7;
 /** Pixels between a token and the middle of the cause's arrow. */
@@ -163,9 +179,9 @@ class Placement {
     const area = traveller.endsAtWall ? { ...whole, height: whole.height - 2 * GAP } : whole;
     const { top = area.y - area.height, bottom = area.y + area.height } = traveller.box ?? {};
     if (area.y - area.height / 2 < top || area.y + area.height / 2 > bottom || !isFree(area)) return false;
-    if (spot.look === 'sign') return traveller.avoids === undefined || !crosses(area, traveller.avoids, CAUSE_CLEARANCE);
     const tip = tipArea(traveller, spot, area);
     if (tip !== undefined && !isFree(tip)) return false;
+    if (spot.look === 'sign') return traveller.avoids === undefined || !crosses(area, traveller.avoids, CAUSE_CLEARANCE);
     if (this.#trails.some(({ lane, trail }) => lane !== traveller.lane && crosses(area, trail))) return false;
     const trail = trailOf(traveller, spot);
     if (trail === undefined) return true;
@@ -177,13 +193,10 @@ class Placement {
 
   #take(traveller: Traveller, spot: Spot): void {
     const { key, lane } = traveller;
-    const area = spotArea(traveller, spot);
     const isLabel = spot.look !== 'sign';
     const trail = trailOf(traveller, spot);
     this.spots.set(key, spot);
-    this.#areas.push({ lane, area, isLabel });
-    const tip = isLabel ? tipArea(traveller, spot, area) : undefined;
-    if (tip !== undefined) this.#areas.push({ lane, area: tip, isLabel });
+    for (const area of coveredAreas({ traveller, spot })) this.#areas.push({ lane, area, isLabel });
     if (trail !== undefined) this.#trails.push({ lane, trail });
   }
 }

@@ -23,7 +23,7 @@ const WALL_STEP = 10;
 const CROSS = 16;
 const CORNER = 7;
 /** Pixels between a token and its name. */
-const NAME_GAP = 5;
+const NAME_GAP = 6;
 
 const round = Math.round;
 const straight = ({ from, to }: Segment): string => `M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`;

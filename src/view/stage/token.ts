@@ -8,7 +8,7 @@ import type { Shape } from '../drawing/index.ts';
 import { textWidth } from '../drawing/text-width.ts';
 import { messageKind, messageShape } from '../frame/index.ts';
 import { CELL, cellShapes, cellWidth, type EntryCell } from '../log/entry-cell.ts';
-import type { StageLayout } from './layout.ts';
+import { type StageLayout, smallestGap } from './layout.ts';
 import type { MessageContent } from './message-content.ts';
 import type { Size } from './space.ts';
 
@@ -40,9 +40,17 @@ const TEXTS: Partial<Record<MessageType, string>> = {
   gRPC: '+',
 };
 
-export function tokenSide({ detail, rows, isInset }: StageLayout): number {
-  if (rows !== undefined || isInset) return TOKEN.small;
-  return detail === 'full' ? TOKEN.large : detail === 'medium' ? TOKEN.medium : TOKEN.small;
+/** The shortest link, in pixels, on which tokens have each size. */
+const LINK_FOR = { large: 70, medium: 24 } as const;
+const SHORTEST_LINKS = new WeakMap<StageLayout, number>();
+
+export function tokenSide(layout: StageLayout): number {
+  const { detail, rows, isInset } = layout;
+  if (rows !== undefined || isInset || (detail !== 'full' && detail !== 'medium')) return TOKEN.small;
+  const link = SHORTEST_LINKS.get(layout) ?? smallestGap(layout);
+  SHORTEST_LINKS.set(layout, link);
+  if (detail === 'full' && link >= LINK_FOR.large) return TOKEN.large;
+  return link >= LINK_FOR.medium ? TOKEN.medium : TOKEN.small;
 }
 
 /** A message keeps its token from frame to frame, so that it is not drawn again. */
@@ -77,14 +85,13 @@ function newToken(message: Message, content: MessageContent, side: number, hides
   return { ...square, width: Math.max(side, textWidth(text ?? '', 12) + 4), sign: 'commit', text };
 }
 
-/** A large token shows the entry's term and its command, a medium one the command in the colour of the term, and a small one the term. */
+/** The cell has the colour of its term, and shows its command. A small token, or an entry without a command, shows the term. */
 function entryToken(whole: EntryCell, count: number, side: number): Token {
   const cell = side > TOKEN.small ? whole : { ...whole, label: '' };
-  const worded = side === TOKEN.medium && cell.label !== '' ? { ...cell, term: undefined } : cell;
-  const height = worded.label !== '' && worded.term !== undefined ? CELL.twoLines : side;
+  const worded = cell.label === '' ? cell : { ...cell, term: undefined };
   const width = cell.label === '' && (cell.term ?? 0) < 10 ? side : cellWidth(worded, CELL.twoLines);
-  const box = { x: -width / 2, y: -height / 2, width, height };
+  const box = { x: -width / 2, y: -side / 2, width, height: side };
   const ground = cellShapes({ ...cell, label: '' }, box).filter(({ type }) => type === 'path');
   const words = cellShapes(worded, box).filter(({ type }) => type !== 'path');
-  return { width: width + 2 * RIM, height: height + 2 * RIM, outline: 'square', entry: [...ground, ...words], hasMoreEntries: count > 1 };
+  return { width: width + 2 * RIM, height: side + 2 * RIM, outline: 'square', entry: [...ground, ...words], hasMoreEntries: count > 1 };
 }

@@ -10,7 +10,7 @@ import type { CauseArrow } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
 import { type PlacedName, placeName, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
-import { isLabelled, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
+import { coveredAreas, isLabelled, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
 import type { Area, Size, Space } from './space.ts';
 import { overlaps } from './space.ts';
 
@@ -117,7 +117,7 @@ export class Traffic {
     this.#laneNames.clear();
     const tracks = [...this.#tracks.values()].filter(({ isCrowded }) => !isCrowded);
     const free = space.fork();
-    for (const { traveller, spot } of tracks) free.take(spotArea(traveller, spot));
+    for (const area of tracks.flatMap(coveredAreas)) free.take(area);
     if (counter !== undefined) free.take(counter);
     const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
     named.sort((a, b) => b.traveller.priority - a.traveller.priority);

@@ -31,10 +31,11 @@ export function useContents({ flights, number }: Frame): Contents {
   const weigh = (flight: Flight): WeighedMessage => {
     const { id, sentIn, status } = flight;
     const { carries } = contentOf(flight);
-    const isOfStep = sentIn === event?.frame.number || sentIn === number || subject.messages.includes(id);
+    const isOfEvent = sentIn === event?.frame.number || sentIn === number || subject.messages.includes(id);
     // A scene that marks no entry may be about an earlier loss.
-    const isEarlierLoss = status === 'lost' && !isOfStep && subject.entries.length > 0;
+    const isEarlierLoss = status === 'lost' && !isOfEvent && subject.entries.length > 0;
     const importance: Importance = isRoutine(flight) || isEarlierLoss ? 'routine' : carries === 'commit' ? 'notice' : 'news';
+    const isOfStep = isOfEvent || (scene !== undefined && status === 'lost' && importance === 'news');
     return hidesEntries && carries === 'entries' ? { importance: 'routine', isOfStep: false } : { importance, isOfStep };
   };
   const isOwn = ownAmong(playing ? [] : flights.map(weigh), isAsking);
