@@ -141,7 +141,7 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
 const ASIDE = {
   label: [0, 9, -9, 18, -18, 27, -27],
-  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63],
+  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63, 77, -77, 91, -91],
 } as const;
 /** In rows, no arrow follows a sign aside, so it tries only this many offsets. */
 const OFFSETS_IN_ROWS = 7;
