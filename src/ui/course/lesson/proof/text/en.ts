@@ -169,7 +169,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'Z is from term T: L has all of V’s log',
       },
       {
-        text: 'In the second case, Z is from a later term. The leader M that created Z came after term T and before L. So by line 1, M already had E, and it appended Z after E. By Log Matching, L’s log is identical to M’s up to Z, and L has E.',
+        text: 'In the second case, Z is from a later term. The leader M that created Z therefore came after term T. It came before L, because L already had Z as a candidate. So by line 1, M already had E, and it appended Z after E. By Log Matching, L’s log is identical to M’s up to Z, and L has E.',
         brief: 'If Z is from a later term, its creator M led before L, and so had E. By Log Matching, L has E too.',
         note: 'Z is from a later term: L matches M up to Z',
       },
