@@ -1,0 +1,67 @@
+/** English: the plain questions of the chapters, by the id of the run. */
+export const QUESTIONS_EN = {
+  'unit-election': {
+    text: 'Node 2 is in term 0. What does it do with the request from term 1?',
+    choices: [
+      { text: 'Votes, and stays in term 0', reply: 'A node always adopts a higher term.' },
+      { text: 'Moves to term 1, and votes' },
+      { text: 'Moves to term 1, and denies', reply: 'It has not voted in term 1 yet.' },
+    ],
+  },
+  'unit-split-vote': {
+    text: 'Node 3 has voted for node 2. What does it do when node 1’s request arrives?',
+    choices: [
+      { text: 'Denies the vote' },
+      { text: 'Votes for node 1 as well', reply: 'Both candidates could then win term 1.' },
+      { text: 'Starts term 2', reply: 'Only a timeout starts a new election.' },
+    ],
+  },
+  'unit-write': {
+    text: 'Node 2 will acknowledge entry 2 first. What does the leader do then?',
+    choices: [
+      { text: 'Waits for node 3', reply: 'The leader’s own copy counts too.' },
+      { text: 'Waits until node 2 applies it', reply: 'An entry is applied only after it is committed.' },
+      { text: 'Commits entry 2' },
+    ],
+  },
+  'unit-partition': {
+    text: 'Once the network heals, node 4 sends x = 9 to node 2. What does node 2 do?',
+    choices: [
+      { text: 'Appends it after x = 7', reply: 'Both entries have index 2, so they conflict.' },
+      { text: 'Replaces x = 7 with it' },
+      { text: 'Rejects the request', reply: 'Entry 1 matches, so the check passes.' },
+    ],
+  },
+  'unit-repair': {
+    text: 'The first heartbeat has prevLogIndex 10 and prevLogTerm 6. What does node 7 do?',
+    choices: [
+      { text: 'Rejects it' },
+      { text: 'Accepts it', reply: 'Look at the term of its entry 10.' },
+      { text: 'Accepts it, and deletes entry 11', reply: 'It must first check its entry 10.' },
+    ],
+  },
+  'unit-restriction': {
+    text: 'Does node 2 vote for node 5?',
+    choices: [
+      { text: 'Yes: node 5’s log is longer', reply: 'Length matters only if the last terms are equal.' },
+      { text: 'Yes: node 5 is in a higher term', reply: 'Node 2 adopts that term, but still compares the logs.' },
+      { text: 'No: node 5’s log is behind' },
+    ],
+  },
+  'unit-figure-8e': {
+    text: 'Node 3 acknowledges x = 2. Does node 1 now commit that entry?',
+    choices: [
+      { text: 'Yes: a majority has it', reply: 'Compare its term with the leader’s term, 4.' },
+      { text: 'No: its term is too old' },
+      { text: 'No: it needs a fourth copy', reply: 'No number of copies would commit it.' },
+    ],
+  },
+  'unit-restart': {
+    text: 'Node 2 crashes and restarts. Which of these has it forgotten?',
+    choices: [
+      { text: 'Its vote', reply: 'It saved its vote, or it could vote twice in one term.' },
+      { text: 'Its last log entry', reply: 'It saved that entry before acknowledging it.' },
+      { text: 'Its commit index' },
+    ],
+  },
+};
