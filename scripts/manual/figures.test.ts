@@ -17,23 +17,22 @@ const ofFeature = (path: string, name: string): string => constant(`src/features
 
 /** Returns the budget, in kilobytes, that the end-to-end test enforces on the build. */
 function budget(part: 'script' | 'worker'): string {
-  const [bytes = ''] = matchesIn('e2e/first-visit.spec.ts', new RegExp(`${part}\\)\\.toBeLessThanOrEqual\\(([\\d_]+)\\)`, 'g'));
+  const [bytes = ''] = matchesIn('e2e/hosting/download.spec.ts', new RegExp(`${part}\\)\\.toBeLessThanOrEqual\\(([\\d_]+)\\)`, 'g'));
   return `${Number(bytes.replaceAll('_', '')) / 1_000} kB`;
 }
 
-const NODE = `${matchesIn('package.json', /"node": ">=(.*)"/g)[0]} or newer`;
+const [OLDEST_NODE] = matchesIn('package.json', /"node": ">=(.*)"/g);
 const CAUGHT = BREAK_IDS.length - Object.keys(UNKILLED).length;
 
 const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'README.md': [
-    NODE,
+    `Node ${OLDEST_NODE}+`,
     `${LIMITS.machines} nodes, ${LIMITS.regions} regions and ${count(LIMITS.frames)} events`,
     `${CAUGHT} of ${BREAK_IDS.length} deliberately broken rules`,
-    `at most ${budget('script')} of gzipped script`,
   ],
-  'docs/cli.md': [NODE],
-  'docs/contributing.md': [NODE, `a folder ${constant('scripts/checks/fence.ts', 'MOST_FILES')} source files`],
-  'docs/troubleshooting.md': [NODE],
+  'docs/cli.md': [`${OLDEST_NODE} or newer`],
+  'docs/contributing.md': [`(from ${OLDEST_NODE})`, `a folder ${constant('scripts/checks/fence.ts', 'MOST_FILES')} source files`],
+  'docs/troubleshooting.md': [`(from ${OLDEST_NODE})`],
   'docs/performance.md': [`budget: ${budget('script')}`, `budget: ${budget('worker')}`],
   'docs/verification.md': [
     `${BREAK_IDS.length} variants each break one rule. Tests keep a violating run for ${CAUGHT}`,
