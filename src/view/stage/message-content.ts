@@ -96,11 +96,11 @@ export function messageContent(
   // Without the colon, a list of members would continue the receiver's number.
   const link = `${message.from}→${message.to}${/^\d/.test(brief) ? ':' : ''}`;
   // Beside a heartbeat's reply, "ok" would read as if an entry were acknowledged.
-  const lastResort = content.carries === 'heartbeat' ? [] : [brief];
+  const lastResort = content.carries === 'heartbeat' && brief === text.ring.brief.ok ? text.ring.legend.reply : brief;
   const stacked = (): MessageCard => card([`${message.from}→${message.to}`, brief]);
   return {
     ...content,
-    names: [...new Set([...namesOf(message, content, text, options), ...lastResort])],
+    names: [...new Set([...namesOf(message, content, text, options), lastResort])],
     brief: card([brief]),
     addressed: card([`${link} ${brief}`]),
     stacked,

@@ -44,7 +44,7 @@ export function TokenShape({ token, degrees, isLost }: TokenShapeProps): ReactNo
 
 function outlineOf({ outline, width, height }: Token): string {
   if (outline === 'diamond') return `M0 ${-height / 2}L${width / 2} 0 0 ${height / 2} ${-width / 2} 0Z`;
-  return rectPath(-width / 2, -height / 2, width, height, outline === 'round' ? width : 4);
+  return rectPath(-width / 2, -height / 2, width, height, outline === 'round' ? width : height / 6);
 }
 
 function signOf(sign: NonNullable<Token['sign']>, { outline, width, height }: Token): string {

@@ -1,6 +1,6 @@
 /** A step shows its cause before its effect. */
-import { ClusterPage } from './support/cluster-page.ts';
-import { expect, test } from './support/test.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, test } from '../support/test.ts';
 
 test('the deciding vote arrives before its receiver becomes leader, and stays as the amber arrow', async ({ browser }) => {
   const page = await (await browser.newContext()).newPage();
