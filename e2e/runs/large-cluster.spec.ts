@@ -15,10 +15,10 @@ test('on a phone, a list selects any of 101 nodes', { tag: '@ci' }, async ({ pag
   await page.setViewportSize({ width: 390, height: 664 });
   await openLargestCluster(page);
   const list = page.getByRole('combobox', { name: 'Select a node' });
-  await expect(list.locator('option:enabled')).toHaveText(IDS.map((id) => `Node ${id}`));
+  await expect(list.locator('option:enabled')).toHaveText(IDS.map(String));
   await expect(list).toBeInViewport({ ratio: 1 });
   await list.click({ trial: true });
-  await list.selectOption('Node 101');
+  await list.selectOption('101');
   await page.getByRole('button', { name: 'Crash: Node 101' }).click();
   await expect(page.locator('[data-mark="node"][data-node="101"]')).toHaveAccessibleName(/^Node 101, crashed/);
 });

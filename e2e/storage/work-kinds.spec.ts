@@ -84,6 +84,7 @@ test('a challenge resumes the latest attempt after an idle tab or a link has sho
     // The address follows the run a moment later. Until then, loading the earlier address counts as a reload.
     await expect(page).not.toHaveURL((url) => url.hash.startsWith(earlierRun.split('?')[0]));
     await visit(page, [link, 'Your commands: 1']);
+    await expect(page.getByText('This is not your saved attempt.')).toBeVisible();
     await reopenFromChapter();
     await expectCommands(page, 2);
   }

@@ -55,6 +55,8 @@ interface CaptionProps extends Pick<CaptionsProps, 'open' | 'position'> {
 function Caption({ open, position: { sides, difference, outcome }, side, title }: CaptionProps): ReactNode {
   const { compare: words, language } = useText();
   const result = outcome && open.rule?.[language].results[side];
+  // Two results side by side would be read as a conclusion.
+  if (result === undefined && outcome?.remark?.type === 'inconclusive') return null;
   if (outcome !== undefined) {
     return (
       <h3 data-result="" data-harm={result === undefined ? outcome.hasViolation[side] : side === 1}>
@@ -62,8 +64,11 @@ function Caption({ open, position: { sides, difference, outcome }, side, title }
       </h3>
     );
   }
-  if (difference !== undefined && sides?.[side].isIdle)
-    return <h3>{isAtOmission(open, difference.frames) ? words.leftOut : words.idle(difference.node)}</h3>;
+  if (difference !== undefined && sides?.[side].isIdle) {
+    const hasNode = difference.node <= open.comparison.sessions[side].frame(difference.frames[side]).nodes.length;
+    const idle = hasNode ? words.idle(difference.node) : words.absent(difference.node);
+    return <h3>{isAtOmission(open, difference.frames) ? words.leftOut : idle}</h3>;
+  }
   return <Narration title={title} position={sides?.[side]} />;
 }
 

@@ -178,6 +178,7 @@ async function begin(session: Session, run: OpenRun): Promise<void> {
   const continues = isLinkedStep || (attempt !== undefined && attempt.length > 0 && keepsMoves);
   if (!continues) await resumeOrRestart(session, run, saved);
   else if (!isLinkedStep && session.store.getState().cursor < start) await session.runTo(start);
+  if (continues && differsFromSaved && !firstRuns.has(of)) session.store.setState({ notice: { code: 'other-attempt', detail: '' } });
   if (!firstRuns.has(of)) firstRuns.set(of, session.scenario());
 }
 

@@ -167,6 +167,10 @@ export const NOTICES_EN = {
     text: (count: string) => `Replaced ${count} later ${count === '1' ? 'command' : 'commands'}.`,
     wayOn: 'Undo',
   },
+  'other-attempt': {
+    text: () => 'This is not your saved attempt. A command here will replace yours.',
+    wayOn: 'To continue yours, open the challenge from Learn.',
+  },
   'other-lesson-run': {
     text: () => 'This run differs from the current version of its lesson.',
     wayOn: '“Back to the slide” opens the lesson.',

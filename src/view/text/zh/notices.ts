@@ -86,6 +86,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   },
   'slide-not-kept': { text: () => '幻灯片未保存：浏览器的存储已满或被禁用。', wayOn: '在关闭或重新加载页面之前，它会列在“教学”中。' },
   'commands-replaced': { text: (count) => `已替换 ${count} 条后续命令。`, wayOn: '撤销' },
+  'other-attempt': { text: () => '这不是你保存的尝试。在这里下达命令会替换你的尝试。', wayOn: '要继续你的尝试，请从“学习”打开这个挑战。' },
   'other-lesson-run': { text: () => '此次运行与其课程的当前版本不同。', wayOn: '点击“返回幻灯片”可打开课程。' },
   'no-comparison': { text: (detail) => `无法显示对比。${detail}`, wayOn: '已单独打开第一次运行。' },
   'message-in-second-only': {

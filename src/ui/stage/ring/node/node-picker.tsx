@@ -6,7 +6,7 @@ import styles from '../cluster-view.module.css';
 import { useSelectNode } from './nodes.tsx';
 
 export const NodePicker = memo(function NodePicker({ count }: { readonly count: number }): ReactNode {
-  const { screen, stage } = useText();
+  const { stage } = useText();
   const selectNode = useSelectNode();
   const selected = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : 0));
   const ids = Array.from({ length: count }, (_, i) => i + 1);
@@ -23,7 +23,7 @@ export const NodePicker = memo(function NodePicker({ count }: { readonly count: 
       </option>
       {ids.map((id) => (
         <option key={id} value={id}>
-          {screen.node(id)}
+          {id}
         </option>
       ))}
     </select>
