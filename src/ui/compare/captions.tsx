@@ -66,7 +66,7 @@ function Caption({ open, position: { sides, difference, outcome }, side, title }
   }
   if (difference !== undefined && sides?.[side].isIdle) {
     const hasNode = difference.node <= open.comparison.sessions[side].frame(difference.frames[side]).nodes.length;
-    const idle = hasNode ? words.idle(difference.node) : words.absent(difference.node);
+    const idle = hasNode ? words.idle(difference.node) : words.noNode(difference.node);
     return <h3>{isAtOmission(open, difference.frames) ? words.leftOut : idle}</h3>;
   }
   return <Narration title={title} position={sides?.[side]} />;

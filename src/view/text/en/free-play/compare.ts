@@ -98,7 +98,7 @@ export const COMPARE_EN = {
   inDissertation: (number: string): string => `The dissertation explains it in section ${number}.`,
   inRun: (name: string, sentence: string): string => `${name}: ${sentence}`,
   leftOut: 'This run lacks the command.',
-  absent: (node: NodeId): string => `This cluster has no node ${node}.`,
+  noNode: (node: NodeId): string => `This cluster has no node ${node}.`,
   idle: (node: NodeId): string => `Here, node ${node} does nothing at this step.`,
   absent: {
     safety: 'No violation.',

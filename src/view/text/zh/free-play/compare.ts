@@ -96,7 +96,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   inDissertation: (number) => `博士论文第 ${number} 节有详细说明。`,
   inRun: (name, sentence) => `${name}：${sentence}`,
   leftOut: '此运行没有这条命令。',
-  absent: (node) => `这个集群没有节点 ${node}。`,
+  noNode: (node) => `这个集群没有节点 ${node}。`,
   idle: (node) => `在这里，节点 ${node} 在这一步没有动作。`,
   absent: {
     safety: '无违规。',
