@@ -81,7 +81,7 @@ export const PROOF_EN: ProofTexts = {
     title: 'Log Matching',
     claim: 'If two logs have an entry with the same index and term, they are identical up to and including that entry.',
     method:
-      'We show an invariant, a statement that is true at every moment: wherever an entry is stored, the entries before it are the same as in the log of the leader that created it. The proof is by induction. We check that the invariant is true at the start, and that each of the three ways to change a log keeps it true.',
+      'We show an invariant, which is a statement that is true at every moment. Call an entry in the log of the leader that created it the original. Our invariant is that every copy of an entry has the same entries before it as the original. The proof is by induction. We check that the invariant is true at the start, and that each of the three ways to change a log keeps it true.',
     lines: [
       {
         text: 'First, an index and a term identify a single entry. Only a leader creates entries, and by Election Safety a term has at most one leader. That leader only appends, so it never uses an index twice.',
@@ -104,7 +104,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'F deletes X, and nothing before X changes',
       },
       {
-        text: 'Finally, F may copy an entry E from a leader L. If E is at index 1, there is nothing to show. Otherwise, let P be the entry just before E in L’s log. F stores E only directly after an entry with P’s index and term, and by line 1 that entry is P. (If a request has several entries, take them one at a time.)',
+        text: 'Finally, F may copy an entry E from a leader L. If E is at index 1, there is nothing to show. Otherwise, let P be the entry just before E in L’s log. F stores E only if the preceding entry in its own log has P’s index and term. By line 1, that entry is P. (If a request has several entries, take them one at a time.)',
         brief: 'A follower copies an entry E only directly after P, the entry that precedes E in the leader’s log.',
         note: 'F has P, but has not compared earlier entries',
       },
@@ -139,7 +139,7 @@ export const PROOF_EN: ProofTexts = {
     groups: ['stored E', 'voted for L'],
     lines: [
       {
-        text: 'Suppose that some leader of a later term does not have E when it is elected. Take the earliest such term, and call its leader L. The leaders of all the terms in between were elected with E, and a leader never deletes entries from its own log.',
+        text: 'Suppose that some leader of a later term does not have E when it is elected. Take the earliest such term, and call its leader L. The leaders of all the terms between T and L’s term were elected with E, and a leader never deletes entries from its own log.',
         brief: 'Suppose that L is the first leader after term T to be elected without E.',
         note: 'Assumption: L is elected without E',
       },
@@ -169,7 +169,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'Z is from term T: L has all of V’s log',
       },
       {
-        text: 'In the second case, Z is from a later term. The leader M that created Z therefore came after term T. It came before L, because L already had Z as a candidate. So by line 1, M already had E, and it appended Z after E. By Log Matching, L’s log is identical to M’s up to Z, and L has E.',
+        text: 'In the second case, Z is from a later term. Let M be the leader that created Z. M’s term is later than T, but earlier than L’s term, because Z was in L’s log before L was elected. So by line 1, M already had E, and it appended Z after E. By Log Matching, L’s log is identical to M’s up to Z, and L has E.',
         brief: 'If Z is from a later term, its creator M led before L, and so had E. By Log Matching, L has E too.',
         note: 'Z is from a later term: L matches M up to Z',
       },
@@ -208,7 +208,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'Can E and E′ be different?',
       },
       {
-        text: 'Each of the two entries was committed by a leader. This is because a node applies entries only up to its commit index, and a follower raises its commit index only over entries that match its leader’s committed entries.',
+        text: 'Each of the two entries was committed by a leader. This is because a node applies entries only up to its commit index. A follower raises its commit index to include an entry only if its leader has committed that same entry.',
         brief: 'Nodes apply only entries that a leader has committed.',
         note: 'Both entries were committed',
       },
