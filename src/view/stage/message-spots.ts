@@ -1,7 +1,7 @@
 /** Places messages so that no label covers another, and no labelled arrow passes through a node or a label. */
 
 import { sum } from 'd3';
-import { fractions } from './candidates.ts';
+import { fractions, near } from './candidates.ts';
 import type { Box, Point } from './layout.ts';
 import type { MessageName } from './message-names.ts';
 import type { Area, Segment, Size, Space } from './space.ts';
@@ -36,6 +36,8 @@ export interface Traveller {
   readonly namePlaces?: ((token: Area, name: Size) => readonly Area[]) | undefined;
   /** The arrow of the step's cause, which its token keeps clear of if it can. */
   readonly avoids?: Segment | undefined;
+  /** Playback only holds for a moment, so it must stay by its lane. */
+  readonly willTravelOn?: boolean;
   /** Empty if it is only a token. */
   readonly cards: Partial<Record<CardLook, Size>>;
   /** Returns the fixed places of a look, best first. Undefined for one that slides along the line. */
@@ -141,7 +143,7 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
 const ASIDE = {
   label: [0, 9, -9, 18, -18, 27, -27],
-  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63, 77, -77, 91, -91],
+  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63],
 } as const;
 /** In rows, no arrow follows a sign aside, so it tries only this many offsets. */
 const OFFSETS_IN_ROWS = 7;
@@ -241,6 +243,16 @@ function lookFrom({ cards }: Traveller, level: number): CardLook | undefined {
   return looks.find((look) => CARD_LOOKS.indexOf(look) >= level) ?? looks.at(-1);
 }
 
+/** Pixels from its place on a full lane within which a token looks for room. */
+const OFF_LANE_REACH = 112;
+
+/** On a ring, a token whose lane is full may stand anywhere nearby, because its trail follows it. */
+function offLane(traveller: Traveller): Traveller {
+  const { box, trailTo, line, wanted, token } = traveller;
+  if (box === undefined || trailTo === undefined || traveller.willTravelOn) return traveller;
+  return { ...traveller, avoids: undefined, slots: () => near(box, spotPoint(line, { part: wanted, aside: 0 }), OFF_LANE_REACH, token) };
+}
+
 /** Returns the messages that end at a wall, changed so that they fill it from the left. */
 function packedAtWalls(travellers: readonly Traveller[]): readonly Traveller[] {
   const blocked = travellers.filter(({ endsAtWall }) => endsAtWall).sort((a, b) => a.line.from.x - b.line.from.x);
@@ -287,6 +299,7 @@ export function placeMessages(
     for (const look of ['short', 'brief', 'addressed'] as const) for (const { traveller } of queue) labels.place(traveller, look);
     inOrder(labels, (each) => (mayBeSign(each) ? 'sign' : undefined));
     for (const traveller of signs) labels.place({ ...traveller, avoids: undefined }, 'sign');
+    for (const traveller of signs) labels.place(offLane(traveller), 'sign');
     return labels;
   };
   withRest(placement);

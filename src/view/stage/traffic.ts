@@ -96,7 +96,7 @@ export class Traffic {
         const track = previous.get(each.key);
         const staysAhead = pace !== 'paused' && track?.spot.isFixed === undefined && each.progress >= (track?.traveller.progress ?? 2);
         const least = staysAhead && track ? Math.min(each.most, track.spot.part) : each.least;
-        return { ...each, least };
+        return { ...each, least, willTravelOn: pace !== 'paused' };
       });
     const spots = placeMessages(space, unplaced, [...this.#tracks.values()]);
     for (const traveller of unplaced) {
