@@ -246,7 +246,7 @@ test('the inspector follows the selection, and a message shows the fields of Fig
   await cluster.show('events');
   await cluster.button(/^AppendEntries from node 4 to node 1/).focus();
   await page.keyboard.press('Enter');
-  await expect(inspector.locator('dl').first()).toHaveText(/term2leaderId4prevLogIndex3prevLogTerm1entries2 no-opleaderCommit2/);
+  await expect(inspector.locator('dl').first()).toHaveText(/term2leaderId4prevLogIndex3prevLogTerm1entriest2no-opleaderCommit2/);
   await cluster.node(5).click();
   await cluster.button('Write to this node').click();
   await page.locator('[data-mark="client"]').click();

@@ -16,6 +16,7 @@ const editor = (text: string) => (page: Page) => page.getByRole('textbox', { nam
 
 const PROMISES = {
   '#leader-crash': run('Leader crash'),
+  '#leader-crash?step=116': run('Leader crash', 116),
   '#raftexample-curl': run('raftexample and curl'),
   '#figure-7': run('Figure 7'),
   '#torn-entry': run('Torn write'),
