@@ -8,11 +8,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 /** In fixed workloads (machine.mjs), so that the rule selects the same tests on a faster machine. */
-export const LIMITS = { unitFile: 40, endToEndTest: 20 };
+export const LIMITS = { unitFile: 70, endToEndTest: 60 };
 
 /** The tests of released formats, exports and pinned runs, and the checks of the source, always run. */
 const REQUIRED_UNIT_FILE = /released|golden|pinned|versions|\/compat\/|\/presets\/|\/rules[./]|^scripts\/checks\//;
-const REQUIRED_SPEC = /^(smoke\/|storage\/releases|package\.)/;
+const REQUIRED_SPEC = /^(smoke\/|storage\/releases|package\.|(svg-)?export\.)/;
 const REQUIRED_TAG = /^(guide|ci$)/;
 
 export const LONG_TESTS_FILE = resolve(import.meta.dirname, 'long-tests.txt');
