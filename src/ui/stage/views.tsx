@@ -15,6 +15,9 @@ import { mainView } from './views/view-list.ts';
 
 const LogsEditor = lazy(async () => (await import('./given/editor.tsx')).LogsEditor);
 
+/** The height of an inset that a phone can spare, in pixels: about three rows and a wall. */
+const LOW_INSET = 110;
+
 export interface ViewsProps {
   /** An open panel, which stands under the logs. */
   readonly panel?: ReactNode;
@@ -48,6 +51,7 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
     <div
       className={drawsNodes ? styles.whole : styles.withInset}
       style={{ '--inset-height': `${insetHeight(sides, hasLogs)}px` } as CSSProperties}
+      data-low-inset={insetHeight(sides, hasLogs) <= LOW_INSET}
       data-logs={hasLogs}
       data-panel={Boolean(panel)}
       data-diagram={Boolean(diagram)}

@@ -180,3 +180,12 @@ test('tall rows keep their height when the logs begin to scroll', () => {
   expect([short.width > box.width, long.width > box.width]).toEqual([false, true]);
   expect([long.row, long.tallyHeight]).toEqual([short.row, short.tallyHeight]);
 });
+
+test.each([
+  [390, ['values', 'state']],
+  [300, ['state']],
+  [200, ['values']],
+])('in %i pixels, a step about progress has the columns %j', (width, columns) => {
+  const { tags } = logGeometry('main', { width, height: 200 }, content(4, 5, { prefersProgress: true }));
+  expect(Object.keys(tags)).toEqual(columns);
+});

@@ -35,6 +35,8 @@ export interface LogContent {
   readonly prefersWhole?: boolean;
   /** The view is about the logs: commands and columns of tags give way before an entry leaves the box. */
   readonly showsEveryEntry?: boolean;
+  /** The step is about the progress states, so the values give way to them. */
+  readonly prefersProgress?: boolean;
   /** The run began with given logs. */
   readonly isGiven?: boolean;
   /** The columns that the step names, the most important first. */
@@ -142,6 +144,14 @@ const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
 
 export function logGeometry(place: LogPlace, box: Size, content: LogContent): LogGeometry {
+  const usual = fitGrid(place, box, content);
+  if (!content.prefersProgress || usual.tags.state !== undefined) return usual;
+  const { values, ...tags } = content.tags;
+  const withoutValues = fitGrid(place, box, { ...content, tags });
+  return withoutValues.tags.state === undefined ? usual : withoutValues;
+}
+
+function fitGrid(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const whole = measure(place, box, content);
   const isLegible = (geometry: LogGeometry): boolean => showsNamed(geometry, content);
   if (whole.width <= box.width) return isLegible(whole) ? whole : (fittingReductions(place, box, content).find(isLegible) ?? whole);
@@ -302,6 +312,8 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
   const fitting = Math.floor((free - columns * foldedColumn) / (commandColumn - foldedColumn));
   const required = prefersWhole || capacity < 3 ? 1 : 2;
   const prefersTerms = (isGiven && columns >= LONG_GIVEN_LOG) || (prefersWhole && fitting < required);
+  // Logs of bare terms give up one more pixel of each column before they scroll.
+  if (content.commandLetters === 0 && Math.floor(free / columns) === termColumn - 1) return { ...uniform(columns), column: termColumn - 1 };
   // Given logs may have no commands to keep.
   if (content.commandLetters === 0 || (prefersTerms && columns * termColumn <= free)) return uniform(columns);
   const unfolded = fitting >= required ? fitting : Math.max(required, Math.round(capacity * 0.6));

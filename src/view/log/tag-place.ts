@@ -33,8 +33,8 @@ interface TagPlace extends Span {
 const GAP = 8;
 
 /**
- * Prefers the lane, where the tag replaces nothing. Returns undefined if the tag would cover an entry.
- * `isVerdict`: the tag is a vote or a rejection, whose reason matters more than the row's values.
+ * Prefers the lane, where the tag replaces nothing. Returns undefined if the tag would cover an entry or a value.
+ * `isVerdict`: the tag is a vote or a rejection, which stays at the end of its row.
  */
 export function tagPlace(room: RowRoom, widthAt: (level: TagLevel, isBrief: boolean) => number, isVerdict: boolean): TagPlace | undefined {
   const { start, edge, entriesEnd, slotsEnd, membersEnd = slotsEnd, valuesStart, hasLane, taken } = room;
@@ -46,14 +46,13 @@ export function tagPlace(room: RowRoom, widthAt: (level: TagLevel, isBrief: bool
     const from = hasLane && width <= edge - start ? [edge - width, start].find(isFree) : undefined;
     return from === undefined ? within('end', membersEnd, valuesStart, isBrief) : { from, to: from + width, level: 'lane', isBrief };
   };
-  const overValues = (isBrief: boolean): TagPlace | undefined =>
-    within('end', membersEnd, edge, isBrief) ?? within('end', slotsEnd, edge, isBrief);
+  const overMembers = (isBrief: boolean): TagPlace | undefined => within('end', slotsEnd, valuesStart, isBrief);
   const emptyFrom = Math.max(entriesEnd, taken?.to ?? 0);
   const inSlots = within('slots', emptyFrom, slotsEnd, true);
   // The verdicts of several rows stay in one column.
-  const atEdge = within('end', Math.max(emptyFrom, Math.floor(edge - widthAt('end', true))), edge, true);
+  const partlyInSlots = within('end', Math.max(emptyFrom, Math.floor(valuesStart - widthAt('end', true))), valuesStart, true);
   const fallbacks = isVerdict
-    ? [overValues(false), besideValues(true), overValues(true), atEdge]
-    : [besideValues(true), inSlots, overValues(false), overValues(true)];
+    ? [overMembers(false), besideValues(true), overMembers(true), partlyInSlots]
+    : [besideValues(true), inSlots, overMembers(false), overMembers(true)];
   return besideValues(false) ?? fallbacks.find(Boolean);
 }

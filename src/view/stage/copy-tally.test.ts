@@ -40,3 +40,11 @@ test('in random runs, the words and dots of a tally count the voters whose copy 
   }
   expect(statedCounts).toEqual(new Set(['some voters', 'all voters']));
 });
+
+test.each([
+  [140, '2 known copies'],
+  [80, '2; needs 5'],
+])('in %i pixels, the tally of nine voters has words instead of dots', (width, text) => {
+  const majority = { of: 'copies', index: 3, halves: [{ voters: [1, 2, 3, 4, 5, 6, 7, 8, 9], have: [6, 8], needed: 5 }] };
+  expect(copyTallyLines({ majority, entry: 'z=2', leader: undefined }, width, 1, EN)).toMatchObject([[{ text, dots: [] }]]);
+});

@@ -39,12 +39,15 @@ export function copyTallyLines(count: CopyCount, width: number, lines: number, t
     );
     return [...rows, sentence(older ?? [words.about(entry, words.knownTo(who)), words.knownTo(who)])].slice(0, lines);
   }
-  const dots = (wordings: readonly string[]): TallyLine => fit([...wordings, ''].map((each) => halfRow(majority, half, each)));
   const copies = half.have.length;
   const isWriting = copies === 0 && pending !== undefined;
   const known = isWriting ? words.writing(who) : words.knows(who, copies);
   const brief = isWriting ? text.ring.writing : words.known(copies);
   const counts = [words.about(entry, known), known, brief];
+  // Where the dots have no room, a single line counts in words. Further lines have the count anyway.
+  const inWords = lines === 1 ? [brief, text.marks.outOf(copies, half.needed)] : [];
+  const dots = (wordings: readonly string[]): TallyLine =>
+    fit([...[...wordings, ''].map((each) => halfRow(majority, half, each)), ...inWords.map((each) => tallyRow(each))]);
   const withGoal = (what: string): string => text.marks.tally('', what, neededText(half, text));
   const complete = [withGoal(words.about(entry, known)), withGoal(known)];
   if (lines === 1)

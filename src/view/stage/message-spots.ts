@@ -46,6 +46,8 @@ export interface Traveller {
   readonly trailTo?: ((label: Point) => Segment) | undefined;
   /** It ends at a wall, and its label has a cross on the left. */
   readonly endsAtWall?: boolean | undefined;
+  /** The number of messages that share its label. Absent: it stands only for itself. */
+  readonly standsFor?: number | undefined;
   /** Set if it waits for the user. It keeps its spot for as long as this value stays the same. */
   readonly waitsIn?: string | undefined;
 }

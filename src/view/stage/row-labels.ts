@@ -55,11 +55,15 @@ export function rowWords(layout: StageLayout, lines: NodeLines, term: readonly [
   const { head = 0, wordsStart = 0, wordsEnd = 0, height = 0 } = layout.rows ?? {};
   const width = wordsEnd - wordsStart - 2;
   const room = Math.max(1, Math.min(3, Math.floor((height + 1) / WORDS.line)));
-  const prefix = room === 1 && term !== undefined ? `${term[1]} ` : '';
+  const shortTerm = term === undefined ? '' : `${term[1]} `;
+  const fits = (line: string): boolean => fitted(line, width) === line;
+  // Two lines hold the role and the news if the term can stand before the role.
+  const joinsTerm = room === 2 && lines.isNews && lines.title !== undefined && fits(shortTerm + lines.title);
+  const prefix = room === 1 || joinsTerm ? shortTerm : '';
   // Only news is worth showing in part.
-  const fact = lines.facts.find((each) => lines.isNews || fitted(prefix + each, width) === prefix + each);
-  // News matters more than the role, which the shape shows too.
-  const wanted = lines.isNews && room < (term === undefined ? 2 : 3) ? [undefined, fact] : [lines.title, fact];
+  const fact = lines.facts.find((each) => lines.isNews || fits(prefix + each));
+  // Where only one has room, the news replaces the role, which the shape shows too.
+  const wanted = lines.isNews && !joinsTerm && room < (term === undefined ? 2 : 3) ? [undefined, fact] : [lines.title, fact];
   const [title, note] = width < WORDED_FROM ? [] : wanted;
   const isShared = prefix !== '' && (title ?? note) !== undefined;
   const termLine = isShared ? undefined : term?.[width < WORDED_FROM ? 1 : 0];

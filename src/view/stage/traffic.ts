@@ -4,7 +4,7 @@
  * A message that waits for the user is placed once, and stays there.
  */
 
-import { groups } from 'd3';
+import { groups, sum } from 'd3';
 import { placeCounter } from './annotations.ts';
 import type { CauseArrow } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
@@ -62,7 +62,8 @@ export class Traffic {
     const previous = this.#tracks;
     this.#place(space, travellers, pace);
     const waiting = travellers.length - this.#tracks.size;
-    const count = waiting + (pace === 'paused' ? [...this.#tracks.values()].filter(({ isCrowded }) => isCrowded).length : 0);
+    const crowded = pace === 'paused' ? [...this.#tracks.values()].filter(({ isCrowded }) => isCrowded) : [];
+    const count = waiting + sum(crowded, ({ traveller }) => traveller.standsFor ?? 1);
     if (count === 0) return undefined;
     const place = counter === undefined && pace === 'paused' ? this.#counterPlace(space) : undefined;
     if (place === undefined) return { count, areAllWaiting: count === waiting, place: counter };

@@ -18,7 +18,7 @@ import type { Traffic } from './traffic.ts';
 import type { WallLabel } from './wall-labels.ts';
 import { wallBetween } from './walls.ts';
 
-export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitsIn' | 'name'> {
+export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitsIn' | 'name' | 'standsFor'> {
   readonly token: Token;
   readonly cards: MessageCards;
   /** Set if the label of another message stands for this one. */
@@ -115,6 +115,7 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
     lane: `${from}-${to}${pipeline ? ' pipeline' : ''}`,
     waitsIn: waits && !layout.isInset ? placeKey(ring, flight) : undefined,
     cards: wallLabel?.cards ?? plain,
+    standsFor: wallLabel?.count,
     drawnBy: wallLabel?.owner === flight.id ? undefined : wallLabel?.owner,
     isSelected,
     isFaint,
@@ -163,6 +164,7 @@ export function travellerOf(trip: Trip, part: number, cause?: Segment): Travelle
     endsAtWall,
     priority,
     waitsIn,
+    standsFor: trip.standsFor,
     progress: part,
     wanted,
     end,

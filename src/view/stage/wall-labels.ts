@@ -20,6 +20,8 @@ export interface WallLabel {
   /** The message that is drawn for all that share the label. */
   readonly owner: MessageId;
   readonly cards: MessageCards;
+  /** The number of messages that share it. */
+  readonly count: number;
 }
 
 /** Pixels that a label needs for its cross and a gap. */
@@ -56,7 +58,7 @@ export function wallLabels(layout: StageLayout, messages: readonly StagedMessage
     // Among equals, the newest message stays longest.
     const owner = greatest([...group].reverse(), rankOf)?.flight.id ?? 0;
     const cards = cardsOf(layout, group, text);
-    for (const { flight } of group) labels.set(flight.id, { owner, cards });
+    for (const { flight } of group) labels.set(flight.id, { owner, cards, count: group.length });
   }
   return labels;
 }

@@ -1,6 +1,6 @@
 /** One node as large as the stage: its parts, its three logs, and what moves between them in the small step shown. */
 
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { nodeOf } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
@@ -11,7 +11,7 @@ import { leaveInside, termStyle, useInside, useLed } from '#ui/kit/ring.ts';
 import { useDescribeView } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
-import { roleOf, shownRole } from '#view/frame';
+import { type Role, roleOf, shownRole } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type Contents, contentsOf, describeInside, type InsideScene, insideScene, labelWidth, minHeight } from '../view/index.ts';
@@ -32,6 +32,9 @@ const MIN_WIDTH = 280;
 
 /** The width from which the buttons have words. */
 const WITH_WORDS = 720;
+
+/** The pixels above the letters on the node's tab. */
+const TAB_TOP = 6;
 
 const ARROWHEADS = { quiet: 'var(--line-strong)', lit: 'var(--accent)', fsync: 'var(--role-candidate)' };
 
@@ -60,7 +63,8 @@ export function Inside() {
       : undefined;
   const description = scene && contents && describeInside(scene, contents, text);
   useDescribeView(description);
-  useReveal(box, scene);
+  const hidesTab = useReveal(box, scene, height) > TAB_TOP;
+  const name = hidesTab && scene && <NodeName scene={scene} node={node} />;
   useEffect(() => {
     if (now === undefined) leaveInside(session);
   }, [session, now]);
@@ -95,19 +99,29 @@ export function Inside() {
           </div>
         )}
       </div>
-      {!isLed && <Substeps shown={{ ...shown, at }} way={way} walk={walk} />}
+      {isLed ? name : <Substeps shown={{ ...shown, at }} way={way} walk={walk} heading={name} />}
     </section>
   );
 }
 
-/** On a stage that is too low for the picture, scrolls to the part at which the substep ends. */
-function useReveal(box: React.RefObject<HTMLElement | null>, scene: InsideScene | undefined): void {
+/** On a stage that is too low for the picture, scrolls to the part at which the substep ends. Returns the pixels scrolled. */
+function useReveal(box: React.RefObject<HTMLElement | null>, scene: InsideScene | undefined, height: number): number {
   const station = scene?.lit.at(-1);
   const part = station && scene?.places.stations[station];
-  const bottom = part && part.y + part.height;
+  const top = part && Math.max(0, part.y + part.height + 6 - height);
   useEffect(() => {
-    if (bottom !== undefined) box.current?.scrollTo({ top: bottom + 6 - box.current.clientHeight });
-  }, [box, bottom]);
+    if (top !== undefined) box.current?.scrollTo({ top });
+  }, [box, top]);
+  return top ?? 0;
+}
+
+/** Names the node under the picture, while its tab is scrolled out of sight. */
+function NodeName({ scene, node }: Pick<PictureProps, 'scene' | 'node'>): ReactNode {
+  return (
+    <p className={styles.name} data-inside-node={node}>
+      {useTab(scene, node).title}
+    </p>
+  );
 }
 
 /** Opens the Source panel, and leaves the node. */
@@ -159,17 +173,22 @@ interface PictureProps {
   readonly node: number;
 }
 
-function Picture({ scene, contents, turn, node }: PictureProps) {
+/** Returns the node's role at the substep, and the text of its tab. */
+function useTab({ inner, isUp }: InsideScene, node: number): { readonly role: Role; readonly title: string } {
   const session = useSession();
-  const { places, inner, isUp } = scene;
-  const { x, y, width, height } = places.frame;
   const role = useSessionState((state) => {
     const view = nodeOf(session.frame(state.cursor).nodes, node);
     if (view === undefined) return 'off';
     return isUp ? roleOf({ ...view, health: 'up', state: inner.state }) : shownRole(view, undefined);
   });
   const { inside: words, screen } = useWords(INSIDE_WORDS);
-  const title = words.tab(node, screen.role[role], inner.term);
+  return { role, title: words.tab(node, screen.role[role], inner.term) };
+}
+
+function Picture({ scene, contents, turn, node }: PictureProps) {
+  const { places, inner, isUp } = scene;
+  const { x, y, width, height } = places.frame;
+  const { role, title } = useTab(scene, node);
   const wide = 28 + labelWidth(title, places.fontSize);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.

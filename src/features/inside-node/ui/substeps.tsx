@@ -1,5 +1,6 @@
 /** The row under the picture: controls to go through the small steps of the event. Their sentences go to the narration. */
 
+import type { ReactNode } from 'react';
 import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -18,9 +19,11 @@ interface SubstepsProps {
   /** Of the write that the step belongs to. */
   readonly way: OnWay | undefined;
   readonly walk: (by: 1 | -1) => boolean;
+  /** A line above the count of substeps. */
+  readonly heading: ReactNode;
 }
 
-export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, walk }: SubstepsProps) {
+export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, walk, heading }: SubstepsProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const session = useSession();
@@ -37,6 +40,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   return (
     <section className={styles.substeps} aria-label={words.steps}>
       <div className={styles.count}>
+        {heading}
         <span>{count}</span> {!isHere && <ThereButton frame={frame} />}
       </div>
       <div className={styles.walk} data-moves-run="">

@@ -1,6 +1,7 @@
 /** Collects what the arrangement of the stage depends on, and keeps the plan until one of those changes. */
 import { useContext, useMemo, useRef } from 'react';
-import { MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
+import { TALLY_LINE } from '#view/log';
+import { insetHeight, MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
 import { useSides } from '../../state/sides.ts';
@@ -29,7 +30,7 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   const hasLogs =
     props.hasLogs &&
     (!props.hasSheet || hadRows.current) &&
-    (place === 'main' || !hasNodes || hasRoomForLogs({ width, height }, mostNodes));
+    (place === 'main' || !hasNodes || hasRoomForLogs({ width, height }, mostNodes, sides));
   const hasStatus = useHasStatus() && place === 'main';
   const content: Omit<StageContent, 'sides' | 'mostNodes'> = {
     ...{ width, height, place, hasNodes, hasLogs, hasStatus, keepsPanelRoom },
@@ -51,9 +52,11 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   }, [key, sides, mostNodes]);
 }
 
-function hasRoomForLogs({ width, height }: Size, nodes: number): boolean {
+function hasRoomForLogs({ width, height }: Size, nodes: number, sides: StageContent['sides']): boolean {
   if (nodes > MOST_IN_BANDS) return width >= INSET_LOGS.large.width || height >= INSET_LOGS.large.height;
-  return width >= INSET_LOGS.width && height >= INSET_LOGS.height;
+  // The logs give way if their indexes and tallies would push the last node out of sight.
+  const displacesNode = height < insetHeight(sides, true) - 2 * TALLY_LINE && height >= insetHeight(sides, false);
+  return !displacesNode && width >= INSET_LOGS.width && height >= INSET_LOGS.height;
 }
 
 /** Counts the machines that the scenario adds later too, so that stepping does not change the answer. */

@@ -21,3 +21,10 @@ test('a message that is not painted is a fault', async () => {
   for (const message of stage.visible('[data-message]')) message.style.display = 'none';
   expect(stage.faults()).toContain('MsgVote from 1 to 2 is not painted');
 });
+
+test('a missing arrow of the cause is a fault', async () => {
+  const stage = await mountStage(LAPTOP, 'log-replication', { frame: 63 });
+  expect(stage.faults()).toEqual([]);
+  stage.visible('[data-cause-arrow]')[0].removeAttribute('data-cause-arrow');
+  expect(stage.faults()).toEqual(['the arrow of the cause is absent, but should be from 5 to 2']);
+});

@@ -20,8 +20,8 @@ export function unpaintedMessages(flights: readonly Flight[]): string[] {
   if (document.querySelector('[data-view="space-time"] [data-part="main-view"] + div')?.clientWidth === 0) return [];
   const opacityOf = (element) => (element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement));
   const isFilled = (shape) => /^(rgb|color)\([^/]+$/.test(getComputedStyle(shape).fill);
-  const faultOf = (id) => {
-    const shapes = [...document.querySelectorAll(`[data-message="${id}"] path`)];
+  const faultIn = (part: string, id) => {
+    const shapes = [...document.querySelectorAll(`${part} [data-message="${id}"] path`)];
     const body = shapes.find((shape) => shape.getBoundingClientRect().width >= 5 && isFilled(shape));
     if (body === undefined || opacityOf(body) < 0.99) return 'is not painted';
     const { x, y, width, height } = body.getBoundingClientRect();
@@ -29,7 +29,10 @@ export function unpaintedMessages(flights: readonly Flight[]): string[] {
     if (stack[0]?.closest('[data-message]') !== body.closest('[data-message]')) return 'cannot be clicked';
     return stack.some((each) => each.matches('[data-node] > g[data-role] > *')) ? 'lies on a node' : undefined;
   };
-  const markOf = (id) => document.querySelector(`[data-message="${id}"]`);
+  const ring = '[data-part="ring"]';
+  // A message is checked where it is drawn first, which may be in the diagram, and among the nodes.
+  const faultOf = (id) => faultIn('', id) ?? faultIn(ring, id);
+  const markOf = (id) => document.querySelector(`${ring} [data-message="${id}"]`);
   const drawn = messages.map(({ id, name }) => ({ id: markOf(id)?.dataset.drawnBy ?? id, name }));
   const hidden = drawn.filter(({ id }) => markOf(id)?.dataset.look === 'none');
   const counted = Number(document.querySelector('[data-counted]')?.dataset.counted ?? 0);

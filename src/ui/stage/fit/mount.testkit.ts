@@ -21,6 +21,7 @@ import { loadPresetBeats } from '../../state/preset-beats.ts';
 import { type StageScene, WithScene } from '../../state/stage-scene.ts';
 import { namesLogsView } from '../board/proportion.ts';
 import { Stage } from '../stage.tsx';
+import { causeFaults } from './cause.testkit.ts';
 import { layoutFaults } from './layout-faults.testkit.ts';
 import { unpaintedMessages } from './messages.testkit.ts';
 import type { Screen } from './screens.testkit.ts';
@@ -41,7 +42,7 @@ export interface MountedStage {
   /** Resolves when the picture is at rest. */
   readonly show: (shown: Shown) => Promise<void>;
   readonly visible: (selector: string) => HTMLElement[];
-  /** Lists every text, control, message and given subject that is covered or clipped. The stage must be the only one mounted. */
+  /** Lists every text, control, message and given subject that is covered or clipped, and a wrong cause. Mount only one stage. */
   readonly faults: (subjects?: readonly Subject[]) => string[];
 }
 
@@ -86,7 +87,7 @@ export async function mountStage(screen: Screen, run: Scenario | string, first: 
     faults: (subjects = []) => {
       const { cursor, region } = session.store.getState();
       const { flights } = regionFrame(session.frame(cursor), region ?? 1);
-      return [...hiddenSubjects(subjects), ...unpaintedMessages(flights), ...layoutFaults()];
+      return [...hiddenSubjects(subjects), ...unpaintedMessages(flights), ...causeFaults(session), ...layoutFaults()];
     },
   };
 }

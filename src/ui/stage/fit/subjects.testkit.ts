@@ -31,6 +31,7 @@ export function subjectsOf(run: FileRun, scene: LessonStep, at: number, hidden: 
     if (view === 'inside') return `[data-inside-node="${id}"]`;
     if (view?.startsWith('figure')) return `[data-figure-node="${id}"]`;
     const onRing = `[data-mark="node"][data-node="${id}"]`;
+    if (view === 'space-time') return `${onRing}, [data-mark="lane"][data-node="${id}"] > rect`;
     return hidden.includes('ring') ? `${onRing}, [data-of="${id}"] [role="rowheader"]` : onRing;
   };
   return [

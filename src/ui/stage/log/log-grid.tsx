@@ -1,7 +1,7 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
 
 import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
-import type { Index } from '#raft';
+import type { Index, NodeId } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { shownRole, supersedingTerm } from '#view/frame';
 import type { LogAxis, LogGeometry } from '#view/log';
@@ -83,7 +83,8 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
   const leader = leaderOf(frame);
   const subjectRow = order.findIndex(({ members }) => members.includes(subject.entries[0]?.node ?? subject.nodes[0] ?? 1));
   useRevealRow(box, playing || plan ? undefined : subjectRow, geometry, size.height - geometry.tallyHeight);
-  const common = { lit, history, isBroken: brokenAt(frame), isAboutProgress: pointsAt(scene, 'progress') };
+  const common = { lit, history, isBroken: brokenAt(frame) };
+  const followers = useProgressNews(step, marks, place === 'main' && !playing && steps.length === 1 && !('state' in geometry.tags));
   return (
     <div
       className={styles.sheet}
@@ -121,6 +122,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
           const content = {
             ...common,
             row,
+            isAboutProgress: pointsAt(scene, 'progress') || followers.includes(row.node.id),
             role: shownRole(row.node, leader),
             stale: supersedingTerm(frame, row.node) !== undefined,
             marks: marks.filter(({ node, isTransient }) => (isTransient ? row.members.includes(node) : node === row.node.id)),
@@ -143,6 +145,15 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       {axis.columns === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
+}
+
+/** Outside lessons, slides and scenes, returns the followers whose progress state matters now: they are paused, or have just replied. */
+function useProgressNews({ scene }: Step, marks: readonly Mark[], isWanted: boolean): readonly NodeId[] {
+  const { isLesson, slide } = useStageScene();
+  if (!isWanted || isLesson || slide !== undefined || scene !== undefined) return [];
+  const paused = marksOf(marks, 'tag').filter(({ tone }) => tone === 'paused');
+  const replies = marksOf(marks, 'cause').filter(({ flight }) => flight.message.type === 'MsgAppResp');
+  return [...paused.map(({ node }) => node), ...replies.map(({ flight }) => flight.message.from)];
 }
 
 function useCopyTallies(step: Step, marks: readonly Mark[], playing: boolean): readonly MarkOf<'tally'>[] {

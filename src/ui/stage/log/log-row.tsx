@@ -15,7 +15,7 @@ import styles from './log-grid.module.css';
 import { LostEntries } from './lost-entries.tsx';
 import { PassingTags, passingTags } from './passing-tags.tsx';
 import { RowEnd } from './row-end.tsx';
-import { CheckMark, endOf, type GridPlace, ProgressRail, SnapshotBlock } from './row-marks.tsx';
+import { CheckMark, endOf, type GridPlace, isInSight, ProgressRail, SnapshotBlock } from './row-marks.tsx';
 import type { RowContent } from './row-signature.ts';
 import { cellId } from './use-walk.ts';
 
@@ -64,6 +64,7 @@ function Row(props: LogRowViewProps): ReactNode {
         <SnapshotBlock
           mark={snapshot}
           last={last}
+          firstLost={lost?.entries.find(({ index }) => isInSight(grid, index))?.index}
           grid={grid}
           isSubject={marksOf(marks, 'cell').some(({ index }) => index <= snapshot.compacted)}
         />

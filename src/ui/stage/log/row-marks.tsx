@@ -63,6 +63,9 @@ export function ProgressRail({ mark, grid }: { readonly mark: MarkOf<'progress'>
   );
 }
 
+/** In a narrower cell, the sign in the corner would cover the term of the request above it. */
+const NARROW_CELL = 16;
+
 const SIGNS = { pending: '?', passed: '=', failed: '≠' } as const;
 
 interface CheckProps {
@@ -91,6 +94,7 @@ export function CheckMark({ compacted, ...props }: CheckProps & { readonly compa
           className={styles.check}
           style={compared}
           data-check={result}
+          data-narrow={hasLane && compared.width < NARROW_CELL}
           data-in-snapshot={index <= compacted}
           data-index={index}
           aria-hidden="true"
@@ -150,10 +154,13 @@ export function SnapshotBlock({
   grid,
   isSubject,
   last,
+  firstLost,
 }: {
   readonly mark: MarkOf<'snapshot'>;
   /** The last index of the row's log. */
   readonly last: Index;
+  /** Without a lane, lost entries lie on the block, and its text ends before them. */
+  readonly firstLost: Index | undefined;
   readonly grid: GridPlace;
   readonly isSubject: boolean;
 }): ReactNode {
@@ -166,8 +173,10 @@ export function SnapshotBlock({
   const hasGap = geometry.snapshots > 0 && isHidden(snapshot.index + 1) && !isHidden(last);
   const width = Math.max(geometry.snapshots, endOf(grid, compacted) - left) - (hasGap ? GAP_MARK : 2);
   const fontSize = Math.max(12, Math.min(20, Math.floor(Math.min(geometry.cell * 0.34, width / 16))));
-  const lines = snapshotLines(text, snapshot, (width - 4) / letterWidth('code', fontSize));
-  const isShown = (line: string): boolean => codeWidth(line, fontSize) <= width;
+  const beforeLost = firstLost === undefined || geometry.lane > 0 ? width : endOf(grid, firstLost - 1) - left;
+  const textRoom = Math.min(width, beforeLost);
+  const lines = snapshotLines(text, snapshot, (textRoom - 4) / letterWidth('code', fontSize));
+  const isShown = (line: string): boolean => codeWidth(line, fontSize) <= textRoom;
   const name = mark.describe(text);
   return (
     <>
@@ -181,7 +190,7 @@ export function SnapshotBlock({
         // biome-ignore lint/a11y/useSemanticElements: part of the grid.
         <span
           className={styles.snapshot}
-          style={{ left, width, fontSize }}
+          style={{ left, width, fontSize, paddingRight: width - textRoom }}
           role="gridcell"
           tabIndex={-1}
           aria-label={name}
@@ -189,9 +198,11 @@ export function SnapshotBlock({
           data-subject={isSubject}
           data-snapshot={snapshot.index}
         >
-          {(geometry.isOneLine ? [[lines.join(' · '), lines[1]].find(isShown) ?? ''] : lines.filter(isShown)).map((line) => (
-            <span key={line}>{line}</span>
-          ))}
+          {(geometry.isOneLine ? [[lines.filter(Boolean).join(' · '), lines[1]].find(isShown) ?? ''] : lines.filter(isShown)).map(
+            (line) => (
+              <span key={line}>{line}</span>
+            ),
+          )}
         </span>
       )}
     </>

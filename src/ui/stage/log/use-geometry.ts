@@ -1,7 +1,7 @@
 /** Collects what the sizes of the log grid depend on. */
 
 import { useContext } from 'react';
-import type { ClusterSetup, NodeView } from '#sim';
+import { type ClusterSetup, lastIdOf, type NodeView } from '#sim';
 import { lettersOf, letterWidth } from '#view/drawing';
 import { columnOf, conflictingIndexes, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
 import type { RowPlan } from '#view/stage';
@@ -58,7 +58,9 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const isBesideStore = view === 'etcd' && place === 'side';
   const hasValues = !isBesideStore && (expectsValues || longestWrite > 0 || tags.some(({ column }) => column === 'values'));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
-  const valuesWidth = Math.max(box.width < NARROW ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
+  // From three keys on, the tag needs room for a line such as "+2 more".
+  const hasNarrowValues = box.width < NARROW && steps.every((each) => each.frame.nodes.every(({ pairs }) => pairs.size <= 2));
+  const valuesWidth = Math.max(hasNarrowValues ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
   const hasMembers =
@@ -84,7 +86,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
       ...(hasProgress && { state: progressWidth }),
     },
     numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : slideNumbers,
-    highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ term }) => term))),
+    highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ log }) => lastIdOf(log).term))),
     lastIndex: axis.last,
     commandLetters,
     // A shared row of a hundred nodes has a longer count.
@@ -94,6 +96,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     ),
     prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
+    prefersProgress: !isCompared && pointsAt(step.scene, 'progress') && !pointsAt(step.scene, 'values'),
     isGiven: setup.given !== undefined,
     named,
     conflicts: [...new Set(steps.flatMap((each) => conflictingIndexes(each.frame)))]

@@ -18,14 +18,30 @@ export interface ArrowSprite extends Sprite<Arrow> {
 }
 
 export function drawArrows(canvas: Canvas): readonly ArrowSprite[] {
+  const flying = canvas.diagram.arrows.filter(({ to }) => to === 'flying');
   return canvas.diagram.arrows.flatMap((arrow) => {
     const start = positionOf(canvas, arrow.from);
     const end = typeof arrow.to === 'string' ? canvas.length : positionOf(canvas, arrow.to);
-    return isNear(canvas, start, end) ? drawArrow(canvas, arrow) : [];
+    return isNear(canvas, start, end) ? drawArrow(canvas, arrow, flying) : [];
   });
 }
 
-function drawArrow(canvas: Canvas, arrow: Arrow): ArrowSprite {
+/** In lanes: how far before its receiver an arrow in flight ends, and the usual distance between two arrowheads. */
+const OPEN_END = { least: 0.3, most: 0.6, step: 0.15 };
+
+/** Returns the position among the lanes at which an arrow in flight ends. A farther sender's ends sooner, so that the heads stay apart. */
+function openEnd({ diagram: { lanes } }: Canvas, arrow: Arrow, flying: readonly Arrow[]): number {
+  const targetOf = ({ flights }: Arrow): number => laneOf(lanes, flights[0].message.to);
+  const spanOf = (each: Arrow): number => targetOf(each) - laneOf(lanes, each.flights[0].message.from);
+  const target = targetOf(arrow);
+  const span = spanOf(arrow);
+  const spans = new Set(flying.filter((each) => targetOf(each) === target && spanOf(each) * span > 0).map(spanOf));
+  const nearer = [...spans].filter((each) => Math.abs(each) < Math.abs(span)).length;
+  const step = Math.min(OPEN_END.step, (OPEN_END.most - OPEN_END.least) / Math.max(1, spans.size - 1));
+  return target - Math.sign(span) * (OPEN_END.least + nearer * step);
+}
+
+function drawArrow(canvas: Canvas, arrow: Arrow, flying: readonly Arrow[]): ArrowSprite {
   const { grid, diagram, space } = canvas;
   const { message } = arrow.flights[0];
   const target = laneOf(diagram.lanes, message.to);
@@ -54,7 +70,8 @@ function drawArrow(canvas: Canvas, arrow: Arrow): ArrowSprite {
       box,
     );
   }
-  if (typeof arrow.to === 'string') return sprite(pointAt(grid, canvas.end + IN_FLIGHT, laneCentre(grid, target - direction * 0.3)), false);
+  if (typeof arrow.to === 'string')
+    return sprite(pointAt(grid, canvas.end + IN_FLIGHT, laneCentre(grid, openEnd(canvas, arrow, flying))), false);
   return arrow.to.type === 'event' ? sprite(edgeOf(arrow.to, -direction), false) : sprite(placeLoss(canvas, arrow, arrow.to), true);
 }
 

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
+import { PRESETS, presetScenario, readScenarioFile, runScenarioFile } from '#scenario';
 import { roleOf } from '#sim';
+import { settledRun } from '#testkit/sim/run';
 import { narratedRun } from '#testkit/view/step/stories';
 import { marksOf, stepAt } from '#view/step';
 import { EN } from '#view/text';
-import { nodeLines } from './node-lines.ts';
+import { nodeLines, rowLines } from './node-lines.ts';
 
 test('a removed node is labelled as not a member, also in a presentation', () => {
   const { file } = readScenarioFile(PRESETS.find(({ id }) => id === 'joint-consensus').text);
@@ -20,4 +21,14 @@ test('a removed node is labelled as not a member, also in a presentation', () =>
     ).facts.includes('not a member'),
   );
   expect(labelled.map(({ id }) => id)).toEqual([2, 3]);
+});
+
+test.each([
+  ['stale', { title: 'leader', facts: ['stale', 'was candidate'], isNews: true }],
+  ['can-commit', { title: 'leader', facts: ['was candidate'], isNews: false }],
+])('in a row, a rival leader (%s) keeps its role, and only its standing is news', (standing, lines) => {
+  const { world, leader } = settledRun({ voters: 3 });
+  const wording = { text: EN, setup: presetScenario('calm-election').cluster, few: true };
+  const model = { node: world.head.nodes[leader - 1], role: 'leader', standing, news: {}, notes: [{ words: () => 'was candidate' }] };
+  expect(rowLines(wording, model, 'head')).toMatchObject(lines);
 });

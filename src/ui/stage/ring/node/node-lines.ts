@@ -65,7 +65,7 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
 /** The head of a row has the short words of a presentation, but outside one it names every role. */
 export function rowLines(wording: Wording, model: NodeModel, detail: Detail): NodeLines {
   const lines = linesOf({ ...wording, few: true }, model, detail === 'medium' || detail === 'small' ? detail : 'head');
-  const isNamed = lines.title === undefined && !wording.few && model.standing !== 'stale';
+  const isNamed = lines.title === undefined && !wording.few;
   return isNamed ? { ...lines, title: roleWords(wording.text, wording.setup, model).title } : lines;
 }
 
@@ -77,7 +77,7 @@ function linesOf(wording: Wording, model: NodeModel, detail: Exclude<Detail, 'ti
   const termChange = termBefore === undefined ? undefined : wording.text.stage.node.learned(termBefore, node.term);
   const facts = termChange === undefined || fitsOnFace(termChange, detail, role) ? known : [...known, termChange].slice(0, 2);
   const isNews =
-    (standing !== undefined && facts.length > 0) ||
+    (standing !== undefined && facts.includes(wording.text.stage.leader[standing])) ||
     notes.some(({ isProminent }) => isProminent) ||
     troubleWord(wording.text, node, wording.setup) !== undefined;
   // A recorded run has no logs beside its ring.
@@ -116,7 +116,7 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   const { leader } = text.stage;
   // Beside an incomplete tally, "can commit" would read as a contradiction.
   const showsStanding = standing === 'stale' || (standing !== undefined && (!few || isAmidCuts) && !isCounting);
-  const isOrdinary = standing === 'stale' || (role === 'follower' && !node.paused && setup.zones.length === 0);
+  const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
   const title = few && isOrdinary ? undefined : standing === undefined || few ? roleWords(text, setup, model).title : leader.of(node.term);
   const ordered = [...notes.filter(({ isProminent }) => isProminent), ...notes.filter(({ isProminent }) => !isProminent)];
   const facts = [showsStanding ? leader[standing] : undefined, troubleWord(text, node, setup), ...ordered.map(({ words }) => words(text))];

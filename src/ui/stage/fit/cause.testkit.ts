@@ -1,0 +1,37 @@
+/** Checks the amber arrow against the description of the step. */
+import type { NodeId } from '#raft';
+import type { Session } from '#session';
+import { marksOf } from '#view/step';
+import { stageScene } from '../../state/stage-scene.ts';
+import { describeStep } from '../../state/step.ts';
+
+/** Where nodes are drawn, one arrow must join the sender and the receiver of the cause that the scene allows. Otherwise there is none. */
+export function causeFaults(session: Session): string[] {
+  const { isAsking, hidden } = stageScene.get(session);
+  const nodes = [...document.querySelectorAll<SVGGElement>('[data-part="ring"] [data-mark="node"]')];
+  const allowed = marksOf(describeStep(session, session.store.getState().cursor).marks, 'cause')
+    .filter(({ revealsAnswer }) => !(isAsking && revealsAnswer))
+    .filter(({ concepts = [] }) => !concepts.some((concept) => hidden.includes(concept)));
+  const expected = nodes.length === 0 ? [] : allowed.map(({ flight: { message } }) => `from ${message.from} to ${message.to}`);
+  const drawn = [...document.querySelectorAll('[data-cause-arrow]')].map((arrow) => {
+    const [shaft, head] = arrow.querySelectorAll('path');
+    // A separate head begins at its tip.
+    const tip = head === undefined ? pointOn(shaft, shaft.getTotalLength()) : pointOn(head, 0);
+    return `from ${nearestNode(nodes, pointOn(shaft, 0))} to ${nearestNode(nodes, tip)}`;
+  });
+  const inWords = (arrows: readonly string[]): string => arrows.join(' and ') || 'absent';
+  return inWords(drawn) === inWords(expected) ? [] : [`the arrow of the cause is ${inWords(drawn)}, but should be ${inWords(expected)}`];
+}
+
+function pointOn(path: SVGPathElement, length: number): DOMPoint {
+  return path.getPointAtLength(length).matrixTransform(path.getScreenCTM());
+}
+
+function nearestNode(nodes: readonly SVGGElement[], point: DOMPoint): NodeId {
+  const distances = nodes.map((node) => {
+    // A node's box includes its words, so its halo is measured instead.
+    const { x, y, width, height } = node.firstElementChild.getBoundingClientRect();
+    return Math.hypot(x + width / 2 - point.x, y + height / 2 - point.y) - width / 2;
+  });
+  return Number(nodes[distances.indexOf(Math.min(...distances))]?.dataset.node);
+}
