@@ -18,6 +18,7 @@ import { lazy } from './ui/controls/loading/lazy.ts';
 import { startTheme } from './ui/controls/theme.ts';
 import { features } from './ui/installed-features.ts';
 import { guardAgainstTranslation } from './ui/state/language/translation-guard.ts';
+import { startLevels } from './ui/state/levels.ts';
 import { followLessonRoute } from './ui/state/open-lesson.ts';
 
 /** Milliseconds after which a run that takes long to open is seen to open. */
@@ -31,6 +32,7 @@ async function screen(): Promise<ReactNode> {
     return <FeatureApp />;
   }
   const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
+  startLevels(session);
   followLessonRoute(session);
   restoreFormerScreen();
   await opened(session);

@@ -51,7 +51,9 @@ test('from a slide, two inputs open a rule, which can be kept and left', async (
   await cluster.settled();
   const hash = await cluster.hash();
   await cluster.button('Compare').click();
-  await cluster.button('CheckQuorum').click();
+  await cluster.button(/^CheckQuorum: /).click();
+  await expect(headline(page)).toHaveText(/^From now on/);
+  await page.keyboard.press('End');
   await expect(headline(page)).toHaveText(/^Without CheckQuorum/);
   await cluster.button('Keep as a slide').click();
   await expect(cluster.button('Kept. Edit the slide')).toBeVisible();

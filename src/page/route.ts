@@ -47,3 +47,23 @@ export function setRouteParameters(changes: Readonly<Record<string, string | und
 export function hrefOf(destination: Destination): string {
   return router?.fragmentOf(destination) ?? '';
 }
+
+/** Returns the number of screens that the route covers. */
+export function levelOf({ covered }: Route): number {
+  return covered?.length ?? 0;
+}
+
+/** Returns the address for the session of a level; undefined on a page without a router. */
+export function runAddressAt(level: number): RunAddress | undefined {
+  return router?.runAddressAt(level);
+}
+
+/** Shows the run of the next level over the open screen. */
+export function coverScreen(): void {
+  router?.cover();
+}
+
+/** Returns to the covered screen, if there is one. */
+export function uncoverScreen(): void {
+  router?.uncover();
+}

@@ -11,8 +11,8 @@ const SCREENS = [
 ];
 
 /** A router over a model of the browser's history. `opened` lists the runs that it has asked the session to open. */
-function open(fragment, search = '') {
-  const entries = [{ fragment, state: null }];
+function open(fragment, search = '', state = null) {
+  const entries = [{ fragment, state }];
   const page = { at: 0, route: undefined, opened: [], removed: [] };
   let changed = (_entry) => {};
   const history = {
@@ -30,6 +30,7 @@ function open(fragment, search = '') {
     router,
     run: router.runAddress,
     fragments: () => entries.map((entry) => entry.fragment),
+    reload: () => open(entries[page.at].fragment, '', entries[page.at].state),
     back: () => changed(entries[--page.at]),
     paste: (link) => {
       history.push({ fragment: link, state: null });
@@ -133,4 +134,49 @@ test('screens and parameters of a later version stay in the address', () => {
     '#calm-election?screen=quiz&quiz=abc',
     '#calm-election?step=5&quiz=abc',
   ]);
+});
+
+const SLIDE = { screen: 'present', parameters: { from: 'lecture', item: '4' }, data: 'deck' };
+
+function coveredSlide() {
+  const page = open('#leader-crash?step=3');
+  page.router.navigate(SLIDE);
+  page.router.runAddressAt(1).push('#rule-one-vote');
+  page.router.cover();
+  return page;
+}
+
+test('only the top level writes the address', () => {
+  const page = coveredSlide();
+  page.run.write('#leader-crash?step=4');
+  expect(page.fragments().slice(2)).toEqual(['#rule-one-vote?screen=present']);
+  expect(page.route.covered).toMatchObject([{ screen: 'present' }]);
+});
+
+test.each([
+  ['Closing', (page) => page.router.uncover()],
+  ['Back', (page) => page.back()],
+])('%s returns to the covered screen with its data', (_way, leave) => {
+  const page = coveredSlide();
+  leave(page);
+  expect(page.route).toEqual({ ...SLIDE, isChosen: true });
+});
+
+test('a reload keeps the address of each level', () => {
+  const page = coveredSlide().reload();
+  expect([page.run.read(), page.router.runAddressAt(1).read()]).toEqual(['#leader-crash?step=3', '#rule-one-vote']);
+  page.router.uncover();
+  expect(page.fragments().at(-1)).toBe('#leader-crash?step=3&screen=present&from=lecture&item=4');
+});
+
+test.each([
+  ['another screen', (page) => page.router.navigate({ screen: 'learn' })],
+  ['a pasted link', (page) => page.paste('#calm-election')],
+  ['the link of a lesson', (page) => page.router.runAddressAt(1).push('#lesson/abc')],
+])('%s opens on the lowest level, and Back returns to the covering run', (_what, leave) => {
+  const page = coveredSlide();
+  leave(page);
+  expect(page.route.covered).toBeUndefined();
+  page.back();
+  expect(page.route.covered).toHaveLength(1);
 });

@@ -1,6 +1,7 @@
 /** The session of this page: every edge to the browser, put together. */
 import type { ProgramLoader } from '#node';
 import { browserStorage } from '#page/storage.ts';
+import type { SessionEdges } from './edges.ts';
 import { holdBackgroundWork } from './idle.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
 import { saveSlot } from './keep/saved.ts';
@@ -35,6 +36,12 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
   });
   onRefusal((code) => notify(session.store, code, ''));
   return session;
+}
+
+/** Opens a session that covers the page's own. It has its own save, and its nodes run in the page, so the disks below stay as they are. */
+export function openCoveringSession(level: number, edges: Pick<SessionEdges, 'address' | 'isNewVisit' | 'loadProgram'>): Session {
+  const slot = saveSlot(browserStorage('tab'), level);
+  return new Session({ ...edges, slot, room: undefined, animate: animationFrames, onHide: pageHides, breath: browserScheduler });
 }
 
 function isNewVisit(): boolean {

@@ -46,7 +46,7 @@ export type {
   SearchOrder,
   SearchReport,
 } from './beside/search-protocol.ts';
-export { openBrowserSession } from './browser.ts';
+export { openBrowserSession, openCoveringSession } from './browser.ts';
 export type { ComparedHarm, ComparedRuns, Comparison, ComparisonOptions, OutcomeFinder } from './compare/comparison.ts';
 export { loadComparison } from './compare/load.ts';
 export type { DiskProblem, DiskRead, PickedFile } from './disk/files.ts';

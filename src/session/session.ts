@@ -45,7 +45,7 @@ export class Session extends RunQueries {
   readonly store: SessionStore = createSessionStore();
   readonly breakpoints: Breakpoints = new Breakpoints(this.store, () => this.#publish());
   readonly bookmarks: Bookmarks = new Bookmarks(this.store, () => this.#publish());
-  /** For `Comparison` alone. A recorded session has none. */
+  /** For `Comparison`, and for the sessions that cover this one. A recorded session has none. */
   readonly parts: SessionParts | undefined;
   readonly #edges: SessionEdges;
   readonly #links: Links;

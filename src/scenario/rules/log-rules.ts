@@ -22,6 +22,7 @@ export const LOG_RULES = {
     group: 'logs',
     switches: ['count-next-index'],
     paper: '5.3',
+    isAboutProgress: true,
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -37,6 +38,7 @@ export const LOG_RULES = {
     course: 'consistency-check',
     paper: '5.3',
     protects: ['log-matching'],
+    isAboutProgress: true,
     pair: {
       cluster: PAPER,
       logs: ['1: 2(x=2); commit 1', '2: 1(x=1); term 2', '3: 2(x=2); commit 1'],
@@ -90,6 +92,7 @@ export const LOG_RULES = {
     switches: ['M12'],
     relatedBreaks: ['M11'],
     paper: '5.3',
+    isAboutProgress: true,
     pair: {
       cluster: ETCD,
       logs: ['1: 1(x=1)', '2: -', '3: -'],

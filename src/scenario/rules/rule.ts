@@ -37,6 +37,8 @@ export interface RuleDefinition {
   readonly dissertation?: string;
   /** Set if the course's summary lists the rule. */
   readonly protects?: readonly Guarantee[];
+  /** The story needs the leader's nextIndex and matchIndex, or the consistency check, even on a slide. */
+  readonly isAboutProgress?: true;
   readonly pair: RulePair;
 }
 
@@ -51,4 +53,26 @@ export interface RuleWords {
   readonly consequence: string;
   /** The result of each run. These sentences hold at the harm. */
   readonly results: Pair<string>;
+}
+
+/** The steps of both runs in the scenes before the harm. A comparison must show each pair together, so that a link can name it. */
+export interface StorySteps {
+  /** The node that decides; 0 if no single node does. */
+  readonly node: NodeId;
+  readonly situation: Pair<FrameNumber>;
+  readonly question: Pair<FrameNumber>;
+  /** Absent if the decision is itself the harm. */
+  readonly decision?: Pair<FrameNumber>;
+  /** The runs look different before the decision, so one stage cannot stand for both. */
+  readonly differsFromStart?: true;
+}
+
+export interface StoryWords {
+  readonly situation: string;
+  /** What the node must react to, in both runs. */
+  readonly event: string;
+  /** It must not give away the rule. */
+  readonly question: string;
+  /** What the node does with the rule and without it. Absent if the decision is itself the harm. */
+  readonly reactions?: Pair<string>;
 }

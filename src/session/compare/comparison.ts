@@ -10,13 +10,16 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { assert, type Index, type NodeId } from '#raft';
 import {
+  adjacentScene,
   type CatalogueRule,
   type FileProblem,
   isRuleName,
   type ReadVersus,
+  type RuleScene,
   readVersus,
   ruleOfComparison,
   type Scenario,
+  scenesOfRule,
   type Transfer,
   type Versus,
   withSameMessage,
@@ -34,7 +37,8 @@ import {
   type Side,
 } from '#sim';
 import type { RunPosition } from '../playback/partner.ts';
-import type { PastRun, SessionParts } from '../playback/session-parts.ts';
+import type { SessionParts } from '../playback/session-parts.ts';
+import { lastBoot } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
 import type { SimulatedRun } from '../run/simulated-run.ts';
 import { enterRun, notify, update } from '../state/store.ts';
@@ -67,6 +71,8 @@ export interface ComparedRuns {
   readonly transfer: Transfer | undefined;
   /** Set if the runs are the pair of a rule. Its harm then takes the place of the outcomes. */
   readonly rule: CatalogueRule | undefined;
+  /** The rule's scenes. A copy of the pair under another name, as on a user's slide, has its author's scenes instead. */
+  readonly story: readonly RuleScene[] | undefined;
 }
 
 interface Current extends ComparedRuns {
@@ -159,24 +165,26 @@ export class Comparison {
     return current.harm.found;
   }
 
-  /** While the pair of a rule is open, returns the run that the user had before. A reload forgets it. */
-  runBeforeRule(): Scenario | undefined {
-    return this.#revisionBeforeRule()?.scenario;
-  }
-
-  /** Returns to that run as it was left. Redo opens the rule again. */
-  leaveRule(): Promise<void> {
-    const { queue, history } = this.#first;
-    this.sessions[0].pause();
-    return queue.enqueue(async () => {
-      const revision = this.#revisionBeforeRule();
-      if (revision !== undefined) await history.undoTo(revision);
+  /** Goes to the first scene of a rule's story, or else to where the nodes have started. */
+  showStart(): Promise<void> {
+    return this.#move(async (current) => {
+      const [situation] = current.story ?? [];
+      if (situation === undefined) return current.playhead.pairAt(0, lastBoot(current.source));
+      await this.#reachOutcome(current);
+      return situation.frames;
     });
   }
 
-  #revisionBeforeRule(): PastRun | undefined {
-    const { run, history } = this.#first;
-    return isRuleName(run.scenario().name) ? history.lastRevision(({ scenario }) => !isRuleName(scenario.name)) : undefined;
+  /** Returns the scene of a rule's story that both runs show, if there is one. */
+  scene(): RuleScene | undefined {
+    const current = this.#fresh();
+    return current?.story?.find(({ frames }) => frames.join() === current.playhead.frames().join());
+  }
+
+  /** Returns the next or the previous scene of a rule's story, if there is one. */
+  adjacentScene(direction: 1 | -1): RuleScene | undefined {
+    const current = this.#fresh();
+    return current?.story && adjacentScene(current.story, current.playhead.frames(), direction);
   }
 
   /** Returns the first difference among the frames so far. */
@@ -274,7 +282,8 @@ export class Comparison {
       const playhead = new SharedPlayhead(this.#first, this.#secondRun, [first.store, store], alignment, rule?.pair.harm);
       const hasEnded = mapPair([run, this.#secondRun], (each) => () => each.isAtLimit() || !Number.isFinite(each.horizon()));
       const findOutcome = rule ? finderOf(rule.pair.harm, alignment) : this.#options.outcomeFinder(this.sessions, alignment, hasEnded);
-      const runs = { versus: read.versus, alignment, transfer, rule };
+      const story = rule !== undefined && isRuleName(source.name) ? scenesOfRule(rule) : undefined;
+      const runs = { versus: read.versus, alignment, transfer, rule, story };
       const inputs = { text, source, sourceWorld: run.world(), runId };
       this.#current = { ...runs, ...inputs, playhead, findOutcome, firstCommands, difference: { searched: -1 } };
       const isAtRestored = restored?.[0].cursor === player.cursor() && !first.store.getState().playing;
@@ -345,11 +354,15 @@ export class Comparison {
     }
   }
 
-  /** The first difference and the outcomes are stops too. A breakpoint on the way ends a step. */
+  /** The first difference and the outcomes are stops too, and a rule stops only at its scenes. A breakpoint on the way ends a step. */
   async #adjacent(current: Current, direction: 1 | -1, to: 'stop' | 'event'): Promise<Pair<FrameNumber> | undefined> {
     const { playhead } = current;
     const shown = playhead.frames();
     const distance = ([first, second]: Pair<FrameNumber>): number => direction * (first + second - shown[0] - shown[1]);
+    if (to === 'stop' && current.story !== undefined) {
+      await this.#reachOutcome(current);
+      return this.#untilBreakpoint(playhead, this.adjacentScene(direction)?.frames);
+    }
     let next = await playhead.adjacent(direction, to, false);
     if (to === 'stop' && next !== undefined && playhead.isIdleRound(next)) {
       const outcome = direction === 1 ? await this.#reachOutcome(current) : (this.outcome() ?? shown);
@@ -358,9 +371,13 @@ export class Comparison {
     }
     const candidates = [next, this.difference()?.frames, this.outcome()].filter((each) => each !== undefined);
     const [nearest] = candidates.filter((each) => distance(each) > 0).sort((a, b) => distance(a) - distance(b));
-    const stopped =
-      nearest && direction === 1 && nearest[0] > shown[0] + 1 ? this.#first.player.stopWithin(shown[0], nearest[0] - 1) : undefined;
-    return stopped === undefined ? nearest : playhead.pairAt(0, stopped);
+    return this.#untilBreakpoint(playhead, nearest);
+  }
+
+  async #untilBreakpoint(playhead: SharedPlayhead, target: Pair<FrameNumber> | undefined): Promise<Pair<FrameNumber> | undefined> {
+    const [shown] = playhead.frames();
+    const stopped = target && target[0] > shown + 1 ? this.#first.player.stopWithin(shown, target[0] - 1) : undefined;
+    return stopped === undefined ? target : playhead.pairAt(0, stopped);
   }
 
   /** A command on a message that only the second run has cannot be given, because the first run holds all commands. */

@@ -120,16 +120,6 @@ export class History {
     return this.#travel(undo(this.#revisions, this.current()));
   }
 
-  lastRevision(passes: (revision: Revision) => boolean): Revision | undefined {
-    return this.#revisions.past.findLast(passes);
-  }
-
-  undoTo(target: Pick<Revision, 'scenario'>): Promise<void> {
-    let step = undo(this.#revisions, this.current());
-    while (step !== undefined && step.target !== target) step = undo(step.revisions, step.target);
-    return this.#travel(step);
-  }
-
   redo(): Promise<void> {
     return this.#travel(redo(this.#revisions, this.current()));
   }

@@ -27,21 +27,24 @@ export interface SaveSlot {
 }
 
 const KEY = 'flotilla/session';
+/** Followed by the level of a session that covers the page's own. */
+const LEVEL_KEY = 'flotilla/session/';
 
 /** `storage` may refuse anything (private mode, full, switched off): then nothing is kept, and nothing else happens. */
-export function saveSlot(storage: RunStore | undefined): SaveSlot {
+export function saveSlot(storage: RunStore | undefined, level: number = 0): SaveSlot {
+  const key = level === 0 ? KEY : LEVEL_KEY + level;
   return {
     runs: storage,
     read: () => {
       try {
-        return parse(storage?.getItem(KEY) ?? null);
+        return parse(storage?.getItem(key) ?? null);
       } catch {
         return undefined;
       }
     },
     write: (saved) => {
       try {
-        storage?.setItem(KEY, JSON.stringify(saved));
+        storage?.setItem(key, JSON.stringify(saved));
       } catch {
         return;
       }

@@ -7,20 +7,11 @@ import type { TaskQueue } from '../state/task-queue.ts';
 import type { RunPosition } from './partner.ts';
 import type { Player } from './player.ts';
 
-/** A revision, as far as a comparison reads it. */
-export interface PastRun {
-  readonly scenario: Scenario;
-}
-
 export interface ComparisonHistory {
   /** Returns, once, the positions of both runs in the revision that undo or redo has just restored. */
   takeRestoredPositions(): readonly [RunPosition, RunPosition] | undefined;
   /** Lists a compared branch among the run's branches, unless it is known. */
   keepBranch(scenario: Scenario): void;
-  /** Returns the latest revision that Undo can reach and that passes the test. */
-  lastRevision(passes: (revision: PastRun) => boolean): PastRun | undefined;
-  /** Undoes all steps since that revision at once. */
-  undoTo(revision: PastRun): Promise<void>;
 }
 
 export interface SessionParts {

@@ -1,15 +1,17 @@
 /** The page: the screen that the route names, under the header, and the dialogs. */
 
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { currentRoute, LAB, useRoute } from '#page/route.ts';
+import { currentRoute, LAB, levelOf, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import { ShortcutListener } from '../actions/keys/shortcut-listener.ts';
+import { useRuleLinks } from '../compare/rule-links.ts';
 import { loadRestSoon } from '../controls/loading/lazy.ts';
 import { reloadWhenStuck } from '../controls/loading/reload-when-stuck.ts';
 import type { FeatureScreen } from '../feature.ts';
 import { useSession, useText } from '../session-context.tsx';
 import { useMoreDetail } from '../state/layout.ts';
+import { sessionAt } from '../state/levels.ts';
 import { useIsOwnRun } from '../state/open-lesson.ts';
 import styles from './app.module.css';
 import { Workspace } from './layout/workspace.tsx';
@@ -23,9 +25,12 @@ import { Transport } from '../playback/timeline/transport.tsx';
 import { TopBar } from './header/top-bar.tsx';
 
 export function App({ session }: { readonly session: Session }): ReactNode {
+  const level = levelOf(useRoute());
+  const shown = level === 0 ? session : sessionAt(level);
+  useEffect(() => () => shown.pause(), [shown]);
   return (
-    <Shell session={session}>
-      <OpenScreen />
+    <Shell session={shown}>
+      <OpenScreen key={level} />
       <Overlays />
     </Shell>
   );
@@ -38,6 +43,7 @@ function OpenScreen(): ReactNode {
   useEffect(() => reloadWhenStuck(session), [session]);
   useFirstPicture(session);
   useAutoplay(session);
+  useRuleLinks();
   useDocumentTitle(screen);
   return screen.showsRun ? <StageScreen screen={screen} /> : <PageScreen screen={screen} />;
 }
@@ -91,15 +97,16 @@ function useFirstPicture(session: Session): void {
   }, [isOpening]);
 }
 
+let hasAutoplayed = false;
+
 /** Plays the opening election on a first visit in the Simple layout, unless the user prefers reduced motion. */
 function useAutoplay(session: Session): void {
   const isSimple = !useMoreDetail();
   const isFirst = useStore(session.store, (state) => state.isFirst && state.status === 'ready');
-  const hasBegun = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the first picture starts to play.
   useEffect(() => {
-    if (!isFirst || hasBegun.current) return;
-    hasBegun.current = true;
+    if (!isFirst || hasAutoplayed) return;
+    hasAutoplayed = true;
     if (isSimple && currentRoute().screen === LAB.screen && !matchMedia('(prefers-reduced-motion: reduce)').matches) session.play();
   }, [session, isFirst]);
 }

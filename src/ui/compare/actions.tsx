@@ -1,6 +1,6 @@
 /** The actions beside the headline of a comparison. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { BOOKMARK_LENGTH, changesTiming, ruleBetween } from '#scenario';
+import { BOOKMARK_LENGTH, type CatalogueRule, changesTiming, ruleBetween } from '#scenario';
 import { isHarm } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { Button } from '../controls/button.tsx';
@@ -10,11 +10,14 @@ import { KeepButton, OutcomeLink } from '../playback/narration/outcome/outcome-a
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { useIsFreePlay } from '../state/free-play.ts';
+import { hasLevels } from '../state/levels.ts';
 import { usePresenting } from '../state/presenting.ts';
 import { switchOfRule } from './choices.ts';
 import type { Headline } from './headline.ts';
-import { leaveRule, openComparison, openRule } from './open.ts';
+import { openComparison } from './open.ts';
+import { closeRule, openRule, runUnderRule } from './open-rule.ts';
 import { ComparedSummaries } from './summaries.tsx';
+import { UncoverButton } from './uncover-button.tsx';
 import { type Position, useTitles } from './use-position.ts';
 import styles from './words.module.css';
 
@@ -35,11 +38,13 @@ export function ComparisonActions({ open, position, headline }: ActionsProps): R
       {isBusy && <span className={styles.working}>{words.working}</span>}
       {hasOutcome && open.rule === undefined && <RuleLink open={open} position={position} />}
       {hasOutcome && <RunManyLink open={open} />}
-      <OutcomeLink data-needs-page={undefined} aria-haspopup="dialog" onClick={() => setShowsSummaries(true)}>
-        {words.summaries}
-      </OutcomeLink>
+      {(position.story?.scene === undefined || hasOutcome) && (
+        <OutcomeLink data-needs-page={undefined} aria-haspopup="dialog" onClick={() => setShowsSummaries(true)}>
+          {words.summaries}
+        </OutcomeLink>
+      )}
       {hasOutcome && <KeepLink open={open} headline={headline} />}
-      <WayBack open={open} />
+      <WayBack rule={hasOutcome ? open.rule : undefined} />
       {showsSummaries && (
         <Dialog title={words.summaries} onClose={close} className={styles.dialog}>
           <ComparedSummaries open={open} onSeek={close} />
@@ -52,12 +57,12 @@ export function ComparisonActions({ open, position, headline }: ActionsProps): R
 /** Offers the rule's own pair, unless these runs already show its harm. */
 function RuleLink({ open: { comparison }, position: { outcome } }: Omit<ActionsProps, 'headline'>): ReactNode {
   const session = useSession();
-  const { compare: words } = useText();
+  const text = useText();
   const { sessions } = comparison;
   const rule = ruleBetween(sessions[0].setup(), sessions[1].setup());
   const showsHarm = sessions.some((each) => each.frame(each.store.getState().cursor).violations.some(isHarm));
   if (rule === undefined || outcome === undefined || (showsHarm && outcome.differs)) return null;
-  return <OutcomeLink onClick={() => void openRule(session, rule)}>{words.showHarm}</OutcomeLink>;
+  return <OutcomeLink onClick={() => void openRule(session, text, rule)}>{text.compare.showHarm}</OutcomeLink>;
 }
 
 function KeepLink({ open, headline }: Omit<ActionsProps, 'position'>): ReactNode {
@@ -69,26 +74,22 @@ function KeepLink({ open, headline }: Omit<ActionsProps, 'position'>): ReactNode
   return <KeepButton outcome={{ headline: sentenceOf(name), lines: [], now: sentenceOf(note) }} />;
 }
 
-/** The ways from a rule's pair to the run that was open before. A slide has its own way back. */
-function WayBack({ open: { comparison, rule } }: { readonly open: OpenComparison }): ReactNode {
+/** The ways from a rule to what was open before. Present has the way back among its controls. */
+function WayBack({ rule }: { readonly rule: CatalogueRule | undefined }): ReactNode {
   const session = useSession();
   const text = useText();
-  const { compare: words } = text;
-  const before = useSessionState(() => comparison.runBeforeRule());
+  const before = useSessionState(() => runUnderRule(session));
   const isFreePlay = useIsFreePlay();
-  const needsPage = usePresenting() ? undefined : '';
+  const isPresenting = usePresenting();
   const versus = useMemo(() => rule && before && switchOfRule(text, rule, before), [text, rule, before]);
-  if (before === undefined) return null;
-  const tryOnRun = async (change: string): Promise<void> => {
-    await leaveRule(comparison);
-    await openComparison(session, text, change);
-  };
+  const tryOnRun = async (change: string): Promise<void> => openComparison(await closeRule(session), text, change);
   return (
     <>
-      {versus !== undefined && <OutcomeLink onClick={() => void tryOnRun(versus)}>{words.tryOnRun}</OutcomeLink>}
-      {!isFreePlay && (
-        <Button kind="strong" data-needs-page={needsPage} onClick={() => void leaveRule(comparison)}>
-          {words.backToRun}
+      {versus !== undefined && <OutcomeLink onClick={() => void tryOnRun(versus)}>{text.compare.tryOnRun}</OutcomeLink>}
+      {!isPresenting && <UncoverButton />}
+      {!hasLevels() && before !== undefined && !isFreePlay && (
+        <Button kind="strong" data-needs-page="" onClick={() => void closeRule(session)}>
+          {text.screen.top.backFromRule.run}
         </Button>
       )}
     </>

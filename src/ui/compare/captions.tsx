@@ -52,7 +52,7 @@ interface CaptionProps extends Pick<CaptionsProps, 'open' | 'position'> {
   readonly title: string;
 }
 
-function Caption({ open, position: { sides, difference, outcome }, side, title }: CaptionProps): ReactNode {
+function Caption({ open, position: { sides, difference, outcome, story }, side, title }: CaptionProps): ReactNode {
   const { compare: words, language } = useText();
   const result = outcome && open.rule?.[language].results[side];
   // Two results side by side would be read as a conclusion.
@@ -64,6 +64,8 @@ function Caption({ open, position: { sides, difference, outcome }, side, title }
       </h3>
     );
   }
+  const reaction = story?.scene?.[language].captions?.[side];
+  if (reaction !== undefined) return <h3 data-result="">{reaction}</h3>;
   if (difference !== undefined && sides?.[side].isIdle) {
     const hasNode = difference.node <= open.comparison.sessions[side].frame(difference.frames[side]).nodes.length;
     const idle = hasNode ? words.idle(difference.node) : words.noNode(difference.node);

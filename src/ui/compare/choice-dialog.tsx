@@ -1,7 +1,7 @@
 /** The first dialog of Compare: the catalogue of rules, and beside it the changes to the open run. */
 
 import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { navigate } from '#page/route.ts';
+import { navigate, useRoute } from '#page/route.ts';
 import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus } from '#scenario';
 import type { Branch } from '#session';
 import { fileProblemText } from '#view/export';
@@ -15,7 +15,8 @@ import { branchName } from './branches/branch-name.ts';
 import { CompareDialog } from './branches/compare-dialog.tsx';
 import styles from './choice-dialog.module.css';
 import { type ChoiceGroup, choicesFor, matchingChoices } from './choices.ts';
-import { canShowBranch, compareWithBranch, openComparison, openRule } from './open.ts';
+import { canShowBranch, compareWithBranch, openComparison } from './open.ts';
+import { openRule } from './open-rule.ts';
 import { matchingRules } from './rule-search.ts';
 
 const GROUPS: readonly ChoiceGroup[] = ['restore', 'history', 'options', 'rules'];
@@ -62,7 +63,10 @@ interface ChoicesProps {
 
 function Choices({ onBranch, onClose }: ChoicesProps): ReactNode {
   const session = useSession();
-  const { compare: words, storedWork, language } = useText();
+  const text = useText();
+  const { compare: words, storedWork, language } = text;
+  const { screen, parameters } = useRoute();
+  const isTextSlide = parameters.from === 'lecture';
   const [showsAll, setShowsAll] = useState(false);
   const [typed, setTyped] = useState('');
   const query = typed.trim();
@@ -70,7 +74,7 @@ function Choices({ onBranch, onClose }: ChoicesProps): ReactNode {
   const choose = (rule: CatalogueRule | undefined): void => {
     if (rule === undefined) return;
     onClose();
-    void openRule(session, rule);
+    void openRule(session, text, rule, screen === 'present' && found === undefined ? 'situation' : 'harm');
   };
   const itemOf = (rule: CatalogueRule): ReactNode => (
     <MenuItem key={rule.id} title={rule[language].title} about={found && rule[language].consequence} onClick={() => choose(rule)} />
@@ -88,7 +92,9 @@ function Choices({ onBranch, onClose }: ChoicesProps): ReactNode {
               ))}
           </div>
         )}
-        <RunChanges query={query} showsAll={showsAll} onShowAll={() => setShowsAll(true)} onBranch={onBranch} onClose={onClose} />
+        {!isTextSlide && (
+          <RunChanges query={query} showsAll={showsAll} onShowAll={() => setShowsAll(true)} onBranch={onBranch} onClose={onClose} />
+        )}
       </div>
     </Dialog>
   );

@@ -51,7 +51,11 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
   const stacked = useStackedHeight();
   const isTooLow = stacked > 0 && size.height > 0 && size.height < stacked + (hasWords ? WORDS : 0);
   const hasRoom = hasRoomForBoth(size) && !isTooLow;
-  const sides = hasRoom || (isSlide && size.width >= 640) ? SIDES : [chosen];
+  const isShared = position.story?.isShared === true;
+  const fitting = hasRoom || (isSlide && size.width >= 640) ? SIDES : [chosen];
+  const sides: readonly Side[] = isShared ? [0] : fitting;
+  // Before the decision, the headline is a scene's only caption.
+  const isHeadlineOnly = position.story?.scene !== undefined && position.story.isBeforeDecision;
   const harmed = open.rule && position.harm ? 1 : undefined;
   useFollowScenes();
   return (
@@ -65,9 +69,9 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
         !hasWords && bar
       )}
       <StageNotices isPresented={isSlide} />
-      <div className={styles.picture} data-part="picture" data-compared="">
+      <div className={styles.picture} data-part="picture" data-compared="" data-words={hasWords}>
         {hasWords && <ComparedWords open={open} bar={timeline !== 'buttons' && bar} />}
-        {sides.length === 1 && <SideSwitch open={open} chosen={chosen} harmed={harmed} onChoose={setChosen} />}
+        {sides.length === 1 && !isShared && <SideSwitch open={open} chosen={chosen} harmed={harmed} onChoose={setChosen} />}
         <div className={styles.sides} data-stacked={view.name === 'space-time'}>
           {sides.map((side) => (
             <SessionContext key={side} value={comparison.sessions[side]}>
@@ -80,7 +84,9 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
             </SessionContext>
           ))}
         </div>
-        {(hasCaptions || (open.rule && position.harm)) && <Captions open={open} position={position} sides={sides} isSlide={isSlide} />}
+        {((hasCaptions && !isHeadlineOnly) || (open.rule && position.harm)) && (
+          <Captions open={open} position={position} sides={sides} isSlide={isSlide} />
+        )}
       </div>
       {timeline === 'row' && <ComparedTimeline open={open} isOwnRow />}
       <SceneLoader />

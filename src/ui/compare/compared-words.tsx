@@ -28,7 +28,12 @@ export function ComparedWords({ open, isSlide = false, bar }: ComparedWordsProps
   const text = useText();
   const position = usePosition(open);
   const headline = useHeadline(open, position);
-  const { rule } = open;
+  const { rule, story = [] } = open;
+  const scene = position.story?.scene;
+  const isAtHarm = position.story === undefined || scene?.kind === 'harm';
+  const label = isAtHarm ? rule?.[text.language].title : scene && text.story.scene(story.indexOf(scene) + 1, story.length);
+  const spoken = [headline.text, headline.detail, ...(scene?.[text.language].captions ?? [])].join(' ');
+  const spokenStep = position.outcome?.steps[0] ?? scene?.frames[0];
   return (
     <section className={styles.words} aria-label={text.screen.narration.label} data-slide={isSlide} data-part="compared-words">
       <h2 data-long={headline.text.length > LONG_HEADLINE}>{headline.text}</h2>
@@ -38,17 +43,17 @@ export function ComparedWords({ open, isSlide = false, bar }: ComparedWordsProps
         </div>
       )}
       <p>
-        {rule && <b>{rule[text.language].title} · </b>}
+        {label && <b>{headline.detail === '' ? label : `${label} · `}</b>}
         {headline.detail}
       </p>
       <ComparisonActions open={open} position={position} headline={headline} />
-      {position.outcome && <Announcer text={`${headline.text} ${headline.detail}`} step={position.outcome.steps[0]} />}
+      {spokenStep !== undefined && <Announcer text={spoken} step={spokenStep} />}
     </section>
   );
 }
 
 /** Before the outcomes, the headline states the difference so far. */
-function useHeadline(open: OpenComparison, { sides, difference, outcome }: Position): Headline {
+function useHeadline(open: OpenComparison, { sides, difference, outcome, story }: Position): Headline {
   const text = useText();
   const { compare: words } = text;
   const titles = useTitles(open, true);
@@ -59,7 +64,7 @@ function useHeadline(open: OpenComparison, { sides, difference, outcome }: Posit
   const isAfterDifference = known !== undefined && first + second >= known[0] + known[1];
   const isBetween = isAfterDifference && sides !== undefined && outcome === undefined && rule === undefined && !isAsking;
   const soFar = useMemo(() => (isBetween ? outcomesAt(open, [first, second], text) : undefined), [isBetween, open, first, second, text]);
-  if (rule !== undefined) return ruleHeadline(rule, text);
+  if (rule !== undefined) return ruleHeadline(rule, story, text);
   if (outcome !== undefined) return outcomeHeadline(open, outcome, titles, text);
   const runs = words.slideName(...titles);
   if (difference !== undefined && soFar?.hasViolation[0] === soFar?.hasViolation[1])

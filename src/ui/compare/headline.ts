@@ -4,14 +4,20 @@ import type { Pair, Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
 import type { OpenComparison } from '../state/comparison.ts';
+import type { StoryPosition } from './use-position.ts';
 
 export interface Headline {
   readonly text: string;
   readonly detail: string;
 }
 
-export function ruleHeadline(rule: CatalogueRule, { language }: Catalogue): Headline {
-  return { text: rule[language].consequence, detail: rule[language].situation };
+/** Between the scenes of a story, the headline does not anticipate the next one. */
+export function ruleHeadline(rule: CatalogueRule, story: StoryPosition | undefined, { language, compare: words }: Catalogue): Headline {
+  const { title, consequence, situation } = rule[language];
+  if (story === undefined) return { text: consequence, detail: situation };
+  if (story.scene === undefined) return { text: story.isBeforeDecision ? words.situation : title, detail: '' };
+  const { headline, detail } = story.scene[language];
+  return { text: headline, detail };
 }
 
 /** Returns undefined if the runs differ at most in details. */

@@ -1,8 +1,7 @@
 /** Rules in a session, the headline of a comparison, and where Outcome stops. */
 
 import { describe, expect, test } from 'vitest';
-import { RULE_CATALOGUE, ruleAddress, ruleById } from '#scenario';
-import { sampleOf } from '#testkit/sample';
+import { RULE_CATALOGUE, ruleAddress, ruleById, scenesOfRule } from '#scenario';
 import { harmMarks } from '#view/compare';
 import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
@@ -10,7 +9,7 @@ import { EN } from '#view/text';
 import { diagramsOf } from '../stage/space-time/paired.ts';
 import { runWithoutScenes } from '../state/comparison.ts';
 import { framesShown, openCompared, outcomesOf } from './comparison.testkit.ts';
-import { leaveRule, openRule } from './open.ts';
+import { closeRule, openRule, runUnderRule } from './open-rule.ts';
 import { outcomesAt } from './outcomes.ts';
 
 const numbers = (comparison) => framesShown(comparison).map(({ number }) => number);
@@ -23,20 +22,28 @@ function marksAtHarm({ comparison }, side) {
 
 const struckOut = (desk) => marksOf(marksAtHarm(desk, 1), 'lost').map(({ node, entries }) => [node, entries[0].index]);
 
-test('each address opens its rule at the harm, and stepping from the start arrives there', async () => {
-  const { session, comparison } = await openCompared();
-  const stepped = sampleOf(RULE_CATALOGUE, 5);
-  for (const rule of RULE_CATALOGUE) {
-    await session.openLink(ruleAddress(rule));
-    await session.idle();
-    expect([ruleIn(comparison)?.id, numbers(comparison)]).toEqual([rule.id, rule.pair.harm]);
-    if (!stepped.includes(rule)) continue;
-    await comparison.seek(0, 0);
-    const sum = ([first, second]) => first + second;
-    while (sum(numbers(comparison)) < sum(rule.pair.harm)) await session.stepToKeyEvent(1);
-    expect(numbers(comparison), rule.id).toEqual(rule.pair.harm);
+test.each(RULE_CATALOGUE)('$id opens at its harm, goes by scene from the start, and has a link to each scene', async (rule) => {
+  const { session, comparison } = await openCompared({ fragment: ruleAddress(rule) });
+  expect([ruleIn(comparison)?.id, numbers(comparison)]).toEqual([rule.id, rule.pair.harm]);
+  const scenes = scenesOfRule(rule);
+  await comparison.showStart();
+  for (const { frames, kind } of scenes) {
+    expect(numbers(comparison)).toEqual(frames);
+    const linked = await openCompared({ fragment: await session.share() });
+    expect([numbers(linked.comparison), linked.comparison.scene()?.kind]).toEqual([frames, kind]);
+    await session.stepToKeyEvent(1);
   }
-}, 60_000);
+  expect(numbers(comparison)).toEqual(rule.pair.harm);
+  await session.stepToKeyEvent(-1);
+  expect(numbers(comparison)).toEqual(scenes.at(-2).frames);
+});
+
+test('single events remain available between the scenes', async () => {
+  const { session, comparison } = await openCompared({ fragment: '#rule-one-vote' });
+  await comparison.showStart();
+  await session.next();
+  expect([numbers(comparison), comparison.scene()]).toEqual([[10, 10], undefined]);
+});
 
 test.each(['election-restriction', 'leadership-transfer', 'random-timeouts'])('the shared link of %s opens at the harm', async (id) => {
   const { session } = await openCompared({ fragment: `#rule-${id}` });
@@ -74,14 +81,14 @@ test('a command makes the pair an ordinary comparison', async () => {
   expect([ruleIn(comparison), session.store.getState().versus]).toEqual([undefined, 'change vote-twice']);
 });
 
-test('Back returns from several rules to the user’s run as it was', async () => {
-  const { session, comparison } = await openCompared({ fragment: '#twenty-five?step=40&view=space-time' });
+test('in an embed, Back returns from several rules to the user’s run as it was', async () => {
+  const { session } = await openCompared({ fragment: '#twenty-five?step=40&view=space-time' });
   await session.act({ type: 'crash', node: 2 });
   const before = await session.share();
-  for (const id of ['one-vote', 'fsync']) await openRule(session, ruleById(id));
+  for (const id of ['one-vote', 'fsync']) await openRule(session, EN, ruleById(id));
   await session.act({ type: 'crash', node: 1 });
-  await leaveRule(comparison);
-  expect([await session.share(), comparison.runBeforeRule()]).toEqual([before, undefined]);
+  await closeRule(session);
+  expect([await session.share(), runUnderRule(session)]).toEqual([before, undefined]);
 });
 
 describe('Outcome', () => {

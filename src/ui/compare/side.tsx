@@ -1,7 +1,7 @@
 /** One run of a comparison: its title with its safety verdict, and its picture. */
 
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from 'react';
-import type { StageView } from '#scenario';
+import type { RuleScene, StageView } from '#scenario';
 import { followsRaft, mapPair, type Side } from '#sim';
 import { harmMarks } from '#view/compare';
 import { type Mark, mainViolation } from '#view/step';
@@ -66,17 +66,26 @@ interface SideStageProps {
   readonly position: Position;
 }
 
-export function SideStage({ open, side, view, position: { sides, difference, harm, outcome } }: SideStageProps): ReactNode {
+export function SideStage({ open, side, view, position: { sides, difference, harm, outcome, story } }: SideStageProps): ReactNode {
   const session = useSession();
   const root = useCallback((element: HTMLElement | null) => stageRoot.set(session, { element }), [session]);
   const step = sides?.[side].hasMarks ? sides[side].step : 0;
-  const node = harm?.subject.node ?? difference?.node ?? 0;
-  const isAtResult = outcome !== undefined;
+  const scene = story?.scene;
+  const node = harm?.subject.node ?? scene?.node ?? difference?.node ?? 0;
+  const isAtResult = outcome !== undefined || scene !== undefined;
   const marks = useMemo(() => {
     const runs = mapPair(open.comparison.sessions, runWithoutScenes);
     const atHarm = harm && ((own: readonly Mark[]): readonly Mark[] => harmMarks(runs, harm.frames, side, harm.subject, own));
-    return { open, side, isAtResult, step, node, harmIndex: harm?.subject.index, atHarm };
-  }, [open, side, isAtResult, step, node, harm]);
+    return {
+      open,
+      side,
+      isAtResult,
+      step,
+      node,
+      harmIndex: harm?.subject.index,
+      atHarm: atHarm ?? (scene && ((own: readonly Mark[]): readonly Mark[] => sceneMarks(scene, own))),
+    };
+  }, [open, side, isAtResult, step, node, harm, scene]);
   useLayoutEffect(() => {
     if (side === 1) stageScene.set(session, { view });
   }, [session, side, view]);
@@ -89,4 +98,9 @@ export function SideStage({ open, side, view, position: { sides, difference, har
       <SelectionAnnouncer />
     </div>
   );
+}
+
+/** Before the decision, a scene shows a state, without the event that came last or what will follow. */
+function sceneMarks({ kind }: RuleScene, marks: readonly Mark[]): readonly Mark[] {
+  return kind === 'decision' ? marks : marks.filter(({ revealsAnswer, shape }) => !revealsAnswer && shape !== 'cause');
 }

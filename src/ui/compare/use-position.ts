@@ -2,12 +2,13 @@
 
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import type { RuleScene } from '#scenario';
 import type { ComparedHarm, Session } from '#session';
 import { type Difference, type FrameNumber, mapPair, type Pair, type Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import { useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
-import { cursorOf } from '../state/comparison.ts';
+import { cursorOf, isBeforeDecision } from '../state/comparison.ts';
 import { useMoreDetail } from '../state/layout.ts';
 import { scenesOf, useScenes } from '../state/scene.ts';
 import { sideTitles } from '../state/side-titles.ts';
@@ -24,7 +25,17 @@ export interface SidePosition {
   readonly hasMarks: boolean;
 }
 
+export interface StoryPosition {
+  /** Undefined between two scenes, and during playback. */
+  readonly scene: RuleScene | undefined;
+  readonly isBeforeDecision: boolean;
+  /** One stage stands for both runs. */
+  readonly isShared: boolean;
+}
+
 export interface Position {
+  /** Set if the comparison tells the story of a rule. */
+  readonly story: StoryPosition | undefined;
   /** Undefined during playback. */
   readonly sides: Pair<SidePosition> | undefined;
   /** Set at the first difference. */
@@ -59,13 +70,14 @@ export function usePosition(open: OpenComparison): Position {
   // A rule's sentences hold only at its harm.
   const statedFrames = (): Pair<FrameNumber> | undefined =>
     shownHarm()?.frames ?? (isAsking || rule ? undefined : outcomeFrames(comparison));
-  const keyOf = (side: Side) => (): string => `${statedFrames()} ${playing ? '' : cursorOf(sessions[side])}`;
+  const keyOf = (side: Side) => (): string => `${statedFrames()} ${isBeforeDecision(open)} ${playing ? '' : cursorOf(sessions[side])}`;
   useStore(sessions[0].store, keyOf(0));
   useStore(sessions[1].store, keyOf(1));
   const frames = statedFrames();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the string holds the frames, and `open` changes with the second run.
   const outcome = useMemo(() => frames && outcomesAt(open, frames, text), [open, frames?.join(), text]);
-  if (playing) return { sides: undefined, difference: undefined, harm: undefined, outcome };
+  const story = storyPosition(open, playing);
+  if (playing) return { story, sides: undefined, difference: undefined, harm: undefined, outcome };
   const shown = mapPair(sessions, cursorOf);
   const order = comparison.isCurrent() ? alignment.order(shown) : 0;
   const first = comparison.difference();
@@ -78,7 +90,15 @@ export function usePosition(open: OpenComparison): Position {
     const step = isWaiting && !isDetailed && difference === undefined ? latestStop(session, shown[side]) : shown[side];
     return { step, isWaiting, isIdle, hasMarks: step === shown[side] && !isIdle };
   });
-  return { sides, difference, harm, outcome };
+  return { story, sides, difference, harm, outcome };
+}
+
+function storyPosition(open: OpenComparison, isPlaying: boolean): StoryPosition | undefined {
+  const { story, comparison } = open;
+  if (story === undefined) return undefined;
+  const scene = isPlaying ? undefined : comparison.scene();
+  const isBefore = isBeforeDecision(open);
+  return { scene, isBeforeDecision: isBefore, isShared: isBefore && story[0]?.isShared === true };
 }
 
 /** Returns true if the side's latest event has nothing to do with the difference. */

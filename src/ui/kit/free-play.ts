@@ -1,7 +1,9 @@
 /** Free play on a slide: its commands, and the way back. */
 
+export { UncoverButton } from '../compare/uncover-button.tsx';
 export { continuesFreePlay } from '../course/lesson/continued-free-play.ts';
 export { CommandBar } from '../playback/commands/command-bar.tsx';
+export { CompareButton } from '../playback/commands/compare-button.tsx';
 export { BackToSlideButton } from '../playback/free-play/back-button.tsx';
 export { ModeSwitch } from '../playback/free-play/manual-controls.tsx';
 export { RunControls } from '../playback/free-play/run-controls.tsx';

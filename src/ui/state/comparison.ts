@@ -18,6 +18,18 @@ export function useComparison(): OpenComparison | undefined {
   return comparisonState.useValue().open;
 }
 
+/** Returns the session's comparison if it tells the story of a rule. */
+export function storyOf(session: Session): OpenComparison | undefined {
+  const { open } = comparisonState.get(session);
+  return open?.story === undefined ? undefined : open;
+}
+
+/** Returns true while a rule's story has not reached its decision, which the rule's title would give away. */
+export function isBeforeDecision({ story, comparison }: OpenComparison): boolean {
+  const question = story?.find(({ kind }) => kind === 'question');
+  return question !== undefined && comparison.sessions.every((session, side) => cursorOf(session) <= question.frames[side as Side]);
+}
+
 /** Returns the session of the second run, if this session's run is being compared. */
 export function secondSessionOf(session: Session): Session | undefined {
   return comparisonState.get(session).open?.comparison.sessions[1];
@@ -35,7 +47,7 @@ export interface SideMarks {
   readonly node: NodeId;
   /** At the harm, the index of its entry. */
   readonly harmIndex: Index | undefined;
-  /** At the harm, returns the marks to draw in place of the step's. */
+  /** At the harm and in the scenes of a rule, returns the marks to draw in place of the step's. */
   readonly atHarm: ((marks: readonly Mark[]) => readonly Mark[]) | undefined;
 }
 

@@ -101,7 +101,7 @@ export function forgetLeftLesson(): void {
 }
 
 /** Present names the screen that it shows in `from`. */
-function showsLesson({ screen, parameters }: Route): boolean {
+function showsLesson({ screen, parameters }: Pick<Route, 'screen' | 'parameters'>): boolean {
   return (parameters.from ?? screen) === SCREEN;
 }
 
@@ -146,6 +146,8 @@ export function followLessonRoute(session: Session): void {
   };
   const followRoute = (route: Route): void => {
     if (route !== currentRoute()) return;
+    // A covered lesson stays in its session's link.
+    if (route.covered !== undefined) return store.setState({ open: null });
     noteLinkedRun(route);
     const { host, from, ...parameters } = route.parameters;
     const given = route.data as OpenLesson | undefined;
@@ -169,7 +171,7 @@ export function followLessonRoute(session: Session): void {
   onRouteChange(followRoute);
   followRoute(currentRoute());
   // An address without a run restores the tab's last one, which may bring a lesson that is no longer open.
-  void session.idle().then(() => showsLesson(currentRoute()) || link(null));
+  void session.idle().then(() => showsLesson(currentRoute().covered?.[0] ?? currentRoute()) || link(null));
 }
 
 /** Returns the fields of the stage's scene that follow from the route. */

@@ -28,7 +28,7 @@ import {
   useLesson,
   useLessonPace,
 } from '#ui/kit/lesson.ts';
-import { deckPlaceOf, stepPresentedProof } from '#ui/kit/slides.ts';
+import { coveredStop, deckPlaceOf, keepStopWhenCovered, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Road } from './show.ts';
 
@@ -77,14 +77,17 @@ export function useHall(): string | undefined {
   useAutoSpeedAtRest(session, run !== undefined);
   useEffect(() => {
     if (run === undefined) return undefined;
-    const at = startOf(run, isFirst.current);
+    const resumed = coveredStop();
+    const at = Math.min(resumed ?? startOf(run, isFirst.current), presentedStops(run).length - 1);
+    const stopKeeping = keepStopWhenCovered(() => (store.getState().run === run ? store.getState().at : at));
     isFirst.current = false;
     let isWanted = true;
     void session
       .idle()
       .then(async () => {
         const frame = restAt(run, at);
-        if (isWanted && !continuesFreePlay(session, run.of, run, frame)) await openLessonRun(session, run, frame);
+        const isStillOpen = resumed !== undefined && isOwn(session, run);
+        if (isWanted && !continuesFreePlay(session, run.of, run, frame) && !isStillOpen) await openLessonRun(session, run, frame);
       })
       .then(() => {
         if (!isWanted) return;
@@ -93,6 +96,7 @@ export function useHall(): string | undefined {
       });
     return () => {
       isWanted = false;
+      stopKeeping();
       store.setState({ run: undefined });
     };
   }, [session, run]);

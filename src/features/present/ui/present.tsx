@@ -5,6 +5,7 @@ import { navigate, useRoute } from '#page/route.ts';
 import { ShowLogsButton, useIsFreePlay, useSlide } from '#ui/kit/free-play.ts';
 import { focusContent } from '#ui/kit/screens.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, SlideAnnouncer, TextSlide } from '#ui/kit/slides.ts';
+import { useComparison } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
 import { ComparedOr } from './compared-or.tsx';
@@ -17,6 +18,7 @@ import { SceneWords } from './scene-words.tsx';
 import { BEATS } from './show.ts';
 import { Slide } from './slide.tsx';
 import { useSpeaker } from './speaker.ts';
+import { STORY } from './story-road.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
 
@@ -41,7 +43,8 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   const failure = useHall();
   useSlide(lesson === null && place === undefined ? 'playhead' : undefined);
   const isFreePlay = useIsFreePlay();
-  const show = useShow(lesson === null && place === undefined ? BEATS : STOPS);
+  const roadOfRun = useComparison()?.story === undefined ? BEATS : STORY;
+  const show = useShow(lesson === null && place === undefined ? roadOfRun : STOPS);
   const speaker = useSpeaker(show, place);
   // A slide has no run to step through.
   usePresenterKeys(hasRun ? show : { ...show, event: show.next, back: show.previous, play: show.next }, speaker.open);

@@ -1,5 +1,6 @@
 /** The rows under the picture: the timeline, then the steps, a menu of tools, and the commands. Each tool's name gives its key. */
 import type { ReactNode } from 'react';
+import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon, type IconName } from '#ui/controls/icon.tsx';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
@@ -7,10 +8,12 @@ import { useBox } from '#ui/controls/use-box.ts';
 import {
   BackToSlideButton,
   CommandBar,
+  CompareButton,
   ModeSwitch,
   ReplacedNotice,
   RunControls,
   Scrubber,
+  UncoverButton,
   useIsFreePlay,
   useIsOwnRun,
 } from '#ui/kit/free-play.ts';
@@ -47,6 +50,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
   const isCompared = useSessionState(({ versus }) => versus !== null);
   const scene = useHallScene();
   const isDeciding = scene?.isAsked === true && scene.isAtStop && scene.question?.decision !== undefined;
+  const isCovering = useRoute().covered !== undefined;
   const isRefused = useFullScreenRefused();
   const [where, { width }] = useBox();
   const problem = blocked ? present.noPopup : isRefused ? present.noFullScreen : '';
@@ -67,13 +71,15 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
         {hasRun && !isDeciding && <RunControls />}
       </div>
       <div ref={where} className={styles.where}>
-        {isFreePlay ? <BackToSlideButton /> : problem === '' && <PartName place={place} hasRun={hasRun} />}
+        <UncoverButton />
+        {isFreePlay ? !isCovering && <BackToSlideButton /> : problem === '' && <PartName place={place} hasRun={hasRun} />}
         {hasRun && <ReplacedNotice className={width < NOTICE_WIDTH ? styles.noticeAtWords : undefined} />}
         <p className={styles.hint} role="status">
           {isFreePlay && !blocked ? '' : problem}
         </p>
       </div>
       {hasRun && !isDeciding && <CommandBar playsOn={false} />}
+      {!hasRun && <CompareButton />}
     </div>
   );
 }

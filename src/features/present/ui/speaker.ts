@@ -9,9 +9,11 @@ import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
 import { titleOf, useCourseRun } from '#ui/kit/lesson.ts';
 import { describeStep, onPresetBeats } from '#ui/kit/run.ts';
 import type { DeckPlace } from '#ui/kit/slides.ts';
+import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useText } from '#ui/session-context.tsx';
 import type { Catalogue } from '#view/text';
 import { hallScene, onHall } from './hall.ts';
+import { currentPresentation } from './presentation.ts';
 import { currentBeat } from './show.ts';
 import { upcomingSlide } from './upcoming.ts';
 import type { Show } from './use-show.ts';
@@ -34,7 +36,7 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
   useEffect(() => {
     wasUsed = isInUse;
   }, [isInUse]);
-  const { id, since } = useMemo(() => ({ id: channelId(), since: Date.now() }), []);
+  const { id, since } = useMemo(() => ({ id: channelId(), since: currentPresentation().since }), []);
   const nextPart = isInUse ? place?.deck.parts[place.position + 1] : undefined;
   const { run: nextRun } = useCourseRun(
     useMemo(() => (nextPart?.type === 'lesson' ? ownLessonId(nextPart.source, false) : null), [nextPart]),
@@ -118,6 +120,9 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
   const base = { step: cursor, head, question: '', answers: [], ...inLecture };
   const scene = hallScene(session);
   if (part !== undefined && scene === undefined) return { ...base, sentence: '', why: '', beat: part.title, note: '' };
+  const told = storyOf(session)?.comparison.scene()?.[text.language];
+  if (told !== undefined)
+    return { ...base, sentence: told.captions?.[0] ?? '', why: told.captions?.[1] ?? '', beat: told.headline, note: told.detail };
   const shown = describeStep(session, cursor);
   const { headline, reason, event } = shown.sentences(text);
   // The window has places of its own for the scene's name and note.

@@ -6,9 +6,11 @@ import { scriptedView } from '#ui/current-view.ts';
 import { nextTitleOf, titleOf } from '#ui/kit/lesson.ts';
 import { describeStep } from '#ui/kit/run.ts';
 import { type DeckPart, type DeckPlace, lessonStill, type Still, slideLayoutOf } from '#ui/kit/slides.ts';
+import { storyOf } from '#ui/kit/stage.tsx';
 import type { Catalogue } from '#view/text';
 import { hallScene, presentedStops } from './hall.ts';
 import { beatsOf, upcomingBeat } from './show.ts';
+import { coversSlide } from './story-road.ts';
 
 export type Preview = Extract<DeckPart, { text: string }> | { readonly type: 'still'; readonly still: Still };
 
@@ -39,6 +41,11 @@ export function upcomingSlide(session: Session, text: Catalogue, place: DeckPlac
 }
 
 function upcomingScene(session: Session, text: Catalogue): Upcoming {
+  const story = storyOf(session);
+  if (story !== undefined) {
+    const afterHarm = coversSlide() ? text.present.backToSlide : '';
+    return { title: story.comparison.adjacentScene(1)?.[text.language].headline ?? afterHarm };
+  }
   const beat = upcomingBeat(session);
   if (beat === undefined) return { title: '' };
   const { frame, name } = beat;

@@ -1,6 +1,9 @@
 /** The keys of a presenter and of a clicker. They come before the keys of the page, which go on for all that is not named here. */
+
+import { uncoverScreen } from '#page/route.ts';
 import { latinKey, useEscape, useScreenKeys } from '#ui/kit/keyboard.ts';
 import { stopPresenting, toggleFullScreen } from '#ui/kit/screens.ts';
+import { coversSlide } from './story-road.ts';
 import type { Show } from './use-show.ts';
 
 /** The keys of a remote turn the scenes even while the presenter types in the etcd terminal. */
@@ -11,10 +14,12 @@ const ignore = (): void => {};
 
 export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
   useEscape('overlay', show.closeOverlays, () => show.dark || show.ink || show.qr);
-  useEscape('screen', stopPresenting);
+  useEscape('screen', () => (coversSlide() ? uncoverScreen() : stopPresenting()));
   useScreenKeys((event) => {
     // Shift+F5 is "start from the current slide" on a remote: the presentation stays where it is.
     if (event.key === 'F5' && event.shiftKey) return ignore;
+    // Shift+F opens Compare, as on every other screen.
+    if (event.shiftKey && latinKey(event).toLowerCase() === 'f') return undefined;
     const action = actOf(latinKey(event), show, openSpeaker);
     return action !== undefined && event.repeat && !REPEATING_KEYS.includes(event.key) ? ignore : action;
   }, REMOTE_KEYS);

@@ -4,11 +4,12 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { freePlayStart } from '#ui/kit/free-play.ts';
 import { walkInside } from '#ui/kit/ring.ts';
-
 import { pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
+import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
 import { type KeyAction, KeyQueue } from './key-queue.ts';
+import { currentPresentation } from './presentation.ts';
 import type { Road } from './show.ts';
 
 export interface Show {
@@ -36,7 +37,10 @@ const NOTHING = { dark: false, ink: false, qr: false };
 
 export function useShow(road: Road): Show {
   const session = useSession();
-  const [over, setOver] = useState({ ...NOTHING, contrast: false });
+  const [over, setOver] = useState({ ...NOTHING, contrast: currentPresentation().hasHighContrast });
+  useEffect(() => {
+    currentPresentation().hasHighContrast = over.contrast;
+  }, [over.contrast]);
   const [page, setPage] = useState(0);
   useEffect(() => {
     // Without the keyboard lock, the browser takes Esc to end full screen and the page gets no key.
@@ -82,12 +86,8 @@ export function useShow(road: Road): Show {
         () => road.reset(session, beat.current),
         () => session.backToSlide(),
       ),
-      event: () => {
-        if (!walkInside(session, 1)) void stepOnce(session, 1);
-      },
-      back: () => {
-        if (!walkInside(session, -1)) void stepOnce(session, -1);
-      },
+      event: () => stepByEvent(session, 1),
+      back: () => stepByEvent(session, -1),
       play: () => {
         if (session.store.getState().playing) pauseAtHeadline(session);
         else session.play();
@@ -99,6 +99,14 @@ export function useShow(road: Road): Show {
     };
   }, [session, road, beat, keys]);
   return { ...over, page, ...acts, closeOverlays: () => setOver((now) => ({ ...now, ...NOTHING })) };
+}
+
+function stepByEvent(session: Session, direction: 1 | -1): void {
+  if (walkInside(session, direction)) return;
+  // The stops of a rule are its scenes.
+  if (storyOf(session) === undefined) void stepOnce(session, direction);
+  else if (direction === 1) void session.next();
+  else session.previous();
 }
 
 /** Returns the step at which the last move between scenes ended, or at which the run opened. */

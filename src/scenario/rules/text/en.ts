@@ -85,7 +85,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'A node rejects a lower term',
     keywords: 'older, smaller, stale, outdated request, reply false, old leader, zombie, fencing, epoch, term number, terms',
     sides: ['Raft', 'Followers accept lower terms'],
-    situation: 'Nodes 2 and 3 committed x=1 in term 2. Node 2 crashed, and the old leader, node 1, sent x=2 in term 1.',
+    situation: 'Node 2 committed x=1 in term 2, and crashed. Then the old leader, node 1, sent x=2 in term 1.',
     consequence: 'Without this rule, an old leader overwrites the acknowledged x=1.',
     results: ['Node 3 rejected the request of term 1, and now leads with x=1.', 'Node 3 replaced x=1 with x=2, and now leads without it.'],
   },
@@ -94,7 +94,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     keywords:
       'election restriction, up-to-date, RequestVote, lastLogIndex, compare logs, any node, behind, stale candidate, all committed entries, elected leader, leader completeness, figure 9, 5.4.1',
     sides: ['Raft', 'Voters do not compare logs'],
-    situation: 'Node 3 was cut off while nodes 1 and 2 committed x=1. Then node 1 crashed, and node 3 asked for votes.',
+    situation: 'Node 3 was cut off while node 1 committed x=1. Then node 1 crashed, and node 3 asked for votes.',
     consequence: 'Without this rule, the acknowledged write x=1 is lost.',
     results: ['Node 2 denied its vote, because node 3 lacks x=1. So x=1 survives.', 'Node 3 won without x=1, and overwrote node 2’s copy.'],
   },
@@ -149,7 +149,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     keywords:
       'leader append-only, never overwrites, deletes its own entries, remove, discard uncommitted entries, strong leader, force followers, repair',
     sides: ['Raft', 'A leader deletes what a follower lacks'],
-    situation: 'Nodes 1 and 2 committed x=1, and node 1 crashed. The new leader, node 2, finds that node 3 lacks x=1.',
+    situation: 'Node 1 committed x=1, and crashed. The new leader, node 2, finds that node 3 lacks x=1.',
     consequence: 'Without this rule, a leader deletes the acknowledged x=1.',
     results: ['Node 2 kept its log, and copied x=1 to node 3.', 'Node 2 did not know that x=1 was committed, and deleted it.'],
   },
@@ -157,17 +157,18 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'A follower deletes only on a conflict',
     keywords: 'truncate, truncation, conflicting entry, delayed, reordered, out of order, duplicate, old AppendEntries, extra entries',
     sides: ['Raft', 'Followers always truncate'],
-    situation: 'Nodes 1 and 2 committed x=2. Then a late request with only x=1 reached node 2, and node 1 crashed.',
+    situation: 'Node 1 committed x=2. Then a late request with only x=1 reached node 2, and node 1 crashed.',
     consequence: 'Without this rule, a late message deletes the acknowledged x=2.',
     results: ['Node 2 found no conflict and kept x=2. It now leads with it.', 'Node 2 cut its log after x=1. It now leads without x=2.'],
   },
   'follower-commit': {
-    title: 'A follower commits only what matches',
-    keywords: 'min, minimum, leaderCommit, index of last new entry, commitIndex, commit index, heartbeat, last index, state machine safety',
-    sides: ['Raft', 'Followers copy the leader’s commit index'],
+    title: 'A heartbeat commits only what matches',
+    keywords:
+      'follower, min, minimum, leaderCommit, index of last new entry, commitIndex, commit index, heartbeat, last index, state machine safety',
+    sides: ['Raft', 'Heartbeats carry the full commit index'],
     situation: 'Node 2 committed its no-op as entry 1. Node 1 still has an old x=1 there, and receives a heartbeat.',
     consequence: 'Without this rule, a follower applies a write that was never committed.',
-    results: ['Node 1’s log is not known to match, so it commits nothing.', 'Node 1 took commit index 1, and applied its own x=1.'],
+    results: ['Node 2 sent commit index 0, so node 1 commits nothing.', 'Node 2 sent commit index 1, so node 1 applied its own x=1.'],
   },
   'own-term-commit': {
     title: 'Only the leader’s term commits by counting',
@@ -243,11 +244,11 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     ],
   },
   learners: {
-    title: 'New nodes join as learners',
-    keywords: 'non-voting member, nonvoter, observer, catch up, add a server, empty log, promote, availability',
+    title: 'A learner does not count in a majority',
+    keywords: 'new nodes join, non-voting member, nonvoter, observer, catch up, add a server, empty log, promote, availability',
     sides: ['Node 4 is a learner', 'Node 4 is a voter'],
-    situation: 'Node 4 is new, and its log is still empty. Node 3 crashes, and a client writes x=1.',
-    consequence: 'Without this rule, writes wait until the new node has caught up.',
+    situation: 'Node 4 has a slow link, so its log is still empty. Node 3 crashes, and a client writes x=1.',
+    consequence: 'Without this rule, writes wait until the lagging node has caught up.',
     results: ['A learner does not count, so two of three voters commit x=1.', 'The majority is three of four, so x=1 waits for node 4.'],
   },
   'removed-servers': {
@@ -289,7 +290,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     results: ['Node 2 holds the read until its no-op is committed.', 'Node 2 read at its old commit index, and returned “not found”.'],
   },
   'pre-vote': {
-    title: 'PreVote',
+    title: 'PreVote: ask before starting a term',
     keywords:
       'pre-vote, pre-candidate, disruptive server, rejoin, returns, partitioned node, isolated, term grows, inflation, unnecessary election',
     sides: ['With PreVote', 'Without PreVote'],
@@ -301,7 +302,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     ],
   },
   'check-quorum': {
-    title: 'CheckQuorum',
+    title: 'CheckQuorum: step down without replies',
     keywords:
       'check quorum, leader steps down, loses its majority, isolated leader, asymmetric, one-way, partial partition, cannot receive, liveness',
     sides: ['With CheckQuorum', 'Without CheckQuorum'],
@@ -310,7 +311,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     results: ['Node 1 stepped down. Node 3 took over, and committed x=1.', 'Node 1’s heartbeats prevent an election, and x=1 waits.'],
   },
   'leadership-transfer': {
-    title: 'Leadership transfer',
+    title: 'Transfer leadership before a shutdown',
     keywords: 'TimeoutNow, move-leader, handover, maintenance, graceful shutdown, rolling restart, upgrade, downtime',
     sides: ['With a transfer', 'Without a transfer'],
     situation: 'The leader, node 1, is shut down for maintenance. Then a client writes x=1 at node 2.',

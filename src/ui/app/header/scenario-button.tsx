@@ -1,13 +1,17 @@
 /** What is open, by its title; pressed, it gives the choice of all scenarios. */
 import { Icon } from '../../controls/icon.tsx';
 import { useScenario } from '../../files/use-scenario.ts';
-import { useText } from '../../session-context.tsx';
+import { useSessionState, useText } from '../../session-context.tsx';
+import { isBeforeDecision, useComparison } from '../../state/comparison.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import styles from './top-bar.module.css';
 
 export function ScenarioButton() {
   const { top, subject } = useText().screen;
-  const { title, summary } = useScenario();
+  const { title: ownTitle, summary } = useScenario();
+  const comparison = useComparison();
+  const hidesTitle = useSessionState(() => comparison !== undefined && isBeforeDecision(comparison));
+  const title = hidesTitle ? top.hiddenRule : ownTitle;
   const label = `${top.scenario}: ${title ?? ''}`;
   return (
     <button

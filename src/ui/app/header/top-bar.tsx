@@ -1,11 +1,12 @@
 /** The header of every screen: where the user is, the way back, the other screens, and the page's own tools. */
 import type { ReactNode } from 'react';
 import { LAB, navigate, useRoute } from '#page/route.ts';
+import { UncoverButton } from '../../compare/uncover-button.tsx';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import type { FeatureScreen } from '../../feature.ts';
-import { useText } from '../../session-context.tsx';
+import { useSessionState, useText } from '../../session-context.tsx';
 import { useIsNarrow } from '../../state/layout.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { present } from '../../state/presenting.ts';
@@ -24,9 +25,12 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
   const isStudent = useIsStudentScreen();
   // In the laboratory and in a lesson, the scenario's name is the title.
   const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
-  const { chapter, picture } = useRoute().parameters;
+  const { parameters, covered } = useRoute();
+  const { chapter, picture } = parameters;
+  // A comparison has the way back beside its headline.
+  const offersUncover = useSessionState(({ versus }) => versus === null) && covered !== undefined;
   const isFromChapter = screen === LAB_SCREEN && chapter !== undefined && picture !== undefined;
-  const back = isFromChapter && <BackToChapter chapter={chapter} picture={picture} />;
+  const back = offersUncover ? <UncoverButton /> : isFromChapter && <BackToChapter chapter={chapter} picture={picture} />;
   return (
     <header className={styles.bar}>
       {!(isNarrow && hasTitle) && <Name isHeading={!hasTitle} />}
@@ -40,7 +44,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
       )}
       {hasTitle && <Title screen={screen} />}
       {(!hasTitle || (screen.acceptsNewRun && !isNarrow)) && <ScenarioButton />}
-      {isNarrow && !hasTitle && !isFromChapter && <ScreenButton name="learn" />}
+      {isNarrow && !hasTitle && !back && <ScreenButton name="learn" />}
       <span className={styles.space} />
       {screen.showsRun && <SafetyMenu />}
       <div className={styles.tools} data-paper="no">

@@ -7,7 +7,7 @@ import { useBox } from '../../controls/use-box.ts';
 import { Side } from '../../panels/side.tsx';
 import { useSessionState } from '../../session-context.tsx';
 import { Stage } from '../../stage/stage.tsx';
-import { useComparison } from '../../state/comparison.ts';
+import { isBeforeDecision, useComparison } from '../../state/comparison.ts';
 import { useIsFreePlay } from '../../state/free-play.ts';
 import { useLesson } from '../../state/open-lesson.ts';
 import { type SlideLayout, useShowScene } from '../../state/stage-scene.ts';
@@ -25,19 +25,22 @@ const COMPARED = { width: 1_000, height: 340, captions: 60 };
 const UPRIGHT = 1.2;
 
 export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
-  useShowScene({ slide: { showsProgress, hasLargeLogs } });
+  const comparison = useComparison();
+  // The leader's bookkeeping would distract from a rule that is not about it.
+  const hidesProgress = comparison?.story !== undefined && comparison.rule?.isAboutProgress !== true;
+  useShowScene({ slide: { showsProgress: showsProgress && !hidesProgress, hasLargeLogs } });
   // A slide shows only a panel that the presenter opens on it.
   useLayoutEffect(closeSidePanel, []);
   const hasPanel = useSidePanel(({ isOpened }) => isOpened);
   const hasSelection = useSessionState(({ selection }) => selection !== null);
   const hasDetails = useSidePanel(({ pane, tool }) => pane === 'inspector' && tool === null) && hasSelection;
   const [box, { width, height }] = useBox();
-  const comparison = useComparison();
   // A lesson's scene describes its comparison itself.
   const isOwnRun = [useLesson().open === null, useIsFreePlay()].includes(true);
   const comparedHeight = Math.max(COMPARED.height, useStackedHeight() + (isOwnRun ? COMPARED.captions : 0));
   const single = Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height);
-  const scale = Math.max(1, comparison === undefined ? single : Math.min(width / COMPARED.width, height / comparedHeight));
+  const hasOneStage = useSessionState(() => comparison === undefined || (comparison.story?.[0]?.isShared && isBeforeDecision(comparison)));
+  const scale = Math.max(1, hasOneStage ? single : Math.min(width / COMPARED.width, height / comparedHeight));
   const isUpright = width < height * UPRIGHT;
   // The details of a node or a message refer to the logs, so they stand under them.
   const isUnderLogs = hasDetails && !isUpright && comparison === undefined;
@@ -54,7 +57,7 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
           {comparison === undefined ? (
             <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
           ) : (
-            <ComparedStage open={comparison} timeline="row" hasCaptions={isOwnRun} />
+            <ComparedStage open={comparison} timeline={comparison.story === undefined ? 'row' : undefined} hasCaptions={isOwnRun} />
           )}
           {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
         </div>

@@ -2,11 +2,12 @@
 
 import { RULE_CATALOGUE } from '#scenario';
 import type { Catalogue } from '#view/text';
-import { openRule } from '../../compare/open.ts';
+import { openRule } from '../../compare/open-rule.ts';
 import { allowsComparison, openedLesson } from '../../state/open-lesson.ts';
 import type { ListedAction } from './all-actions.ts';
 
-export function ruleActions({ compare: words, language }: Catalogue): readonly ListedAction[] {
+export function ruleActions(text: Catalogue): readonly ListedAction[] {
+  const { compare: words, language } = text;
   if (!allowsComparison(openedLesson())) return [];
   return RULE_CATALOGUE.map((rule): ListedAction => {
     const { title, keywords, consequence } = rule[language];
@@ -16,7 +17,7 @@ export function ruleActions({ compare: words, language }: Catalogue): readonly L
         label: () => words.whyRule(title),
         keywords: () => `${keywords} ${rule.en.keywords}`,
         changesRun: true,
-        run: ({ session }) => openRule(session, rule),
+        run: ({ session }) => openRule(session, text, rule),
       },
     };
   });

@@ -1,5 +1,6 @@
-/** Keeps the reader's position in a chapter across a reload. The browser does not, because the page scrolls inside `main`. */
+/** Keeps the reader's position in a chapter across a reload, and under a rule. The browser does not, because the page scrolls inside `main`. */
 import { type RefObject, useEffect } from 'react';
+import { currentRoute, onRouteChange } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 
 const LANDMARKS = 'h2, h3, [data-figure], [data-picture]';
@@ -34,9 +35,11 @@ export function useReadingPosition(article: RefObject<HTMLElement | null>, chapt
     const listening = new AbortController();
     // A phone may discard a hidden tab without a `pagehide`.
     for (const type of ['pagehide', 'visibilitychange']) addEventListener(type, save, { signal: listening.signal });
+    const unsubscribe = onRouteChange(({ covered }) => covered !== undefined && save());
     return () => {
       listening.abort();
-      position.set(undefined);
+      unsubscribe();
+      if (currentRoute().covered === undefined) position.set(undefined);
     };
   }, [article, chapter]);
 }

@@ -1,5 +1,6 @@
 /** A section of a chapter: the problem, the rule in a box, and the reasons, with their pictures, pairs and proofs. */
 import type { ReactNode } from 'react';
+import { RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { useText } from '../../session-context.tsx';
 import type { Chapter, Explanation } from '../lesson/chapters.ts';
 import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../lesson/unit/pictures.ts';
@@ -38,9 +39,20 @@ export function Section({ explanation, chapter }: { readonly explanation: Explan
       {prose(problem)}
       <div className={styles.rule}>{prose(rule)}</div>
       {prose(reason)}
+      <RuleStories section={id} />
       {logQuestions.map((kind) => (
         <LogQuestion key={kind} kind={kind} />
       ))}
     </section>
   );
+}
+
+/** Links to the stories of the rules that a section teaches. */
+function RuleStories({ section }: { readonly section: string }): ReactNode {
+  const { course: words, language } = useText();
+  return RULE_CATALOGUE.filter(({ course }) => course === section).map((rule) => (
+    <p key={rule.id} data-paper="no">
+      <a href={ruleAddress(rule)}>{words.ruleStory(rule[language].title)}</a>
+    </p>
+  ));
 }

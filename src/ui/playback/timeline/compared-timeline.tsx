@@ -3,7 +3,6 @@
 import { type ScaleLinear, scaleLinear } from 'd3';
 import type { FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { lastBoot } from '#session';
 import { type Alignment, type FrameNumber, lastAtMost, mapPair, type Pair, SIDES, type Side } from '#sim';
 import { skipToOutcome } from '../../actions/time/skip.ts';
 import { Button } from '../../controls/button.tsx';
@@ -35,7 +34,7 @@ export function ComparedButtons({ open }: { readonly open: OpenComparison }): Re
   return (
     <>
       {hasStart && (
-        <Button data-moves-run="" disabled={isAsking} onClick={() => void open.comparison.seek(0, lastBoot(session.scenario()))}>
+        <Button data-moves-run="" disabled={isAsking} onClick={() => void open.comparison.showStart()}>
           {words.fromStart}
         </Button>
       )}

@@ -105,6 +105,7 @@ export const COURSE_EN = {
   continueWith: (title: string) => `Continue: ${title}`,
   paperName: 'Paper’s Raft',
   allChapters: 'All chapters',
+  ruleStory: (title: string): string => `See why, step by step: ${title}`,
   backToChapter: 'Back to the chapter',
   /** The same, in a narrow header. */
   chapter: 'Chapter',

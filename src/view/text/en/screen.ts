@@ -61,6 +61,8 @@ export const SCREEN_EN = {
     backTo: (screen: string) => `Back to ${screen}`,
     unknownScreen: (name: string) =>
       `This version of Flotilla has no screen “${name}”. The link may be mistyped, or need a newer version. It stays in the address bar, so it opens after an update.`,
+    backFromRule: { run: 'Back to my run', slide: 'Back to the slide', chapter: 'Back to the chapter' },
+    hiddenRule: 'Which rule is needed?',
     backToLesson: 'Back to the lesson',
     present: 'Present',
     seed: 'Seed',

@@ -93,6 +93,7 @@ export const COURSE_ZH: Catalogue['course'] = {
   continueWith: (title) => `继续：${title}`,
   paperName: '论文的 Raft',
   allChapters: '全部章节',
+  ruleStory: (title) => `逐步了解原因：${title}`,
   backToChapter: '返回本章',
   chapter: '本章',
   inChapter: (number, title) => `学习${number === undefined ? '' : `，第 ${number} 章`}：${title}`,

@@ -165,6 +165,8 @@ export const SCREEN_ZH: Screen = {
     open: '打开…',
     backTo: (screen) => `返回“${screen}”`,
     unknownScreen: (name) => `此版本的 Flotilla 没有“${name}”页面。链接可能有误，或需要更新的版本。链接会保留在地址栏中，更新后即可打开。`,
+    backFromRule: { run: '回到我的运行', slide: '返回幻灯片', chapter: '返回本章' },
+    hiddenRule: '这里需要什么规则？',
     backToLesson: '返回课程',
     present: '演示',
     seed: '种子',

@@ -3,6 +3,7 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import type { Language } from '#view/text';
 import { Button } from '../../../controls/button.tsx';
 import { useText } from '../../../session-context.tsx';
+import { coveredStop, keepStopWhenCovered } from '../../../state/covered-stop.ts';
 import { proofQuestions, proofText, type WordedQuestion } from '../../lesson/proof/words.ts';
 import type { PlacedPicture, ProofId } from '../../lesson/unit/pictures.ts';
 import { ProofDrawing } from './drawing.tsx';
@@ -36,7 +37,8 @@ export function ProofSlide({ proofs, presentedFrom }: ProofSlideProps): ReactNod
   const { course: words, screen, language } = useText();
   const stops = proofs.flatMap((proof) => stopsOf(proof, language));
   const count = stops.length;
-  const [at, setAt] = useState(presentedFrom === 'end' ? count - 1 : 0);
+  const [at, setAt] = useState(() => Math.min(count - 1, coveredStop() ?? (presentedFrom === 'end' ? count : 0)));
+  useLayoutEffect(() => keepStopWhenCovered(() => at), [at]);
   // Several keys can arrive before the next render.
   const latest = useRef(at);
   useLayoutEffect(() => {

@@ -91,7 +91,7 @@ export const COMPARE_EN = {
   summaries: 'Full summaries',
   working: 'Working…',
   tryOnRun: 'Try it on my run',
-  backToRun: 'Back to my run',
+  situation: 'The situation',
   whyRule: (name: string): string => `Why: ${name}`,
   whyNeeded: 'Why is it needed?',
   inPaper: (number: string): string => `The rule is in section ${number} of the paper.`,

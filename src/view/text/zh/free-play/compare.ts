@@ -89,7 +89,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   summaries: '完整摘要',
   working: '正在计算…',
   tryOnRun: '在我的运行上试试',
-  backToRun: '回到我的运行',
+  situation: '当前局面',
   whyRule: (name) => `为什么：${name}`,
   whyNeeded: '为什么需要它？',
   inPaper: (number) => `这条规则见论文第 ${number} 节。`,

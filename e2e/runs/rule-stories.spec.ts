@@ -1,0 +1,101 @@
+/** A rule opens over a run, a slide or a chapter, tells its story, and returns to what was open. */
+import { ruleById, scenesOfRule } from '#scenario';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, test } from '../support/test.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+const RULE = ruleById('election-restriction');
+const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
+
+async function openRule(page, rule = RULE) {
+  await page.keyboard.press('Shift+F');
+  await page.getByRole('dialog').getByRole('button', { name: rule.en.title }).click();
+  await expect(page).toHaveURL(new RegExp(`#rule-${rule.id}`));
+  await expect(headline(page)).toBeVisible();
+}
+
+async function press(cluster, page, keys) {
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await cluster.settled();
+  }
+}
+
+test('over a text slide, a clicker goes through the scenes and back to the slide', async ({ page }) => {
+  await page.goto('./#?screen=present&from=lecture&unit=safety&item=4');
+  const slide = page.getByRole('heading', { name: 'The election restriction' });
+  await expect(slide).toBeVisible();
+  await openRule(page);
+  for (const { en, isShared } of scenesOfRule(RULE)) {
+    await expect(headline(page)).toHaveText(en.headline);
+    await expect(page.locator('[data-part="picture"] section > div[data-side]')).toHaveCount(isShared ? 1 : 2);
+    if (isShared) await expect(page.getByText(RULE.en.title)).toHaveCount(0);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(slide).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveURL(/item=5/);
+});
+
+test('a presented lesson returns to its stop, also after a reload', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#?screen=present&from=lecture&unit=safety&item=6');
+  const stop = page.locator('[data-stop]');
+  await expect(stop).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(stop).toHaveAttribute('data-stop', '1');
+  await cluster.settled();
+  const hash = await cluster.hash();
+  for (const reloads of [false, true]) {
+    await openRule(page);
+    if (reloads) await page.reload();
+    await expect(headline(page)).toHaveText(scenesOfRule(RULE)[0].en.headline);
+    await page.keyboard.press('Escape');
+    await expect(stop).toHaveAttribute('data-stop', '1');
+    await expect(cluster.root).toHaveAttribute('data-hash', hash);
+  }
+});
+
+test('a run keeps its branch under a rule and a reload', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  await press(cluster, page, ['2', 'k', 'Control+z', '3', 'k']);
+  const hash = await cluster.hash();
+  await openRule(page);
+  await page.reload();
+  await cluster.button('Back to my run').click();
+  await expect(cluster.root).toHaveAttribute('data-hash', hash);
+  await page.keyboard.press('Shift+F');
+  await expect(page.getByRole('dialog').getByRole('button', { name: /branch/i })).toHaveCount(1);
+});
+
+test('work in a rule is kept under another rule, and in the browser’s history', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  const ownRun = await cluster.hash();
+  await openRule(page);
+  await page.locator('[data-closes]').last().click();
+  await expect(headline(page)).toBeHidden();
+  await press(cluster, page, ['2', 'k']);
+  const work = await cluster.hash();
+  await openRule(page, ruleById('one-vote'));
+  await page.reload();
+  for (const hash of [work, ownRun]) {
+    await cluster.button('Back to my run').click();
+    await expect(cluster.root).toHaveAttribute('data-hash', hash);
+  }
+  await page.goBack();
+  await expect(cluster.root).toHaveAttribute('data-hash', work);
+});
+
+test('a chapter’s link begins with the situation, and returns to its place after a reload', async ({ page }) => {
+  await page.goto('./#learn?chapter=commit-rule');
+  const link = page.locator('a[href$="#rule-own-term-commit"]').first();
+  await link.click();
+  const [situation] = scenesOfRule(ruleById('own-term-commit'));
+  await expect(headline(page)).toHaveText(situation.en.headline);
+  await page.reload();
+  await page.getByRole('button', { name: 'Back to the chapter' }).click();
+  await expect(link).toBeInViewport();
+});

@@ -1,0 +1,19 @@
+/** The state that lasts for a whole presentation, although a rule that opens over a slide mounts Present anew. */
+import { onRouteChange } from '#page/route.ts';
+
+interface Presentation {
+  /** The time at which it began, in milliseconds. */
+  readonly since: number;
+  hasHighContrast: boolean;
+}
+
+let current: Presentation | undefined;
+
+onRouteChange(({ screen }) => {
+  if (screen !== 'present') current = undefined;
+});
+
+export function currentPresentation(): Presentation {
+  current ??= { since: Date.now(), hasHighContrast: false };
+  return current;
+}

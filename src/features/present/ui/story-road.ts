@@ -1,0 +1,22 @@
+/** Moving through the scenes of a rule. Past either end lies the slide that the rule covers. */
+import { currentRoute, uncoverScreen } from '#page/route.ts';
+import type { Session } from '#session';
+import { storyOf } from '#ui/kit/stage.tsx';
+import { BEATS, type Road } from './show.ts';
+
+export function coversSlide(): boolean {
+  return currentRoute().covered?.at(-1)?.screen === 'present';
+}
+
+async function turn(session: Session, direction: 1 | -1): Promise<void> {
+  if (storyOf(session)?.comparison.adjacentScene(direction) !== undefined) await session.stepToKeyEvent(direction);
+  else if (coversSlide()) uncoverScreen();
+}
+
+export const STORY: Road = {
+  ...BEATS,
+  next: (session) => turn(session, 1),
+  previous: (session) => turn(session, -1),
+  first: async (session) => storyOf(session)?.comparison.showStart(),
+  last: async (session) => void (await storyOf(session)?.comparison.showOutcome()),
+};
