@@ -1,5 +1,5 @@
 /** A rule opens over a run, a slide or a chapter, tells its story, and returns to what was open. */
-import { ruleById, scenesOfRule } from '#scenario';
+import { presetWords, ruleById, scenesOfRule } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -44,7 +44,7 @@ test('a presented lesson returns to its stop, also after a reload', async ({ pag
   const stop = page.locator('[data-stop]');
   await expect(stop).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(stop).toHaveAttribute('data-stop', '1');
+  await expect(stop).toHaveAttribute('data-stop', '1 false');
   await cluster.settled();
   const hash = await cluster.hash();
   for (const reloads of [false, true]) {
@@ -52,7 +52,7 @@ test('a presented lesson returns to its stop, also after a reload', async ({ pag
     if (reloads) await page.reload();
     await expect(headline(page)).toHaveText(scenesOfRule(RULE)[0].en.headline);
     await page.keyboard.press('Escape');
-    await expect(stop).toHaveAttribute('data-stop', '1');
+    await expect(stop).toHaveAttribute('data-stop', '1 false');
     await expect(cluster.root).toHaveAttribute('data-hash', hash);
   }
 });
@@ -98,4 +98,51 @@ test('a chapter’s link begins with the situation, and returns to its place aft
   await page.reload();
   await page.getByRole('button', { name: 'Back to the chapter' }).click();
   await expect(link).toBeInViewport();
+});
+
+test('Present lists the parts of a lecture, and a slide offers its rules', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#?screen=present&from=lecture&unit=safety&item=0');
+  await page.getByRole('button', { name: /^More/ }).click();
+  await cluster.button('4. The election restriction').click();
+  await cluster.button('Why is it needed?').click();
+  await cluster.button(RULE.en.title).click();
+  await expect(headline(page)).toHaveText(scenesOfRule(RULE)[0].en.headline);
+});
+
+for (const key of ['Shift+F', 'Control+k']) {
+  test(`${key} finds a scenario, which opens over the slide`, async ({ page }) => {
+    await page.goto('./#?screen=present&from=lecture&unit=safety&item=4');
+    const slide = page.getByRole('heading', { name: 'The election restriction' });
+    await expect(slide).toBeVisible();
+    await page.keyboard.press(key);
+    await page.getByRole('dialog').locator('input').fill('clock skew');
+    await page.getByRole('dialog').getByText(presetWords('lease-drift', 'en').title).first().click();
+    await expect(page).toHaveURL(/#lease-drift/);
+    await page.getByRole('button', { name: 'Back to the slide' }).click();
+    await expect(slide).toBeVisible();
+  });
+}
+
+test('a lecturer adds a rule as a part, whose link opens it within Present', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#teach');
+  await cluster.button(/New lecture/).click();
+  await cluster.button(/Add a part/).click();
+  await page.getByRole('searchbox').fill('stale candidate');
+  await page.getByRole('dialog').getByRole('button', { name: RULE.en.title }).click();
+  await cluster.button('Present').first().click();
+  await expect(cluster.button('Compare')).toBeVisible();
+  await page.keyboard.press('End');
+  const link = page.getByRole('link', { name: 'Why is this rule needed?' });
+  await link.click();
+  await expect(headline(page)).toHaveText(scenesOfRule(RULE)[0].en.headline);
+  await page.goBack();
+  await expect(link).toBeVisible();
+});
+
+test('on a phone held sideways, a rule shows all its nodes', async ({ page }) => {
+  await page.setViewportSize({ width: 750, height: 340 });
+  await page.goto('./#rule-own-term-commit');
+  for (const node of [1, 2, 3]) await expect(page.locator(`[data-mark="node"][data-node="${node}"]`)).toBeInViewport({ ratio: 0.9 });
 });

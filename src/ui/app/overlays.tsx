@@ -14,7 +14,7 @@ const DIALOGS = {
   help: dialog(async () => (await import('./header/help-dialog.tsx')).HelpDialog),
   palette: Palette,
   goto: dialog(async () => (await import('../playback/goto/goto-dialog.tsx')).GotoDialog),
-  compare: dialog(async () => (await import('../compare/choice-dialog.tsx')).ChoiceDialog),
+  compare: dialog(async () => (await import('../course/search/compare-dialog.tsx')).SearchingChoiceDialog),
   scenarios: dialog(async () => (await import('./header/gallery.tsx')).Gallery),
   cluster: dialog(async () => (await import('./header/new-cluster-dialog.tsx')).NewClusterDialog),
   share: dialog(async () => (await import('../files/share/share-dialog.tsx')).ShareDialog),

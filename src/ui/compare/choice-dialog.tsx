@@ -3,11 +3,13 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
 import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus } from '#scenario';
-import type { Branch } from '#session';
+import type { Branch, Session } from '#session';
 import { fileProblemText } from '#view/export';
+import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { MenuItem } from '../controls/menu.tsx';
+import type { Matches } from '../controls/question-search.ts';
 import type { DialogProps } from '../feature.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useAllowsComparison } from '../state/open-lesson.ts';
@@ -17,18 +19,25 @@ import styles from './choice-dialog.module.css';
 import { type ChoiceGroup, choicesFor, matchingChoices } from './choices.ts';
 import { canShowBranch, compareWithBranch, openComparison } from './open.ts';
 import { openRule } from './open-rule.ts';
-import { matchingRules } from './rule-search.ts';
 
 const GROUPS: readonly ChoiceGroup[] = ['restore', 'history', 'options', 'rules'];
 const COMMON_BRANCHES = 2;
 
+interface Result {
+  readonly title: string;
+  readonly about?: string;
+  readonly open: () => Promise<void>;
+}
+
+export type Search = (query: string, session: Session, text: Catalogue) => Matches<Result>;
+
 /** `part` is the position of a branch that the user has already chosen. */
-export function ChoiceDialog({ part, onClose }: DialogProps): ReactNode {
+export function ChoiceDialog({ part, onClose, search }: DialogProps & { readonly search: Search }): ReactNode {
   const session = useSession();
   const [branch, setBranch] = useState(part === undefined ? undefined : session.branches()[Number(part)]);
   const isAllowed = useAllowsComparison();
   if (!isAllowed) return <Refusal onClose={onClose} />;
-  if (branch === undefined) return <Choices onBranch={setBranch} onClose={onClose} />;
+  if (branch === undefined) return <Choices search={search} onBranch={setBranch} onClose={onClose} />;
   return canShowBranch(session, branch) ? (
     <OpenBranch branch={branch} onClose={onClose} />
   ) : (
@@ -61,7 +70,7 @@ interface ChoicesProps {
   readonly onClose: () => void;
 }
 
-function Choices({ onBranch, onClose }: ChoicesProps): ReactNode {
+function Choices({ onBranch, onClose, search }: ChoicesProps & { readonly search: Search }): ReactNode {
   const session = useSession();
   const text = useText();
   const { compare: words, storedWork, language } = text;
@@ -70,23 +79,25 @@ function Choices({ onBranch, onClose }: ChoicesProps): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
   const [typed, setTyped] = useState('');
   const query = typed.trim();
-  const found = useMemo(() => (query === '' ? undefined : matchingRules(query, language)), [query, language]);
-  const choose = (rule: CatalogueRule | undefined): void => {
-    if (rule === undefined) return;
+  const found = useMemo(() => (query === '' ? undefined : search(query, session, text)), [search, query, session, text]);
+  const choose = (result: Result | undefined): void => {
+    if (result === undefined) return;
     onClose();
-    void openRule(session, text, rule, screen === 'present' && found === undefined ? 'situation' : 'harm');
+    void result.open();
   };
-  const itemOf = (rule: CatalogueRule): ReactNode => (
-    <MenuItem key={rule.id} title={rule[language].title} about={found && rule[language].consequence} onClick={() => choose(rule)} />
+  const resultItem = (result: Result): ReactNode => (
+    <MenuItem key={result.title} title={result.title} about={result.about} onClick={() => choose(result)} />
   );
+  const itemOf = (rule: CatalogueRule): ReactNode =>
+    resultItem({ title: rule[language].title, open: () => openRule(session, text, rule, screen === 'present' ? 'situation' : 'harm') });
   return (
     <Dialog title={showsAll ? words.changeRun : words.why} onClose={onClose} className={styles.dialog}>
-      <SearchField query={typed} onChange={setTyped} onSubmit={() => showsAll || choose(found?.rules[0])} />
+      <SearchField query={typed} onChange={setTyped} onSubmit={() => showsAll || choose(found?.items[0])} />
       <div className={styles.parts} data-all={showsAll}>
         {!showsAll && (
           <div className={styles.rules} data-found={found !== undefined}>
-            <p role="status">{found?.rules.length === 0 ? storedWork.editing.noMatch : found?.isPartial && words.partialMatch}</p>
-            {found?.rules.map(itemOf) ??
+            <p role="status">{found?.items.length === 0 ? storedWork.editing.noMatch : found?.isPartial && words.partialMatch}</p>
+            {found?.items.map(resultItem) ??
               RULE_GROUPS.map((name) => (
                 <Group key={name} title={words.ruleGroups[name]} items={RULE_CATALOGUE.filter(({ group }) => group === name).map(itemOf)} />
               ))}

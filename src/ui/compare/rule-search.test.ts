@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { RULE_CATALOGUE } from '#scenario';
 import { matchingRules } from './rule-search.ts';
 
-const idsFor = (query, language = 'en') => matchingRules(query, language).rules.map(({ id }) => id);
+const idsFor = (query, language = 'en') => matchingRules(query, language).items.map(({ id }) => id);
 
 test.each([
   ['Why does Raft use randomized timeout values?', 'random-timeouts'],

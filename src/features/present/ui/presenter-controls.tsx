@@ -23,6 +23,7 @@ import { ViewSwitch } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
 import { useHallScene } from './hall.ts';
 import styles from './present.module.css';
+import { SlideRules } from './slide-rules.tsx';
 import type { Show } from './use-show.ts';
 
 /** The pixels that Back to the slide and two lines of the notice need. */
@@ -51,6 +52,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
   const scene = useHallScene();
   const isDeciding = scene?.isAsked === true && scene.isAtStop && scene.question?.decision !== undefined;
   const isCovering = useRoute().covered !== undefined;
+  const part = place?.deck.parts[place.position];
   const isRefused = useFullScreenRefused();
   const [where, { width }] = useBox();
   const problem = blocked ? present.noPopup : isRefused ? present.noFullScreen : '';
@@ -67,6 +69,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
         </Button>
         <Menu label={present.more} title={present.more} name="present" tone="bare" opensUp face={<Icon name="more" size={22} />}>
           <Tools {...tools} />
+          {place !== undefined && <PartList place={place} />}
         </Menu>
         {hasRun && !isDeciding && <RunControls />}
       </div>
@@ -79,7 +82,12 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
         </p>
       </div>
       {hasRun && !isDeciding && <CommandBar playsOn={false} />}
-      {!hasRun && <CompareButton />}
+      {!hasRun && (
+        <div className={styles.slideActions}>
+          {part?.type === 'slide' && <SlideRules slideText={part.text} />}
+          <CompareButton />
+        </div>
+      )}
     </div>
   );
 }
@@ -93,6 +101,18 @@ function PartName({ place, hasRun }: Pick<PresenterControlsProps, 'place' | 'has
       {present.part(position, deck.parts.length - 1)}
       <span>{hasRun ? deck.parts[position]?.title : deck.title}</span>
     </p>
+  );
+}
+
+function PartList({ place: { deck, position } }: { readonly place: DeckPlace }): ReactNode {
+  const titles = deck.parts.map(({ title }, at) => (at === 0 ? title : `${at}. ${title}`));
+  return (
+    <>
+      <hr />
+      {titles.map((title, at) => (
+        <MenuItem key={title} title={title} aria-current={at === position} disabled={at === position} onClick={() => deck.open(at)} />
+      ))}
+    </>
   );
 }
 

@@ -9,6 +9,7 @@ import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../../actions/node-actions.ts';
 import { ACTION_IDS, type ActionId, SHORTCUTS } from '../../actions/shortcuts.ts';
 import { FAULT_ACTIONS, STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { setTheme, THEMES } from '../../controls/theme.ts';
+import { openScenario } from '../../course/search/open-answer.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { openExampleLogs } from '../../stage/given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../../stage/given/text/index.ts';
@@ -49,7 +50,7 @@ export function allActions(text: Catalogue, frame: Frame, entries: readonly Sear
           label: ({ palette }) => palette.scenario(title),
           keywords: () => more,
           changesRun: true,
-          run: ({ session }) => session.openPreset(id),
+          run: ({ session }) => openScenario(session, id),
         },
       }),
     ),

@@ -7,9 +7,12 @@ import { actionStatus, isEnabled, runAction } from '../../actions/action.ts';
 import { actionContext } from '../../actions/context.ts';
 import { useWrittenKey } from '../../actions/keys/bindings.ts';
 import type { ActionId } from '../../actions/shortcuts.ts';
+import { fullAnswersTo } from '../../course/search/answers.ts';
+import { canOpenAnswer, openAnswer } from '../../course/search/open-answer.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { features } from '../../installed-features.ts';
 import { useSession, useText } from '../../session-context.tsx';
+import { allowsComparison, openedLesson } from '../../state/open-lesson.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { allActions } from './all-actions.ts';
 import { type Matchable, matches } from './matches.ts';
@@ -44,11 +47,15 @@ function PaletteResults({
 }: PaletteResultsProps & { readonly entries: readonly SearchEntry[] }): ReactNode {
   const session = useSession();
   const text = useText();
-  const { palette, top } = text;
+  const { palette } = text;
   const keyOf = useWrittenKey();
   // The rows describe the moment at which the list appeared, so that they keep their places during playback.
   const [rows] = useState(() => rowsOf(session, text, entries));
-  const found = useMemo(() => matches(rows, query.text, top.synonyms), [rows, query.text, top]);
+  const found = useMemo(() => {
+    const named = matches(rows, query.text, text.top.synonyms);
+    const answers = answerRows(session, text, query.text).filter((answer) => !named.some(({ name }) => name === answer.name));
+    return [...named, ...answers];
+  }, [rows, query.text, session, text]);
   const active = ((query.moves % found.length) + found.length) % found.length;
   const activeId = found.length === 0 ? undefined : `command-${active}`;
   useEffect(() => {
@@ -87,6 +94,24 @@ function PaletteResults({
       </p>
     </>
   );
+}
+
+/** The results of the shared search, named like the palette's own rows. They could give away the answer of a challenge. */
+function answerRows(session: Session, text: Catalogue, typed: string): readonly Row[] {
+  if (!allowsComparison(openedLesson())) return [];
+  const { compare, palette } = text;
+  const names = {
+    rule: compare.whyRule,
+    scenario: palette.scenario,
+    misconception: compare.found.misconception,
+    section: (title: string) => title,
+  };
+  return fullAnswersTo(typed, text)
+    .filter(canOpenAnswer)
+    .map((answer) => {
+      const run = (): void => void openAnswer(session, text, answer);
+      return { name: names[answer.kind](answer.title), more: '', detail: answer.about, aliases: [], id: undefined, run };
+    });
 }
 
 /** Enabled rows come first, so that they win among equally good matches. */

@@ -53,10 +53,12 @@ function matches({ group, title, about }: Described, query: string): boolean {
 interface ItemPickerProps {
   readonly title: string;
   readonly entries: readonly PickerEntry[];
+  /** Returns further entries for a query, which need not contain its words. */
+  readonly search?: (query: string) => readonly PickerEntry[];
   readonly onClose: () => void;
 }
 
-export function ItemPicker({ title, entries, onClose }: ItemPickerProps): ReactNode {
+export function ItemPicker({ title, entries, search, onClose }: ItemPickerProps): ReactNode {
   const { editing: words } = useText().storedWork;
   const [query, setQuery] = useState('');
   const [chosen, setChosen] = useState<Extract<PickerEntry, { form: unknown }>>();
@@ -65,7 +67,7 @@ export function ItemPicker({ title, entries, onClose }: ItemPickerProps): ReactN
     // On a phone, the focus would raise the keyboard over the list.
     if (chosen !== undefined || matchMedia('(pointer: fine)').matches) body.current?.querySelector<HTMLElement>('input, textarea')?.focus();
   }, [chosen]);
-  const found = entries.filter((entry) => matches(entry, query));
+  const found = [...new Set([...entries.filter((entry) => matches(entry, query)), ...(search?.(query) ?? [])])];
   const choose = (entry: PickerEntry): void => {
     if ('form' in entry) return setChosen(entry);
     entry.add();

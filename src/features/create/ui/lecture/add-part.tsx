@@ -1,9 +1,10 @@
-/** The picker that adds a lesson, a scenario or an experiment to a lecture. */
+/** The picker that adds a lesson, a scenario, a rule or an experiment to a lecture. */
 import { type ReactNode, useState } from 'react';
-import { LISTED_PRESETS, presetWords } from '#scenario';
+import { LISTED_PRESETS, presetWords, RULE_CATALOGUE, ruleAddress, ruleName } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry } from '#ui/kit/editing.ts';
+import { courseSection, fullAnswersTo } from '#ui/kit/search.ts';
 import { useExperiments } from '#ui/kit/slides.ts';
 import { listedEditionOf } from '#ui/kit/unit.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
@@ -55,8 +56,25 @@ export function AddPart({ onAdd, onClose }: AddPartProps): ReactNode {
       const about = /^ +brokenRules:/m.test(source) ? text.screen.sentences([words.breaksRule, summary]) : summary;
       return { id, group: words.groups.preset, title, about, add: () => onAdd({ type: 'preset', id }) };
     }),
+    ...RULE_CATALOGUE.map((rule) => {
+      const { title, consequence } = rule[text.language];
+      const link = `[${text.compare.why}](${ruleAddress(rule)})`;
+      return {
+        id: ruleName(rule),
+        group: text.compare.why,
+        title,
+        about: consequence,
+        add: () => onAdd({ type: 'slide', title, text: link }),
+      };
+    }),
   ];
-  return <ItemPicker title={words.add} entries={entries} onClose={onClose} />;
+  const search = (query: string): readonly PickerEntry[] =>
+    fullAnswersTo(query, text).flatMap(({ kind, id, title, about }) => {
+      if (kind !== 'section') return entries.findLast((entry) => entry.id === (kind === 'rule' ? `rule-${id}` : id)) ?? [];
+      const add = (): void => onAdd({ type: 'slide', title, text: courseSection(id, text.language).rule });
+      return { id, group: text.course.course, title, about, add };
+    });
+  return <ItemPicker title={words.add} entries={entries} search={search} onClose={onClose} />;
 }
 
 function PastedExperiment({ onAdd, onClose }: AddPartProps): ReactNode {

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { EN } from '#view/text';
+
+import { findAnswersTo, fullAnswersTo } from './answers.ts';
+
+test.each([
+  ['votes once', 'rule one-vote', EN],
+  ['clock skew', 'scenario lease-drift', EN],
+  ['commit index persistent', 'section persistence', EN],
+  ['时钟 租约', 'scenario lease-drift', ZH],
+  ['只投一票', 'rule one-vote', ZH],
+])('“%s” finds the %s among its first three answers', (query, expected, text) => {
+  const found = fullAnswersTo(query, text).map(({ kind, id }) => `${kind} ${id}`);
+  expect(found.slice(0, 3), found.join()).toContain(expected);
+});
+
+test('a false belief finds a misconception', () => {
+  expect(fullAnswersTo('the longest log wins', EN).map(({ kind }) => kind)).toContain('misconception');
+});
+
+test('a question about something else has only partial answers', () => {
+  const query = 'leader of the penguin colony orchestra';
+  expect([findAnswersTo(query, EN).isPartial, fullAnswersTo(query, EN)]).toEqual([true, []]);
+});

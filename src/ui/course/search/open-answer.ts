@@ -1,0 +1,42 @@
+import { coverScreen, currentRoute, levelOf } from '#page/route.ts';
+import { ruleById } from '#scenario';
+import type { Session } from '#session';
+import type { Catalogue } from '#view/text';
+import { openRule } from '../../compare/open-rule.ts';
+import { hasLevels, openAtLevel } from '../../state/levels.ts';
+import { openLesson } from '../../state/open-lesson.ts';
+import { isPresenting } from '../../state/presenting.ts';
+import { ALL_CHAPTERS } from '../lesson/chapters.ts';
+import { openChapter } from '../lesson/continue-chapter.tsx';
+import type { Answer } from './answers.ts';
+
+/** An embed shows only runs. */
+export function canOpenAnswer({ kind }: Answer): boolean {
+  return hasLevels() || kind === 'rule' || kind === 'scenario';
+}
+
+export async function openAnswer(session: Session, text: Catalogue, { kind, id }: Answer): Promise<void> {
+  switch (kind) {
+    case 'rule': {
+      const rule = ruleById(id);
+      return rule && openRule(session, text, rule);
+    }
+    case 'scenario':
+      return openScenario(session, id);
+    case 'misconception':
+      return openLesson({ kind: 'misconceptions', id });
+    case 'section': {
+      const chapter = ALL_CHAPTERS.find(({ parts }) => parts.some((part) => part.kind === 'explanation' && part.id === id));
+      return chapter && openChapter({ chapter, section: id });
+    }
+  }
+}
+
+/** In a presented lecture, a scenario opens over the slide, as a rule does. */
+export async function openScenario(session: Session, id: string): Promise<void> {
+  const route = currentRoute();
+  if (!isPresenting() || route.parameters.item === undefined) return session.openPreset(id);
+  const opened = await openAtLevel(levelOf(route) + 1, `#${id}`);
+  if (opened.scenario().name !== id) session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
+  else if (route === currentRoute()) coverScreen();
+}

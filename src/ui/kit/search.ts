@@ -1,0 +1,3 @@
+/** The search for rules, scenarios, misconceptions and sections of the course. */
+export { courseSection } from '../course/lesson/unit/sections.ts';
+export { fullAnswersTo } from '../course/search/answers.ts';
