@@ -24,7 +24,7 @@ export const STORY_STEPS: Readonly<Record<RuleId, StorySteps>> = {
   'no-op': { node: 2, situation: [12, 12], question: [14, 14], decision: [15, 15] },
   'saved-vote': { node: 2, situation: [9, 9], question: [10, 10], decision: [12, 12] },
   'saved-term': { node: 2, situation: [11, 11], question: [12, 12], decision: [14, 14] },
-  fsync: { node: 2, situation: [26, 26], question: [28, 28], decision: [30, 31] },
+  fsync: { node: 2, situation: [26, 26], question: [27, 27], decision: [30, 31] },
   'snapshot-suffix': { node: 2, situation: [16, 16], question: [18, 18], decision: [19, 19] },
   'joint-consensus': { node: 5, situation: [32, 32], question: [66, 66], differsFromStart: true },
   learners: { node: 1, situation: [24, 24], question: [29, 29], differsFromStart: true },

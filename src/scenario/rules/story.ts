@@ -4,8 +4,8 @@ import type { FrameNumber, Pair } from '#sim';
 import type { CatalogueRule } from './catalogue.ts';
 import type { RuleWords, StoryWords } from './rule.ts';
 import { STORY_STEPS } from './story-steps.ts';
-import { STORY_WORDS_EN } from './text/stories-en.ts';
-import { STORY_WORDS_ZH } from './text/stories-zh.ts';
+import { STORY_WORDS_EN } from './text/en/stories.ts';
+import { STORY_WORDS_ZH } from './text/zh/stories.ts';
 
 const SCENE_KINDS = ['situation', 'question', 'decision', 'harm'] as const;
 type SceneKind = (typeof SCENE_KINDS)[number];

@@ -36,7 +36,7 @@ export function Captions({ open, position, sides, isSlide }: CaptionsProps): Rea
       {hasNotice && <ReplacedNotice className={styles.notice} />}
       {sides.map((side) => (
         <SessionContext key={side} value={open.comparison.sessions[side]}>
-          <div className={styles.column} data-waiting={position.sides?.[side].isWaiting && !position.difference}>
+          <div className={styles.column} data-waiting={position.sides?.[side].isWaiting && !position.difference && !position.story?.scene}>
             {showsTitles && <small>{titles[side]}</small>}
             <Caption open={open} position={position} side={side} title={titles[side]} />
             {side === 1 && note !== '' && <p className={styles.note}>{note}</p>}
@@ -64,8 +64,10 @@ function Caption({ open, position: { sides, difference, outcome, story }, side, 
       </h3>
     );
   }
-  const reaction = story?.scene?.[language].captions?.[side];
-  if (reaction !== undefined) return <h3 data-result="">{reaction}</h3>;
+  if (story?.scene !== undefined) {
+    const reaction = story.scene[language].captions?.[side];
+    return reaction !== undefined && <h3 data-result="">{reaction}</h3>;
+  }
   if (difference !== undefined && sides?.[side].isIdle) {
     const hasNode = difference.node <= open.comparison.sessions[side].frame(difference.frames[side]).nodes.length;
     const idle = hasNode ? words.idle(difference.node) : words.noNode(difference.node);

@@ -11,7 +11,7 @@ import { useFollowScenes } from '../stage/follow-scenes.ts';
 import { SceneLoader } from '../stage/stage.tsx';
 import { StageNotices } from '../stage/stage-notices.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
-import { useStageScene } from '../state/stage-scene.ts';
+import { useShowScene, useStageScene } from '../state/stage-scene.ts';
 import { Captions } from './captions.tsx';
 import styles from './compare.module.css';
 import { ComparedWords } from './compared-words.tsx';
@@ -54,8 +54,8 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
   const isShared = position.story?.isShared === true;
   const fitting = hasRoom || (isSlide && size.width >= 640) ? SIDES : [chosen];
   const sides: readonly Side[] = isShared ? [0] : fitting;
-  // Before the decision, the headline is a scene's only caption.
-  const isHeadlineOnly = position.story?.scene !== undefined && position.story.isBeforeDecision;
+  // On a shared stage, the headline is a scene's only caption.
+  const isHeadlineOnly = position.story?.scene !== undefined && isShared;
   const harmed = open.rule && position.harm ? 1 : undefined;
   useFollowScenes();
   return (
@@ -89,9 +89,16 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
         )}
       </div>
       {timeline === 'row' && <ComparedTimeline open={open} isOwnRow />}
+      {position.story?.isBeforeDecision && <WithoutForecasts />}
       <SceneLoader />
     </section>
   );
+}
+
+/** What a side of a partition can do would answer a story's question. */
+function WithoutForecasts(): null {
+  useShowScene({ hidden: ['majorities'] });
+  return null;
 }
 
 interface SideSwitchProps {

@@ -37,7 +37,11 @@ function stemsOf(text: string): readonly string[] {
       .match(/\p{Script=Han}+|[a-z0-9]+/gu) ?? [];
   return words.flatMap((word) => {
     if (HAN.test(word)) return word.length === 1 ? [word] : Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2));
-    return FILLERS.has(word) ? [] : [word.replace(/(?<=.{3})(?:ies|ing|ed|es|s|e|y)$/, '').replace(/(.)\1$/, '$1')];
+    return FILLERS.has(word)
+      ? []
+      : [
+          word.replace(/(?<=.{3})(?:ies|ing|ed|es|s|e|y)$/, '').replace(/(.)\1$/, '$1'),
+        ];
   });
 }
 
@@ -72,13 +76,20 @@ export interface Matches<Item> {
   readonly isPartial: boolean;
 }
 
+/** With `coverage`, items that fit the whole question displace the others. It suits texts without chosen keywords. */
+type Order = 'score' | 'coverage';
+
 /** Indexes the items, and returns a function that searches them. */
-export function questionSearch<Item>(items: readonly Item[], describe: (item: Item) => Searchable): (query: string) => Matches<Item> {
+export function questionSearch<Item>(
+  items: readonly Item[],
+  describe: (item: Item) => Searchable,
+  order: Order = 'score',
+): (query: string) => Matches<Item> {
   const indexed = items.map((item) => indexOf(item, describe(item)));
-  return (query) => matchesIn(indexed, query);
+  return (query) => matchesIn(indexed, query, order);
 }
 
-function matchesIn<Item>(items: readonly Indexed<Item>[], query: string): Matches<Item> {
+function matchesIn<Item>(items: readonly Indexed<Item>[], query: string, order: Order): Matches<Item> {
   const stems = stemsOf(query);
   // Text after a question mark only comments on the question.
   const asked = stemsOf(query.replace(/[?？].*/s, ''));
@@ -104,11 +115,13 @@ function matchesIn<Item>(items: readonly Indexed<Item>[], query: string): Matche
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score);
-  const [best] = ranked;
+  const needed = MIN_COVERAGE * sum(words.map(({ importance }) => importance));
+  const fitting = order === 'coverage' ? ranked.filter(({ covered }) => covered >= needed) : [];
+  const candidates = fitting.length > 0 ? fitting : ranked;
+  const [best] = candidates;
   if (best === undefined) return { items: [], isPartial: false };
-  const listed = ranked.filter(({ score }) => score >= MIN_SHARE * best.score).slice(0, MAX_RESULTS);
-  const coverage = best.covered / sum(words.map(({ importance }) => importance));
-  return { items: listed.map(({ item }) => item), isPartial: coverage < MIN_COVERAGE };
+  const listed = candidates.filter(({ score }) => score >= MIN_SHARE * best.score).slice(0, MAX_RESULTS);
+  return { items: listed.map(({ item }) => item), isPartial: best.covered < needed };
 }
 
 function sum(numbers: readonly number[]): number {

@@ -6,6 +6,7 @@ import type { ComparedRuns, Comparison, Session } from '#session';
 import type { FrameNumber, Side } from '#sim';
 import type { Mark, NarratedRun } from '#view/step';
 import { sessionState } from './run-state.ts';
+import { stageScene } from './stage-scene.ts';
 
 export interface OpenComparison extends ComparedRuns {
   readonly comparison: Comparison;
@@ -26,6 +27,8 @@ export function storyOf(session: Session): OpenComparison | undefined {
 
 /** Returns true while a rule's story has not reached its decision, which the rule's title would give away. */
 export function isBeforeDecision({ story, comparison }: OpenComparison): boolean {
+  // A lesson that a user has made from a rule describes both runs in its own words.
+  if (stageScene.get(comparison.sessions[0]).isLesson) return false;
   const question = story?.find(({ kind }) => kind === 'question');
   return question !== undefined && comparison.sessions.every((session, side) => cursorOf(session) <= question.frames[side as Side]);
 }

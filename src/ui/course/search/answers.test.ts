@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import { EN } from '#view/text';
+import { EN, fetchChinese } from '#view/text';
 
 import { findAnswersTo, fullAnswersTo } from './answers.ts';
+
+const ZH = await fetchChinese();
 
 test.each([
   ['votes once', 'rule one-vote', EN],

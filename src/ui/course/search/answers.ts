@@ -3,7 +3,7 @@ import { type CatalogueRule, presetWords } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { matchingRules } from '../../compare/rule-search.ts';
 import { type Matches, questionSearch } from '../../controls/question-search.ts';
-import { courseEntries } from '../../files/editing/item-picker.tsx';
+import { courseEntries } from '../../files/editing/course-entries.ts';
 import { listedScenarios } from '../../state/library.ts';
 import { ALL_CHAPTERS } from '../lesson/chapters.ts';
 import { courseSection } from '../lesson/unit/sections.ts';
@@ -24,7 +24,8 @@ const searches = new WeakMap<Catalogue, (query: string) => Matches<Answer>>();
 
 /** Rules come first, unless they match only a part of the question and something else matches all of it. */
 export function findAnswersTo(query: string, text: Catalogue): Matches<Answer> {
-  const search = searches.get(text) ?? questionSearch([...scenarios(text), ...misconceptions(text), ...sections(text)], (each) => each);
+  const search =
+    searches.get(text) ?? questionSearch([...scenarios(text), ...misconceptions(text), ...sections(text)], (each) => each, 'coverage');
   searches.set(text, search);
   const { items, isPartial } = matchingRules(query, text.language);
   const rules = items.map((rule) => ruleAnswer(rule, text));

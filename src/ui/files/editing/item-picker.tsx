@@ -1,7 +1,5 @@
 /** A searchable list of the things that can be added to a lecture or an assignment. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { COURSE, courseFile, saidIn } from '#scenario';
-import type { Catalogue } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Dialog } from '../../controls/dialog.tsx';
 import { useText } from '../../session-context.tsx';
@@ -16,31 +14,6 @@ interface Described {
 
 /** Choosing an entry either adds it, or shows a form that asks for more. */
 export type PickerEntry = Described & ({ readonly add: () => void } | { readonly form: ReactNode });
-
-type CourseText = (typeof COURSE)[number];
-
-/** The entries for the built-in course. */
-export function courseEntries(
-  text: Catalogue,
-  kinds: readonly CourseText['kind'][],
-  add: (item: CourseText) => void,
-): readonly PickerEntry[] {
-  const items = kinds.flatMap((kind) => COURSE.filter((item) => item.kind === kind));
-  return items.flatMap((item) => {
-    const file = courseFile(item.id);
-    if (file === undefined) return [];
-    const summary = (text.language === 'zh' && file.zh.get(file.title)?.[1]) || file.summary;
-    // The summary of a misconception is the false belief itself.
-    const about = item.kind === 'misconceptions' ? `“${summary}”` : saidIn(file.course.goal ?? '', file, text.language);
-    return {
-      id: item.id,
-      group: text.course.kinds[item.kind],
-      title: saidIn(file.title, file, text.language),
-      about,
-      add: () => add(item),
-    };
-  });
-}
 
 function matches({ group, title, about }: Described, query: string): boolean {
   const text = `${group} ${title} ${about}`.toLowerCase();

@@ -1,6 +1,6 @@
 /** Chinese: the scenes that lead to each rule's harm. story.test.ts checks the sentences against the runs. */
-import type { RuleId } from '../catalogue.ts';
-import type { StoryWords } from '../rule.ts';
+import type { RuleId } from '../../catalogue.ts';
+import type { StoryWords } from '../../rule.ts';
 
 export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   majority: {
