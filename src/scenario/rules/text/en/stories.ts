@@ -22,7 +22,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'one-vote': {
     situation: 'Node 1 has won term 1 with node 2’s vote.',
-    event: 'Node 3 missed that election, and asks for votes in term 1 too.',
+    event: 'Node 3 missed that election, and requests votes in term 1 too.',
     question: 'Should node 2 vote for node 3?',
     reactions: ['Node 2 has already voted, and denies node 3.', 'Node 2 votes again, for node 3.'],
   },
@@ -36,10 +36,10 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     situation: 'Three nodes start together, without a leader.',
     event: 'With equal timeouts, all three nodes campaign before any node does in Raft.',
     question: 'Which cluster gets a leader first?',
-    reactions: ['Node 2 times out alone, and gets every vote.', 'Each node has voted for itself, so nobody wins.'],
+    reactions: ['Node 2 times out alone, and gets every vote.', 'Each node has voted for itself, so no candidate wins.'],
   },
   heartbeats: {
-    situation: 'Node 1 times out first, and asks for votes.',
+    situation: 'Node 1 times out first, and requests votes.',
     event: 'Node 1 has won. No client writes, so it sends only heartbeats.',
     question: 'What should node 2 do with a message that has no entries?',
     reactions: ['Node 2 restarts its timeout each time, and keeps following.', 'Node 2’s timeout elapses, and it campaigns.'],
@@ -58,13 +58,13 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'election-restriction': {
     situation: 'Node 1 commits x=1 while node 3 is cut off.',
-    event: 'Node 1 crashes. Node 3 is back, and asks for votes in term 2.',
+    event: 'Node 1 crashes. Node 3 is back, and requests votes in term 2.',
     question: 'Should node 2 vote for node 3?',
     reactions: ['Node 2 denies its vote, because node 3 lacks x=1.', 'Node 2 votes for node 3.'],
   },
   'last-term': {
     situation: 'Nodes 2 and 3 have committed x=3 in term 2.',
-    event: 'Node 1 asks for votes. It has the longest log, with two entries of term 1.',
+    event: 'Node 1 requests votes. It has the longest log, with two entries of term 1.',
     question: 'Should node 2 vote for node 1?',
     reactions: ['Node 2 denies its vote, because its own last term is newer.', 'Node 2 votes for the longer log.'],
   },
@@ -152,7 +152,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'removed-servers': {
     situation: 'Node 3 is removed while it is cut off, so it never learns of that.',
-    event: 'The network heals. Node 3 gets no heartbeats, and asks for votes in term 2.',
+    event: 'The network heals. Node 3 gets no heartbeats, and requests votes in term 2.',
     question: 'Should node 1 adopt the higher term?',
     reactions: ['Node 1 ignores the request, and keeps leading.', 'Node 1 adopts term 2, and steps down.'],
   },
