@@ -131,9 +131,8 @@ test('a lecturer adds a rule as a part, whose link opens it within Present', asy
   await cluster.button(/Add a part/).click();
   await page.getByRole('searchbox').fill('stale candidate');
   await page.getByRole('dialog').getByRole('button', { name: RULE.en.title }).click();
-  await cluster.button('Present').first().click();
+  await cluster.button('Present from here').click();
   await expect(cluster.button('Compare')).toBeVisible();
-  await page.keyboard.press('End');
   const link = page.getByRole('link', { name: 'Why is this rule needed?' });
   await link.click();
   await expect(headline(page)).toHaveText(scenesOfRule(RULE)[0].en.headline);

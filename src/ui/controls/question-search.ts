@@ -5,7 +5,7 @@ const FILLERS = new Set(
     'a an and are as at be because before but by can cannot could do does doesn don for from happen happens has have how if in is isn it ' +
     'its just must necessary need needed needs not of on only or raft require required rule s should so t than that the their them then ' +
     'there they this to use uses we what when which why will with without would algorithm protocol consensus ' +
-    'actually also always anyway correctly each i mean means really satisfy set still well'
+    'actually also always anyway correctly each i mean means really satisfy set still well no such thing'
   ).split(' '),
 );
 const HAN = /\p{Script=Han}/u;

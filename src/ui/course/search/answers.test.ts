@@ -20,7 +20,6 @@ test('a false belief finds a misconception', () => {
   expect(fullAnswersTo('the longest log wins', EN).map(({ kind }) => kind)).toContain('misconception');
 });
 
-test('a question about something else has only partial answers', () => {
-  const query = 'leader of the penguin colony orchestra';
+test.each(['leader of the penguin colony orchestra', 'no such thing'])('“%s” has only partial answers', (query) => {
   expect([findAnswersTo(query, EN).isPartial, fullAnswersTo(query, EN)]).toEqual([true, []]);
 });
