@@ -170,7 +170,10 @@ test('added nodes join the largest side of a partition, and the page says so', a
 });
 
 test('a partition with equal sides allows no conclusion about a larger cluster', async ({ page }) => {
-  await showOutcomes(await open(page, '#rule-majority?versus=voters+5'));
+  const cluster = await open(page, '#rule-majority?versus=voters+5');
+  await cluster.button('Outcome').click();
+  await cluster.settled();
+  await expect(headlines(page)).toHaveCount(0);
   await expect(headline(page)).toHaveText('No conclusion: a command cannot be carried over.');
   await expect(words(page)).toContainText('has equal sides');
 });
