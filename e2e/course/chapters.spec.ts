@@ -110,7 +110,7 @@ test('the last chapter leads to the summary, which prints on one page with its l
     .getByRole('row', { name: /votes once in a term/ })
     .getByRole('link')
     .click();
-  await expect(page.getByRole('heading', { name: 'Without this rule, term 1 has two leaders.' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Node 1 has won term 1 with node 2’s vote.' })).toBeVisible();
 });
 
 test('Back to the lesson returns to the end of a finished lesson', async ({ page }) => {
