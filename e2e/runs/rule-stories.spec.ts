@@ -17,7 +17,10 @@ async function openRule(page, rule = RULE) {
 
 async function press(cluster, page, keys) {
   for (const key of keys) {
+    const before = await cluster.hash();
     await page.keyboard.press(key);
+    // A digit only selects a node. Any other key changes the run, which may begin after the page last settled.
+    if (!/^\d$/.test(key)) await expect(cluster.root).not.toHaveAttribute('data-hash', before);
     await cluster.settled();
   }
 }
