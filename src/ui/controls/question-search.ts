@@ -37,11 +37,7 @@ function stemsOf(text: string): readonly string[] {
       .match(/\p{Script=Han}+|[a-z0-9]+/gu) ?? [];
   return words.flatMap((word) => {
     if (HAN.test(word)) return word.length === 1 ? [word] : Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2));
-    return FILLERS.has(word)
-      ? []
-      : [
-          word.replace(/(?<=.{3})(?:ies|ing|ed|es|s|e|y)$/, '').replace(/(.)\1$/, '$1'),
-        ];
+    return FILLERS.has(word) ? [] : [word.replace(/(?<=.{3})(?:ies|ing|ed|es|s|e|y)$/, '').replace(/(.)\1$/, '$1')];
   });
 }
 
