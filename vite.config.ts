@@ -86,12 +86,15 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] },
-      // One file each for the first page and for links: many small ones compress worse, and each request costs time.
+      // The first page is three files of similar size, and links add one: many small files compress worse, and each request costs time.
+      // The fonts start when the file for links has arrived (public/first-visit.js), and would take bandwidth from one much larger file.
       output: {
         // The first page lists the names of all later files, and hexadecimal hashes compress better.
         hashCharacters: 'hex',
         codeSplitting: {
           groups: [
+            { name: 'first-engine', test: /\/node_modules\/|\/src\/(raft|wal|node|sim)\//, tags: ['$initial'], priority: 5 },
+            { name: 'first-view', test: /\/src\/view\//, tags: ['$initial'], priority: 4 },
             { name: 'first', tags: ['$initial'], priority: 3 },
             { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/stage\/scene-loader)\.tsx?$/, priority: 2 },
           ],

@@ -88,7 +88,7 @@ test('without a network a panel says so in its place, the run goes on, and a but
   page,
 }) => {
   const files = /\/assets\/|\?probe=/;
-  await page.route(files, (route) => (/(index|runtime)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
+  await page.route(files, (route) => (/(index|runtime|first)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.show('rules');
