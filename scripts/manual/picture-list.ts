@@ -84,7 +84,7 @@ async function gradeResults(page: Page): Promise<void> {
 const MARKS = {
   nodes: ['#calm-election?step=16', 'ring'],
   partition: ['#minority-partition?step=103', 'board'],
-  messages: ['#log-replication?step=91', 'ring'],
+  messages: ['#log-replication?step=56', 'ring'],
   entries: ['#paper-figure-8?step=37', 'logs'],
   checks: ['#paper-figure-8?step=64', 'logs'],
   progress: ['#flow-control?step=65', 'logs'],
