@@ -1,4 +1,4 @@
-/** What a browser downloads for a link, and what the service worker fetches afterwards for offline use. All sizes are gzipped bytes. */
+/** Measures what a browser downloads for a link, and what the service worker fetches afterwards for offline use. All sizes are gzipped bytes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';

@@ -189,7 +189,7 @@ function houseOf(path: string): string {
   return /^src\/(?:features\/[^/]+|[^/]+)\//.exec(path)?.[0] ?? 'src/';
 }
 
-/** A room: a folder of a floor or of a feature. Files beside the rooms stand for themselves, except in the UI. */
+/** Returns a file's module: its folder in a layer or a feature. A file outside these folders is its own module, or in the UI part of `state`. */
 function roomOf(path: string): string {
   const house = houseOf(path);
   const [first = '', ...rest] = path.slice(house.length).split('/');

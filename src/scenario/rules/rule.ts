@@ -69,10 +69,10 @@ export interface StorySteps {
 
 export interface StoryWords {
   readonly situation: string;
-  /** What the node must react to, in both runs. */
+  /** The event that the node must react to, in both runs. */
   readonly event: string;
   /** It must not give away the rule. */
   readonly question: string;
-  /** What the node does with the rule and without it. Absent if the decision is itself the harm. */
+  /** The node's reaction with the rule and without it. Absent if the decision is itself the harm. */
   readonly reactions?: Pair<string>;
 }

@@ -13,7 +13,7 @@ export interface PlayedRun {
 export type NotRepeatedReason = CommandNote | 'left-out' | 'too-long';
 
 /**
- * What another cluster size means for a command:
+ * The effect of another cluster size on a command:
  * - `joined`, `left`: the largest side of its partition has gained or lost these nodes.
  * - `equal-sides`: its partition has no largest side for these added nodes.
  * - `bridged`: it cuts the last link between two sides, which these added nodes still connect.

@@ -95,7 +95,7 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
   );
 }
 
-/** What a side of a partition can do would answer a story's question. */
+/** The forecast for a side of a partition would answer a story's question. */
 function WithoutForecasts(): null {
   useShowScene({ hidden: ['majorities'] });
   return null;

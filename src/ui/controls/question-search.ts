@@ -26,7 +26,7 @@ const MIN_PREFIX = 3;
 
 /**
  * Returns the stems of a text. Chinese has no blanks, so every two adjacent characters count as a word.
- * What readers often call a clock's skew is its drift in all texts.
+ * Readers often search for "skew", but the texts call it "drift".
  */
 function stemsOf(text: string): readonly string[] {
   const words =

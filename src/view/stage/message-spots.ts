@@ -29,7 +29,7 @@ export interface Traveller {
   readonly end: number;
   readonly least: number;
   readonly most: number;
-  /** The size of the look `sign`. */
+  /** The size of its token, which is drawn when its look is `sign`. */
   readonly token: Size;
   /** Set if a name should stand beside its token. */
   readonly name?: MessageName | undefined;

@@ -1,4 +1,4 @@
-/** The state that lasts for a whole presentation, although a rule that opens over a slide mounts Present anew. */
+/** The state that lasts for a whole presentation, although a rule that opens over a slide mounts Present again. */
 import { onRouteChange } from '#page/route.ts';
 
 interface Presentation {

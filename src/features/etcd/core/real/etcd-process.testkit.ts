@@ -68,7 +68,7 @@ export class EtcdProcess {
   readonly clientUrl: string;
   readonly peerUrl: string;
   readonly dataDir: string;
-  /** What its processes have logged. */
+  /** The member's log, across all of its restarts. */
   log = '';
   readonly #folder: string;
   readonly #programs: string;

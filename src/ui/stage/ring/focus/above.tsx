@@ -1,4 +1,4 @@
-/** What the features draw over the ring. */
+/** The marks that features draw over the ring. */
 import type { ComponentType } from 'react';
 import type { StageLayout } from '#view/stage';
 import { lazy } from '../../../controls/loading/lazy.ts';
