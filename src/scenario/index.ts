@@ -142,7 +142,16 @@ export { presetSketch } from './presets/sketch.ts';
 export type { Decoded, Problem, ProblemCode } from './problem.ts';
 export { recordRun } from './recorded.ts';
 export type { CatalogueRule, RuleId } from './rules/catalogue.ts';
-export { RULE_CATALOGUE, ruleAddress, ruleBetween, ruleById, ruleName, ruleSource, ruleWithSwitch } from './rules/catalogue.ts';
+export {
+  ADDRESSABLE_RULES,
+  RULE_CATALOGUE,
+  ruleAddress,
+  ruleBetween,
+  ruleById,
+  ruleName,
+  ruleSource,
+  ruleWithSwitch,
+} from './rules/catalogue.ts';
 export { isRuleName } from './rules/name.ts';
 export { playRule, ruleFile, ruleOfComparison } from './rules/play.ts';
 export { type Guarantee, RULE_GROUPS, type RuleGroup, type RuleWords } from './rules/rule.ts';

@@ -23,6 +23,8 @@ export const CHANGE_IDS = [
   'commit-alone',
   'count-next-index',
   'deny-repeated-vote',
+  'empty-heartbeats',
+  'commit-past-request',
 ] as const;
 
 export type ChangeId = (typeof CHANGE_IDS)[number];
@@ -37,6 +39,8 @@ export const CHANGE_NEEDS_SNAPSHOTS: Readonly<Partial<Record<ChangeId, boolean>>
   'commit-alone': false,
   'count-next-index': false,
   'deny-repeated-vote': false,
+  'empty-heartbeats': false,
+  'commit-past-request': false,
   'snapshot-on-rejection': true,
   'snapshot-discards-log': true,
 };

@@ -17,6 +17,8 @@ export const CHANGE_TITLES: Readonly<Record<ChangeId, { readonly en: string; rea
   'always-truncate': { en: 'Always truncate', zh: '总是截断' },
   'leader-deletes': { en: 'Delete what a follower lacks', zh: '删除跟随者缺少的条目' },
   'retry-from-start': { en: 'Retry from the start', zh: '从头重试' },
+  'empty-heartbeats': { en: 'Keep heartbeats empty', zh: '心跳一律不带条目' },
+  'commit-past-request': { en: 'Commit past an empty heartbeat', zh: '提交空心跳未核对的条目' },
   'commit-any-term': { en: 'Commit by counting', zh: '按副本数提交' },
   'commit-alone': { en: 'Commit without a majority', zh: '不等多数派就提交' },
   'count-next-index': { en: 'Count what was sent', zh: '把已发送的算作副本' },

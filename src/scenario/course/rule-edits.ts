@@ -1,8 +1,21 @@
 /** The edits that make each prepared change from the source of the built-in program. The build reads this file, so it imports only types. */
 import type { ChangeId } from '#sim';
 
+type Edit = readonly [old: string, replacement: string];
+
+/** A heartbeat has no entries even if the follower lacks some, as Figure 2 allows. The leader sends them when the follower replies. */
+const EMPTY_HEARTBEATS: readonly Edit[] = [
+  ["Number(name.replace('heartbeat ', '')));", "Number(name.replace('heartbeat ', '')), true);"],
+  ['sendAppendEntries(peer: number): void {', 'sendAppendEntries(peer: number, isHeartbeat = false): void {'],
+  ['entries: this.log.slice(prevLogIndex + 1),', 'entries: isHeartbeat ? [] : this.log.slice(prevLogIndex + 1),'],
+  [
+    '      this.nextIndex[from] = match + 1;\n      this.advanceCommitIndex();\n',
+    '      this.nextIndex[from] = match + 1;\n      this.advanceCommitIndex();\n      if (args.entries.length === 0 && match < this.lastIndex()) this.sendAppendEntries(from);\n',
+  ],
+];
+
 /** Each old text occurs exactly once in the source. */
-export const RULE_EDITS: Readonly<Record<ChangeId, readonly (readonly [old: string, replacement: string])[]>> = {
+export const RULE_EDITS: Readonly<Record<ChangeId, readonly Edit[]>> = {
   'commit-any-term': [[' && this.termAt(index) === this.currentTerm)', ')']],
   'retry-from-start': [['this.nextIndex[from] = args.prevLogIndex;', 'this.nextIndex[from] = 1;']],
   'longer-log-wins': [
@@ -67,6 +80,9 @@ export const RULE_EDITS: Readonly<Record<ChangeId, readonly (readonly [old: stri
     ],
   ],
   'deny-repeated-vote': [[' || this.votedFor === args.candidateId', '']],
+  'empty-heartbeats': EMPTY_HEARTBEATS,
+  // The follower's limit matters only if a request can end before the leader's log does.
+  'commit-past-request': [...EMPTY_HEARTBEATS, ['Math.min(args.leaderCommit, index)', 'Math.min(args.leaderCommit, this.lastIndex())']],
   'leader-deletes': [
     [
       '      this.nextIndex[from] = args.prevLogIndex;\n',

@@ -5,7 +5,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { printScenarioFile } from '../file/print.ts';
 import { readScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
-import { RULE_CATALOGUE, ruleBetween, ruleById } from './catalogue.ts';
+import { ADDRESSABLE_RULES, ruleBetween, ruleById } from './catalogue.ts';
 import { evidenceOf } from './evidence.testkit.ts';
 import { playRule, ruleOfComparison } from './play.ts';
 
@@ -43,10 +43,20 @@ const CLAIMS = {
     (run) => run.leaders === '2@1',
     (run) => run.last.nodes.every(({ id, vote, term }) => vote === id && term === 6),
   ],
+  'heartbeat-timer': [
+    (run) => run.node(1).health === 'up' && run.node(1).state === 'StateFollower',
+    (run) => run.leaders === '1@1' && run.acknowledged('1'),
+    (run) => run.leaders === '2@2' && run.refused('1'),
+  ],
   heartbeats: [
     (run) => run.wins > 2,
     (run) => run.leaders === '1@1' && run.term === 1,
     (run) => run.term === 4 && run.last.time < 1_000_000,
+  ],
+  'step-down': [
+    (run) => run.node(1).term === 1 && run.log(1) === '' && run.node(3).health === 'down',
+    (run) => run.leaders === '2@2' && run.log(1) === '1,2' && run.acknowledged('2'),
+    (run) => run.leaders === '1@1,2@2' && run.last.event.flight.message.reject && run.waits('2'),
   ],
   'higher-term': [
     (run) => run.has(1, '2') && run.node(1).commit === 0 && run.acknowledged('1'),
@@ -85,6 +95,11 @@ const CLAIMS = {
     (run) => run.leaders === '2@2' && run.node(2).commit === 0 && run.lost(2, '1'),
   ],
   'conflicts-only': LOST_ON_NODE_2,
+  'commit-limit': [
+    (run) => run.violates('state-machine-safety') && run.log(1) === '1,3' && run.node(1).commit === 2,
+    (run) => run.log(2) === '1,2' && run.node(2).commit === 1,
+    (run) => run.node(2).commit === 2 && run.x(2) === '2' && run.x(1) === '3',
+  ],
   'follower-commit': [
     (run) => run.violates('state-machine-safety') && run.log(2) === 'no-op' && run.node(2).commit === 1,
     (run) => run.has(1, '1') && run.node(1).commit === 0,
@@ -108,6 +123,11 @@ const CLAIMS = {
     (run) => run.violates('election-safety') && run.leaders === '1@2,5@2',
     (run) => run.leaders === '1@2' && run.node(5).conf.votersOutgoing.join() === '1,2,3',
     (run) => run.voters(1) === '1,2' && run.voters(5) === '3,4,5' && run.node(1).conf.voters.length === 3,
+  ],
+  'join-as-learner': [
+    (run) => run.waits('3') && run.node(1).conf.voters.length === 4 && run.node(3).health === 'down',
+    (run) => run.caughtUpAsLearner(4) && run.node(1).conf.voters.length === 4 && run.acknowledged('3'),
+    (run) => run.log(4) === '1' && run.has(1, '3') && run.has(2, '3'),
   ],
   learners: [
     (run) => run.waits('1') && run.log(4) === '',
@@ -156,9 +176,9 @@ const CLAIMS = {
   ],
 };
 
-const PLAYED = new Map(RULE_CATALOGUE.map((rule) => [rule.id, playRule(rule, WITH_PROGRAMS)]));
+const PLAYED = new Map(ADDRESSABLE_RULES.map((rule) => [rule.id, playRule(rule, WITH_PROGRAMS)]));
 
-test.each(RULE_CATALOGUE)('$id: the run with the rule is safe, and the sentences hold at the harm', ({ id, pair }) => {
+test.each(ADDRESSABLE_RULES)('$id: the run with the rule is safe, and the sentences hold at the harm', ({ id, pair }) => {
   const [kept, without] = PLAYED.get(id).map(evidenceOf);
   expect([kept.last.number, without.last.number]).toEqual(pair.harm);
   expect(kept.last.violations).toEqual([]);
@@ -167,7 +187,7 @@ test.each(RULE_CATALOGUE)('$id: the run with the rule is safe, and the sentences
   expect(consequence(kept)).toBe(false);
 });
 
-test.each(RULE_CATALOGUE)('$id names the same numbers in both languages', ({ en, zh }) => {
+test.each(ADDRESSABLE_RULES)('$id names the same numbers in both languages', ({ en, zh }) => {
   const numbersIn = ({ situation, consequence, results }) =>
     [situation, consequence, ...results].map((text) => new Set(text.match(/\d+/g)));
   expect(numbersIn(zh)).toEqual(numbersIn(en));
@@ -178,7 +198,7 @@ test('a released rule keeps its runs', async () => {
   await expect(lines.toSorted().join(''), 'A changed pair needs a new id').toMatchFileSnapshot('../golden/rule-pairs.txt');
 });
 
-test.each(RULE_CATALOGUE)('$id is recognized in a file with another name', (rule) => {
+test.each(ADDRESSABLE_RULES)('$id is recognized in a file with another name', (rule) => {
   const [{ scenario }] = PLAYED.get(rule.id);
   const { file } = readScenarioFile(printScenarioFile({ scenario: { ...scenario, name: 'A slide' } }));
   expect(ruleOfComparison(runScenarioFile(file, WITH_PROGRAMS).scenario, rule.pair.versus, WITH_PROGRAMS)).toBe(rule);

@@ -6,12 +6,13 @@ import type { ClusterSetup } from '#sim';
 import { ELECTION_RULES } from './election-rules.ts';
 import { LOG_RULES } from './log-rules.ts';
 import { RULE_PREFIX } from './name.ts';
+import { REPLACED_RULES } from './replaced-rules.ts';
 import type { RuleDefinition, RuleSwitch, RuleWords } from './rule.ts';
 import { SERVICE_RULES } from './service-rules.ts';
 import { RULE_WORDS_EN } from './text/en.ts';
 import { RULE_WORDS_ZH } from './text/zh.ts';
 
-export type RuleId = keyof typeof ELECTION_RULES | keyof typeof LOG_RULES | keyof typeof SERVICE_RULES;
+export type RuleId = keyof typeof ELECTION_RULES | keyof typeof LOG_RULES | keyof typeof SERVICE_RULES | keyof typeof REPLACED_RULES;
 
 export interface CatalogueRule extends RuleDefinition {
   readonly id: RuleId;
@@ -19,13 +20,19 @@ export interface CatalogueRule extends RuleDefinition {
   readonly zh: RuleWords;
 }
 
-/** Ordered by group. */
-export const RULE_CATALOGUE: readonly CatalogueRule[] = /* @__PURE__ */ [ELECTION_RULES, LOG_RULES, SERVICE_RULES]
-  .flatMap((rules) => Object.entries(rules) as [RuleId, RuleDefinition][])
-  .map(([id, rule]) => ({ ...rule, id, en: RULE_WORDS_EN[id], zh: RULE_WORDS_ZH[id] }));
+function withWords(rules: Readonly<Partial<Record<RuleId, RuleDefinition>>>): readonly CatalogueRule[] {
+  const entries = Object.entries(rules) as [RuleId, RuleDefinition][];
+  return entries.map(([id, rule]) => ({ ...rule, id, en: RULE_WORDS_EN[id], zh: RULE_WORDS_ZH[id] }));
+}
+
+/** The rules that lists and searches offer, ordered by group. */
+export const RULE_CATALOGUE: readonly CatalogueRule[] = /* @__PURE__ */ [ELECTION_RULES, LOG_RULES, SERVICE_RULES].flatMap(withWords);
+
+/** Every rule that an address can name, including those that are no longer listed. */
+export const ADDRESSABLE_RULES: readonly CatalogueRule[] = /* @__PURE__ */ RULE_CATALOGUE.concat(/* @__PURE__ */ withWords(REPLACED_RULES));
 
 export function ruleById(id: string): CatalogueRule | undefined {
-  return RULE_CATALOGUE.find((rule) => rule.id === id);
+  return ADDRESSABLE_RULES.find((rule) => rule.id === id);
 }
 
 /** Returns the name of the rule's scenario. */

@@ -62,6 +62,7 @@ export const ELECTION_RULES = {
   'repeated-vote': {
     group: 'elections',
     switches: ['deny-repeated-vote'],
+    course: 'election',
     paper: '5.2',
     pair: {
       cluster: [...TIMED, 'algorithm: paper', 'reorder: on'],
@@ -96,7 +97,7 @@ export const ELECTION_RULES = {
       subject: { node: 0 },
     },
   },
-  heartbeats: {
+  'heartbeat-timer': {
     group: 'elections',
     switches: ['ignore-heartbeats'],
     course: 'heartbeats',
@@ -104,13 +105,13 @@ export const ELECTION_RULES = {
     protects: ['liveness'],
     pair: {
       cluster: [...TIMED, 'algorithm: paper'],
-      steps: [],
+      steps: ['at 345ms: put x = 1 at 1'],
       versus: 'change ignore-heartbeats',
-      harm: [92, 114],
+      harm: [32, 35],
       subject: { node: 1 },
     },
   },
-  'higher-term': {
+  'step-down': {
     group: 'elections',
     switches: ['ignore-higher-term'],
     course: 'roles',
@@ -120,10 +121,17 @@ export const ELECTION_RULES = {
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
-      steps: ['at 20ms: partition 1 | 2 3', 'campaign 2', 'at 60ms: put x = 1 at 2', 'at 90ms: heal-all', 'at 200ms: put x = 2 at 1'],
+      steps: [
+        'at 20ms: partition 1 | 2 3',
+        'campaign 2',
+        'at 60ms: put x = 1 at 2',
+        'at 90ms: heal-all',
+        'at 130ms: crash 3',
+        'put x = 2 at 2',
+      ],
       versus: 'change ignore-higher-term',
-      harm: [55, 79],
-      subject: { node: 1, index: 1 },
+      harm: [33, 33],
+      subject: { node: 1 },
     },
   },
   'lower-term': {

@@ -15,6 +15,7 @@ export function evidenceOf({ frames }) {
     has: (id, value) => logOf(last.nodes[id - 1]).includes(value),
     lost: (id, value) => !logOf(last.nodes[id - 1]).includes(value) && frames.some(({ nodes }) => logOf(nodes[id - 1]).includes(value)),
     everHad: (id, value) => frames.some(({ nodes }) => logOf(nodes[id - 1]).includes(value)),
+    caughtUpAsLearner: (id) => frames.some(({ nodes }) => nodes[0].conf.learners.includes(id) && nodes[id - 1].commit === nodes[0].commit),
     /** As `node@term`. */
     leaders: last.nodes
       .flatMap(({ id, health, state, term }) => (health === 'up' && state === 'StateLeader' ? `${id}@${term}` : []))

@@ -21,6 +21,7 @@ export const LOG_RULES = {
   'match-index': {
     group: 'logs',
     switches: ['count-next-index'],
+    course: 'repair',
     paper: '5.3',
     isAboutProgress: true,
     pair: {
@@ -87,19 +88,19 @@ export const LOG_RULES = {
       subject: { node: 2, index: 2 },
     },
   },
-  'follower-commit': {
+  'commit-limit': {
     group: 'logs',
-    switches: ['M12'],
-    relatedBreaks: ['M11'],
+    switches: ['commit-past-request'],
+    relatedBreaks: ['M11', 'M12'],
+    course: 'consistency-check',
     paper: '5.3',
-    isAboutProgress: true,
     pair: {
-      cluster: ETCD,
-      logs: ['1: 1(x=1)', '2: -', '3: -'],
-      steps: ['at 10ms: filter 2 -> 1 drop MsgApp', 'campaign 2'],
-      versus: 'brokenRules M12',
-      harm: [21, 21],
-      subject: { node: 1, index: 1 },
+      cluster: [...PAPER, 'change: empty-heartbeats'],
+      logs: ['1: 1(x=1); term 2; leader', '2: 1(x=1) 1(x=2); term 2', '3: 1(x=1); term 2'],
+      steps: ['at 20ms: put x = 3 at 1', 'drop MsgApp 1 -> 2'],
+      versus: 'change commit-past-request',
+      harm: [14, 14],
+      subject: { node: 2, index: 2 },
     },
   },
   'own-term-commit': {

@@ -10,7 +10,7 @@ import type { Scenario } from '../scenario.ts';
 import { toCompact } from '../schema.ts';
 import type { PlayedRun } from '../transfer/types.ts';
 import { secondRunInSteps } from '../versus/second-run.ts';
-import { type CatalogueRule, RULE_CATALOGUE, ruleSource } from './catalogue.ts';
+import { ADDRESSABLE_RULES, type CatalogueRule, ruleSource } from './catalogue.ts';
 
 export function ruleFile(rule: CatalogueRule): ScenarioFile {
   const read = readScenarioFile(ruleSource(rule));
@@ -35,7 +35,7 @@ export function playRule(rule: CatalogueRule, options: RunOptions): Pair<PlayedR
 
 /** Returns the rule whose pair a comparison is, under any name. `options` must serve the scenario's cluster. */
 export function ruleOfComparison(scenario: Scenario, versus: string, options: RunOptions): CatalogueRule | undefined {
-  return RULE_CATALOGUE.find((rule) => {
+  return ADDRESSABLE_RULES.find((rule) => {
     if (rule.pair.versus !== versus || rule.pair.steps.length !== scenario.acts.length) return false;
     const file = ruleFile(rule);
     // Another cluster may need another program.

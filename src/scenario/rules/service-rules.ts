@@ -27,7 +27,7 @@ export const SERVICE_RULES = {
       subject: { node: 5 },
     },
   },
-  learners: {
+  'join-as-learner': {
     group: 'members',
     switches: [],
     relatedBreaks: ['M33'],
@@ -35,16 +35,26 @@ export const SERVICE_RULES = {
     paper: '6',
     dissertation: '4.2.1',
     pair: {
-      cluster: [...ETCD, 'voters: 3', 'learners: 1', 'heartbeatTick: 500'],
-      steps: ['at 10ms: link 1 -> 4 latency 400ms', 'campaign 1', 'at 80ms: crash 3', 'put x = 1 at 1'],
-      versus: 'voters 4; learners 0',
-      harm: [32, 30],
-      subject: { node: 4, index: 2 },
+      // One entry for each round trip stands for a log that takes long to copy.
+      cluster: [...ETCD, 'membership: paper', 'heartbeatTick: 500', 'maxSizePerMsg: 0', 'maxInflightMsgs: 1'],
+      logs: ['1: 1(x=1) 1(x=2); commit 2', '2: 1(x=1) 1(x=2); commit 2', '3: 1(x=1) 1(x=2); commit 2'],
+      steps: [
+        'at 10ms: campaign 1',
+        'at 80ms: add-machine',
+        'at 90ms: conf-change at 1 learner 4',
+        'at 300ms: conf-change at 1 add 4',
+        'at 325ms: crash 3',
+        'put x = 3 at 1',
+      ],
+      versus: 'without 3',
+      harm: [75, 46],
+      subject: { node: 4 },
     },
   },
   'removed-servers': {
     group: 'members',
     switches: [],
+    course: 'learners',
     paper: '6',
     dissertation: '4.2.3',
     pair: {
@@ -148,6 +158,7 @@ export const SERVICE_RULES = {
     group: 'etcd',
     switches: ['checkQuorum'],
     relatedBreaks: ['M35'],
+    course: 'read-index',
     dissertation: '6.2',
     pair: {
       cluster: [...TIMED, 'preVote: on', 'checkQuorum: on'],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { SIDES } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { RULE_CATALOGUE } from './catalogue.ts';
+import { ADDRESSABLE_RULES } from './catalogue.ts';
 import { evidenceOf } from './evidence.testkit.ts';
 import { playRule } from './play.ts';
 import { scenesOfRule } from './story.ts';
@@ -27,6 +27,20 @@ function evidenceAt(played, side, step) {
     next: () => evidenceAt(played, side, step + 1),
   };
 }
+
+const HEARTBEAT_TIMER = [
+  (run) => run.isCandidate(1) && run.sends('MsgVote', 1, 2),
+  (run) => run.leaders === '1@1' && run.log(1) === '' && run.sends('MsgHeartbeat', 1, 2),
+  (run) => run.node(2).state === 'StateFollower' && run.term === 1,
+  (run) => run.isCandidate(2),
+];
+
+const STEP_DOWN = [
+  (run) => run.sides === '1/2,3' && run.leaders === '1@1,2@2' && run.acknowledged('1'),
+  (run) => run.leaders === '1@1,2@2' && run.sends('MsgAppResp', 2, 1),
+  (run) => run.node(1).term === 2 && run.leaders === '2@2',
+  (run) => run.leaders === '1@1,2@2',
+];
 
 /** The situation and the event, which hold in both runs, and then the reactions with the rule and without it. */
 const CLAIMS = {
@@ -61,18 +75,10 @@ const CLAIMS = {
     (run) => run.voters(2) === '1,2,3',
     (run) => run.wins === 0 && [1, 2, 3].every((id) => run.node(id).vote === id),
   ],
-  heartbeats: [
-    (run) => run.isCandidate(1) && run.sends('MsgVote', 1, 2),
-    (run) => run.leaders === '1@1' && run.log(1) === '' && run.sends('MsgHeartbeat', 1, 2),
-    (run) => run.node(2).state === 'StateFollower' && run.term === 1,
-    (run) => run.isCandidate(2),
-  ],
-  'higher-term': [
-    (run) => run.sides === '1/2,3' && run.leaders === '1@1,2@2' && run.acknowledged('1'),
-    (run) => run.leaders === '1@1,2@2' && run.sends('MsgAppResp', 2, 1),
-    (run) => run.node(1).term === 2 && run.leaders === '2@2',
-    (run) => run.leaders === '1@1,2@2',
-  ],
+  'heartbeat-timer': HEARTBEAT_TIMER,
+  heartbeats: HEARTBEAT_TIMER,
+  'step-down': STEP_DOWN,
+  'higher-term': STEP_DOWN,
   'lower-term': [
     (run) => run.sides === '1/2,3' && run.leaders === '1@1,2@2' && run.acknowledged('1'),
     (run) => run.isDown(2) && run.leaders === '1@1' && run.log(1) === '2' && run.sends('MsgApp', 1, 3),
@@ -121,6 +127,14 @@ const CLAIMS = {
     (run) => run.log(2) === '1,2',
     (run) => run.log(2) === '1',
   ],
+  'commit-limit': [
+    (run) => run.leaders === '1@2' && run.log(2) === '1,2' && run.log(1) === '1' && run.node(2).commit === 0,
+    (run) =>
+      run.log(1) === '1,3' &&
+      !run.has(2, '3') &&
+      run.message('MsgHeartbeat', 1, 2).index === 1 &&
+      run.message('MsgHeartbeat', 1, 2).commit === 2,
+  ],
   'follower-commit': [
     (run) => run.has(1, '1') && !run.has(2, '1') && !run.has(3, '1') && run.node(1).commit === 0,
     (run) => run.leaders === '2@2' && run.log(2) === 'no-op' && run.node(2).commit === 1 && run.log(1) === '1',
@@ -166,6 +180,12 @@ const CLAIMS = {
   'joint-consensus': [
     (run) => run.sides === '1,2/3,4,5' && run.node(3).conf.voters.length === 3,
     (run) => run.leaders === '1@2' && run.voters(1) === '1,2' && run.voters(5) === '3,4,5',
+  ],
+  'join-as-learner': [
+    (run) => run.leaders === '1@2' && run.last.nodes.length === 3 && [2, 3].every((id) => run.log(id) === run.log(1)),
+    (run) => run.log(4) === '' && run.node(1).conf.voters.length === 3 && run.node(1).conf.learners.length === 0,
+    (run) => run.caughtUpAsLearner(4) && run.node(1).conf.voters.includes(4),
+    (run) => run.log(4) === '' && run.node(1).conf.voters.includes(4),
   ],
   learners: [
     (run) => run.command('link').to === 4 && run.log(4) === '' && run.log(2) === 'no-op',
@@ -215,7 +235,7 @@ const CLAIMS = {
   ],
 };
 
-const SCENES = RULE_CATALOGUE.flatMap((rule) => {
+const SCENES = ADDRESSABLE_RULES.flatMap((rule) => {
   const played = playRule(rule, WITH_PROGRAMS);
   return scenesOfRule(rule).map((scene) => ({
     ...scene,

@@ -1,7 +1,7 @@
 /** Rules in a session, the headline of a comparison, and where Outcome stops. */
 
 import { describe, expect, test } from 'vitest';
-import { RULE_CATALOGUE, ruleAddress, ruleById, scenesOfRule } from '#scenario';
+import { ADDRESSABLE_RULES, ruleAddress, ruleById, scenesOfRule } from '#scenario';
 import { harmMarks } from '#view/compare';
 import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
@@ -22,7 +22,7 @@ function marksAtHarm({ comparison }, side) {
 
 const struckOut = (desk) => marksOf(marksAtHarm(desk, 1), 'lost').map(({ node, entries }) => [node, entries[0].index]);
 
-test.each(RULE_CATALOGUE)('$id opens at its harm, goes by scene from the start, and has a link to each scene', async (rule) => {
+test.each(ADDRESSABLE_RULES)('$id opens at its harm, goes by scene from the start, and has a link to each scene', async (rule) => {
   const { session, comparison } = await openCompared({ fragment: ruleAddress(rule) });
   expect([ruleIn(comparison)?.id, numbers(comparison)]).toEqual([rule.id, rule.pair.harm]);
   const scenes = scenesOfRule(rule);

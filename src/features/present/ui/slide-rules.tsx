@@ -8,8 +8,8 @@ import { useSession, useText } from '#ui/session-context.tsx';
 /** Copies of the built-in lectures hold the same pictures, so they offer the rules too. */
 const RULES_BY_PICTURE: Readonly<Partial<Record<string, readonly CatalogueRule['id'][]>>> = {
   majority: ['majority', 'odd-size'],
-  roles: ['higher-term', 'lower-term'],
-  election: ['one-vote', 'majority-suffices', 'heartbeats'],
+  roles: ['step-down', 'lower-term'],
+  election: ['one-vote', 'majority-suffices', 'heartbeat-timer'],
   timeouts: ['random-timeouts'],
   replication: ['commit-majority'],
   'consistency-check': ['consistency-check'],
@@ -19,7 +19,7 @@ const RULES_BY_PICTURE: Readonly<Partial<Record<string, readonly CatalogueRule['
   'saved-vote': ['saved-term', 'saved-vote'],
   fsync: ['fsync'],
   snapshot: ['snapshot-suffix'],
-  'joint-consensus': ['joint-consensus', 'learners'],
+  'joint-consensus': ['joint-consensus', 'join-as-learner'],
   'no-response': ['serial-numbers'],
   'read-index': ['read-index', 'commit-before-read'],
 };

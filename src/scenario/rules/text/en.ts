@@ -58,9 +58,20 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
       'Here all three time out together and vote for themselves: 6 terms, and no leader.',
     ],
   },
-  heartbeats: {
+  'heartbeat-timer': {
     title: 'Heartbeats restart the election timeout',
     keywords: 'empty AppendEntries, reset, timer, idle, periodic, keep alive, authority',
+    sides: ['Raft', 'Heartbeats are ignored'],
+    situation: 'Node 1 won term 1, and nothing has failed. After a quiet period, a client sends it x=1.',
+    consequence: 'Without this rule, a follower deposes a healthy leader.',
+    results: [
+      'Heartbeats kept the followers waiting, so node 1 still leads and committed x=1.',
+      'Node 2 timed out anyway and won term 2, so node 1 had to refuse x=1.',
+    ],
+  },
+  heartbeats: {
+    title: 'Heartbeats restart the election timeout',
+    keywords: '',
     sides: ['Raft', 'Heartbeats are ignored'],
     situation: 'Node 1 won term 1. No client writes, and nothing fails.',
     consequence: 'Without this rule, followers keep deposing a healthy leader.',
@@ -69,10 +80,21 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
       'Followers time out anyway: the cluster is in term 4 within a second.',
     ],
   },
-  'higher-term': {
+  'step-down': {
     title: 'A higher term deposes a leader',
     keywords:
       'step down, newer, larger, greater, adopt, update currentTerm, convert, revert to follower, old leader, stale leader, deposed, terms, logical clock, figure 4',
+    sides: ['Raft', 'A leader ignores higher terms'],
+    situation: 'Node 2 won term 2 while node 1 was cut off. The network healed, node 3 crashed, and a client wrote x=2.',
+    consequence: 'Without this rule, a replaced leader never rejoins the cluster.',
+    results: [
+      'Node 1 stepped down and caught up, so node 2 could commit x=2.',
+      'Node 1 still leads term 1 and rejects node 2’s entries, so x=2 waits.',
+    ],
+  },
+  'higher-term': {
+    title: 'A higher term deposes a leader',
+    keywords: '',
     sides: ['Raft', 'A leader ignores higher terms'],
     situation: 'Node 2 won term 2 while node 1 was cut off. The network healed, and a client sent x=2 to node 1.',
     consequence: 'Without this rule, a replaced leader accepts writes that it cannot commit.',
@@ -94,7 +116,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     keywords:
       'election restriction, up-to-date, RequestVote, lastLogIndex, compare logs, any node, behind, stale candidate, all committed entries, elected leader, leader completeness, figure 9, 5.4.1',
     sides: ['Raft', 'Voters do not compare logs'],
-    situation: 'Node 3 was cut off while node 1 committed x=1. Then node 1 crashed, and node 3 asked for votes.',
+    situation: 'Node 3 was cut off while node 1 committed x=1. Node 1 crashed before announcing the commit, and node 3 campaigned.',
     consequence: 'Without this rule, the acknowledged write x=1 is lost.',
     results: ['Node 2 denied its vote, because node 3 lacks x=1. So x=1 survives.', 'Node 3 won without x=1, and overwrote node 2’s copy.'],
   },
@@ -161,10 +183,21 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without this rule, a late message deletes the acknowledged x=2.',
     results: ['Node 2 found no conflict and kept x=2. It now leads with it.', 'Node 2 cut its log after x=1. It now leads without x=2.'],
   },
-  'follower-commit': {
-    title: 'A heartbeat commits only what matches',
+  'commit-limit': {
+    title: 'A follower commits only checked entries',
     keywords:
       'follower, min, minimum, leaderCommit, index of last new entry, commitIndex, commit index, heartbeat, last index, state machine safety',
+    sides: ['Raft', 'Followers commit unchecked entries'],
+    situation: 'Node 1 committed x=3 as entry 2, where node 2 has an old x=2. A heartbeat checks only entry 1.',
+    consequence: 'Without this rule, a follower applies a write that was never committed.',
+    results: [
+      'Node 2 committed only entry 1, which the heartbeat checked.',
+      'Node 2 committed entry 2 as well, and applied x=2 instead of x=3.',
+    ],
+  },
+  'follower-commit': {
+    title: 'A heartbeat commits only what matches',
+    keywords: '',
     sides: ['Raft', 'Heartbeats carry the full commit index'],
     situation: 'Node 2 committed its no-op as entry 1. Node 1 still has an old x=1 there, and receives a heartbeat.',
     consequence: 'Without this rule, a follower applies a write that was never committed.',
@@ -243,9 +276,21 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
       'Nodes 1 and 2 are a majority of three, and nodes 3, 4 and 5 a majority of five.',
     ],
   },
+  'join-as-learner': {
+    title: 'A new node catches up before it votes',
+    keywords:
+      'learner, learners, new nodes join, non-voting member, nonvoter, observer, catch up, add a server, empty log, promote, availability',
+    sides: ['Node 4 joins as a learner', 'Node 4 joins as a voter'],
+    situation: 'Node 4 became a voter, so the majority is three. Then node 3 crashed, and a client wrote x=3.',
+    consequence: 'Without this rule, writes can stall until the new node has caught up.',
+    results: [
+      'Node 4 had caught up as a learner, so x=3 was committed without delay.',
+      'Node 4 is still copying old entries, so x=3 waits for its third copy.',
+    ],
+  },
   learners: {
     title: 'A learner does not count in a majority',
-    keywords: 'new nodes join, non-voting member, nonvoter, observer, catch up, add a server, empty log, promote, availability',
+    keywords: '',
     sides: ['Node 4 is a learner', 'Node 4 is a voter'],
     situation: 'Node 4 has a slow link, so its log is still empty. Node 3 crashes, and a client writes x=1.',
     consequence: 'Without this rule, writes wait until the lagging node has caught up.',

@@ -2,6 +2,20 @@
 import type { RuleId } from '../../catalogue.ts';
 import type { StoryWords } from '../../rule.ts';
 
+const HEARTBEAT_TIMER: StoryWords = {
+  situation: 'Node 1 times out first, and requests votes.',
+  event: 'Node 1 has won. No client writes, so it sends only heartbeats.',
+  question: 'What should node 2 do with a message that has no entries?',
+  reactions: ['Node 2 restarts its timeout each time, and keeps following.', 'Node 2’s timeout elapses, and it campaigns.'],
+};
+
+const STEP_DOWN: StoryWords = {
+  situation: 'While node 1 is cut off, node 2 wins term 2 and commits x=1.',
+  event: 'The network heals. Node 1, the leader of term 1, gets a reply from term 2.',
+  question: 'What should node 1 do?',
+  reactions: ['Node 1 adopts term 2, and becomes a follower.', 'Node 1 remains the leader of term 1.'],
+};
+
 export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   majority: {
     situation: 'The network splits four nodes into two halves.',
@@ -38,18 +52,10 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     question: 'Which cluster gets a leader first?',
     reactions: ['Node 2 times out alone, and gets every vote.', 'Each node has voted for itself, so no candidate wins.'],
   },
-  heartbeats: {
-    situation: 'Node 1 times out first, and requests votes.',
-    event: 'Node 1 has won. No client writes, so it sends only heartbeats.',
-    question: 'What should node 2 do with a message that has no entries?',
-    reactions: ['Node 2 restarts its timeout each time, and keeps following.', 'Node 2’s timeout elapses, and it campaigns.'],
-  },
-  'higher-term': {
-    situation: 'While node 1 is cut off, node 2 wins term 2 and commits x=1.',
-    event: 'The network heals. Node 1, the leader of term 1, gets a reply from term 2.',
-    question: 'What should node 1 do?',
-    reactions: ['Node 1 adopts term 2, and becomes a follower.', 'Node 1 remains the leader of term 1.'],
-  },
+  'heartbeat-timer': HEARTBEAT_TIMER,
+  heartbeats: HEARTBEAT_TIMER,
+  'step-down': STEP_DOWN,
+  'higher-term': STEP_DOWN,
   'lower-term': {
     situation: 'While node 1 is cut off, node 2 wins term 2 and commits x=1.',
     event: 'Node 2 crashes. Node 1 is back, and sends x=2 as the leader of term 1.',
@@ -98,6 +104,11 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     question: 'What should node 2 do with x=2?',
     reactions: ['Nothing conflicts, so node 2 keeps x=2.', 'Node 2 deletes everything after x=1.'],
   },
+  'commit-limit': {
+    situation: 'Node 1 leads term 2. Node 2 still has an uncommitted x=2 from term 1.',
+    event: 'Node 2 missed x=3. A heartbeat now checks its entry 1, and says that entry 2 is committed.',
+    question: 'How far should node 2 commit?',
+  },
   'follower-commit': {
     situation: 'Only node 1 has x=1, which was never committed.',
     event: 'Node 2 leads, and has committed a no-op as entry 1. Only its heartbeats reach node 1.',
@@ -144,6 +155,15 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     situation: 'Nodes 4 and 5 are about to join, but nodes 1 and 2 are cut off.',
     event: 'Node 1 has won term 2 among the old members. Nodes 3, 4 and 5 vote for node 5.',
     question: 'May node 5 lead with three votes of five?',
+  },
+  'join-as-learner': {
+    situation: 'Node 1 leads three nodes, which all have the same log.',
+    event: 'Node 4 is about to join with an empty log. Copying takes one round trip for each entry.',
+    question: 'When should node 4 begin to count in the majority?',
+    reactions: [
+      'Node 4 first copies the log as a learner, and then becomes a voter.',
+      'Node 4 becomes a voter while its log is still empty.',
+    ],
   },
   learners: {
     situation: 'Node 4 has a slow link, so its log is still empty.',

@@ -2,6 +2,20 @@
 import type { RuleId } from '../../catalogue.ts';
 import type { StoryWords } from '../../rule.ts';
 
+const HEARTBEAT_TIMER: StoryWords = {
+  situation: '节点 1 最先超时，开始请求投票。',
+  event: '节点 1 已当选。没有客户端写入，所以它只发送心跳。',
+  question: '节点 2 该如何处理不带条目的消息？',
+  reactions: ['节点 2 每次都重新计时，继续跟随。', '节点 2 超时，开始参选。'],
+};
+
+const STEP_DOWN: StoryWords = {
+  situation: '节点 1 被隔离时，节点 2 赢得任期 2 并提交了 x=1。',
+  event: '网络恢复。任期 1 的领导者节点 1 收到来自任期 2 的回复。',
+  question: '节点 1 该怎么做？',
+  reactions: ['节点 1 采用任期 2，成为跟随者。', '节点 1 仍是任期 1 的领导者。'],
+};
+
 export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   majority: {
     situation: '网络把四个节点分成两半。',
@@ -38,18 +52,10 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     question: '哪个集群先选出领导者？',
     reactions: ['只有节点 2 超时，它得到了全部选票。', '每个节点都投给了自己，所以无人当选。'],
   },
-  heartbeats: {
-    situation: '节点 1 最先超时，开始请求投票。',
-    event: '节点 1 已当选。没有客户端写入，所以它只发送心跳。',
-    question: '节点 2 该如何处理不带条目的消息？',
-    reactions: ['节点 2 每次都重新计时，继续跟随。', '节点 2 超时，开始参选。'],
-  },
-  'higher-term': {
-    situation: '节点 1 被隔离时，节点 2 赢得任期 2 并提交了 x=1。',
-    event: '网络恢复。任期 1 的领导者节点 1 收到来自任期 2 的回复。',
-    question: '节点 1 该怎么做？',
-    reactions: ['节点 1 采用任期 2，成为跟随者。', '节点 1 仍是任期 1 的领导者。'],
-  },
+  'heartbeat-timer': HEARTBEAT_TIMER,
+  heartbeats: HEARTBEAT_TIMER,
+  'step-down': STEP_DOWN,
+  'higher-term': STEP_DOWN,
   'lower-term': {
     situation: '节点 1 被隔离时，节点 2 赢得任期 2 并提交了 x=1。',
     event: '节点 2 崩溃。节点 1 回来了，以任期 1 领导者的身份发送 x=2。',
@@ -98,6 +104,11 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     question: '节点 2 该如何处理 x=2？',
     reactions: ['没有冲突，所以节点 2 保留 x=2。', '节点 2 删除了 x=1 之后的所有条目。'],
   },
+  'commit-limit': {
+    situation: '节点 1 领导任期 2。节点 2 还留着任期 1 未提交的 x=2。',
+    event: '节点 2 没收到 x=3。现在心跳核对它的条目 1，并告知条目 2 已提交。',
+    question: '节点 2 应该提交到哪里？',
+  },
   'follower-commit': {
     situation: '只有节点 1 有 x=1，它从未被提交。',
     event: '节点 2 当选，并把空操作提交为条目 1。只有它的心跳能到达节点 1。',
@@ -144,6 +155,12 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     situation: '节点 4 和 5 即将加入，但节点 1 和 2 被隔离了。',
     event: '节点 1 在旧成员中赢得了任期 2。节点 3、4 和 5 投票给节点 5。',
     question: '节点 5 得到五票中的三票，可以当选吗？',
+  },
+  'join-as-learner': {
+    situation: '节点 1 领导着三个节点的集群，它们的日志都相同。',
+    event: '节点 4 即将加入，日志还是空的。每复制一个条目需要一次往返。',
+    question: '节点 4 应该从何时起计入多数派？',
+    reactions: ['节点 4 先作为学习者复制日志，然后才成为投票者。', '节点 4 的日志还是空的，就成了投票者。'],
   },
   learners: {
     situation: '节点 4 的链路很慢，所以日志还是空的。',

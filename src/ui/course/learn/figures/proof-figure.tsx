@@ -45,7 +45,7 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
 
 function LineQuestion({ id, question }: { readonly id: ProofId; readonly question: WordedQuestion }): ReactNode {
   const { course: words, screen, language } = useText();
-  const { rule, failingLine, text, explanation } = question;
+  const { rule, story = rule, failingLine, text, explanation } = question;
   const wasSolved = isSolved(useProgress(), id, question);
   const [lastChoice, setLastChoice] = useState<number>();
   const chosen = lastChoice ?? (wasSolved ? failingLine : undefined);
@@ -67,7 +67,7 @@ function LineQuestion({ id, question }: { readonly id: ProofId; readonly questio
       <p aria-live="polite">
         {chosen === failingLine && (
           <>
-            <strong>{words.right}</strong> {explanation} <a href={ruleAddress({ id: rule })}>{words.proof.seeRule}</a>
+            <strong>{words.right}</strong> {explanation} <a href={ruleAddress({ id: story })}>{words.proof.seeRule}</a>
           </>
         )}
         {chosen !== undefined && chosen !== failingLine && (

@@ -25,6 +25,8 @@ export interface Schematic {
 export interface ProofQuestion {
   /** The rule that the question takes away. It is also the question's key in stored progress. */
   readonly rule: CatalogueRule['id'];
+  /** The pair that has replaced that of `rule`, if one has. */
+  readonly story?: CatalogueRule['id'];
   /** The number of the first line that fails without the rule. */
   readonly failingLine: number;
 }
@@ -121,6 +123,6 @@ export const PROOF_FIGURES: Readonly<Record<ProofId, ProofFigure>> = {
       { logs: { ...APPLIED, L: ['…', 'E, E′'] } },
       { logs: { A: ['…', 'E'], B: ['…', 'E'], L: ['…', 'E'] }, sharedCells: 2 },
     ],
-    questions: [{ rule: 'follower-commit', failingLine: 2 }],
+    questions: [{ rule: 'follower-commit', story: 'commit-limit', failingLine: 2 }],
   },
 };
