@@ -42,12 +42,13 @@ for (const [width, height] of [
   [1366, 768],
   [390, 664],
 ]) {
-  test(`a picture’s run shows its result, and leads back to the picture after a reload, at ${width} pixels`, async ({ page }) => {
+  test(`a picture opens its story or its run, and leads back to the picture after a reload, at ${width} pixels`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./#learn?chapter=clients');
-    const picture = page.locator('[data-picture="stale-read"]');
+    const picture = page.locator('[data-picture="without-read-index"]');
+    await picture.evaluate((figure) => figure.scrollIntoView({ block: 'center' }));
     await picture.getByRole('link').click();
-    await expect(page.getByRole('main')).toContainText('A read returned a stale value');
+    await expect(page.getByRole('main')).toContainText('Node 1 has committed x=1, and is then cut off.');
     await new ClusterPage(page).settled();
     await page.reload();
     await page.getByRole('button', { name: 'Back to the chapter' }).click();
@@ -58,6 +59,11 @@ for (const [width, height] of [
     await new ClusterPage(page).settled();
     await page.goBack();
     await expect(other).toBeInViewport();
+    await other.getByRole('link').click();
+    await new ClusterPage(page).settled();
+    await page.reload();
+    await page.getByRole('button', { name: 'Back to the chapter' }).click();
+    await expect(other).toBeInViewport({ ratio: 1 });
   });
 }
 
@@ -83,8 +89,8 @@ test('a deleted entry does not stand beside the request that deleted it', async 
 
 test('both pictures of a comparison show the votes that their captions name', async ({ page }) => {
   await page.goto('./#learn?chapter=restriction');
-  await expect(page.locator('[data-picture="restriction"] img')).toHaveAttribute('src', /denies%203/);
-  await expect(page.locator('[data-picture="restriction-ignored"] img')).toHaveAttribute('src', /votes%20for%203/);
+  await expect(page.locator('[data-picture="with-election-restriction"] img')).toHaveAttribute('src', /denies%203/);
+  await expect(page.locator('[data-picture="without-election-restriction"] img')).toHaveAttribute('src', /votes%20for%203/);
 });
 
 test('a slide shows its rule beside both runs', async ({ page }) => {

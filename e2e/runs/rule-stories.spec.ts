@@ -37,7 +37,7 @@ test('over a text slide, a clicker goes through the scenes and back to the slide
     await page.keyboard.press('PageDown');
   }
   await expect(slide).toBeVisible();
-  await page.keyboard.press('PageDown');
+  await page.keyboard.press('ArrowDown');
   await expect(page).toHaveURL(/item=5/);
 });
 

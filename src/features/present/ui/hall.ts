@@ -171,7 +171,7 @@ export function hallScene(session: Session): HallScene | undefined {
 
 export const onHall = store.subscribe;
 
-function isTextSlide(): boolean {
+export function isTextSlide(): boolean {
   const place = deckPlaceOf(currentRoute());
   return place !== undefined && place.deck.parts[place.position]?.type !== 'lesson';
 }

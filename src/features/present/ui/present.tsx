@@ -17,6 +17,7 @@ import { PresenterControls } from './presenter-controls.tsx';
 import { SceneWords } from './scene-words.tsx';
 import { BEATS } from './show.ts';
 import { Slide } from './slide.tsx';
+import { useSlideStories } from './slide-stories.ts';
 import { useSpeaker } from './speaker.ts';
 import { STORY } from './story-road.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
@@ -44,10 +45,10 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   useSlide(lesson === null && place === undefined ? 'playhead' : undefined);
   const isFreePlay = useIsFreePlay();
   const roadOfRun = useComparison()?.story === undefined ? BEATS : STORY;
-  const show = useShow(lesson === null && place === undefined ? roadOfRun : STOPS);
+  const show = useShow(useSlideStories(lesson === null && place === undefined ? roadOfRun : STOPS));
   const speaker = useSpeaker(show, place);
   // A slide has no run to step through.
-  usePresenterKeys(hasRun ? show : { ...show, event: show.next, back: show.previous, play: show.next }, speaker.open);
+  usePresenterKeys(hasRun ? show : { ...show, event: show.skip, back: show.previous, play: show.next }, speaker.open);
   useContrast(show.contrast);
   const still = useStill();
   const root = useRef<HTMLElement>(null);

@@ -10,6 +10,7 @@ import { storyOf } from '#ui/kit/stage.tsx';
 import type { Catalogue } from '#view/text';
 import { hallScene, presentedStops } from './hall.ts';
 import { beatsOf, upcomingBeat } from './show.ts';
+import { nextStory } from './slide-stories.ts';
 import { coversSlide } from './story-road.ts';
 
 export type Preview = Extract<DeckPart, { text: string }> | { readonly type: 'still'; readonly still: Still };
@@ -33,6 +34,8 @@ export function upcomingSlide(session: Session, text: Catalogue, place: DeckPlac
   const stop = scene && presentedStops(scene.run)[scene.stop + 1];
   if (scene !== undefined && stop !== undefined) return stopOf(text, scene.run, stop);
   if (place === undefined) return scene === undefined ? upcomingScene(session, text) : { title: nextTitleOf(text, scene.run) ?? '' };
+  const rule = nextStory(place);
+  if (rule !== undefined) return { title: text.course.ruleStory(rule[text.language].title) };
   const part = place.deck.parts[place.position + 1];
   // The speaker window does not compute an experiment a second time.
   if (part === undefined || part.type === 'experiment') return { title: part?.title ?? '' };

@@ -8,9 +8,11 @@ import { pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
+import { isTextSlide } from './hall.ts';
 import { type KeyAction, KeyQueue } from './key-queue.ts';
 import { currentPresentation } from './presentation.ts';
 import type { Road } from './show.ts';
+import { skipAhead } from './slide-stories.ts';
 
 export interface Show {
   readonly dark: boolean;
@@ -20,6 +22,8 @@ export interface Show {
   /** Counts the beats gone to; what is drawn over the picture goes with each. */
   readonly page: number;
   readonly next: () => void;
+  /** On a text slide, goes on without showing its stories, or the rest of its proof. */
+  readonly skip: () => void;
   readonly previous: () => void;
   readonly first: () => void;
   readonly last: () => void;
@@ -80,6 +84,7 @@ export function useShow(road: Road): Show {
         () => road.previous(session),
         () => stepOnce(session, -1),
       ),
+      skip: toBeat((isWanted) => onRoad(async () => (isTextSlide() ? skipAhead() : road.next(session)), isWanted)),
       first: onOriginal(() => road.first(session)),
       last: onOriginal(() => road.last(session)),
       reset: unlessFree(

@@ -5,7 +5,7 @@ import { lessonToResume, placeToContinue, statusOf } from './chapter-progress.ts
 import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, listedEditionOf } from './chapters.ts';
 import { builtInFile, builtInSource, etcdLessons, furtherChallenges } from './course-content.ts';
 import type { Progress } from './progress.ts';
-import { isProofId, PROOF_IDS, pairsIn, RUN_PICTURES, takePictures } from './unit/pictures.ts';
+import { COURSE_PICTURES, isProofId, PROOF_IDS, pairsIn, takePictures } from './unit/pictures.ts';
 import { activityIntroduction, courseSection } from './unit/sections.ts';
 
 const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
@@ -70,7 +70,7 @@ test('no picture shows what follows a question of a later run', () => {
     const answers = question < 0 ? [] : actions.slice(question).map(({ name }) => name);
     const earlier = parts.slice(0, position).filter((part) => part.kind === 'explanation');
     const pictures = earlier.flatMap((part) => takePictures(sectionText(part.id, 'en')).pictures);
-    return pictures.filter(({ name }) => RUN_PICTURES[name]?.run === id && answers.includes(RUN_PICTURES[name].scene));
+    return pictures.filter(({ name }) => COURSE_PICTURES[name]?.run === id && answers.includes(COURSE_PICTURES[name].scene));
   });
   expect(revealing).toEqual([]);
 });
@@ -120,8 +120,8 @@ test('each figure of the proof counts in the chapter whose section places it', (
 test('every picture without a rule plays in a pair', () => {
   const paired = SECTIONS.flatMap((id) => [...pairsIn(sectionText(id, 'en')).values()].map(({ name }) => name));
   expect(paired.sort()).toEqual(
-    Object.keys(RUN_PICTURES)
-      .filter((name) => RUN_PICTURES[name].harm)
+    Object.keys(COURSE_PICTURES)
+      .filter((name) => COURSE_PICTURES[name].harm)
       .sort(),
   );
 });

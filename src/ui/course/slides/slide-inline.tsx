@@ -50,6 +50,13 @@ export function renderInline(typed: string, page: string | undefined): ReactNode
   return createElement(Fragment, null, ...parts, text.slice(end));
 }
 
+/** Returns the targets of the `[label](target)` links in a text, in order. Code contains no links. */
+export function linkTargets(text: string): readonly string[] {
+  return [...text.matchAll(MARKUP)].flatMap(({ groups: { target, strong, starred, underscored } = {} }) =>
+    target === undefined ? linkTargets(strong ?? starred ?? underscored ?? '') : [target],
+  );
+}
+
 function renderMarkup(groups: Partial<Record<string, string>>, page: string | undefined): ReactNode {
   const { escaped, code, label = '', url, target = url } = groups;
   const strong = groups.strong ?? groups.strongAfterSign ?? groups.underscoredAfterSign;

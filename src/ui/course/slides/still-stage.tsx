@@ -13,9 +13,10 @@ import {
   situationText,
 } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
-import type { FrameNumber, Point } from '#sim';
+import type { FrameNumber, Point, Side } from '#sim';
 import { pictureText } from '#view/text-view';
 import { ComparedStage, ComparisonLoader } from '../../compare/comparison-parts.tsx';
+import { lazy } from '../../controls/loading/lazy.ts';
 import { useView } from '../../current-view.ts';
 import { useDrawn } from '../../files/take.tsx';
 import { features } from '../../installed-features.ts';
@@ -33,12 +34,16 @@ import { useStepScene } from '../lesson/lesson-scene.ts';
 import { slideLayoutOf } from './slide-layout.ts';
 import styles from './slides.module.css';
 
+const HarmSide = lazy(async () => (await import('./pictures/harm-side.tsx')).HarmSide);
+
 export interface Still {
   readonly scenario: Scenario;
   /** The file's comparison. */
   readonly versus?: string | undefined;
   /** The marks of the second run of a comparison. The scene itself describes only the first run. */
   readonly secondPoints?: readonly Point[] | undefined;
+  /** The comparison is the pair of a rule, and the still shows only this run at the harm. */
+  readonly sideAtHarm?: Side | undefined;
   readonly frame: FrameNumber;
   readonly step: Partial<LessonStep>;
   /** All scenes of the run. */
@@ -114,7 +119,7 @@ export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
 const DIAGRAM_WIDTH = 800;
 
 function Scene({ still, onPicture }: StillStageProps): ReactNode {
-  const { scenario, frame, hidden, decision } = still;
+  const { scenario, frame, hidden, decision, sideAtHarm } = still;
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   const scene = useStillScene(still, true);
@@ -137,7 +142,8 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
     if (onPicture === undefined || box.current === null || isOpening) return undefined;
     return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? take() : undefined, figureText(box.current) + description));
   }, [onPicture, description, isOpening]);
-  const stage = comparison === undefined ? <Stage /> : <ComparedStage open={comparison} />;
+  const wholeStage = comparison === undefined ? <Stage /> : <ComparedStage open={comparison} />;
+  const stage = sideAtHarm === undefined ? wholeStage : comparison && <HarmSide open={comparison} side={sideAtHarm} />;
   return (
     <div ref={box} className={styles.still} data-compared={comparison !== undefined} inert>
       <WithScene scene={scene}>{decision ? <DecisionPicture situation={decision} /> : stage}</WithScene>

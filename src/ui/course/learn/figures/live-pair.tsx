@@ -1,8 +1,8 @@
-/** Plays both runs of a pair over their pictures, from the first command to the pictures' scene. */
+/** Plays both runs of a pair over their pictures, from the first command or the rule's situation to the pictures' scene. */
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
-import { ownLessonId } from '#scenario';
+import { ownLessonId, ruleById, scenesOfRule } from '#scenario';
 import { type FrameNumber, SIDES } from '#sim';
 import { ComparisonLoader } from '../../../compare/comparison-parts.tsx';
 import { SideStage } from '../../../compare/side.tsx';
@@ -44,7 +44,10 @@ export function LivePair(props: LivePairProps): ReactNode {
   const playback = useMemo((): Playback | undefined => {
     if (run === undefined) return undefined;
     const still = pictureStill(run, spec);
-    const from = run.scenario.acts.find(({ after }) => after < still.frame)?.after ?? 0;
+    const rule = spec.rule && ruleById(spec.rule);
+    const situation = rule && scenesOfRule(rule)[0]?.frames[0];
+    // A rule's situation can come before its first command.
+    const from = Math.min(run.scenario.acts[0]?.after ?? 0, situation ?? still.frame);
     const duration = (run.frames[still.frame]?.time ?? 0) - (run.frames[from]?.time ?? 0);
     return { still, from, speed: duration / PLAYED_IN_SECONDS };
   }, [run, spec]);

@@ -2,11 +2,14 @@
  * The pictures of runs that chapters and slides show. A line `![CAPTION](picture:NAME)` in their text places one.
  * Copies of the lectures hold these names, so a released name is never removed.
  */
+import type { CatalogueRule } from '#scenario';
 import type { Point, PropertyName, Side } from '#sim';
 
 export interface RunPictureSpec {
-  /** The id of a file in `slides/pictures/runs`, a run of the lectures, a preset or a harm run. */
+  /** The id of a file in `slides/pictures/runs`, a run of the lectures, a preset, a harm run or a rule's scenario. */
   readonly run: string;
+  /** The picture shows this rule of the catalogue at its harm, which takes the place of `scene`. */
+  readonly rule?: CatalogueRule['id'];
   /** The English name of the scene. By default the run's first step, before the answer to its question. */
   readonly scene?: string;
   /** The parts and concepts that are left out, as under `hide:`. A picture can also leave out `timers` and `majorities`. */
@@ -17,8 +20,8 @@ export interface RunPictureSpec {
   readonly width?: number;
   /** Replaces what the scene points at. */
   readonly points?: readonly Point[];
-  /** The picture is this side of a comparison, at the time of the scene. */
-  readonly compared?: { readonly versus: string; readonly side: Side };
+  /** The picture is this side of a comparison, at the time of the scene. A rule has its own `versus`. */
+  readonly compared?: { readonly versus?: string; readonly side: Side };
   /** Present if the run lacks the rule. */
   readonly harm?: { readonly violates: PropertyName | undefined };
 }
@@ -62,13 +65,57 @@ const changed = (run: string, scene: string, shape: Shape, versus: string, viola
   harm: { violates },
 });
 
-export const RUN_PICTURES: Readonly<Record<string, RunPictureSpec>> = {
+type Pictures = Readonly<Record<string, RunPictureSpec>>;
+
+/** Returns the pictures `with-RULE` and `without-RULE`, which show the two runs of a rule in the catalogue. */
+function rulePair(rule: CatalogueRule['id'], shape: Shape, violates?: PropertyName): Pictures {
+  const common = { run: `rule-${rule}`, rule, ...shape, hide: [...shape.hide, 'majorities'] };
+  return {
+    [`with-${rule}`]: { ...common, compared: { side: 0 } },
+    [`without-${rule}`]: { ...common, compared: { side: 1 }, harm: { violates } },
+  };
+}
+
+/** The pictures of the built-in texts. The only pairs that are not from the catalogue are the paper's Figures 8 and 10. */
+export const COURSE_PICTURES: Pictures = {
+  ...rulePair('heartbeat-timer', RING),
+  ...rulePair('majority-suffices', RING),
+  ...rulePair('one-vote', RING, 'election-safety'),
+  ...rulePair('random-timeouts', RING),
+  ...rulePair('conflicts-only', logs(3), 'leader-completeness'),
+  ...rulePair('consistency-check', logs(3), 'state-machine-safety'),
+  ...rulePair('election-restriction', logs(3, 'votes'), 'leader-completeness'),
+  ...rulePair('last-term', logs(3, 'votes'), 'leader-completeness'),
+  ...rulePair('saved-vote', RING, 'election-safety'),
+  ...rulePair('snapshot-suffix', logs(3), 'leader-completeness'),
+  ...rulePair('read-index', RING, 'fresh-reads'),
   silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'commits', 'timers', 'majorities'], height: 280 })),
   'state-machines': still('paper-figure-1', 'The same log, the same state', figure(300)),
   majority: still('majorities', 'stored', withoutTerms(logs(5))),
-  overlap: still('majorities', 'crashed', withoutTerms(logs(5))),
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),
   terms: still('paper-figure-5', 'A node can miss a whole term', figure(240)),
+  replication: still('majorities', 'stored', logs(5, { entry: 2 }, 'progress')),
+  'consistency-check': still('consistency-check', 'rejected', logs(3)),
+  'old-leader': still('old-leader', 'rejected', RING),
+  repair: still('repair', 'matched', logs(3)),
+  'earlier-term': still('earlier-term', 'copied', withoutTallies(logs(3))),
+  'no-op': still('no-op', 'committed', logs(3)),
+  'commit-rule': still('figure-8', 'overwritten', withoutTallies(logs(5))),
+  'commit-rule-counted': changed('figure-8', 'overwritten', withoutTallies(logs(5)), 'change commit-any-term', 'state-machine-safety'),
+  properties: still('paper-figure-3', 'One command for each index', figure(340)),
+  fsync: still('unit-disk', 'Written, but not yet safe', figure(390)),
+  snapshot: still('compaction', 'taken', logs(3)),
+  configurations: still('removal', 'stored', withoutTallies(logs(5))),
+  'joint-consensus': corrected('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'brokenRules'),
+  'direct-switch': harmed('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'election-safety', 'brokenRules'),
+  learners: still('learners', 'joint', logs(5)),
+  'find-leader': still('find-leader', 'refused', RING),
+  'no-response': still('unit-retry', 'No response', logs(3)),
+  duplicate: still('unit-retry', 'The duplicate is skipped', logs(3)),
+};
+
+/** Only users' slides still place these pictures. */
+const RETIRED_PICTURES: Pictures = {
   heartbeats: corrected('ignore-heartbeats', 'The harm', RING),
   'heartbeats-ignored': harmed('ignore-heartbeats', 'The harm', RING),
   election: corrected('unanimous-election', 'A majority', RING),
@@ -77,10 +124,6 @@ export const RUN_PICTURES: Readonly<Record<string, RunPictureSpec>> = {
   'two-votes': harmed('two-votes', 'The harm', RING, 'election-safety'),
   timeouts: still('timeouts', 'later', RING),
   'timeouts-equal': changed('timeouts', 'later', RING, 'electionSpread 0'),
-  replication: still('majorities', 'stored', logs(5, { entry: 2 }, 'progress')),
-  'consistency-check': still('consistency-check', 'rejected', logs(3)),
-  'old-leader': still('old-leader', 'rejected', RING),
-  repair: still('repair', 'matched', logs(3)),
   'late-request': corrected('always-truncate', 'The late request', logs(3, { entry: 2 })),
   'late-request-truncated': harmed('always-truncate', 'The late request', logs(3, { entry: 2 })),
   'log-matching': still('consistency-check', 'repaired', logs(3)),
@@ -89,30 +132,19 @@ export const RUN_PICTURES: Readonly<Record<string, RunPictureSpec>> = {
   'restriction-ignored': harmed('vote-for-any-log', 'The harm', logs(3, 'votes'), 'leader-completeness'),
   'last-term': corrected('longer-log-wins', 'The harm', logs(3, 'votes')),
   'last-term-ignored': harmed('longer-log-wins', 'The harm', logs(3, 'votes'), 'leader-completeness'),
-  'earlier-term': still('earlier-term', 'copied', withoutTallies(logs(3))),
-  'no-op': still('no-op', 'committed', logs(3)),
-  'commit-rule': still('figure-8', 'overwritten', withoutTallies(logs(5))),
-  'commit-rule-counted': changed('figure-8', 'overwritten', withoutTallies(logs(5)), 'change commit-any-term', 'state-machine-safety'),
+  'saved-vote': corrected('vote-in-memory', 'The harm', RESTARTED_VOTER),
+  'forgotten-vote': harmed('vote-in-memory', 'The harm', RESTARTED_VOTER, 'election-safety'),
+  'install-snapshot': corrected('snapshot-discards-log', 'The snapshot', logs(3, { entry: 2 })),
+  'install-snapshot-discarded': harmed('snapshot-discards-log', 'The snapshot', logs(3, { entry: 2 })),
+  'read-index': still('replaced-reader', 'waits', RING),
+  'stale-read': changed('replaced-reader', 'waits', RING, 'leaseReads on; brokenRules M23', 'fresh-reads'),
+  overlap: still('majorities', 'crashed', withoutTerms(logs(5))),
   'shared-voter': still('unit-overlap', 'The shared node denies its vote', logs(5)),
   'two-cases': still('completeness', 'logs', logs(5)),
   'state-machine-safety': still('completeness', 'applied', logs(5)),
-  properties: still('paper-figure-3', 'One command for each index', figure(340)),
-  'saved-vote': corrected('vote-in-memory', 'The harm', RESTARTED_VOTER),
-  'forgotten-vote': harmed('vote-in-memory', 'The harm', RESTARTED_VOTER, 'election-safety'),
-  fsync: still('unit-disk', 'Written, but not yet safe', figure(390)),
-  snapshot: still('compaction', 'taken', logs(3)),
-  'install-snapshot': corrected('snapshot-discards-log', 'The snapshot', logs(3, { entry: 2 })),
-  'install-snapshot-discarded': harmed('snapshot-discards-log', 'The snapshot', logs(3, { entry: 2 })),
-  configurations: still('removal', 'stored', withoutTallies(logs(5))),
-  'joint-consensus': corrected('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'brokenRules'),
-  'direct-switch': harmed('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'election-safety', 'brokenRules'),
-  learners: still('learners', 'joint', logs(5)),
-  'find-leader': still('find-leader', 'refused', RING),
-  'no-response': still('unit-retry', 'No response', logs(3)),
-  duplicate: still('unit-retry', 'The duplicate is skipped', logs(3)),
-  'read-index': still('replaced-reader', 'waits', RING),
-  'stale-read': changed('replaced-reader', 'waits', RING, 'leaseReads on; brokenRules M23', 'fresh-reads'),
 };
+
+export const RUN_PICTURES: Pictures = { ...COURSE_PICTURES, ...RETIRED_PICTURES };
 
 /** The figures of the safety proof, in its order. They are placed like pictures, and their names are also ids in stored progress. */
 export const PROOF_IDS = [

@@ -42,7 +42,7 @@ export function Easel({ spec, onDrawn }: EaselProps): ReactNode {
   }, [failure, onDrawn]);
   // Prefetching would compete with the drawing.
   useEffect(holdBackgroundWork, []);
-  const size = { width: (compared ? 2 : 1) * width, height };
+  const size = { width: (compared && spec.rule === undefined ? 2 : 1) * width, height };
   return createPortal(
     <div ref={box} className={styles.easel} style={size} data-part="easel" aria-hidden="true">
       {still !== undefined && <StillStage still={still} onPicture={onPicture} />}

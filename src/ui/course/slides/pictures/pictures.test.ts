@@ -1,12 +1,12 @@
 /** Opens the link of every picture, and checks what its caption claims against the step that the link shows. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readExpression, runLesson } from '#scenario';
+import { RULE_CATALOGUE, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openDesk } from '#testkit/session/session';
 import { framesShown, openCompared } from '../../../compare/comparison.testkit.ts';
-import { PROOF_IDS, RUN_PICTURES, splitAtPictures, takePictures } from '../../lesson/unit/pictures.ts';
-import { pictureFragment, pictureSource } from './scene.ts';
+import { COURSE_PICTURES, PROOF_IDS, RUN_PICTURES, splitAtPictures, takePictures } from '../../lesson/unit/pictures.ts';
+import { pictureFragment, pictureSource, pictureStill } from './scene.ts';
 
 const role = (node, name) => `nodes[${node}].role == "${name}"`;
 const every = (nodes, condition) => nodes.map((node) => condition.replaceAll('N', node)).join(' and ');
@@ -16,9 +16,38 @@ const log = (node, ...terms) => [
 ];
 const DENIED_IN_TERM_1 = ['leaders == 1 and leader == 1 and term == 1', role(3, 'candidate'), 'nodes[2].vote == 1'];
 const TWO_LEADERS_IN_TERM_1 = ['leaders == 2 and term == 1'];
+const lastCallSucceeded = ({ calls }) => calls.at(-1).result?.ok === true;
+const lastCallFailed = ({ calls }) => calls.at(-1).result?.ok === false;
 
 /** Expressions, or functions of the frame. */
 const CLAIMS = {
+  'with-heartbeat-timer': ['leader == 1 and term == 1', lastCallSucceeded],
+  'without-heartbeat-timer': ['leader == 2 and nodes[1].up', lastCallFailed],
+  'with-majority-suffices': ['leader == 1 and not nodes[3].up', lastCallSucceeded],
+  'without-majority-suffices': ['leaders == 0 and not nodes[3].up', lastCallFailed],
+  'with-one-vote': DENIED_IN_TERM_1,
+  'without-one-vote': TWO_LEADERS_IN_TERM_1,
+  'with-random-timeouts': ['leaders == 1 and term == 1'],
+  'without-random-timeouts': ['count("candidate") == 3 and term > 3'],
+  'with-conflicts-only': ['leader == 2 and not nodes[1].up', ...log(2, 1, 1), lastCallSucceeded],
+  'without-conflicts-only': ['leader == 2', ...log(2, 1), lastCallSucceeded],
+  'with-consistency-check': [1, 2, 3].flatMap((node) => log(node, 2)),
+  'without-consistency-check': [({ nodes }) => nodes.map(({ pairs }) => pairs.get('x')).join() === '2,1,2'],
+  'with-election-restriction': [
+    'not nodes[1].up and nodes[2].vote == 0 and nodes[2].commit == 0',
+    ...log(2, 1),
+    ...log(3),
+    role(3, 'candidate'),
+  ],
+  'without-election-restriction': ['leader == 3', ({ calls }) => calls[0].result.ok, ...log(2, 2)],
+  'with-last-term': [...log(1, 1, 1), every([2, 3], 'nodes[N].commit == 1 and nodes[N].lastTerm == 2 and nodes[N].vote == 0')],
+  'without-last-term': ['leader == 1', ...log(2, 1, 1), ...log(3, 1, 1)],
+  'with-saved-vote': [...DENIED_IN_TERM_1, 'nodes[2].starts == 2'],
+  'without-saved-vote': TWO_LEADERS_IN_TERM_1,
+  'with-snapshot-suffix': ['leader == 2 and nodes[2].snapshot == 1 and nodes[2].last == 2', lastCallSucceeded],
+  'without-snapshot-suffix': ['leader == 2 and nodes[2].snapshot == 1 and nodes[2].last == 1', lastCallSucceeded],
+  'with-read-index': [role(1, 'leader'), ({ calls }) => calls.at(-1).status === 'pending'],
+  'without-read-index': [role(1, 'leader'), ({ calls }) => calls.at(-1).result.value === '1'],
   silence: [
     'not nodes[3].up and nodes[4].up',
     'leaders == 0 and inflight() == 0',
@@ -87,7 +116,11 @@ async function frameOf(spec) {
   expect([...run.expectations.filter((each) => !each.ok), ...run.warnings]).toEqual([]);
   expect(run.scenario.name).toMatch(/\p{Script=Han}/u);
   const fragment = await pictureFragment(run, spec);
-  if (spec.compared !== undefined) return framesShown((await openCompared({ fragment })).comparison)[spec.compared.side];
+  if (spec.compared !== undefined) {
+    const frames = framesShown((await openCompared({ fragment })).comparison);
+    expect(run.frames[pictureStill(run, spec).frame].hash).toBe(frames[0].hash);
+    return frames[spec.compared.side];
+  }
   const { session } = await openDesk({ fragment });
   return session.frame(session.store.getState().cursor);
 }
@@ -101,8 +134,10 @@ test.each(Object.entries(RUN_PICTURES))('%s shows what its caption says', async 
   else expect(violated).toContain(spec.harm.violates);
 });
 
-/** Only users' copies of the lectures and texts of 1.3.0 place these. */
-const RETIRED = ['overlap', 'shared-voter', 'two-cases', 'state-machine-safety'];
+test('the course takes its pairs from the catalogue, except for Figures 8 and 10', () => {
+  const ownPairs = Object.values(COURSE_PICTURES).filter(({ harm, rule }) => harm && !RULE_CATALOGUE.some(({ id }) => id === rule));
+  expect(ownPairs.map(({ run }) => run)).toEqual(['figure-8', 'unit-direct-switch']);
+});
 
 test.each(['en', 'zh'])('the texts in %s place every picture, and no unknown one', (language) => {
   const folders = ['', 'sections/'].map((folder) => new URL(`../../lesson/unit/${folder}`, import.meta.url));
@@ -110,7 +145,7 @@ test.each(['en', 'zh'])('the texts in %s place every picture, and no unknown one
   const texts = files.filter(({ href }) => href.endsWith(`.${language}.md`)).map((file) => readFileSync(file, 'utf8'));
   const { text, pictures } = takePictures(texts.join('\n'));
   expect(text).not.toContain('](picture:');
-  expect(new Set([...pictures.map(({ name }) => name), ...RETIRED])).toEqual(new Set([...Object.keys(RUN_PICTURES), ...PROOF_IDS]));
+  expect(new Set(pictures.map(({ name }) => name))).toEqual(new Set([...Object.keys(COURSE_PICTURES), ...PROOF_IDS]));
 });
 
 test('only a whole line with a known name places a picture', () => {

@@ -25,8 +25,8 @@ export function RunPicture({ name, caption, page, chapter, isForPaper = false, i
   const figure = useRef<HTMLElement>(null);
   const { key, drawn, hasEasel, onDrawn } = useDrawing(name, figure, isForPaper);
   const violated = spec.harm?.violates;
-  // The fragment has a query, because it names a step.
-  const origin = chapter === undefined ? '' : `&chapter=${chapter}&picture=${name}`;
+  // A rule opens over the chapter, and needs no way back. Any other fragment has a query, because it names a step.
+  const origin = chapter === undefined || spec.rule !== undefined ? '' : `&chapter=${chapter}&picture=${name}`;
   const href = page === undefined || drawn?.fragment === undefined ? undefined : page + drawn.fragment + origin;
   return (
     <figure

@@ -1,15 +1,20 @@
 /** Finds the run and the scene that a picture shows. */
-import { type CourseRun, encodeLink, harmSource, type LessonStep, PRESETS } from '#scenario';
+import { type CourseRun, encodeLink, harmSource, type LessonStep, PRESETS, ruleAddress, ruleById, ruleSource } from '#scenario';
 import { unitRunSource } from '../../lesson/unit/files.ts';
 import type { RunPictureSpec } from '../../lesson/unit/pictures.ts';
 import { slideLayoutOf } from '../slide-layout.ts';
 import type { Still } from '../still-stage.tsx';
 
-type SceneSpec = Pick<RunPictureSpec, 'run' | 'scene' | 'points' | 'compared'>;
+type SceneSpec = Pick<RunPictureSpec, 'run' | 'rule' | 'scene' | 'points' | 'compared'>;
 
 const RUNS = import.meta.glob<string>('./runs/*.raft', { query: '?raw', import: 'default', eager: true });
 
-export function pictureSource({ run }: SceneSpec): string {
+/** A lesson needs a scene, and is played only as far as its last one. The harm of a rule comes before this scene. */
+const SCENE_AFTER_HARM = 'after 1500ms: scene "end"';
+
+export function pictureSource({ run, rule: id }: SceneSpec): string {
+  const rule = id && ruleById(id);
+  if (rule) return ruleSource({ ...rule, pair: { ...rule.pair, steps: [...rule.pair.steps, SCENE_AFTER_HARM] } });
   return RUNS[`./runs/${run}.raft`] ?? unitRunSource(run) ?? harmSource(run) ?? PRESETS.find(({ id }) => id === run)?.text ?? '';
 }
 
@@ -24,14 +29,30 @@ export function pictureStep({ file, steps }: CourseRun, { run, scene, points }: 
 }
 
 export function pictureStill(run: CourseRun, spec: RunPictureSpec): Still {
-  const step = pictureStep(run, spec);
   const { scenario, steps } = run;
+  const rule = spec.rule && ruleById(spec.rule);
+  if (rule) {
+    const { versus, harm } = rule.pair;
+    return {
+      scenario,
+      versus,
+      frame: harm[0],
+      sideAtHarm: spec.compared?.side,
+      step: { frame: harm[0], ...(spec.points && { points: spec.points }) },
+      secondPoints: spec.points,
+      scenes: [],
+      hidden: spec.hide,
+      layout: slideLayoutOf([], undefined),
+    };
+  }
+  const step = pictureStep(run, spec);
   const comparison = { versus: spec.compared?.versus, secondPoints: spec.points };
   return { scenario, ...comparison, frame: step.frame, step, scenes: steps, hidden: spec.hide, layout: slideLayoutOf(steps, step) };
 }
 
 /** The fragment that opens the run at the picture's step. A preset gets its short link, which also has its scenes. */
-export function pictureFragment(run: CourseRun, spec: SceneSpec): Promise<string> {
+export async function pictureFragment(run: CourseRun, spec: SceneSpec): Promise<string> {
+  if (spec.rule !== undefined) return ruleAddress({ id: spec.rule });
   const { frame, view = run.file.view } = pictureStep(run, spec);
   const isPreset = PRESETS.some(({ text }) => text === run.of.source);
   const scenario = isPreset ? { ...run.scenario, name: spec.run } : run.scenario;

@@ -1,6 +1,8 @@
 /** Lets the presenter's keys step through the proof on the slide that is shown, before they leave the slide. */
 
-type Stepper = (direction: number) => boolean;
+/** One stop forwards or backwards, or to the beginning of the next proof. */
+type Move = 1 | -1 | 'next-proof';
+type Stepper = (move: Move) => boolean;
 
 let stepper: Stepper | undefined;
 
@@ -13,6 +15,6 @@ export function setProofStepper(step: Stepper): () => void {
 }
 
 /** Returns false if no proof is presented, or if it has no further stop in that direction. */
-export function stepPresentedProof(direction: number): boolean {
-  return stepper?.(direction) ?? false;
+export function stepPresentedProof(move: Move): boolean {
+  return stepper?.(move) ?? false;
 }

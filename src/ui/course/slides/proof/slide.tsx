@@ -43,14 +43,15 @@ export function ProofSlide({ proofs, presentedFrom }: ProofSlideProps): ReactNod
   const latest = useRef(at);
   useLayoutEffect(() => {
     if (presentedFrom === undefined) return undefined;
-    return setProofStepper((direction) => {
-      const next = latest.current + direction;
+    return setProofStepper((move) => {
+      const nextProof = stops.findIndex(({ line, question }, stop) => stop > latest.current && line === 1 && question === undefined);
+      const next = move === 'next-proof' ? nextProof : latest.current + move;
       if (next < 0 || next >= count) return false;
       latest.current = next;
       setAt(next);
       return true;
     });
-  }, [presentedFrom, count]);
+  }, [presentedFrom, count, stops]);
   const { id, caption, line, question } = stops[at] as Stop;
   const { title, claim, lines } = proofText(id, language);
   return (

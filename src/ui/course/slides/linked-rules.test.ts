@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { RULE_CATALOGUE, ruleAddress } from '#scenario';
+import { unitSections } from '../lesson/unit/files.ts';
+import { linkedRules, storiesOnSlide } from './linked-rules.ts';
+
+const idsOf = (rules) => rules.map(({ id }) => id);
+
+test('a slide links to each rule once, and code, unknown rules and links to a step do not count', () => {
+  const text = '**[a](#rule-fsync)** [b](#rule-learners) [c](#rule-fsync) `[d](#rule-no-op)` [e](#rule-none) [f](#rule-majority?step=3)';
+  expect(idsOf(linkedRules(text))).toEqual(['fsync', 'learners']);
+});
+
+test('a later slide repeats a story only if the link has a line of its own', () => {
+  const parts = ['See [a](#rule-fsync).', '[a](#rule-fsync) and [b](#rule-no-op)', 'Again:\n[a](#rule-fsync)'].map((text) => ({ text }));
+  expect(parts.map((_part, position) => idsOf(storiesOnSlide(parts, position)))).toEqual([['fsync'], ['no-op'], ['fsync']]);
+});
+
+const LECTURES = ['elections', 'safety', 'practice'];
+const slideTexts = (language) => LECTURES.flatMap((name) => unitSections(name, language)).map(({ text }) => text);
+
+test('the lectures link only to listed rules, and to the same ones in both languages', () => {
+  const written = slideTexts('en').map((text) => text.match(/#rule-[^)]*/g) ?? []);
+  expect(RULE_CATALOGUE.map(ruleAddress)).toEqual(expect.arrayContaining(written.flat()));
+  for (const language of ['en', 'zh']) expect(slideTexts(language).map((text) => linkedRules(text).map(ruleAddress))).toEqual(written);
+});
+
+test('the lectures link to every rule of the course’s summary', () => {
+  const linked = slideTexts('en').flatMap(linkedRules);
+  expect(idsOf(RULE_CATALOGUE.filter((rule) => rule.protects !== undefined && !linked.includes(rule)))).toEqual([]);
+});
