@@ -44,7 +44,8 @@ export function cellWidth({ term, label }: Pick<EntryCell, 'term' | 'label'>, he
   return Math.max(CELL.minWidth, words + 2 * CELL.padding);
 }
 
-export function cellShapes(cell: EntryCell, box: Box): readonly Shape[] {
+/** With `omitsTerm`, only the colour shows the term. */
+export function cellShapes(cell: EntryCell, box: Box, { omitsTerm = false }: { readonly omitsTerm?: boolean } = {}): readonly Shape[] {
   const { state } = cell;
   const { x, y, width, height } = box;
   const colour = `term-${termLook(cell.term ?? 0).slot}`;
@@ -56,7 +57,7 @@ export function cellShapes(cell: EntryCell, box: Box): readonly Shape[] {
   const bar = state === 'committed' ? [filled(rectangle({ x, y: y - 1, width, height: CELL.bar }), 'ink')] : [];
   const loss = state === 'lost' ? [stroke(strike, 'violation', 1.2)] : [];
   const ink = state === 'committed' ? `${colour}-ink` : 'ink';
-  return [...ground, ...bar, ...loss, ...cellWords(cell, box, ink)];
+  return [...ground, ...bar, ...loss, ...cellWords(omitsTerm ? { ...cell, term: undefined } : cell, box, ink)];
 }
 
 function cellWords({ term, label }: EntryCell, { x, y, width, height }: Box, ink: string): readonly Shape[] {

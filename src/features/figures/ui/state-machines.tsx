@@ -2,11 +2,12 @@
 import type { ReactNode } from 'react';
 import { type ClientCall, entryAt, lastIndexOf, type NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
+import { Shapes } from '#ui/kit/shapes.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
-import { cellText, commandText } from '#view/log';
+import { cellShapes, cellText, commandText, type EntryCell } from '#view/log';
 import type { Catalogue } from '#view/text';
 import { FIGURE_WORDS } from '../text/index.ts';
-import { Arrow, Canvas, type Format, Label, WIDTH } from './drawing.tsx';
+import { Arrow, Canvas, type Format, Label, type Point, WIDTH } from './drawing.tsx';
 import styles from './figures.module.css';
 
 /** The x of each column, the width and number of the log's cells, and the letters that fit into a cell. */
@@ -14,6 +15,10 @@ const LAYOUTS = {
   wide: { client: 104, node: 160, consensus: 232, log: 304, cell: 62, cells: 4, letters: 6, state: 602 },
   narrow: { client: 60, node: 80, consensus: 114, log: 148, cell: 40, cells: 3, letters: 4, state: 290 },
 } as const;
+
+const CELL_HEIGHT = 36;
+/** Enlarges a cell's 12-pixel text to the size of the figure's other labels. */
+const CELL_SCALE = 14 / 12;
 
 const ROW_HEIGHT = 74;
 const rowY = (node: number): number => 64 + (node - 1) * ROW_HEIGHT;
@@ -84,7 +89,7 @@ export function StateMachinesFigure(): ReactNode {
             <Client call={calls.at(-1)} format={format} />
             {(['applied', 'stored'] as const).map((name, i) => (
               <g key={name} transform={`translate(${log - 10 + i * 90} ${legendY})`}>
-                <rect className={styles.box} data-applied={name === 'applied'} y={-7} width={14} height={14} />
+                <Cell at={[0, -7]} width={14} height={14} term={1} label="" state={name === 'applied' ? 'committed' : 'stored'} />
                 <Label at={[19, 0]} anchor="start" kind="muted">
                   {words[name]}
                 </Label>
@@ -94,6 +99,23 @@ export function StateMachinesFigure(): ReactNode {
         );
       }}
     </Canvas>
+  );
+}
+
+interface CellProps extends EntryCell {
+  /** The top left corner. */
+  readonly at: Point;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The cell that the other views draw for an entry, without the number of its term. */
+function Cell({ at, width, height, ...cell }: CellProps): ReactNode {
+  const box = { x: 0, y: 0, width: width / CELL_SCALE, height: height / CELL_SCALE };
+  return (
+    <g transform={`translate(${at}) scale(${CELL_SCALE})`}>
+      <Shapes shapes={cellShapes(cell, box, { omitsTerm: true })} />
+    </g>
   );
 }
 
@@ -130,20 +152,17 @@ function Server({ node, format }: { readonly node: NodeView; readonly format: Fo
         return (
           <g key={index} transform={`translate(${log + column * cell} 0)`}>
             <Label at={[cell / 2, -23]} kind="muted">{`${index}`}</Label>
-            <rect
-              className={styles.box}
-              data-down={entry === undefined}
-              data-applied={isApplied}
-              x={1}
-              y={-14}
-              width={cell - 2}
-              height={36}
-              rx={4}
-            />
-            {entry && (
-              <Label at={[cell / 2, 4]} kind="value" fill={isApplied ? 'var(--accent-ink)' : undefined}>
-                {cellText(text, entry, letters)}
-              </Label>
+            {entry === undefined ? (
+              <rect className={styles.box} data-down x={1} y={-13} width={cell - 2} height={CELL_HEIGHT} rx={4} />
+            ) : (
+              <Cell
+                at={[1, -13]}
+                width={cell - 2}
+                height={CELL_HEIGHT}
+                term={entry.term}
+                label={cellText(text, entry, letters)}
+                state={isApplied ? 'committed' : 'stored'}
+              />
             )}
           </g>
         );
