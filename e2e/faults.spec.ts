@@ -207,6 +207,22 @@ test('a request that was asked twice is shown as answered from the table of sess
   await expect(page.getByText('stored response: the request had already taken effect, exactly once, at entry 2')).toBeVisible();
 });
 
+test('a new cluster with too many nodes names the limit, until either count is lowered', async ({ page }) => {
+  await new ClusterPage(page).open();
+  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await page.getByRole('button', { name: /^New cluster/ }).click();
+  const [voters, learners] = ['Voters', 'Learners'].map((name) => page.getByRole('spinbutton', { name }));
+  const limit = await voters.getAttribute('max');
+  await voters.fill(limit);
+  await learners.fill('1');
+  await expect(learners).toHaveJSProperty(
+    'validationMessage',
+    `A cluster can have at most ${limit} nodes, counting both voters and learners.`,
+  );
+  await voters.fill('3');
+  await expect(learners).toHaveJSProperty('validationMessage', '');
+});
+
 test('a new cluster with asynchronous storage writes shows what waits in its two threads', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();

@@ -38,12 +38,20 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
   const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, etcd } = chosen;
   return (
     <>
-      <Count label={words.voters} value={voters} low={1} high={LIMITS.machines} onChange={(count) => choose({ voters: count })} />
+      <Count
+        label={words.voters}
+        value={voters}
+        low={1}
+        high={LIMITS.machines}
+        tooHighMessage={words.tooManyNodes(LIMITS.machines)}
+        onChange={(count) => choose({ voters: count })}
+      />
       <Count
         label={words.learners}
         hint={words.learnersMean}
         value={learners}
         high={Math.max(0, LIMITS.machines - (voters || 1))}
+        tooHighMessage={words.tooManyNodes(LIMITS.machines)}
         onChange={(count) => choose({ learners: count })}
       />
       <Times chosen={chosen} choose={choose} />
@@ -200,15 +208,18 @@ interface CountProps {
   readonly value: number;
   readonly low?: number;
   readonly high: number;
+  /** Replaces the browser's message for a value above `high`, which gives no reason. */
+  readonly tooHighMessage?: string;
   readonly onChange: (value: number) => void;
 }
 
-export function Count({ label, hint, value, low = 0, high, onChange }: CountProps) {
+export function Count({ label, hint, value, low = 0, high, tooHighMessage = '', onChange }: CountProps) {
   const id = useId();
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
       <input
+        ref={(input) => input?.setCustomValidity(value > high ? tooHighMessage : '')}
         id={id}
         aria-describedby={`${id}-hint`}
         type="number"

@@ -9,6 +9,7 @@ export const NEW_CLUSTER_EN = {
   voters: 'Voters',
   learners: 'Learners',
   learnersMean: 'They receive the log but do not vote.',
+  tooManyNodes: (limit: number): string => `A cluster can have at most ${limit} nodes, counting both voters and learners.`,
   preVote: 'PreVote',
   preVoteMeans: 'A node increments its term only if it could win an election (thesis 9.6).',
   checkQuorum: 'CheckQuorum',

@@ -12,6 +12,7 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   voters: '投票成员',
   learners: '学习者',
   learnersMean: '接收日志，但不参与投票。',
+  tooManyNodes: (limit) => `一个集群最多有 ${limit} 个节点，投票成员和学习者都计算在内。`,
   preVote: 'PreVote',
   preVoteMeans: '节点只有在可能当选时才递增任期（博士论文 9.6）。',
   checkQuorum: 'CheckQuorum',
