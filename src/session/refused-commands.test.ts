@@ -21,3 +21,12 @@ test.each(['می\u200cخواهم', 'ශ්\u200dරී', '👩‍🏫', '领导�
   await session.act(put(value));
   expect(decodeLink(await session.share(), presetScenario).value.scenario.acts[0].command).toEqual(put(value));
 });
+
+test('a second Deliver all that finds no message is not added to the run', async () => {
+  const { session } = await openDesk({ fragment: '#calm-election?step=60' });
+  await session.act({ type: 'manual', on: true });
+  await session.act({ type: 'timeout', node: 1 });
+  const presses = [session.tryAct({ type: 'deliver-all' }), session.tryAct({ type: 'deliver-all' })];
+  expect(await Promise.all(presses)).toEqual([true, false]);
+  expect(session.scenario().acts.map(({ command }) => command.type)).toEqual(['manual', 'timeout', 'deliver-all']);
+});

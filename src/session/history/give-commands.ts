@@ -1,6 +1,6 @@
 /** Adds the user's commands to the open run, as one undo step. */
 import { framesOfActs } from '#scenario';
-import type { Command } from '#sim';
+import { type Command, deliverableFlights } from '#sim';
 import type { Player } from '../playback/player.ts';
 import { refusalOf } from '../run/act-limits.ts';
 import { actsUpTo } from '../run/acts.ts';
@@ -29,6 +29,7 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
     stop(store, refusal.code, refusal.detail);
     return false;
   }
+  if (commands.every(({ type }) => type === 'deliver-all') && hasNothingToDeliver(context)) return false;
   const before = history.current();
   const acts = actsUpTo(before.scenario, before.cursor);
   const firstReplaced = commandAt(run, acts.length);
@@ -50,6 +51,16 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
   for (const command of commands) await world.act(command, at);
   run.take(world, publishFirst);
   return true;
+}
+
+/**
+ * A second press of Deliver all can be queued while the first is still delivering. It would do nothing, but count in a challenge and for Undo.
+ * In a comparison, the other run may still have messages.
+ */
+function hasNothingToDeliver({ run, player }: CommandContext): boolean {
+  const frame = run.frames().at(player.cursor());
+  const isWaiting = frame.manual !== undefined && frame.manual !== 'busy';
+  return isWaiting && player.partner === undefined && deliverableFlights(frame).length === 0;
 }
 
 /** Returns the scenario's command at `position`, if the run has reached it. */
