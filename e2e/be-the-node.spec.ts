@@ -17,7 +17,7 @@ test('a correct first try sends the reply, and Learn ticks its kind', async ({ p
   await page.getByText('The rules of Figure 2', { exact: true }).click();
   await expect(lessonArea(page).getByRole('heading', { name: 'Leaders' })).toBeVisible();
   await button(page, 'Grant').click();
-  await expect(lessonArea(page)).toContainText('Correct. Grant: you have voted for no other node in term');
+  await expect(lessonArea(page)).toContainText('Correct. Grant: you have not voted for another node in term');
   // The reply, and the copy of the request that the next decision is about.
   await expect(page.locator('[data-message][data-status="flying"][data-arrived="false"]')).toHaveCount(2);
   await page.goBack();

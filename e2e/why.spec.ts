@@ -26,7 +26,7 @@ test('a refused vote is explained with both log ends and its rule; the chain jum
     ),
   );
   await expect(narration(page)).toContainText(
-    /Node 2’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1 and is more up-to-date: it is longer\./,
+    /Node 2’s log ends at entry 1 of term 1\. The voter’s log ends at entry 2 of term 1, and is more up-to-date because it is longer\./,
   );
   await expect(narration(page)).toContainText('So node 2 still has 1 of the 3 votes it needs.');
 
@@ -145,7 +145,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await page.keyboard.press('Shift+W');
     await cluster.button(`Why is entry ${index} of term ${term} not committed?`).click();
     await expect(answer(page)).toContainText(
-      `The entry is from term ${term}; a leader commits by counting replicas only for entries from its current term`,
+      `The entry is from term ${term}, so the leader can commit it only together with an entry from its current term`,
     );
     await expect(answer(page)).toContainText('mayCommit');
     await expect(answer(page)).toContainText('paper §5.4.2');

@@ -52,7 +52,7 @@ function answered(name: string, step: number, question: string): string {
 
 describe('what is said of an event', () => {
   test.each([
-    ['cut-off-leader', 61, 'They do not reach nodes 2 and 3.', /CheckQuorum|majority/],
+    ['cut-off-leader', 61, 'The heartbeats do not reach nodes 2 and 3.', /CheckQuorum|majority/],
     ['three-to-four', 29, 'A majority has entry 2 (nodes 1 and 3)', /broken/],
     ['one-to-two', 8, 'A majority has entry 2 (node 1)', /broken/],
     ['leader-removes-itself', 18, 'Node 1 is no longer a member, so it steps down as leader.', /learns/],

@@ -60,14 +60,14 @@ const HINTS = {
     },
   ],
   '21-split-vote-by-hand': [
-    'Time out two nodes. Then deliver a request of one to one follower, and a request of the other to the other follower.',
+    'Time out two nodes. Then deliver one vote request from each candidate, each to a different follower.',
     async (player) => {
       for (const node of [1, 2]) await player.node(node, 'Time out');
       await player.deliver([1, 4], [2, 3]);
     },
   ],
   '22-commit-by-hand': [
-    'Write. Deliver the requests to nodes 2 and 3, and then their replies.',
+    'Write a value. Deliver the requests to nodes 2 and 3, and then their replies.',
     async (player) => {
       await player.press('Write');
       await player.deliver(...requestsAndReplies(2, 3));
@@ -89,7 +89,7 @@ const HINTS = {
     },
   ],
   '25-figure-8-by-hand': [
-    'Keep node 5 down while node 1 leads. After its restart, it must time out twice.',
+    'Keep node 5 down while node 1 leads. Then restart node 5, and time it out twice to reach a new term.',
     async (player) => {
       await player.node(5, 'Crash');
       await player.node(1, 'Time out');

@@ -39,7 +39,7 @@ const lostCampaigns = (run, id) =>
 const timesIn = (text = '0') => ({ once: 1, twice: 2 })[text] ?? Number.parseInt(text, 10);
 const TIMES = String.raw`(once|twice|\d+ times)`;
 const DENIALS = {
-  'denied for an outdated log': ({ reason }) => reason === 'log-behind',
+  'its log was out of date': ({ reason }) => reason === 'log-behind',
   'others had a leader': ({ type, reason }) => type === 'VoteIgnored' || reason === 'leader-known',
   'others had already voted': ({ reason }) => reason === 'already-voted',
 };
@@ -243,10 +243,10 @@ export const HISTORY_CHECKS = [
 
   [
     'summary.catchUp.entries',
-    `${NODES} ha(?:s|ve) caught up by entries`,
+    `${NODES} ha(?:s|ve) caught up from the log`,
     caughtUp((run, node, step) => wasBehind(run, node, step) && !installs(run, node, step)),
   ],
-  ['summary.catchUp.snapshot', `${NODES} ha(?:s|ve) caught up by a snapshot`, caughtUp(installs)],
+  ['summary.catchUp.snapshot', `${NODES} ha(?:s|ve) caught up from a snapshot`, caughtUp(installs)],
   [
     'summary.catchUp.behind',
     `${NODES} ha(?:s|ve) not caught up`,

@@ -231,7 +231,7 @@ export const REQUEST_CHECKS = [
       );
     }),
   ],
-  ['summary.fate.waiting', 'the client still waits', own((run, each) => run.callOf(each)?.status === 'pending')],
+  ['summary.fate.waiting', 'the client is still waiting', own((run, each) => run.callOf(each)?.status === 'pending')],
   ['summary.fate.unanswered', 'the client got no answer', own((run, each) => run.callOf(each)?.status === 'unknown')],
   ['summary.fate.askedAt', `sent to ${NODE}`, own((_, each, id) => each.node === +id)],
   [

@@ -67,7 +67,7 @@ export const STATE_CHECKS = [
     (run, term) => !run.leaders.some((leader) => leader.term === +term),
   ],
   ['outcome.votes', `${NODES} have (.* votes?(?: each)?), and a majority is ${NUMBER}`, hasVotes],
-  ['outcome.nextTerm', 'a node votes once per term, so it takes another timeout and a new term', isRule],
+  ['outcome.nextTerm', 'a node votes once per term, so a node must time out and start a new term', isRule],
   ['outcome.cannotWin', `${NODE} cannot win with its log`, (run, id) => isForecast(run) && !leads(run.node(id))],
   [
     'outcome.logsAhead',
@@ -76,13 +76,13 @@ export const STATE_CHECKS = [
   ],
   [
     'outcome.logsAhead',
-    `${NODES} (?:is|are) more up-to-date, and the other voters that it reaches are no majority`,
+    `${NODES} (?:is|are) more up-to-date, and it cannot reach enough other voters for a majority`,
     (run, ids) =>
       run.last.nodes.some(
         (candidate) => candidate.vote === candidate.id && eachNode(run, ids, (node) => isNewer(lastEntryOf(node), lastEntryOf(candidate))),
       ),
   ],
-  ['outcome.betterLog', 'a node with a newer log has to time out', isRule],
+  ['outcome.betterLog', 'a node with a more up-to-date log must start an election', isRule],
   [
     'outcome.majorityDown',
     'no leader: too few nodes are running',
@@ -150,7 +150,7 @@ export const STATE_CHECKS = [
     `the entry is from term ${NUMBER}, and the leader is in term ${NUMBER}`,
     (run, entryTerm, term) => run.leader.term === +term && openEntries(run).some((entry) => entry.term === +entryTerm),
   ],
-  ['outcome.ownTermOnly', 'a leader counts copies only for entries of its own term', isRule],
+  ['outcome.ownTermOnly', 'a leader commits older entries only along with one from its own term', isRule],
   [
     'outcome.alone',
     `${NODE} leads, but cannot replicate to a majority`,
@@ -171,7 +171,7 @@ export const STATE_CHECKS = [
   ],
   [
     'outcome.extraStays',
-    `the entry is not committed, and stays until another one arrives for index ${NUMBER}`,
+    `the entry is not committed, and stays until a leader sends another entry for index ${NUMBER}`,
     (run, index) =>
       isForecast(run) && entriesNamed(run, `entry ${index}`).some((entry) => !holds(entry)(run.leader) && !isEntryCommitted(run, entry)),
   ],
@@ -194,15 +194,15 @@ export const STATE_CHECKS = [
     `${NODE} leads, and commits the steady writes`,
     (run, id) => run.leader.id === +id && run.last.steady.acknowledged > 0,
   ],
-  ['outcome.stays', 'left alone, it stays leader', isForecast],
-  ['outcome.heartbeatHelps', 'further heartbeats of the leader, once delivered, change that', isForecast],
-  ['outcome.writeCommits', 'a new write, once replicated, commits it too', isForecast],
-  ['outcome.writeReplaces', 'the next write, once replicated, replaces it', isForecast],
-  ['outcome.writeConfirms', 'it learns that when a new write commits', isForecast],
+  ['outcome.stays', 'it stays leader unless you intervene', isForecast],
+  ['outcome.heartbeatHelps', 'to make progress, send and deliver more heartbeats', isForecast],
+  ['outcome.writeCommits', 'replicating a new write will commit this entry too', isForecast],
+  ['outcome.writeReplaces', 'replicating the next write will replace it', isForecast],
+  ['outcome.writeConfirms', 'the leader will find out when it commits a new write', isForecast],
   [
     'outcome.discards',
     `that discards ${NAME}`,
     (run, name) => isForecast(run) && !entriesNamed(run, name).some((entry) => isEntryCommitted(run, entry)),
   ],
-  ['outcome.repair', 'to (?:commit again|depose the old leader|close the gap), .*', isForecast],
+  ['outcome.repair', 'to (?:commit again|make the old leader step down|bring the followers up to date), .*', isForecast],
 ];

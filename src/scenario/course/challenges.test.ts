@@ -164,8 +164,8 @@ const ATTEMPTS = {
     ['deliver MsgApp 1 -> 3; deliver MsgAppResp 3 -> 1', 'Entry 2 is committed'],
     ['deliver MsgApp 1 -> 4; deliver MsgAppResp 4 -> 1', 'Entry 2 is committed'],
     ['drop-all; timeout 3; deliver-all', 'lost: A leader without the joint entry has put another entry in its place.'],
-    ['deliver MsgApp 1 -> 2', 'lost: Node 2 has the entry, but a smallest set does without it.'],
-    ['deliver MsgApp 1 -> 4; deliver MsgApp 1 -> 5', 'lost: Nodes 4 and 5 both have the entry, but a smallest set needs only one of them.'],
+    ['deliver MsgApp 1 -> 2', 'lost: Node 2 has the entry, but the entry can be committed without node 2.'],
+    ['deliver MsgApp 1 -> 4; deliver MsgApp 1 -> 5', 'lost: Nodes 4 and 5 both have the entry, but one of them would have been enough.'],
     ['deliver MsgApp 1 -> 5; deliver MsgApp 1 -> 3; deliver MsgAppResp 5 -> 1; deliver MsgAppResp 3 -> 1', 'solved'],
   ],
   '11-replace-a-member': [

@@ -42,13 +42,13 @@ test('nextIndex may go back by any amount', () => {
 });
 
 test.each([
-  ['deny-behind', { term: 0 }, /^Be a follower in term \d+/],
+  ['deny-behind', { term: 0 }, /first move to term \d+ and stay a follower/],
   ['deny-old-term', { term: 0 }, /^Stay in term/],
   ['keep-late', { kept: 1 }, /^Keep your whole log/],
   ['keep-late', { accepts: false }, /^Reply success/],
   ['append', { kept: 0 }, /^Keep entries 1–/],
   ['append', { commit: 0 }, /^Keep commit index/],
-  ['reject-other-term', { kept: 1 }, /^A rejected request/],
+  ['reject-other-term', { kept: 1 }, /^You must reject this request/],
   ['commit', { match: 0, next: 1 }, /^Set matchIndex/],
 ])('in %s, the mistake %j gets the rule that it breaks', (kind, mistake, rule) => {
   const decision = decisionOf(kind);

@@ -18,16 +18,16 @@ const SAVED_VOTE = /vote and (?:its )?log|vote is persisted|had not voted|only o
 
 /** The phrases of Raft's narration that each change makes false. */
 const FALSE_PHRASES = {
-  'commit-any-term': /leader’s own term|only for entries|older term/,
-  'retry-from-start': /goes back until|has compacted the entries that/,
+  'commit-any-term': /leader’s own term|only together with|only along with|cannot commit (?:before|yet)|older term/,
+  'retry-from-start': /it lowers nextIndex|has compacted the entries that/,
   'longer-log-wins': /up-to-date|are compared: term/,
   'unanimous-election':
     /needs a majority:|A majority has voted|votes?(?:, from [^.]*)?\. A majority is|votes?; a majority is 2|of the \d votes/,
   'check-index-only': new RegExp(`${FALSE_COPIES.source}|logs? match(?:es)? (?:up|node)|Check passed|matching log only`),
   'vote-in-memory': SAVED_VOTE,
   'announce-commit': /from the leader’s next message/,
-  'always-truncate': new RegExp(`${FALSE_COPIES.source}|only a conflicting entry`),
-  'ignore-heartbeats': /no message from a leader|keeps? (?:a node|the followers) from starting|reset their election timers/,
+  'always-truncate': new RegExp(`${FALSE_COPIES.source}|deletes entries only after a conflict`),
+  'ignore-heartbeats': /no message from a leader|keeps? (?:the node|the followers) from starting|reset their election timers/,
   'snapshot-on-rejection': /has compacted the entries that|they need some/,
   'snapshot-discards-log': new RegExp(`${FALSE_COPIES.source}|retain`),
   'vote-for-any-log': /up-to-date|are compared/,
@@ -40,7 +40,7 @@ const FALSE_PHRASES = {
 
 /** Forecasts, and the sentences of a trace. */
 const NEVER =
-  /Left alone|No election can succeed|cannot win with|broken on purpose|Its saved state|receives RequestVote from|undefined|NaN/;
+  /unless you intervene|No election can succeed|cannot win with|broken on purpose|Its saved state|receives RequestVote from|undefined|NaN/;
 
 /** The claims of Raft's narration that can be checked against the run, under any change. */
 const CLAIMS = [
@@ -59,7 +59,7 @@ const CLAIMS = [
     },
   ],
   [
-    /so the logs match up to there/,
+    /so the two logs match up to that entry/,
     ({ frame: { event, nodes }, frames }) => {
       const { message, sentIn } = event.flight;
       const logs = [nodes[event.node - 1].log, frames[sentIn].nodes[message.from - 1].log];
@@ -138,13 +138,13 @@ test.each([
 test('the disk write that releases an unsaved vote says that it lacks the vote', () => {
   const said = textAt(presetRun('vote-not-saved').run, 8, false);
   expect(said).toContain('Its vote was not in this write');
-  expect(said).not.toContain('had to wait for the fsync');
+  expect(said).not.toContain('had to wait for the write');
 });
 
 test.each([
   ['old-append', /Node 2 deletes entry 3\. Under the changed rule/, FALSE_PHRASES['always-truncate']],
   ['double-vote', /already voted for .* but the changed rule allows a second vote/, FALSE_PHRASES['vote-twice']],
-  ['any-previous', /Raft would reject the request/, /so the logs match up to there/],
+  ['any-previous', /Raft would reject the request/, /so the two logs match up to that entry/],
 ])('on etcd’s core, %s is narrated like the same change of the paper’s algorithm', (id, expected, untrue) => {
   const { run, last } = presetRun(id);
   const unstaged = { ...run, scenes: [] };

@@ -49,7 +49,7 @@ test('a log that is behind is refused with both ends named', () => {
   world.act({ type: 'campaign', node: behind });
   const frame = until(world, ({ facts }) => facts.some((fact) => fact.type === 'VoteRejected' && fact.reason === 'log-behind'));
   expect(tell(frame, world.frames).because).toBe(
-    `Node ${behind}’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1 and is more up-to-date: it is longer.`,
+    `Node ${behind}’s log ends at entry 1 of term 1. The voter’s log ends at entry 2 of term 1, and is more up-to-date because it is longer.`,
   );
 });
 
@@ -79,7 +79,7 @@ test('a commit is told with what made it one', () => {
   const frame = until(world, ({ nodes }) => nodes[leader - 1]?.commit === 2);
   const { what, because, so } = tell(frame, world.frames);
   expect(what).toBe('x=1 is committed.');
-  expect(because).toMatch(/^A majority has entry 2 \(nodes \d, \d and \d\), and it is from the leader’s own term 1\.$/);
+  expect(because).toMatch(/^A majority has entry 2 \(nodes \d, \d and \d\), and the entry is from the leader’s own term 1\.$/);
   expect(so).toContain('The leader applies it and notifies its followers.');
   expect(so).toContain('The client receives the response to put x = 1: done.');
 });

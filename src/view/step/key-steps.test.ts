@@ -45,10 +45,10 @@ describe.each([{}, PAPER])('%o', (options) => {
         .replace(/(?<!= ?)\d/g, 'N'),
     );
     expect([...new Set(texts)].filter((text) => !/persisted|heartbeats/.test(text))).toEqual([
-      'The leader appends x=7 and sends it to all followers. The entry is a client’s request, put x = 7. It is not committed until a majority has it.',
-      'Node N appends x=7. Its entry N has term N, as on the leader, so the logs match up to there.',
+      'The leader appends x=7 and sends it to all followers. The entry is a client’s request, put x = 7. An entry is not committed until a majority has it.',
+      'Node N appends x=7. Its entry N has term N, like the leader’s, so the two logs match up to that entry.',
       'The leader learns that node N has x=7. It knows of N copies of entry N, on nodes N and N. A majority is N.',
-      'x=7 is committed. A majority has entry N (nodes N, N and N), and it is from the leader’s own term N. The client receives the response to put x = 7: done, old value N.',
+      'x=7 is committed. A majority has entry N (nodes N, N and N), and the entry is from the leader’s own term N. The client receives the response to put x = 7: done, old value N.',
       'Node N learns that x=7 is committed, and applies it. The leader’s message carries commit index N.',
     ]);
   });
@@ -133,7 +133,7 @@ test('a late, shorter request says why the later entry stays', () => {
   demo.pressUntil(isApplied('8'));
   demo.act({ type: 'deliver', message: id });
   demo.pressUntil(({ event }) => event.flight?.id === id);
-  expect(textOf(demo)).toContain('its log does not change. It keeps entry 2: only a conflicting entry');
+  expect(textOf(demo)).toContain('its log does not change. It keeps entry 2, because a follower deletes entries only after a conflict');
 });
 
 test('a drawn partition names its groups', () => {

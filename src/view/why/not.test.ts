@@ -62,7 +62,7 @@ describe('why is this entry not committed?', () => {
     expect(answer.reason).toBe('older-term');
     const own = leaderOf(world.head)?.term;
     expect(answer.answer).toContain(
-      `The entry is from term ${term}; a leader commits by counting replicas only for entries from its current term, ${own}.`,
+      `The entry is from term ${term}, so the leader can commit it only together with an entry from its current term, ${own}.`,
     );
     expect(answer.eyes[0]?.checks.find((each) => !each.holds)?.rule).toBe('mayCommit');
   });
@@ -262,7 +262,7 @@ describe('why is this node not leader?', () => {
     expect(answer.reason).toBe('votes');
     expect(answer.answer).toBe(`It has votes from node ${behind} (1 of 3 needed).`);
     const refused = answer.eyes[1]?.checks.find((each) => each.rule === 'isUpToDate');
-    expect(refused?.detail).toMatch(/^Node \d denied its vote: Node \d’s log ends at entry 1 of term \d; its own ends at entry 2/);
+    expect(refused?.detail).toMatch(/^Node \d denied its vote: Node \d’s log ends at entry 1 of term \d\. The voter’s log ends at entry 2/);
   });
 
   test('it is cut off: its questions reach nobody', () => {

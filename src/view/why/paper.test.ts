@@ -78,7 +78,7 @@ test('Figure 8 (c): the entry on a majority is not committed because of its term
   expect(whyNot({ type: 'not-committed', node: 1, index: 2, term: 2 }, context)).toMatchObject({
     reason: 'older-term',
     answer: expect.stringContaining(
-      'The entry is from term 2; a leader commits by counting replicas only for entries from its current term, 4.',
+      'The entry is from term 2, so the leader can commit it only together with an entry from its current term, 4.',
     ),
   });
   const majority = frames.findLast(({ number, event }) => number < frame.number && event.flight?.message.from === 3);

@@ -37,32 +37,32 @@ const comparison: Rule = (v) =>
   v.last + v.index === 0
     ? 'both logs are empty'
     : v.indexTerm === v.lastTerm
-      ? `both end in term ${v.lastTerm}, its log at index ${v.index} and yours at ${v.last}`
-      : `its last term is ${v.indexTerm}, and yours is ${v.lastTerm}`;
+      ? `both last entries are from term ${v.lastTerm}; its log ends at index ${v.index} and yours at ${v.last}`
+      : `its last log term is ${v.indexTerm}, and yours is ${v.lastTerm}`;
 
 const followCommit: Rule = (v) =>
-  `Set the commit index to ${v.after.commit}: the lower of leaderCommit (${v.leaderCommit}) and the last index that the request covers (${v.end}).`;
+  `Set the commit index to ${v.after.commit}. The leader has committed up to index ${v.leaderCommit} (leaderCommit), and the request shows that the logs match up to index ${v.end}. Take the minimum.`;
 
 const RULES: Readonly<Record<DecisionKind, Rule>> = {
   grant: (v) =>
-    `Grant: you have voted for no other node in term ${v.sentTerm}, and node ${v.from}’s log is at least as up-to-date (${comparison(v)}).`,
+    `Grant: you have not voted for another node in term ${v.sentTerm}, and node ${v.from}’s log is at least as up-to-date (${comparison(v)}).`,
   'grant-shorter': (v) =>
     `Grant: node ${v.from}’s log is shorter but more up-to-date, because ${comparison(v)}. Length counts only if the last terms are equal.`,
   'deny-old-term': (v) => `Deny: the request is for term ${v.sentTerm}, and you are already in term ${v.before.term}.`,
   'deny-voted': (v) =>
-    `Deny: your vote in term ${v.sentTerm} went to node ${v.before.vote}. A node votes for at most one candidate in a term.`,
+    `Deny: you have already voted for node ${v.before.vote} in term ${v.sentTerm}. A node votes for at most one candidate in a term.`,
   'deny-behind': (v) => `Deny: node ${v.from}’s log is less up-to-date than yours (${comparison(v)}).`,
   'deny-longer': (v) =>
     `Deny: node ${v.from}’s log is longer but less up-to-date, because ${comparison(v)}. Length counts only if the last terms are equal.`,
   restart: (v) =>
-    `Keep term ${v.after.term}, ${v.after.vote === 0 ? 'the unused vote' : `the vote for node ${v.after.vote}`} and the whole log: they are on disk. The rest is volatile, so you start as a follower with commit index 0.`,
+    `Keep term ${v.after.term}${v.after.vote === 0 ? ', in which you have not voted,' : `, your vote for node ${v.after.vote}`} and your whole log: they are on disk. The crash erased everything else, so you start as a follower with commit index 0.`,
   append: (v) =>
     `Append ${entries(v.last + 1, v.end)}: the consistency check passes, and your log ${v.last === 0 ? 'was empty' : `ended at index ${v.last}`}.`,
   'follow-commit': followCommit,
   conflict: (v) =>
-    `Delete your ${entries(v.after.kept + 1, v.last)}, and store the leader’s: at index ${v.after.kept + 1} your term ${v.ownTermAt(v.after.kept + 1)} conflicts with its term ${v.sentTermAt(v.after.kept + 1)}. A conflict also removes all later entries.`,
+    `Delete your ${entries(v.after.kept + 1, v.last)}, and store the leader’s entries. Your entry ${v.after.kept + 1} has term ${v.ownTermAt(v.after.kept + 1)}, but the leader’s has term ${v.sentTermAt(v.after.kept + 1)}. A conflicting entry is deleted with everything after it.`,
   'keep-heartbeat': (v) =>
-    `Keep your whole log, including ${entries(v.end + 1, v.last)}: only a conflict deletes entries, and a heartbeat carries none that could conflict.`,
+    `Keep your whole log, including ${entries(v.end + 1, v.last)}. You delete entries only if they conflict with an entry in the request, and a heartbeat has no entries.`,
   'keep-late': (v) =>
     `Keep your whole log, including ${entries(v.end + 1, v.last)}: nothing in the request conflicts with it. A request can arrive late, after you have acknowledged more entries.`,
   'reject-old-term': (v) =>
@@ -70,40 +70,42 @@ const RULES: Readonly<Record<DecisionKind, Rule>> = {
   'reject-missing': (v) => `Reject: you have no entry at prevLogIndex ${v.index}. The leader will try again from an earlier entry.`,
   'reject-other-term': (v) =>
     `Reject: your entry ${v.index} has term ${v.ownTermAt(v.index)}, but prevLogTerm is ${v.indexTerm}. Both the index and the term must match.`,
-  timeout: (v) => `Start an election: as a candidate, increment your term to ${v.after.term} and vote for yourself.`,
+  timeout: (v) => `Start an election: become a candidate, increment your term to ${v.after.term} and vote for yourself.`,
   win: (v) => `Become the leader of term ${v.after.term}: with node ${v.from}’s vote you have ${v.votes} of ${v.clusterSize}, a majority.`,
   commit: (v) =>
-    `Commit up to entry ${v.after.commit}: counting your own log, it is on a majority, and it is from your current term, ${v.after.term}.`,
+    `Commit up to entry ${v.after.commit}: a majority has it, including you, and the entry is from your current term, ${v.after.term}.`,
   'wait-for-own-term': (v) =>
-    `Keep commit index ${v.after.commit}: entry ${v.onMajority} is on a majority, but it is from term ${v.ownTermAt(v.onMajority)}. Counting replicas commits only entries of your current term, ${v.after.term}.`,
+    `Keep commit index ${v.after.commit}: entry ${v.onMajority} is on a majority, but it is from term ${v.ownTermAt(v.onMajority)}. You can commit it only together with an entry from your current term, ${v.after.term}.`,
   'lower-next': (v) => `Lower nextIndex to ${v.after.next} and retry: node ${v.from} has no entry ${v.index} of term ${v.indexTerm}.`,
   'wait-for-votes': (v) =>
-    `Stay a candidate: ${v.votes} of ${v.clusterSize} votes are not a majority yet. Node ${v.from} counts once, however often it replies.`,
+    `Stay a candidate: ${v.votes} of ${v.clusterSize} votes are not a majority yet. Node ${v.from}’s vote counts only once, even if its reply arrives twice.`,
   'vote-denied': (v) =>
     `Stay a candidate: node ${v.from} denied its vote, so you still have ${v.votes} of ${v.clusterSize}. A denial does not end the election.`,
   'wait-for-majority': (v) =>
-    `Keep commit index ${v.after.commit}: counting your own log, you know of entry ${v.after.match} on ${v.copies} of ${v.clusterSize} nodes, which is not a majority yet.`,
+    `Keep commit index ${v.after.commit}: as far as you know, only ${v.copies} of ${v.clusterSize} nodes have entry ${v.after.match}, including you. That is not a majority yet.`,
   'ignore-old-reply': (v) =>
-    `Change nothing: this answers your request of term ${v.requestTerm}, and you are now in term ${v.before.term}.`,
+    `Change nothing: this is a late reply to a request that you sent in term ${v.requestTerm}, and you are now in term ${v.before.term}.`,
   'follow-leader': (v) => `Become a follower and reply success: node ${v.from} has won term ${v.sentTerm}, which is not older than yours.`,
   'step-down': (v) => `Become a follower in term ${v.sentTerm}: the reply’s term is newer than your term ${v.before.term}.`,
 };
 
 const SIDE_RULES = {
   newerTerm: (v) =>
-    `Be a follower in term ${v.sentTerm}: that is newer than your term ${v.before.term}, so you adopt it whatever you reply.`,
-  sameTerm: (v) => `Stay in term ${v.before.term}: the message’s term, ${v.sentTerm}, is not newer.`,
-  sameRole: (v) => `Stay a ${v.before.role}: the message has no newer term, and nothing else in it changes your role.`,
+    `The message is from term ${v.sentTerm} and you are in term ${v.before.term}, so first move to term ${v.sentTerm} and ${v.before.role === 'follower' ? 'stay' : 'become'} a follower. Do this even if you refuse a request.`,
+  sameTerm: (v) => `Stay in term ${v.before.term}: the message is from term ${v.sentTerm}, and only a higher term changes yours.`,
+  sameRole: (v) => `Stay a ${v.before.role}: the message’s term is not higher than yours, and nothing else in it changes your role.`,
   followLeader: (v) => `Become a follower: node ${v.from} has won term ${v.sentTerm}.`,
   matches: (v) =>
     `Reply success: the request’s term is not older than yours, and ${v.index === 0 ? 'prevLogIndex 0 matches any log' : `your entry ${v.index} has term ${v.indexTerm}, which equals prevLogTerm`}.`,
-  rejected: (v) => `A rejected request leaves your log unchanged, and your commit index at ${v.before.commit}.`,
-  noConflict: (v) => `Keep ${entries(1, v.after.kept)}: only an entry that conflicts with the request is deleted, with those after it.`,
+  rejected: (v) => `You must reject this request, so your log does not change and your commit index stays at ${v.before.commit}.`,
+  noConflict: (v) => `Keep ${entries(1, v.after.kept)}: you delete entries only from the first one that conflicts with the request.`,
   followCommit,
-  sameCommit: (v) => `Keep commit index ${v.before.commit}: leaderCommit is ${v.leaderCommit}, which is not higher.`,
+  sameCommit: (v) =>
+    `Keep commit index ${v.before.commit}: the request’s leaderCommit is ${v.leaderCommit}, so it tells you of no newly committed entry.`,
   progress: (v) =>
     `Set matchIndex to ${v.after.match} and nextIndex to ${v.after.next}: node ${v.from} accepted a request that ended at index ${v.end}.`,
-  noProgress: (v) => `A rejection confirms no entry of node ${v.from}, so it changes neither matchIndex nor the commit index.`,
+  noProgress: (v) =>
+    `Node ${v.from} rejected the request, so it has acknowledged nothing new. Leave matchIndex and the commit index unchanged.`,
 } satisfies Record<string, Rule>;
 
 const KINDS: Readonly<Record<DecisionKind, string>> = {
@@ -161,11 +163,11 @@ export const DECISION_EN = {
   about: {
     pitfalls: 'Count majorities among five nodes, and handle late and repeated messages.',
     elections: 'Grant or deny votes, and start and win an election.',
-    votes: 'Answer requests from an older, the same and a newer term, before and after you have voted.',
-    replication: 'Append entries, follow the commit index, and compare terms.',
-    terms: 'Answer messages from other terms, and count only what a request covers.',
+    votes: 'Answer vote requests from different terms, before and after you have voted.',
+    replication: 'Append entries, update your commit index, and compare terms.',
+    terms: 'Handle messages that arrive late or come from another term.',
     repair: 'Make the consistency check, and keep or delete entries.',
-    'extra-entries': 'Decide what to keep when your log goes beyond a request.',
+    'extra-entries': 'Decide what to keep when your log has more entries than the leader has sent.',
     restriction: 'Compare a candidate’s log with your own.',
     'commit-rule': 'Decide whether an entry on a majority is committed.',
     persistence: 'Decide what survives a crash.',
@@ -180,7 +182,7 @@ export const DECISION_EN = {
   intro: (node: number, count: number): string =>
     `You are node ${node}. The run stops ${count} times for you to decide by the rules of Figure 2 of the Raft paper. Your node does the rest by itself.`,
   restarts: 'It also crashes and restarts, which resets its commit index to 0.',
-  lateVotes: 'A vote counts only in its own term, and the node that has your vote gets it again if its request arrives twice.',
+  lateVotes: 'A vote is valid for one term only. If the candidate that you voted for repeats its request, grant it again.',
   question: 'What do you do?',
   questionAbout: (node: number): string => `You are node ${node}. What do you do?`,
   place: (place: number, of: number): string => `Decision ${place} of ${of}`,
@@ -233,7 +235,7 @@ export const DECISION_EN = {
   lower: (name: string): string => `Lower ${name}`,
   raise: (name: string): string => `Raise ${name}`,
   hints: {
-    store: 'Tap an entry of the request to store it, or one of yours to delete it and those after it. Tap again to undo.',
+    store: 'Tap an entry in the request to store it. Tap an entry in your log to delete from there on. Tap again to undo.',
     remove: 'Tap an entry to delete it and those after it. Tap again to undo.',
     request: 'Set your new state first, then reply.',
     other: 'Set your new state, then press Done.',

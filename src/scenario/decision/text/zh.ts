@@ -13,7 +13,7 @@ const comparison = (v: RuleValues): string =>
       : `它最后一个条目的任期是 ${v.indexTerm}，你的是 ${v.lastTerm}`;
 
 const followCommit = (v: RuleValues): string =>
-  `把提交索引设为 ${v.after.commit}：取 leaderCommit（${v.leaderCommit}）和请求覆盖的最后一个索引（${v.end}）中的较小者。`;
+  `把提交索引设为 ${v.after.commit}。领导者已提交到索引 ${v.leaderCommit}（leaderCommit），而请求表明双方的日志到索引 ${v.end} 为止一致，取两者的最小值。`;
 
 export const DECISION_ZH: DecisionWords = {
   rules: {
@@ -24,22 +24,22 @@ export const DECISION_ZH: DecisionWords = {
     'deny-behind': (v) => `拒绝投票：节点 ${v.from} 的日志不如你的新（${comparison(v)}）。`,
     'deny-longer': (v) => `拒绝投票：节点 ${v.from} 的日志虽然较长，却不如你的新，因为${comparison(v)}。只有最后的任期相同时才比较长度。`,
     restart: (v) =>
-      `保留任期 ${v.after.term}、${v.after.vote === 0 ? '尚未投票的状态' : `投给节点 ${v.after.vote} 的选票`}和整份日志：它们在磁盘上。其余状态是易失的，所以你以跟随者身份启动，提交索引为 0。`,
+      `保留任期 ${v.after.term}、${v.after.vote === 0 ? '尚未投票的状态' : `投给节点 ${v.after.vote} 的选票`}和整份日志：它们在磁盘上。其余状态已随宕机丢失，所以你以跟随者身份启动，提交索引为 0。`,
     append: (v) => `追加${entries(v.last + 1, v.end)}：一致性检查通过，而你的日志原先${v.last === 0 ? '为空' : `只到索引 ${v.last}`}。`,
     'follow-commit': followCommit,
     conflict: (v) =>
-      `删除你的${entries(v.after.kept + 1, v.last)}，并存入领导者的条目：在索引 ${v.after.kept + 1}，你的任期 ${v.ownTermAt(v.after.kept + 1)} 与它的任期 ${v.sentTermAt(v.after.kept + 1)} 冲突。冲突之后的条目也要删除。`,
+      `删除你的${entries(v.after.kept + 1, v.last)}，并存入领导者的条目。你的条目 ${v.after.kept + 1} 属于任期 ${v.ownTermAt(v.after.kept + 1)}，领导者的却属于任期 ${v.sentTermAt(v.after.kept + 1)}。冲突的条目及其后的条目都要删除。`,
     'keep-heartbeat': (v) => `保留整份日志，包括${entries(v.end + 1, v.last)}：只有冲突才会删除条目，而心跳不带条目，不会造成冲突。`,
     'keep-late': (v) => `保留整份日志，包括${entries(v.end + 1, v.last)}：请求中没有条目与它冲突。请求可能迟到，那时你已确认了更多条目。`,
     'reject-old-term': (v) => `拒绝：请求来自任期 ${v.sentTerm}，而你已处于任期 ${v.before.term}。你的回复会把新任期告诉节点 ${v.from}。`,
     'reject-missing': (v) => `拒绝：你在 prevLogIndex ${v.index} 处没有条目。领导者会从更早的条目重试。`,
     'reject-other-term': (v) =>
       `拒绝：你的条目 ${v.index} 属于任期 ${v.ownTermAt(v.index)}，而 prevLogTerm 是 ${v.indexTerm}。索引和任期都必须匹配。`,
-    timeout: (v) => `发起选举：以候选人身份把任期增加到 ${v.after.term}，并投票给自己。`,
+    timeout: (v) => `发起选举：成为候选人，把任期增加到 ${v.after.term}，并投票给自己。`,
     win: (v) => `成为任期 ${v.after.term} 的领导者：加上节点 ${v.from} 的选票，你获得了 ${v.clusterSize} 票中的 ${v.votes} 票，已是多数。`,
     commit: (v) => `提交到条目 ${v.after.commit}：算上你自己，它已在多数节点上，而且属于你的当前任期 ${v.after.term}。`,
     'wait-for-own-term': (v) =>
-      `提交索引保持为 ${v.after.commit}：条目 ${v.onMajority} 已在多数节点上，但它属于任期 ${v.ownTermAt(v.onMajority)}。只有当前任期 ${v.after.term} 的条目才能按副本数提交。`,
+      `提交索引保持为 ${v.after.commit}：条目 ${v.onMajority} 已在多数节点上，但它属于任期 ${v.ownTermAt(v.onMajority)}。它只能随当前任期 ${v.after.term} 的条目一并提交。`,
     'lower-next': (v) => `把 nextIndex 减小到 ${v.after.next} 并重试：节点 ${v.from} 没有任期 ${v.indexTerm} 的条目 ${v.index}。`,
     'wait-for-votes': (v) => `仍是候选人：${v.clusterSize} 票中的 ${v.votes} 票还不是多数。节点 ${v.from} 无论回复几次都只算一票。`,
     'vote-denied': (v) => `仍是候选人：节点 ${v.from} 拒绝投票，你仍只有 ${v.clusterSize} 票中的 ${v.votes} 票。被拒绝并不会结束选举。`,
@@ -50,19 +50,20 @@ export const DECISION_ZH: DecisionWords = {
     'step-down': (v) => `成为任期 ${v.sentTerm} 的跟随者：回复中的任期比你的任期 ${v.before.term} 大。`,
   },
   sideRules: {
-    newerTerm: (v) => `你应是任期 ${v.sentTerm} 的跟随者：它比你的任期 ${v.before.term} 大，无论如何回复都要采用它。`,
-    sameTerm: (v) => `任期保持为 ${v.before.term}：消息的任期 ${v.sentTerm} 并不更大。`,
-    sameRole: (v) => `仍是${ROLES[v.before.role]}：消息的任期并不更大，其他内容也不会改变你的角色。`,
+    newerTerm: (v) =>
+      `消息来自任期 ${v.sentTerm}，而你处于任期 ${v.before.term}，所以要先进入任期 ${v.sentTerm}，并${v.before.role === 'follower' ? '保持跟随者身份' : '成为跟随者'}。即使要拒绝请求，也要这样做。`,
+    sameTerm: (v) => `任期保持为 ${v.before.term}：消息来自任期 ${v.sentTerm}，只有更高的任期才会改变你的任期。`,
+    sameRole: (v) => `仍是${ROLES[v.before.role]}：消息的任期不比你的高，其他内容也不会改变你的角色。`,
     followLeader: (v) => `成为跟随者：节点 ${v.from} 已赢得任期 ${v.sentTerm}。`,
     matches: (v) =>
       `回复成功：请求的任期不比你的小，而且${v.index === 0 ? ' prevLogIndex 0 与任何日志都匹配' : `你的条目 ${v.index} 属于任期 ${v.indexTerm}，与 prevLogTerm 相同`}。`,
-    rejected: (v) => `被拒绝的请求不改变你的日志，提交索引也仍是 ${v.before.commit}。`,
+    rejected: (v) => `这个请求应被拒绝，所以你的日志不变，提交索引也仍是 ${v.before.commit}。`,
     noConflict: (v) => `保留${entries(1, v.after.kept)}：只删除与请求冲突的条目及其后的条目。`,
     followCommit,
-    sameCommit: (v) => `提交索引保持为 ${v.before.commit}：leaderCommit 是 ${v.leaderCommit}，并不更大。`,
+    sameCommit: (v) => `提交索引保持为 ${v.before.commit}：请求中的 leaderCommit 是 ${v.leaderCommit}，没有带来新的提交信息。`,
     progress: (v) =>
       `把 matchIndex 设为 ${v.after.match}，nextIndex 设为 ${v.after.next}：节点 ${v.from} 接受了到索引 ${v.end} 为止的请求。`,
-    noProgress: (v) => `节点 ${v.from} 的拒绝没有确认任何条目，所以 matchIndex 和提交索引都不变。`,
+    noProgress: (v) => `节点 ${v.from} 拒绝了请求，没有确认任何新条目，所以 matchIndex 和提交索引都不变。`,
   },
   kinds: {
     grant: '同意投票',
@@ -114,9 +115,9 @@ export const DECISION_ZH: DecisionWords = {
   about: {
     pitfalls: '在五个节点中计算多数，并处理迟到和重复的消息。',
     elections: '同意或拒绝投票，发起并赢得选举。',
-    votes: '在投票前后，回应来自更旧、相同和更新任期的请求。',
+    votes: '在投票前后，回应来自不同任期的投票请求。',
     replication: '追加条目，跟进提交索引，并比较任期。',
-    terms: '回应其他任期的消息，并且只计入请求覆盖的范围。',
+    terms: '处理迟到的消息和来自其他任期的消息。',
     repair: '执行一致性检查，并保留或删除条目。',
     'extra-entries': '你的日志比请求更长时，判断该保留什么。',
     restriction: '比较候选人的日志和自己的日志。',
@@ -132,7 +133,7 @@ export const DECISION_ZH: DecisionWords = {
   opening: (node) => `你是节点 ${node}`,
   intro: (node, count) => `你是节点 ${node}。运行会暂停 ${count} 次，由你按 Raft 论文图 2 的规则做决定。其余的事由你的节点自动完成。`,
   restarts: '它还会宕机并重启，提交索引会因此归零。',
-  lateVotes: '选票只在所属的任期内有效；已得到你选票的节点，其请求重复到达时仍会得到同意。',
+  lateVotes: '选票只在一个任期内有效。如果你投过票的候选人重复发来请求，就再次同意。',
   question: '你会怎么做？',
   questionAbout: (node) => `你是节点 ${node}。你会怎么做？`,
   place: (place, of) => `第 ${place} 个决定，共 ${of} 个`,

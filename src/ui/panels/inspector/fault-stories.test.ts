@@ -46,7 +46,10 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
   [
     'a slow flush',
     'slow-disk',
-    ['An fsync on node 4 now takes 120 ms\\. Votes and acknowledgements wait for it\\.', 'Node 4’s disk has its normal speed again\\.'],
+    [
+      'An fsync on node 4 now takes 120 ms\\. The node’s votes and acknowledgements must wait for this slow disk\\.',
+      'Node 4’s disk has its normal speed again\\.',
+    ],
   ],
   [
     'a flush error',

@@ -8,6 +8,6 @@ test('a denial for an outdated log gives the candidate’s last entry, and then 
     .write('7')
     .give(DELIVER_ALL, { type: 'heal-all' }, crash(1), timeout(5));
   expect(lastStep(deliver(run, 5, 2)).sentences(EN).reason.text).toContain(
-    'Node 5’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1',
+    'Node 5’s log ends at entry 1 of term 1. The voter’s log ends at entry 2 of term 1',
   );
 });

@@ -39,7 +39,7 @@ test('a restart is told in the order of recovery: the log from its beginning, it
   expect(restart(world, node, { type: 'crash', node })).toEqual({
     what: `Node ${node} restarts; its log ends at entry 5.`,
     because:
-      'It loads term 1, its vote and its log from disk, and starts as a follower. etcd also saves a commit index, here 4, which can lag behind; a leader will tell it the current one.',
+      'It loads term 1, its vote and its log from disk, and starts as a follower. etcd also saves a commit index, here 4. If that is out of date, a leader will send a newer one.',
     so:
       'It has no snapshot, so it reads the whole log. It reads 13 records of its log. ' +
       `Its log ends at entry 5 of term 1. It was in term 1 and had voted for node ${vote}. It resumes with commit index 4. Its configuration: voters 1, 2, 3.`,

@@ -60,7 +60,7 @@ describe('a sentence claims no more than its record', () => {
       ),
     ).toEqual(
       expect.arrayContaining([
-        'put x=2: Only on node 3, not committed. The client still waits.',
+        'put x=2: Only on node 3, not committed. The client is still waiting.',
         'put x=1: Committed by node 1, and acknowledged.',
       ]),
     );
@@ -79,7 +79,7 @@ describe('a sentence claims no more than its record', () => {
           .give(partition([1, 2, 3, 4]))
           .write('7')
           .give(DELIVER_ALL, { type: 'heal-all' }),
-      'denied for an outdated log',
+      'its log was out of date',
     ],
     ['comes second', (run) => run.give(timeout(2)), 'others had already voted'],
   ])('a candidate that %s is told its reason', (_, prepare, reason) => {
@@ -93,9 +93,9 @@ describe.each([{}, PAPER])('a node that returns in %o', (options) => {
   const missing = () => led(options).give(crash(2)).write('7').wait(100_000);
 
   test.each([
-    ['has caught up by entries', () => missing().give(restart)],
+    ['has caught up from the log', () => missing().give(restart)],
     [
-      'has caught up by entries',
+      'has caught up from the log',
       () =>
         led(options)
           .give(partition([1, 3, 4, 5]))
@@ -111,7 +111,7 @@ describe.each([{}, PAPER])('a node that returns in %o', (options) => {
   });
 });
 
-test('a node that returns after a compaction has caught up by a snapshot', () => {
+test('a node that returns after a compaction has caught up from a snapshot', () => {
   const run = led({ catchUpEntries: 0 })
     .give(crash(2))
     .write('7')
@@ -120,7 +120,9 @@ test('a node that returns after a compaction has caught up by a snapshot', () =>
     .wait(100_000)
     .give({ type: 'snapshot', node: 1 })
     .wait(50_000);
-  expect(linesAtOutcome(run.give({ type: 'restart', node: 2 }))[0]).toBe('Node 1 led throughout, and node 2 has caught up by a snapshot.');
+  expect(linesAtOutcome(run.give({ type: 'restart', node: 2 }))[0]).toBe(
+    'Node 1 led throughout, and node 2 has caught up from a snapshot.',
+  );
 });
 
 test.each([{}, PAPER, { checkQuorum: true }])('a single voter of %o gets an outcome', (options) => {

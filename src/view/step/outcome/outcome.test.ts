@@ -41,7 +41,7 @@ describe.each([{}, PAPER])('%o', (options) => {
       'put x=7: Only on nodes 1 and 2, and can never commit. The client got no answer.',
       `put x=8: Committed by node ${successor}, and acknowledged.`,
       'Faults: Partition 1, 2 | 3, 4, 5.',
-      `Now: Node 1 is a stale leader, still in term 1. Node ${successor} can commit. To depose the old leader, heal the network. That discards x=7.`,
+      `Now: Node 1 is a stale leader, still in term 1. Node ${successor} can commit. To make the old leader step down, heal the network. That discards x=7.`,
     ]);
     expect(linesAtOutcome(run.give({ type: 'heal-all' }))).toContain(
       'put x=7: Never committed, and now discarded. The client got no answer.',
@@ -108,7 +108,7 @@ describe.each([{}, PAPER])('%o', (options) => {
 });
 
 test.each([
-  [2, / x=7 is on a majority, but .* from term 1, and the leader is in term 2.* A new write/],
+  [2, / x=7 is on a majority, but .* from term 1, and the leader is in term 2.* Replicating a new write/],
   [3, / Nodes 1 and 2 keep an entry at index \d that the leader lacks/],
 ])('an entry reaches only node 2, and node %i wins', (winner, expected) => {
   const run = deliver(led(PAPER).give(MANUAL, DELIVER_ALL).write('7'), 1, 2);

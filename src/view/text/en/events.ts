@@ -73,7 +73,7 @@ export const EVENTS_EN = {
   /** `writing`: who has voted for it, and not on disk yet. */
   standsAgainBecause: (millis: number, writing: readonly NodeId[]) =>
     writing.length === 0
-      ? `It learned of no winner within ${millis} ms, so it starts a new election.`
+      ? `It has not won or heard from a winner within ${millis} ms, so it starts a new election.`
       : `It did not win within ${millis} ms: the ${writing.length === 1 ? 'vote' : 'votes'} of ${list(writing)} ${writing.length === 1 ? 'is' : 'are'} still being written to disk. So it starts a new election.`,
   standsSo: () => 'It requests votes from all other nodes. Its own vote counts once it is on disk.',
   standsWaits: () => 'It first writes the new term and its own vote to disk, and then requests votes.',
@@ -110,7 +110,7 @@ export const EVENTS_EN = {
     `${ref.Node(node)} learns that ${ref.node(from)} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `${ref.Node(node)} wins the election and becomes leader of term ${term}.`,
   winsSo: (isAlone: boolean, index: Index) =>
-    `It appends${isAlone ? '' : ' and sends'} an empty ${ref.entry(index)} (a no-op)${index === 1 ? ', as every etcd leader does' : ', whose commit also commits all earlier entries'}.`,
+    `It appends${isAlone ? '' : ' and sends'} an empty ${ref.entry(index)} (a no-op)${index === 1 ? ', as every etcd leader does' : '. Committing it will also commit all earlier entries'}.`,
   announces: () => 'It announces itself with heartbeats.',
   leader: (node: NodeId, isSole: boolean) => (isSole ? refer('node', [node], 'The leader') : ref.Node(node)),
   stepsDown: (node: NodeId, term: Term) => `${ref.Node(node)} sees term ${term} and steps down.`,
@@ -134,7 +134,7 @@ export const EVENTS_EN = {
   replaces: (node: NodeId, from: Index, leader: NodeId) =>
     `${ref.Node(node)} overwrites conflicting entries with ${ref.node(leader)}’s, from ${ref.entry(from)}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
-    `${ref.Entry(index)} conflicts: its term is ${own} here and ${leaders} on the leader. Followers adopt the leader’s entries.`,
+    `${ref.Entry(index)} had term ${own} in its log, but has term ${leaders} in the leader’s. In a conflict, the leader’s entry wins.`,
   agrees: (node: NodeId, leader: NodeId, index: Index) =>
     `${ref.Node(node)} confirms that its log matches ${ref.node(leader)}’s${index > 0 ? ` up to ${ref.entry(index)}` : ''}.`,
   rejectsAppend: (node: NodeId, leader: NodeId, name: string) => `${ref.Node(node)} rejects ${name} from ${ref.node(leader)}.`,
@@ -237,7 +237,7 @@ export const EVENTS_EN = {
   callTimeoutSo: (isRead: boolean) =>
     isRead
       ? 'A read has no side effects; the client can retry it.'
-      : 'The client cannot know whether the request took effect; it may still do so.',
+      : 'The client cannot know whether the request has taken effect, or will later.',
   retry: (what: string, node: NodeId) => `The client got no response and retries at ${ref.node(node)}: ${what}.`,
   retrySo: (isRead: boolean) =>
     isRead ? 'A read is always safe to retry.' : 'The request keeps its serial number, so it takes effect only once.',
@@ -265,7 +265,7 @@ export const EVENTS_EN = {
     `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at ${ref.entry(last.index)}`}.`,
   crashLosesCommit: () => 'It forgets its latest commit index, which was not on disk but can be learned again.',
   restartReason: (term: Term, commit: Index) =>
-    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. etcd also saves a commit index, here ${commit}, which can lag behind; a leader will tell it the current one.`}`,
+    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. etcd also saves a commit index, here ${commit}. If that is out of date, a leader will send a newer one.`}`,
   restart: (node: NodeId) => `${ref.Node(node)} restarts.`,
   pause: (node: NodeId) => `${ref.Node(node)} is paused.`,
   pauseSo: () => 'Messages to it are queued.',

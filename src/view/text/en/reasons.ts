@@ -40,7 +40,7 @@ const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halve
 
 const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
   const both = own.index === 0 ? 'both are empty' : `both end at ${ref.entry(own.index)} of term ${own.term}`;
-  const ends = theirs.index === own.index && theirs.term === own.term ? both : `that log ${logEnd(theirs)}, and the voter’s ${logEnd(own)}`;
+  const ends = theirs.index === own.index && theirs.term === own.term ? both : `it ${logEnd(theirs)}, and the voter’s log ${logEnd(own)}`;
   return `${ref.node(candidate)}’s log is at least as up-to-date: ${ends}`;
 };
 
@@ -50,14 +50,14 @@ export const REASONS_EN = {
     `It had not voted in term ${term}, and ${upToDate(candidate, theirs, own)}.`,
   grantsAgain: (term: Term, candidate: NodeId) => `It already voted for ${ref.node(candidate)} in term ${term} and repeats its reply.`,
   grantsPre: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `The term is higher than its own, and ${upToDate(candidate, theirs, own)}.`,
+    `The proposed term is higher than its own, and ${upToDate(candidate, theirs, own)}.`,
   grantsPreSo: () => 'A pre-vote is not binding: its term, vote and election timer do not change.',
   logBehind: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `${ref.Node(candidate)}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term || theirs.index === 0 ? 'it is longer' : 'its last term is higher'}.`,
+    `${ref.Node(candidate)}’s log ${logEnd(theirs)}. The voter’s log ${logEnd(own)}, and is more up-to-date because ${own.term === theirs.term || theirs.index === 0 ? 'it is longer' : 'its last term is higher'}.`,
   alreadyVoted: (term: Term, other: NodeId, self: boolean) =>
     `In term ${term} it has already voted for ${self ? 'itself' : ref.node(other)}, and a node votes only once per term.`,
   leaderKnown: (term: Term) => `It already knows the leader of term ${term}.`,
-  questionOld: (own: Term, theirs: Term) => `The request is from term ${theirs}, and it is already in term ${own}.`,
+  questionOld: (own: Term, theirs: Term) => `The request is from term ${theirs}, but the voter is already in term ${own}.`,
   inLease: (ticks: number) =>
     `It heard from the current leader within the minimum election timeout (${ticks} ${ticks === 1 ? 'tick' : 'ticks'} left), so it disregards vote requests.`,
   ownLease: () => 'It is the leader, and with CheckQuorum it disregards vote requests until a quorum check fails.',
@@ -66,7 +66,7 @@ export const REASONS_EN = {
     `So ${ref.node(candidate)} still has ${granted} of the ${needed} votes it needs.`,
   adopts: (term: Term) => `It adopts the higher term ${term}.`,
   candidateAdopts: (term: Term) => `Term ${term} is higher than its own, so it becomes a follower.`,
-  countedBefore: (from: NodeId) => `${ref.Node(from)} has replied before, and counts only once.`,
+  countedBefore: (from: NodeId) => `${ref.Node(from)} has replied before, and only one reply per node counts.`,
   needsVotes: (halves: readonly CountText[]) => {
     const half = soleHalf(halves);
     return `It votes for itself, and needs a majority${half === undefined ? ' of both configurations' : `: ${half.needed} ${half.needed === 1 ? 'vote' : 'votes'}`}.`;
@@ -116,25 +116,25 @@ export const REASONS_EN = {
   fits: (index: Index, term: Term) =>
     index === 0
       ? 'The message starts at the beginning of the log, so there is no earlier entry to check.'
-      : `Its ${ref.entry(index)} has term ${term}, as on the leader, so the logs match up to there.`,
+      : `Its ${ref.entry(index)} has term ${term}, like the leader’s, so the two logs match up to that entry.`,
   alreadyCommitted: (index: Index, commit: Index) =>
     `The message starts after ${ref.entry(index)}, but all entries up to ${commit} are already committed here.`,
   alreadyCommittedSo: (commit: Index) => `It replies that its log matches up to ${ref.entry(commit)}.`,
   missing: (index: Index, last: Index) =>
-    `The message requires the preceding ${ref.entry(index)}, but this node’s log ${last === 0 ? 'is empty' : `ends at ${ref.entry(last)}`}.`,
+    `The request continues after ${ref.entry(index)}, but this node’s log ${last === 0 ? 'is empty' : `ends at ${ref.entry(last)}`}.`,
   mismatch: (index: Index, own: Term, theirs: Term) =>
-    `The preceding ${ref.entry(index)} has term ${own} here and term ${theirs} on the leader.`,
+    `The request continues after ${ref.entry(index)} of term ${theirs}, but this node’s entry at that index has term ${own}.`,
   hint: (index: Index, term: Term) =>
     index === 0
       ? 'Its reply tells the leader to start from the first entry.'
       : `Its reply has a hint: the logs may match at ${ref.entry(index)}${term > 0 ? ` of term ${term}` : ''}.`,
   acceptedSo: () => 'It acknowledges the entries once they are persisted.',
   nothingNew: () => 'It already has the entries in this message, so its log does not change.',
-  keepsLater: (from: Index, to: Index) => `It keeps ${entries(from, to)}: only a conflicting entry makes a follower delete any.`,
+  keepsLater: (from: Index, to: Index) => `It keeps ${entries(from, to)}, because a follower deletes entries only after a conflict.`,
   refusedHint: (hint: EntryId) =>
     `The reply’s hint is ${hint.index === 0 ? 'the start of the log' : `${ref.entry(hint.index)}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
   refusedStale: (from: NodeId) => `The reply is outdated: the leader has since moved to another position in ${ref.node(from)}’s log.`,
-  probes: (next: Index) => `It goes back until the logs match: it lowers nextIndex, the first entry to send, to ${next} and retries.`,
+  probes: (next: Index) => `To find where the logs match, it lowers nextIndex to ${next} and sends again from that entry.`,
   ackNews: (from: NodeId, match: Index) => `${ref.Node(from)}’s matchIndex is now ${match}.`,
   ackNothingNew: (from: NodeId, match: Index) =>
     match === 0 ? 'The reply acknowledges no entry.' : `It already knew that ${ref.node(from)} has its log up to ${ref.entry(match)}.`,
@@ -148,19 +148,19 @@ export const REASONS_EN = {
     const half = soleHalf(halves);
     const copies =
       half === undefined ? `${ref.Entry(index)} is on ${counts(halves)}` : `A majority has ${ref.entry(index)} (${some(half.have)})`;
-    return `${copies}, and it is from the leader’s own term ${term}.${count > 1 ? ' That commits all earlier entries too.' : ''}`;
+    return `${copies}, and the entry is from the leader’s own term ${term}.${count > 1 ? ' That commits all earlier entries too.' : ''}`;
   },
   commitsLater: () => 'The followers learn the commit index from the leader’s next message.',
-  announcesCommit: (index: Index) => `This round also announces commit index ${index}.`,
+  announcesCommit: (index: Index) => `The heartbeats also carry its commit index, ${index}.`,
   stillLeads: (term: Term) => `It still acts as the leader of term ${term}.`,
-  repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
+  repeats: () => 'At each heartbeat, a leader resends the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
   snapshotsSent: (node: NodeId, ids: readonly NodeId[]) => `${ref.Node(node)} sends its snapshot to ${nodes(ids)}.`,
   snapshotsNeeded: (index: Index) => `It has discarded the entries up to ${index}, and they need some of those.`,
   probing: (ids: readonly NodeId[]) => `etcd pauses sending to ${some(ids)} while an earlier request is unanswered.`,
   lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
   entriesArrive: (from: NodeId, name: string) => `${ref.Node(from)}’s ${name} arrives.`,
-  awaitsMajority: () => 'It is not committed until a majority has it.',
+  awaitsMajority: () => 'An entry is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
     const what = count === 1 ? 'it' : 'them';
@@ -173,14 +173,14 @@ export const REASONS_EN = {
     return `It knows of ${have.length} ${have.length === 1 ? 'copy' : 'copies'} of ${ref.entry(index)}${sources(have, 'on')}. A majority is ${needed}.`;
   },
   olderTerm: (index: Index, entryTerm: Term, term: Term) =>
-    `A majority has all entries up to ${index}, but the last one is from term ${entryTerm}: a leader commits by counting replicas only for entries from its current term, ${term}.`,
+    `A majority has all entries up to ${index}, but the last one is from term ${entryTerm}. The leader can commit it only together with an entry from its current term, ${term}.`,
   committedBefore: (commit: Index) => `All entries up to ${commit} are already committed.`,
   /** `matched`: the last entry that the message proves to be equal on both nodes. */
   followerCommit: (commit: Index, matched: Index) =>
     `The leader’s message carries commit index ${commit}${matched < commit ? `, but shows a matching log only up to ${ref.entry(matched)}` : ''}.`,
 
   // Heartbeats, reads.
-  heartbeat: (term: Term) => `A heartbeat of its current term ${term} keeps a node from starting an election.`,
+  heartbeat: (term: Term) => `A heartbeat from the leader of term ${term} keeps the node from starting an election.`,
   heartbeatSo: () => 'It replies.',
   timerReset: () => 'Its election timer is reset.',
   timerContinues: () => 'Its election timer is not reset.',
@@ -299,8 +299,8 @@ export const REASONS_EN = {
   quorumLost: () => 'It has not heard from a majority for an election timeout (CheckQuorum).',
   quorumLostSo: (term: Term) => `It becomes a follower in term ${term}, without a known leader.`,
   leaderTick: () => 'Regular heartbeats keep the followers from starting an election.',
-  unheededTick: (ids: readonly NodeId[]) => `Heartbeats of this term no longer count for ${some(ids)}, whose term is higher.`,
-  lostTick: (ids: readonly NodeId[]) => `They do not reach ${some(ids)}.`,
+  unheededTick: (ids: readonly NodeId[]) => `These heartbeats will not be accepted by ${some(ids)}, whose term is higher.`,
+  lostTick: (ids: readonly NodeId[]) => `The heartbeats do not reach ${some(ids)}.`,
   leaderCheck: () => 'It has heard from a majority within the last election timeout, so it remains leader (CheckQuorum).',
   transferOver: (to: NodeId) =>
     `The transfer to ${ref.node(to)} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
@@ -319,11 +319,11 @@ export const REASONS_EN = {
     other: (ids: readonly NodeId[]) => `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} writing to disk.`,
   },
   onDisk: {
-    reply: 'Only persisted state survives a crash, so its reply had to wait for the fsync.',
-    grantedVote: 'Only persisted state survives a crash, so its reply had to wait for the fsync.',
-    ownVote: 'Only persisted state survives a crash, so its own vote counts only now.',
-    ownCopy: 'Only persisted state survives a crash, so the leader counts its own copy only now.',
-    other: 'Only persisted state survives a crash.',
+    reply: 'Only what is on disk survives a crash, so its reply had to wait for the write.',
+    grantedVote: 'Only what is on disk survives a crash, so its reply had to wait for the write.',
+    ownVote: 'Only what is on disk survives a crash, so its own vote counts only now.',
+    ownCopy: 'Only what is on disk survives a crash, so the leader counts its own copy only now.',
+    other: 'Only what is on disk survives a crash.',
   },
   /** `writes`: how many are discarded. */
   http: {

@@ -126,7 +126,7 @@ export const WHY_EN = {
       coveredBy: (index: Index, term: Term) =>
         `Entry ${index} from the leader’s current term ${term} follows it and commits it indirectly.`,
       olderTerm: (entryTerm: Term, term: Term, next: Index) =>
-        `The entry is from term ${entryTerm}; a leader commits by counting replicas only for entries from its current term, ${term}.${next > 0 ? ` Once entry ${next} of term ${term} is on a majority, all preceding entries are committed too.` : ` Its log has no entry of term ${term} yet.`}`,
+        `The entry is from term ${entryTerm}, so the leader can commit it only together with an entry from its current term, ${term}.${next > 0 ? ` Once entry ${next} of term ${term} is on a majority, all preceding entries are committed too.` : ` Its log has no entry of term ${term} yet.`}`,
       has: (id: NodeId) => `Node ${id} has acknowledged it`,
       hasDetail: (match: Index) => `Its matchIndex is ${match}.`,
       inMemory: (id: NodeId) => `Node ${id} has the entry in memory, but has not persisted it yet.`,

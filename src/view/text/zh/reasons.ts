@@ -19,13 +19,13 @@ const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
 const VOTES = {
   grants: (term, candidate, theirs, own) => `它在任期 ${term} 尚未投票，且${upToDate(candidate, theirs, own)}。`,
   grantsAgain: (term, candidate) => `它在任期 ${term} 已投票给${ref.node(candidate)}，因此重发同样的响应。`,
-  grantsPre: (candidate, theirs, own) => `该任期高于它自己的任期，且${upToDate(candidate, theirs, own)}。`,
+  grantsPre: (candidate, theirs, own) => `请求的任期高于它自己的任期，且${upToDate(candidate, theirs, own)}。`,
   grantsPreSo: () => '预投票没有约束力：它的任期、投票记录和选举计时器都不变。',
   logBehind: (candidate, theirs, own) =>
-    `${ref.node(candidate)} 的日志${logEnd(theirs)}；它自己的${logEnd(own)}，因${own.term === theirs.term || theirs.index === 0 ? '日志更长' : '最后的任期更高'}而更新。`,
+    `${ref.node(candidate)} 的日志${logEnd(theirs)}。投票者的日志${logEnd(own)}，${own.term === theirs.term || theirs.index === 0 ? '条目更多' : '最后的任期更高'}，所以比候选人的新。`,
   alreadyVoted: (term, other, self) => `它在任期 ${term} 已投票给${self ? '自己' : ref.node(other)}，而每个任期只能投一票。`,
   leaderKnown: (term) => `它已知道任期 ${term} 的领导者。`,
-  questionOld: (own, theirs) => `该请求来自任期 ${theirs}，而它已处于任期 ${own}。`,
+  questionOld: (own, theirs) => `该请求来自任期 ${theirs}，而投票者已处于任期 ${own}。`,
   inLease: (ticks) => `它在最小选举超时内收到过当前领导者的消息（还剩 ${ticks} 个 tick），因此忽略投票请求。`,
   ownLease: () => '它就是领导者；启用 CheckQuorum 时，只要多数派检查未失败，它就忽略投票请求。',
   inLeaseSo: (term) => `它不作响应，任期仍为 ${term}。`,
@@ -79,8 +79,8 @@ const APPENDS = {
       : `它的${ref.entry(index)} 任期为 ${term}，与领导者的相同，因此两份日志到此为止一致。`,
   alreadyCommitted: (index, commit) => `该消息从${ref.entry(index)} 之后开始，但截至 ${commit} 的条目在本地均已提交。`,
   alreadyCommittedSo: (commit) => `它响应：日志已匹配到${ref.entry(commit)}。`,
-  missing: (index, last) => `缺少前一个${ref.entry(index)}；它的日志${last === 0 ? '为空' : `结束于${ref.entry(last)}`}。`,
-  mismatch: (index, own, theirs) => `前一个${ref.entry(index)} 在本地的任期为 ${own}，在领导者上为 ${theirs}。`,
+  missing: (index, last) => `请求接在${ref.entry(index)} 之后，但该节点的日志${last === 0 ? '为空' : `结束于${ref.entry(last)}`}。`,
+  mismatch: (index, own, theirs) => `请求接在任期 ${theirs} 的${ref.entry(index)} 之后，但该节点在这个索引上的条目属于任期 ${own}。`,
   hint: (index, term) =>
     index === 0
       ? '响应提示领导者从第一个条目开始发送。'
@@ -90,7 +90,7 @@ const APPENDS = {
   keepsLater: (from, to) => `它保留${entries(from, to)}：只有遇到冲突的条目，跟随者才会删除日志。`,
   refusedHint: (hint) => `响应提示的位置是${hint.index === 0 ? '日志开头' : hint.term > 0 ? entry(hint) : ref.entry(hint.index)}。`,
   refusedStale: (from) => `该响应已过期：领导者此后已转到${ref.node(from)} 日志中的其他位置。`,
-  probes: (next) => `它逐步回退，直到日志一致：将 nextIndex（下一个要发送的条目）降为 ${next} 并重试。`,
+  probes: (next) => `为了找到两份日志一致的位置，它把 nextIndex 降为 ${next}，从该条目起重新发送。`,
   ackNews: (from, match) => `${ref.node(from)} 的 matchIndex 更新为 ${match}。`,
   ackNothingNew: (from, match) =>
     match === 0 ? '该响应没有确认任何条目。' : `它已经知道${ref.node(from)} 拥有截至${ref.entry(match)} 的日志。`,
@@ -101,10 +101,10 @@ const APPENDS = {
   commits: (index, halves, term, count) => {
     const half = soleHalf(halves);
     const copies = half === undefined ? `${counts(halves)}已有${ref.entry(index)}` : `多数派（${some(half.have)}）已有${ref.entry(index)}`;
-    return `${copies}，且它属于领导者自己的任期 ${term}。${count > 1 ? '之前的所有条目也随之提交。' : ''}`;
+    return `${copies}，且该条目属于领导者自己的任期 ${term}。${count > 1 ? '之前的所有条目也随之提交。' : ''}`;
   },
   commitsLater: () => '跟随者从领导者的下一条消息得知提交索引。',
-  announcesCommit: (index) => `这一轮还告知提交索引为 ${index}。`,
+  announcesCommit: (index) => `这些心跳还带有它的提交索引 ${index}。`,
   stillLeads: (term) => `它仍以任期 ${term} 的领导者身份行事。`,
   repeats: () => '每次心跳时，领导者都会重发跟随者尚未确认的条目。',
   fromClient: (what) => `该条目来自客户端的请求：${what}。`,
@@ -113,7 +113,7 @@ const APPENDS = {
   probing: (ids) => tight(`先前的请求尚无回复，etcd 暂停向${some(ids)} 发送。`),
   lostInFlight: (count) => `${count} 条在途消息丢失。`,
   entriesArrive: (from, name) => `${ref.node(from)} 的 ${name} 到达。`,
-  awaitsMajority: () => '多数派拥有它之后才能提交。',
+  awaitsMajority: () => '条目要存到多数派上才能提交。',
   cutOff: (ids) => tight(`通往${some(ids)} 的链路已断开。`),
   commitsTell: (_count, applied) => (applied ? '领导者将其应用，并通知跟随者。' : '领导者稍后将其应用，并通知跟随者。'),
   notEnough: (index, halves) => {
@@ -122,12 +122,12 @@ const APPENDS = {
     return `它已知${ref.entry(index)} 有 ${half.have.length} 个副本（${some(half.have)}），多数派需要 ${half.needed} 个。`;
   },
   olderTerm: (index, entryTerm, term) =>
-    `多数派已有截至 ${index} 的条目，但最后一个属于任期 ${entryTerm}：领导者只对当前任期（${term}）的条目通过统计副本数来提交。`,
+    `多数派已有截至 ${index} 的条目，但最后一个属于任期 ${entryTerm}。领导者只能在提交当前任期（${term}）的条目时一并提交它。`,
   committedBefore: (commit) => `截至 ${commit} 的条目均已提交。`,
   followerCommit: (commit, matched) =>
     `领导者的消息携带提交索引 ${commit}${matched < commit ? `，但只能证明日志到${ref.entry(matched)} 为止一致` : ''}。`,
 
-  heartbeat: (term) => `当前任期 ${term} 的心跳使节点不会发起选举。`,
+  heartbeat: (term) => `收到任期 ${term} 的领导者的心跳，节点就不会发起选举。`,
   heartbeatSo: () => '它作出响应。',
   timerReset: () => '它的选举计时器被重置。',
   timerContinues: () => '它的选举计时器不重置。',
@@ -246,11 +246,11 @@ const REQUESTS = {
     other: (ids) => tight(`同时，${some(ids)} 正在写入磁盘。`),
   },
   onDisk: {
-    reply: '只有已持久化的状态在宕机后不会丢失，因此它的响应要等到 fsync 完成。',
-    grantedVote: '只有已持久化的状态在宕机后不会丢失，因此它的响应要等到 fsync 完成。',
-    ownVote: '只有已持久化的状态在宕机后不会丢失，因此它自己的一票现在才计入。',
-    ownCopy: '只有已持久化的状态在宕机后不会丢失，因此领导者现在才计入自己的副本。',
-    other: '只有已持久化的状态在宕机后不会丢失。',
+    reply: '只有写入磁盘的状态在宕机后才不会丢失，因此它的响应要等到写盘完成。',
+    grantedVote: '只有写入磁盘的状态在宕机后才不会丢失，因此它的响应要等到写盘完成。',
+    ownVote: '只有写入磁盘的状态在宕机后才不会丢失，因此它自己的一票现在才计入。',
+    ownCopy: '只有写入磁盘的状态在宕机后才不会丢失，因此领导者现在才计入自己的副本。',
+    other: '只有写入磁盘的状态在宕机后才不会丢失。',
   },
   http: {
     answers: (node, request, response) => `${ref.node(node)} 对 ${request} 返回 ${response}。`,

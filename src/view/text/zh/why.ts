@@ -27,7 +27,7 @@ const COMMITTED: Not['committed'] = {
   isOwnTerm: (term) => `该条目属于领导者的当前任期 ${term}。`,
   coveredBy: (index, term) => `其后的条目 ${index} 属于领导者的当前任期 ${term}，该条目随之间接提交。`,
   olderTerm: (entryTerm, term, next) =>
-    `该条目属于任期 ${entryTerm}；领导者只能通过统计副本数来提交当前任期 ${term} 的条目。${next > 0 ? `任期 ${term} 的条目 ${next} 复制到多数派后，之前的条目随之一并提交。` : `领导者的日志中还没有任期 ${term} 的条目。`}`,
+    `该条目属于任期 ${entryTerm}，所以领导者只能在提交当前任期 ${term} 的条目时一并提交它。${next > 0 ? `任期 ${term} 的条目 ${next} 复制到多数派后，之前的条目随之一并提交。` : `领导者的日志中还没有任期 ${term} 的条目。`}`,
   has: (id) => `节点 ${id} 已确认该条目`,
   hasDetail: (match) => `它的 matchIndex 为 ${match}。`,
   inMemory: (id) => `节点 ${id} 已在内存中追加该条目，但尚未落盘。`,

@@ -25,7 +25,7 @@ function ownCopy(halves: readonly Half[], leader: NodeId): string {
   return `, counting itself among the ${counts[0] ? 'new' : 'old'}`;
 }
 
-const GOALS = { commit: 'To commit again', stepDown: 'To depose the old leader', catchUp: 'To close the gap' };
+const GOALS = { commit: 'To commit again', stepDown: 'To make the old leader step down', catchUp: 'To bring the followers up to date' };
 const LAGS = { down: 'down and', paused: 'paused and', cut: 'cut off from the leader and', unsent: 'reachable, but' };
 
 function repairSteps({ restart, resume, heals }: Repair, heal: string): readonly string[] {
@@ -43,11 +43,11 @@ export const OUTCOME_EN = {
     const counts = votes.every((count) => count === most) ? each : votes.length > 4 ? `at most ${each}` : `${list(votes)} votes`;
     return `${capitalized(ids)} have ${counts}, and a majority is ${needed}.`;
   },
-  nextTerm: 'A node votes once per term, so it takes another timeout and a new term.',
+  nextTerm: 'A node votes once per term, so a node must time out and start a new term.',
   cannotWin: (node: NodeId): string => `${ref.Node(node)} cannot win with its log.`,
   logsAhead: (node: NodeId, last: EntryId, ahead: readonly NodeId[]): string =>
-    `${ref.Node(node)}’s log ${logEnd(last)}. ${capitalized(ahead)} ${verb(ahead, 'is', 'are')} more up-to-date, and the other voters that it reaches are no majority.`,
-  betterLog: 'A node with a newer log has to time out.',
+    `${ref.Node(node)}’s log ${logEnd(last)}. ${capitalized(ahead)} ${verb(ahead, 'is', 'are')} more up-to-date, and it cannot reach enough other voters for a majority.`,
+  betterLog: 'A node with a more up-to-date log must start an election.',
   majorityDown: 'No leader: too few nodes are running.',
   running: (halves: readonly Half[]): string => `Running: ${share(halves)}; ${majority(halves)}.`,
   majorityCut: 'No leader: no node reaches a majority.',
@@ -69,7 +69,7 @@ export const OUTCOME_EN = {
   commitUnknown: (leader: NodeId, index: Index, write: string | undefined): string =>
     `${ref.Node(leader)} does not know yet that ${write ? refer('entry', [index], write) : ref.entry(index)} is committed.`,
   terms: (entry: Term, leader: Term): string => `The entry is from term ${entry}, and the leader is in term ${leader}.`,
-  ownTermOnly: 'A leader counts copies only for entries of its own term.',
+  ownTermOnly: 'A leader commits older entries only along with one from its own term.',
   alone: (node: NodeId): string => `${ref.Node(node)} leads, but cannot replicate to a majority.`,
   replicates: (halves: readonly Half[], leader: NodeId): string =>
     `The leader can get acknowledgements from ${share(halves)}${ownCopy(halves, leader)}; ${majority(halves)}.`,
@@ -77,7 +77,7 @@ export const OUTCOME_EN = {
   leads: (node: NodeId, term: Term): string => `${ref.Node(node)} leads term ${term}.`,
   extra: (ids: readonly NodeId[], index: Index): string =>
     `${capitalized(ids)} ${verb(ids, 'keeps', 'keep')} an ${refer('entry', [index], `entry at index ${index}`)} that the leader lacks.`,
-  extraStays: (index: Index): string => `The entry is not committed, and stays until another one arrives for index ${index}.`,
+  extraStays: (index: Index): string => `The entry is not committed, and stays until a leader sends another entry for index ${index}.`,
   behind: (leader: NodeId, ids: readonly NodeId[]): string =>
     `${ref.Node(leader)} leads, and ${some(ids)} ${verb(ids, 'is', 'are')} behind.`,
   lag: (ids: readonly NodeId[], cause: LagCause, lacksEntries: boolean, commit: Index): string => {
@@ -90,11 +90,11 @@ export const OUTCOME_EN = {
   joint: 'The membership change waits in joint consensus.',
   jointStays: 'Every decision needs both majorities, until a further change leaves the joint configuration.',
   healthy: (node: NodeId): string => `${ref.Node(node)} leads, and nothing is left to commit.`,
-  stays: 'Left alone, it stays leader.',
-  heartbeatHelps: 'Further heartbeats of the leader, once delivered, change that.',
-  writeCommits: 'A new write, once replicated, commits it too.',
-  writeReplaces: 'The next write, once replicated, replaces it.',
-  writeConfirms: 'It learns that when a new write commits.',
+  stays: 'It stays leader unless you intervene.',
+  heartbeatHelps: 'To make progress, send and deliver more heartbeats.',
+  writeCommits: 'Replicating a new write will commit this entry too.',
+  writeReplaces: 'Replicating the next write will replace it.',
+  writeConfirms: 'The leader will find out when it commits a new write.',
   discards: (write: string): string => `That discards ${write}.`,
   repair: (repair: Repair, isManual: boolean, goal: keyof typeof GOALS): string =>
     `${GOALS[goal]}, ${list([...repairSteps(repair, 'heal the network'), ...(isManual ? ['let time run'] : [])])}.`,

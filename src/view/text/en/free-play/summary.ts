@@ -38,7 +38,7 @@ const ENDS: Readonly<Record<LeadershipEnd['cause'], (end: LeadershipEnd) => stri
 };
 
 const DENIALS = {
-  'outdated-log': 'denied for an outdated log',
+  'outdated-log': 'its log was out of date',
   'has-leader': 'others had a leader',
   'already-voted': 'others had already voted',
 };
@@ -108,8 +108,8 @@ export const SUMMARY_EN = {
     },
   },
   catchUp: {
-    entries: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} caught up by entries`,
-    snapshot: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} caught up by a snapshot`,
+    entries: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} caught up from the log`,
+    snapshot: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} caught up from a snapshot`,
     behind: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} not caught up`,
   },
   fate: {
@@ -127,7 +127,7 @@ export const SUMMARY_EN = {
       const place = ids.length === 0 ? 'Only in a message' : `${isMinority ? 'Only on' : 'On'} ${some(ids)}`;
       return `${place}, ${isDoomed ? 'and can never commit' : 'not committed'}.`;
     },
-    waiting: 'The client still waits.',
+    waiting: 'The client is still waiting.',
     unanswered: 'The client got no answer.',
     askedAt: (node: NodeId): string => `Sent to ${ref.node(node)}.`,
     returned: (node: NodeId, value: string | null, isStale: boolean): string =>

@@ -122,7 +122,7 @@ export const CHANGED_RULES_ZH: ChangedRules = {
     `按修改后的规则，即使没有冲突，它也先删除${index === 0 ? '整份日志' : `${ref.entry(index)} 之后的所有条目`}再追加。`,
   stepsDown: (leader, term) => `${ref.node(leader)} 也是任期 ${term} 的领导者，因此这个领导者成为跟随者。`,
   ignoresTerm: (node, term) => `${ref.node(node)} 无视任期 ${term}。`,
-  keepsLeading: (term) => `Raft 会让它退位。按修改后的规则，它继续领导任期 ${term}。`,
+  keepsLeading: (term) => `Raft 会让它退位。按修改后的规则，它仍是任期 ${term} 的领导者。`,
   stillInTerm: (node, term) => `${ref.node(node)} 仍处于任期 ${term}，所以该响应不改变任何状态。`,
   handlesOld: (node, from, term) => `${ref.node(node)} 处理${ref.node(from)} 在旧任期 ${term} 的请求。`,
   wouldReject: (term) => `它处于任期 ${term}，Raft 会立即拒绝该请求。`,

@@ -98,7 +98,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     transfer: { done: clause('成功了'), open: clause('尚未完成'), failed: clause('失败了') },
   },
   catchUp: {
-    entries: (ids) => tight(`${some(ids)} 已通过条目追上`),
+    entries: (ids) => tight(`${some(ids)} 已通过日志复制追上`),
     snapshot: (ids) => tight(`${some(ids)} 已通过快照追上`),
     behind: (ids) => tight(`${some(ids)} 尚未追上`),
   },

@@ -5,7 +5,7 @@ export const QUESTIONS_EN = {
     choices: [
       { text: 'Votes, and stays in term 0', reply: 'A node always adopts a higher term.' },
       { text: 'Moves to term 1, and votes' },
-      { text: 'Moves to term 1, and denies', reply: 'It has not voted in term 1 yet.' },
+      { text: 'Moves to term 1, and refuses', reply: 'It has not voted in term 1 yet.' },
     ],
   },
   'unit-split-vote': {
@@ -53,7 +53,7 @@ export const QUESTIONS_EN = {
     choices: [
       { text: 'Yes: a majority has it', reply: 'Compare its term with the leader’s term, 4.' },
       { text: 'No: its term is too old' },
-      { text: 'No: it needs a fourth copy', reply: 'No number of copies would commit it.' },
+      { text: 'No: it needs a fourth copy', reply: 'More copies would not help. Look at its term.' },
     ],
   },
   'unit-restart': {

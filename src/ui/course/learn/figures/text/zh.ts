@@ -53,7 +53,7 @@ export const QUESTIONS_ZH = {
     choices: [
       { text: '会：多数派已有它', reply: '请比较它的任期和领导者的任期 4。' },
       { text: '不会：它的任期太早' },
-      { text: '不会：还需要第四个副本', reply: '副本再多也不能直接提交它。' },
+      { text: '不会：还需要第四个副本', reply: '副本再多也没有用。看看它的任期。' },
     ],
   },
   'unit-restart': {
