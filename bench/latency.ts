@@ -1,4 +1,5 @@
-/** Elapsed time from a user's action to its picture: opening a link, the step after a command, and the browser's Back. */
+/** Elapsed time from a user's action to its picture: opening a link, a step's first movement, the step after a command, and the browser's Back. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,6 +8,7 @@ import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright';
 import { launchOptions } from '../scripts/testing/find-browser.mjs';
 import { type Context, type Figure, figure } from './benchmark.ts';
+import { median } from './in-browser.ts';
 
 const LINK = '#leader-crash?step=116';
 /** A round trip of 165 ms, and 8 Mbit/s. */
@@ -31,6 +33,7 @@ export async function benchmark({ dist, isSmoke }: Context): Promise<readonly Fi
     return [
       figure('A link on loopback', await inNewProfile(browser, (page) => openLink(page, address + LINK, false)), 'ms'),
       figure('A link on 4G', await inNewProfile(browser, (page) => openLink(page, address + LINK, true)), 'ms'),
+      figure('From a key to the first movement', await inNewProfile(browser, (page) => firstMovement(page, address)), 'ms'),
       figure('The step after a command, 50 nodes', await inNewProfile(browser, (page) => stepAfterCommand(page, address)), 'ms'),
       figure('Back to a long run', await inNewProfile(browser, (page) => goBack(page, address, isSmoke ? 200 : 20_000)), 'ms'),
     ];
@@ -67,6 +70,32 @@ async function openLink(page: Page, url: string, isMobile: boolean): Promise<num
   if (isMobile) await devtools.send('Network.emulateNetworkConditions', MOBILE_NETWORK);
   await page.goto(url, { waitUntil: 'commit' });
   return page.evaluate(untilShown, { step: 116 });
+}
+
+/** Runs in the page. Presses →, and resolves to the milliseconds until the first picture in which a message has moved. */
+function untilMoved(): Promise<number> {
+  const start = performance.now();
+  return new Promise((resolve) => {
+    const observer = new MutationObserver((changes) => {
+      if (!changes.some(({ target, oldValue }) => oldValue !== null && (target as Element).hasAttribute('data-look'))) return;
+      observer.disconnect();
+      setTimeout(() => resolve(performance.now() - start));
+    });
+    observer.observe(document, { subtree: true, attributeFilter: ['transform'], attributeOldValue: true });
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+  });
+}
+
+/** Returns the median of the steps in which the followers receive a write. Each begins at rest. */
+async function firstMovement(page: Page, address: string): Promise<number> {
+  await page.goto(`${address}#log-replication?step=49`);
+  await page.waitForSelector('[data-settled="true"]');
+  const times: number[] = [];
+  while (times.length < 5) {
+    await page.waitForTimeout(1_200);
+    times.push(await page.evaluate(untilMoved));
+  }
+  return median(times);
 }
 
 async function stepAfterCommand(page: Page, address: string): Promise<number> {

@@ -146,6 +146,7 @@ function useStepRows(isInLogs: boolean): readonly ReactNode[] {
     return (
       <LegendRow key={name} name={name} means={mark.legend?.(text)[1] ?? ''}>
         {mark.shape === 'cause' && <CauseMark arrow={SAMPLE_ARROW} />}
+        {mark.shape === 'trigger' && <rect x={-16} y={-8} width={32} height={16} rx={4} fill="var(--subject)" />}
         {mark.shape === 'halo' && <circle className={styles.halo} r={13} />}
         {mark.shape === 'tally' && row !== undefined && (
           <g transform={`translate(${-row.width / 2} 0)`}>

@@ -91,7 +91,7 @@ export function harmMarks(
   const requests = calls.length === 0 ? [] : requestMarks({ ...stepAt(runs[side], steps[side]), frame: { ...frame, calls } }, lostCall);
   const isKept = (mark: Mark): boolean => {
     // The harm is a state. Only the event that violates a property has caused it.
-    if (mark.shape === 'cause') return frame.violations.some((violation) => violation.frame === frame.number);
+    if (mark.shape === 'cause' || mark.shape === 'trigger') return frame.violations.some((violation) => violation.frame === frame.number);
     if (mark.shape === 'request') return requests.length === 0;
     return unsafe === undefined || !(mark.shape === 'progress' || (mark.shape === 'tally' && mark.majority.of === 'copies'));
   };

@@ -1,29 +1,57 @@
-/** The arrow of the message that has caused a step, from its sender to its receiver. */
+/** The arrow of the message that has caused a step, from its sender to its receiver, or the label of a cause inside a node. */
 
-import type { Message } from '#raft';
+import type { Message, NodeId } from '#raft';
 import { messageShape } from '../frame/index.ts';
 import { along, near } from './candidates.ts';
 import { bandOf, type Point, type StageLayout } from './layout.ts';
-import type { WantedName } from './message-names.ts';
+import type { MessageName, WantedName } from './message-names.ts';
+import { aroundNode } from './node-labels.ts';
 import { ringRoute, rowRoute } from './routes.ts';
 import { slotsBeside, slotsInBand } from './row-labels.ts';
 import { type Area, crosses, distanceTo, type Segment, type Size } from './space.ts';
 import { TOKEN, tokenSide } from './token.ts';
 
-export interface CauseArrow {
+export interface DrawnCause {
+  readonly name: WantedName;
   /** The line that tokens and names keep clear of. */
+  readonly line?: Segment;
+}
+
+export interface CauseArrow extends DrawnCause {
   readonly line: Segment;
   readonly thickness: number;
-  /** SVG paths: the shaft is stroked, and the head is filled. In rows, the shaft has its own head. */
+  /** SVG paths: the shaft is stroked, and the head is filled. */
   readonly shaft: string;
   readonly head: string;
-  readonly name: WantedName;
 }
 
 /** The fractions of the arrow beside which its name may stand, best first. */
 const NAME_AT = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 /** Pixels from the middle of the arrow within which a name without such a place looks for room. */
 const NAME_REACH = 96;
+
+/** Pixels between a node and the label of its timer or disk write, best first. */
+const TRIGGER_GAPS = [2, 10, 20];
+
+function causeName(layout: StageLayout, key: string, wordings: readonly string[]): MessageName {
+  return {
+    key: `cause ${key} ${wordings[0]}`,
+    wordings: layout.isInset ? [] : wordings,
+    fontSize: tokenSide(layout) === TOKEN.large ? 16 : 12,
+    term: undefined,
+  };
+}
+
+export function triggerLabel(layout: StageLayout, node: NodeId, wordings: readonly string[]): DrawnCause {
+  if (layout.rows === undefined) {
+    const places = TRIGGER_GAPS.map((gap) => (size: Size) => aroundNode(layout, node, size, false, gap));
+    return { name: { ...causeName(layout, `${node}`, wordings), places } };
+  }
+  // A request or a tally can push the label out of its row, so it names its node.
+  const numbered = wordings.map((wording) => `${node}: ${wording}`);
+  const places = [(size: Size) => slotsBeside(layout, node, size), (size: Size) => slotsInBand(layout, node, size)];
+  return { name: { ...causeName(layout, `${node}`, numbered), places } };
+}
 
 /** Returns undefined if one of the two nodes is not on the stage. */
 export function causeArrow(
@@ -33,13 +61,7 @@ export function causeArrow(
 ): CauseArrow | undefined {
   const { from, to } = message;
   if (from === to || [from, to].some((node) => layout.places[node - 1] === undefined)) return undefined;
-  const side = tokenSide(layout);
-  const name = {
-    key: `cause ${from} ${to} ${wordings[0]}`,
-    wordings: layout.isInset ? [] : wordings,
-    fontSize: side === TOKEN.large ? 16 : 12,
-    term: undefined,
-  };
+  const name = causeName(layout, `${from} ${to}`, wordings);
 
   if (layout.rows !== undefined) {
     const isReply = messageShape(message.type) === 'reply';
@@ -47,11 +69,13 @@ export function causeArrow(
     // The sender's row comes first, which leaves the receiver's row to its reply.
     const inRows = (size: Size): readonly Area[] => [from, to].flatMap((node) => [...slotsBeside(layout, node, size)]);
     const places = [inRows, (size: Size) => slotsInBand(layout, from, size)];
-    return { line, thickness: 4, shaft: pathTo(line.to, 'sign'), head: '', name: { ...name, places } };
+    const tip = { x: layout.rows.headsStart + 5, y: line.to.y };
+    const { head } = arrowPaths({ from: line.to, to: tip }, 5);
+    return { line, thickness: 4, shaft: pathTo(line.to, 'sign'), head, name: { ...name, places } };
   }
 
   const { line } = ringRoute(layout, from, to);
-  const thickness = Math.round(side * 0.3);
+  const thickness = Math.round(tokenSide(layout) * 0.3);
   const middle = { x: (line.from.x + line.to.x) / 2, y: (line.from.y + line.to.y) / 2 };
   const { box } = bandOf(layout, to);
   const isInBand = ({ y, height }: Area): boolean => y - height / 2 >= box.top && y + height / 2 <= box.bottom;

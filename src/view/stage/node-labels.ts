@@ -39,6 +39,8 @@ export interface NodeLines {
   readonly facts: readonly string[];
   /** The first fact matters more than the title. */
   readonly isNews: boolean;
+  /** The first fact together with the role, for a place without room for the title. */
+  readonly summary?: string | undefined;
   /** The words tell more than that the node is a follower, so they may also take room inside the ring. */
   readonly isImportant: boolean;
   /** The wordings of its progress towards a majority, longest first. */
@@ -124,7 +126,7 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
     ...(cells > 0 && (title ?? fact) !== undefined ? [{ title, fact, cells: 0 }] : []),
   ];
   const [factAlone, titleAlone] = [
-    { title: undefined, fact, cells: 0 },
+    { title: undefined, fact: lines.summary ?? fact, cells: 0 },
     { title, fact: undefined, cells: 0 },
   ];
   const oneLine = isNews || title === undefined ? [factAlone] : [titleAlone];
@@ -138,7 +140,7 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
   const withTally = [
     ...counted(both, 0, 2),
     ...(isNews && title !== undefined ? counted({ ...factAlone, fact: `${title} · ${fact}` }, 0, 2) : []),
-    ...(isNews ? counted({ ...both, title: undefined }, 0, worded) : []),
+    ...(isNews && lines.summary === undefined ? counted({ ...both, title: undefined }, 0, worded) : []),
     ...counted(main, 0, worded),
     ...(isNews ? [] : counted(bare, 0, worded)),
   ];

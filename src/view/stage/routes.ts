@@ -12,6 +12,8 @@ import { tokenSide } from './token.ts';
 export interface Route extends Pick<Traveller, 'line' | 'slots' | 'trailTo' | 'endsAtWall' | 'namePlaces'> {
   /** Returns the SVG path of the arrow for a message that stands at a point. */
   readonly pathTo: (point: Point, look: MessageLook) => string;
+  /** Returns the path of the rest of its way. Absent if `pathTo` already reaches its end. */
+  readonly pathFrom?: (point: Point, look: MessageLook) => string;
   /** The direction of a label's arrowhead or cross, in degrees. `receiver`: it points there. `none`: the path has the arrowhead. */
   readonly arrowhead: (look: MessageLook) => number | 'receiver' | 'none';
 }
@@ -61,6 +63,7 @@ export function ringRoute(layout: StageLayout, sender: NodeId, receiver: NodeId,
     namePlaces: (token, size) => aroundToken({ from, to }, token, size),
     slots: (look, size) => (look === 'addressed' ? near(bandOf(layout, receiver).box, middle, ADDRESSED_REACH, size) : undefined),
     ...withStraightTrail((label) => ({ from, to: label })),
+    pathFrom: (point, look) => (look === 'addressed' ? '' : straight({ from: point, to })),
     arrowhead: (look) => (look === 'addressed' ? 'none' : 'receiver'),
   };
 }

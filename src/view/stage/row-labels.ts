@@ -62,8 +62,9 @@ export function rowWords(layout: StageLayout, lines: NodeLines, term: readonly [
   const prefix = room === 1 || joinsTerm ? shortTerm : '';
   // Only news is worth showing in part.
   const fact = lines.facts.find((each) => lines.isNews || fits(prefix + each));
+  const alone = lines.summary !== undefined && fits(prefix + lines.summary) ? lines.summary : fact;
   // Where only one has room, the news replaces the role, which the shape shows too.
-  const wanted = lines.isNews && !joinsTerm && room < (term === undefined ? 2 : 3) ? [undefined, fact] : [lines.title, fact];
+  const wanted = lines.isNews && !joinsTerm && room < (term === undefined ? 2 : 3) ? [undefined, alone] : [lines.title, fact];
   const [title, note] = width < WORDED_FROM ? [] : wanted;
   const isShared = prefix !== '' && (title ?? note) !== undefined;
   const termLine = isShared ? undefined : term?.[width < WORDED_FROM ? 1 : 0];

@@ -6,7 +6,7 @@
 
 import { groups, sum } from 'd3';
 import { placeCounter } from './annotations.ts';
-import type { CauseArrow } from './cause-arrow.ts';
+import type { DrawnCause } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
 import { type PlacedName, placeName, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
@@ -114,7 +114,7 @@ export class Traffic {
   }
 
   /** For a paused step, places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
-  names(space: Space, cause: CauseArrow | undefined, counter?: Area): readonly PlacedName[] {
+  names(space: Space, cause: DrawnCause | undefined, counter?: Area): readonly PlacedName[] {
     this.#laneNames.clear();
     const tracks = [...this.#tracks.values()].filter(({ isCrowded }) => !isCrowded);
     const free = space.fork();
@@ -125,12 +125,12 @@ export class Traffic {
     const wanted = groups(named, ({ traveller }) => traveller.name?.key).flatMap(([, broadcast]) => wantedName(broadcast, tracks) ?? []);
     const lanes = named.map(({ traveller }) => traveller.line);
     const ofCause = cause && placeName(free, cause.name, lanes);
-    if (cause !== undefined) free.takeLine(cause.line);
+    if (cause?.line !== undefined) free.takeLine(cause.line);
     return [ofCause, ...wanted.map((name) => placeName(free, name, lanes))].filter((name) => name !== undefined);
   }
 
   /** During playback, a name is placed once, beside the middle of its lane. It stays there until its messages have arrived. */
-  laneNames(space: Space, cause: CauseArrow | undefined): readonly PlacedName[] {
+  laneNames(space: Space, cause: DrawnCause | undefined): readonly PlacedName[] {
     const tracks = [...this.#tracks.values()];
     const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
     const midway = named.map((track): Track => ({ ...track, spot: { part: 0.5, aside: 0, look: 'sign' } }));
@@ -141,7 +141,7 @@ export class Traffic {
       const free = space.fork();
       for (const area of known.values()) if (area !== undefined) free.take(area);
       for (const { traveller, spot } of tracks) if (spot.look !== 'sign') free.take(spotArea(traveller, spot));
-      if (cause !== undefined && name !== cause.name) free.takeLine(cause.line);
+      if (cause?.line !== undefined && name !== cause.name) free.takeLine(cause.line);
       const lanes = named.map(({ traveller }) => traveller.line);
       known.set(name.key, placeName(free, name, lanes));
     }

@@ -141,6 +141,15 @@ const MARGIN = 0.45;
 /** The fraction that is left free beside a message at each end, for its trail and its arrowhead. */
 const CLEARANCE = 0.25;
 
+/** Pixels before the head of the cause's arrow that tokens in rows leave free. */
+const FREE_END = 12;
+
+/** In rows, all arrows share two vertical lines, so tokens keep clear only of the end of the cause. */
+function endInRows({ from, to }: Segment): Segment {
+  const y = Math.max(to.y - FREE_END, Math.min(to.y + FREE_END, from.y));
+  return { from: { x: from.x, y }, to };
+}
+
 /** The trip at `part` (0..1). At rest it keeps a distance from both nodes, so that its trail shows where it comes from. */
 export function travellerOf(trip: Trip, part: number, cause?: Segment): Traveller {
   const { key, lane, line, box, token, name, namePlaces, cards, slots, trailTo, endsAtWall, priority, waitsIn, reaches } = trip;
@@ -156,8 +165,7 @@ export function travellerOf(trip: Trip, part: number, cause?: Segment): Travelle
     token,
     name,
     namePlaces,
-    // In rows, all arrows share two lines.
-    avoids: trailTo && cause,
+    avoids: trailTo === undefined && cause !== undefined ? endInRows(cause) : cause,
     cards,
     slots,
     trailTo,

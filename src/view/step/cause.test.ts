@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { PRESETS, randomScenario, readScenarioFile, runScenario, runScenarioFile } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { EN } from '../text/index.ts';
 import { marksOf } from './mark.ts';
 import { stepAt } from './step.ts';
 import { narratedRun } from './stories.testkit.ts';
@@ -22,6 +23,15 @@ test.each([
   ['nothing at a command', 'log-replication', 47, []],
 ])('the cause is %s', (_, id, step, causes) => {
   expect(causesAt(presetRun(id), step).map(nameOf)).toEqual(causes);
+});
+
+test.each([
+  ['calm-election', 7, ['3: election timeout']],
+  ['log-replication', 49, ['2: saved to disk']],
+  ['log-replication', 56, []],
+])('in %s, the causes inside a node at step %i are %j', (id, step, labels) => {
+  const triggers = marksOf(stepAt(presetRun(id), step).marks, 'trigger');
+  expect(triggers.map(({ node, wordings }) => `${node}: ${wordings(EN)[0]}`)).toEqual(labels);
 });
 
 test('a scene that happens to stop on an unrelated delivery has no cause', () => {

@@ -1,7 +1,10 @@
-/** Marks the delivered message that a step is about. */
+/** Marks the cause of a step: a delivered message, a timeout or a finished disk write. */
 
+import type { NodeId } from '#raft';
 import type { EventKind, Flight } from '#sim';
 import { messageKind, namedType } from '../frame/index.ts';
+import type { Catalogue } from '../text/catalogue.ts';
+import type { RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
 import { pointsAt, type Scene } from './run.ts';
 import type { MarkContext } from './topic.ts';
@@ -23,29 +26,58 @@ const DECISIVE: readonly EventKind[] = [
   'violation',
 ];
 
-function isSubjectOf(scene: Scene, { message }: Flight, kind: EventKind | undefined): boolean {
+function isSubjectOf(scene: Scene, { id, message }: RunEvent, kind: EventKind | undefined): boolean {
   const points = scene.points ?? [];
-  const pointsAtOtherNodes = points.some((point) => typeof point === 'number') && !points.includes(message.to);
+  const pointsAtOtherNodes = points.some((point) => typeof point === 'number') && !points.includes(id);
   if (pointsAtOtherNodes || pointsAt(scene, 'values') || pointsAt(scene, 'client')) return false;
   const pointsAtEntry = points.some((point) => typeof point === 'object' && 'entry' in point);
-  if (pointsAtEntry && messageKind(message.type) === 'vote') return false;
+  const isOfElection = message === undefined ? kind === 'candidate' : messageKind(message.type) === 'vote';
+  if (pointsAtEntry && isOfElection) return false;
   return kind === 'append' ? pointsAt(scene, 'progress') : DECISIVE.some((each) => each === kind);
 }
 
-/** Returns no mark for a timeout, a disk write or a command, which are marked at their node. `kind` is that of the step's key event. */
-export function causeMarks({ event, scene }: MarkContext, kind: EventKind | undefined): readonly Mark[] {
-  const cause = event?.frame.event;
-  if (cause?.type !== 'deliver' || (scene !== undefined && !isSubjectOf(scene, cause.flight, kind))) return [];
-  const { message } = cause.flight;
-  return [
-    {
-      shape: 'cause',
-      node: message.to,
-      flight: cause.flight,
-      describe: ({ ring, messageName }) => ring.cause(messageName(namedType(message)), message.from, message.to),
-      legend: ({ ring }) => [ring.legend.cause, ring.legend.causeMeans],
-      isTransient: true,
-      revealsAnswer: true,
-    },
-  ];
+/** A command has marks of its own, such as a request or a wall. `kind` is that of the step's key event. */
+export function causeMarks({ event, scene, setup }: MarkContext, kind: EventKind | undefined): readonly Mark[] {
+  if (event === undefined || (scene !== undefined && !isSubjectOf(scene, event, kind))) return [];
+  const cause = event.frame.event;
+  if (cause.type === 'deliver') return [deliveryMark(cause.flight)];
+  // Server logs record neither timers nor disk writes.
+  const trigger = setup.logs === undefined ? triggerOf(event) : undefined;
+  return trigger === undefined ? [] : [triggerMark(event.id, trigger)];
+}
+
+function deliveryMark(flight: Flight): Mark {
+  const { message } = flight;
+  return {
+    shape: 'cause',
+    node: message.to,
+    flight,
+    describe: ({ ring, messageName }) => ring.cause(messageName(namedType(message)), message.from, message.to),
+    legend: ({ ring }) => [ring.legend.cause, ring.legend.causeMeans],
+    isTransient: true,
+    revealsAnswer: true,
+  };
+}
+
+type Trigger = keyof Catalogue['ring']['triggers'];
+
+/** A node has other timers too, so an election timeout is recognised by the election that it starts. */
+function triggerOf({ frame: { event }, before, after }: RunEvent): Trigger | undefined {
+  if (event.type === 'stored') return event.thread === 'append' ? 'diskWrite' : undefined;
+  if (event.type !== 'timer' || before === undefined || after === undefined) return undefined;
+  const startsElection = after.term > before.term || (after.state === 'StatePreCandidate' && before.state !== after.state);
+  return startsElection ? 'electionTimeout' : 'timer';
+}
+
+function triggerMark(node: NodeId, trigger: Trigger): Mark {
+  return {
+    shape: 'trigger',
+    node,
+    wordings: ({ ring }) => [ring.triggers[trigger].long, ring.triggers[trigger].short],
+    describe: ({ marks, ring }) => marks.at(node, ring.triggers[trigger].long),
+    legend: ({ ring }) => [ring.legend.trigger, ring.legend.triggerMeans],
+    concepts: trigger === 'diskWrite' ? ['logs'] : ['timers'],
+    isTransient: true,
+    revealsAnswer: true,
+  };
 }

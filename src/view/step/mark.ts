@@ -15,6 +15,8 @@ export type Shape =
   | { readonly shape: 'halo'; readonly node: NodeId }
   /** An arrow for the message that the node has just received. */
   | { readonly shape: 'cause'; readonly node: NodeId; readonly flight: Flight }
+  /** An amber label for a timeout or a finished disk write, which no message has caused. The wordings are ordered from long to short. */
+  | { readonly shape: 'trigger'; readonly node: NodeId; readonly wordings: Lines }
   /** A few words beside a node. */
   | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: Catalogue) => string; readonly isProminent?: boolean }
   | { readonly shape: 'tally'; readonly node: NodeId; readonly majority: Majority }
@@ -90,7 +92,7 @@ export type Mark = Shape & {
   /** It is part of the leader's progress table, which a slide shows only if its scene points at it. */
   readonly isProgress?: boolean;
   /** It is left out if a lesson's `hide` names one of these. */
-  readonly concepts?: readonly ('terms' | 'votes' | 'logs' | 'commits' | 'progress')[];
+  readonly concepts?: readonly ('terms' | 'timers' | 'votes' | 'logs' | 'commits' | 'progress')[];
 };
 
 export type MarkOf<Name extends Shape['shape']> = Extract<Mark, { readonly shape: Name }>;

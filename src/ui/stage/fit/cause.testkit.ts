@@ -15,8 +15,8 @@ export function causeFaults(session: Session): string[] {
   const expected = nodes.length === 0 ? [] : allowed.map(({ flight: { message } }) => `from ${message.from} to ${message.to}`);
   const drawn = [...document.querySelectorAll('[data-cause-arrow]')].map((arrow) => {
     const [shaft, head] = arrow.querySelectorAll('path');
-    // A separate head begins at its tip.
-    const tip = head === undefined ? pointOn(shaft, shaft.getTotalLength()) : pointOn(head, 0);
+    // The head begins at its tip.
+    const tip = pointOn(head, 0);
     return `from ${nearestNode(nodes, pointOn(shaft, 0))} to ${nearestNode(nodes, tip)}`;
   });
   const inWords = (arrows: readonly string[]): string => arrows.join(' and ') || 'absent';

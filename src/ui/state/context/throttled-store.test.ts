@@ -17,13 +17,13 @@ function playing() {
   return { source, copy, shown, requests, drawFrame };
 }
 
-test('playback is published at once, then every 100 ms, and its last position is not lost', () => {
+test('playback is published at once, then with the first event after 100 ms, and its last position is not lost', () => {
   const { source, shown, requests, drawFrame } = playing();
   for (let frame = 1; frame <= 30; frame++) {
-    if (frame <= 13) source.setState({ cursor: frame });
+    if (frame <= 15) source.setState({ cursor: frame });
     drawFrame();
   }
-  expect(shown).toEqual([1, 6, 11, 13]);
+  expect(shown).toEqual([1, 7, 13, 15]);
   expect(requests).toEqual([]);
 });
 

@@ -5,6 +5,9 @@ import type { SessionState } from '#session';
 /** Milliseconds between two updates during playback. The panels of a large cluster are costly, and get the slower rates. */
 export const INTERVALS = { fast: 100, medium: 250, slow: 500 } as const;
 
+/** Milliseconds for which a due update waits for the next event. The page is laid out for that event anyway, so they share the cost. */
+const GRACE = 100;
+
 /**
  * Follows `source`, but publishes the progress of playback at most once in `interval`. Every other change, such as a pause, a
  * selection or a command, is published at once together with the current position.
@@ -16,21 +19,29 @@ export function throttlePlayback(
 ) {
   const copy: StoreApi<SessionState> = createStore(() => source.getState());
   let isWaiting = false;
-  const publish = () => copy.setState(source.getState(), true);
-  const wait = (since: number | undefined) =>
-    requestFrame((millis) => {
-      const isDue = since !== undefined && millis - since >= interval;
-      if (!isDue && source.getState().playing) return wait(since ?? millis);
-      isWaiting = copy.getState() !== source.getState();
-      if (isWaiting) wait(millis);
-      publish();
-    });
-  source.subscribe((state, before) => {
-    if (!isProgress(state, before)) return publish();
-    if (isWaiting) return;
+  let isDue = true;
+  /** The time of the first animation frame after the last update. */
+  let since: number | undefined;
+  const publish = (): void => copy.setState(source.getState(), true);
+  const wait = (millis: number): void => {
+    since ??= millis;
+    const waited = source.getState().playing ? millis - since : Number.POSITIVE_INFINITY;
+    const isBehind = copy.getState() !== source.getState();
+    isDue = waited >= interval;
+    isWaiting = !isDue || isBehind;
+    if (isWaiting) requestFrame(wait);
+    if (isBehind && waited >= interval + GRACE) publishProgress();
+  };
+  const publishProgress = (): void => {
+    if (!isWaiting) requestFrame(wait);
     isWaiting = true;
-    wait(undefined);
+    isDue = false;
+    since = undefined;
     publish();
+  };
+  source.subscribe((state, before) => {
+    if (!isProgress(state, before)) publish();
+    else if (isDue) publishProgress();
   });
   return copy;
 }

@@ -18,6 +18,12 @@ export const RING_EN = {
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
   commit: (index: Index) => `commit ${index}`,
   cause: (name: string, from: NodeId, to: NodeId) => `${name} from node ${from} has reached node ${to}.`,
+  /** The causes that are labelled at their node. */
+  triggers: {
+    electionTimeout: { long: 'election timeout', short: 'timeout' },
+    timer: { long: 'timer fires', short: 'timer' },
+    diskWrite: { long: 'saved to disk', short: 'saved' },
+  },
   /** The names beside a token or an arrow. */
   names: {
     vote: (isGranted: boolean) => (isGranted ? 'vote granted' : 'vote denied'),
@@ -35,6 +41,7 @@ export const RING_EN = {
     `${count} more ${areWaiting ? 'waiting ' : ''}${count === 1 ? 'message' : 'messages'}: open their list`,
   wall: 'Partition',
   wallHeals: 'Heal the partition',
+  staleLeader: 'stale leader',
   writing: 'writing…',
   empty: 'empty',
   heartbeat: 'heartbeat',
@@ -48,6 +55,8 @@ export const RING_EN = {
     status: { lost: 'will not arrive', held: 'waits until it is released', waiting: 'waits until the node resumes' },
     cause: 'amber arrow',
     causeMeans: 'the message that has just arrived and caused this step',
+    trigger: 'amber label',
+    triggerMeans: 'the timer or the finished disk write that has caused this step',
     halo: 'halo',
     haloMeans: 'the node that this step is about',
   },

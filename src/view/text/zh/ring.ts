@@ -17,6 +17,11 @@ export const RING_ZH: Catalogue['ring'] = {
   following: (count, upToDate) => `×${count} 跟随中，${upToDate} 个已同步`,
   commit: (index) => `提交至 ${index}`,
   cause: (name, from, to) => `节点 ${from} 发出的 ${name} 已到达节点 ${to}。`,
+  triggers: {
+    electionTimeout: { long: '选举超时', short: '超时' },
+    timer: { long: '计时器到期', short: '到期' },
+    diskWrite: { long: '已写入磁盘', short: '已写盘' },
+  },
   names: {
     vote: (isGranted) => (isGranted ? '同意投票' : '拒绝投票'),
     preVote: (isGranted) => (isGranted ? '同意预投票' : '拒绝预投票'),
@@ -31,6 +36,7 @@ export const RING_ZH: Catalogue['ring'] = {
   moreName: (count, areWaiting) => `另有 ${count} 条消息${areWaiting ? '在等待' : ''}：打开列表`,
   wall: '分区',
   wallHeals: '恢复网络',
+  staleLeader: '旧领导者',
   writing: '写盘中…',
   empty: '无条目',
   heartbeat: '心跳',
@@ -43,6 +49,8 @@ export const RING_ZH: Catalogue['ring'] = {
     status: { lost: '不会到达', held: '等待放行', waiting: '等待节点恢复运行' },
     cause: '琥珀色箭头',
     causeMeans: '刚刚到达并引发这一步的消息',
+    trigger: '琥珀色标签',
+    triggerMeans: '引发这一步的计时器，或刚完成的写盘',
     halo: '光环',
     haloMeans: '这一步所讲的节点',
   },

@@ -15,7 +15,7 @@ export function CauseMark({ arrow: { shaft, head, thickness }, nodes }: CauseMar
   return (
     <g className={styles.cause} data-cause-arrow={nodes}>
       <path className={styles.shaft} d={shaft} strokeWidth={thickness} />
-      {head !== '' && <path d={head} />}
+      <path d={head} />
     </g>
   );
 }

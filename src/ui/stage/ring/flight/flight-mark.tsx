@@ -24,7 +24,14 @@ interface TrailProps {
 
 export const Trail = memo(function Trail({ tripKey, flight: { message }, isFaint, register }: TrailProps): ReactNode {
   const connect = useCallback((element: SVGPathElement | null) => register(tripKey, 'trail', element), [register, tripKey]);
-  return <path ref={connect} className={styles.trail} style={termStyle(message.term)} data-dimmed={isFaint} />;
+  const connectAhead = useCallback((element: SVGPathElement | null) => register(tripKey, 'ahead', element), [register, tripKey]);
+  const style = termStyle(message.term);
+  return (
+    <>
+      <path ref={connect} className={styles.trail} style={style} data-dimmed={isFaint} />
+      <path ref={connectAhead} className={styles.ahead} style={style} data-dimmed={isFaint} />
+    </>
+  );
 });
 
 interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards {

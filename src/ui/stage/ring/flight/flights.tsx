@@ -12,9 +12,10 @@ import {
   isWaiting,
   pipelineOf,
   queuePlace,
+  triggerLabel,
   wallLabels,
 } from '#view/stage';
-import { marksOf } from '#view/step';
+import { type MarkOf, marksOf } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { arrival } from '../../../state/arrival.ts';
 import { useHighlight } from '../../../state/highlight.ts';
@@ -69,9 +70,11 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
     const trip = flightTrip(layout, flight, { ...options, hidesVerdict, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
     return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight };
   });
-  const cause = useCause();
+  const { cause, trigger } = useCause();
   const arrow = cause && causeArrow(layout, cause.message, contentOf(cause).names);
-  const { register, overflow, names } = useTraffic(traffic, space, trips, counter, arrow);
+  const causeMark = cause && arrow && <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} />;
+  const label = trigger && triggerLabel(layout, trigger.node, trigger.wordings(text));
+  const { register, overflow, names } = useTraffic(traffic, space, trips, counter, arrow ?? label);
   const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
   const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
   return (
@@ -80,9 +83,11 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
         {trips.map(({ key, flight, isFaint }) => (
           <Trail key={key} tripKey={key} isFaint={isFaint || (isRoutine(flight) && !isWaiting(flight))} {...{ flight, register }} />
         ))}
-        {cause && arrow && <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} />}
+        {layout.rows === undefined && causeMark}
       </g>
       {children}
+      {/* In rows, the receiver's halo would cover the arrowhead. */}
+      {layout.rows !== undefined && causeMark}
       <MessageNames store={names} />
       <g>
         {trips.map(({ key, flight, line, cards, arrowhead, token, isFaint, isSelected, hasArrived, drawnBy }) => (
@@ -121,8 +126,9 @@ function useDeparted(frame: Frame, isWanted: boolean): readonly Flight[] {
   return playing || before ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
 }
 
-/** The previous step's arrow leaves as soon as the next message begins to arrive. */
-function useCause(): Flight | undefined {
-  const [mark] = marksOf(useMarks(), 'cause');
-  return arrival.useValue().flight === undefined ? mark?.flight : undefined;
+/** The previous step's cause leaves as soon as the next message begins to arrive. */
+function useCause(): { readonly cause: Flight | undefined; readonly trigger: MarkOf<'trigger'> | undefined } {
+  const marks = useMarks();
+  const shown = arrival.useValue().flight === undefined ? marks : [];
+  return { cause: marksOf(shown, 'cause')[0]?.flight, trigger: marksOf(shown, 'trigger')[0] };
 }

@@ -7,16 +7,14 @@ import type { Sprites } from '../overlay/sprites.ts';
 
 export function paintNames(overlay: Overlay, sprites: Sprites, names: readonly PlacedName[]): void {
   for (const name of names) {
-    const sprite = sprites.get(`name ${name.term} ${name.fontSize} ${name.text}`, () => spriteOf(name));
+    const sprite = sprites.get(`name ${name.term} ${name.fontSize} ${name.text}`, () => spriteOf(name, sprites));
     overlay.paint(sprite, { x: name.x, y: name.y });
   }
 }
 
-function spriteOf({ text, width, height, fontSize, term }: PlacedName): Sprite {
-  const style = getComputedStyle(document.documentElement);
-  const variable = (name: string): string => style.getPropertyValue(`--${name}`);
-  const words = { text, font: `600 ${fontSize}px ${variable('font-text')}`, x: 0, y: 0.36 * fontSize };
-  if (term !== undefined) return [{ ...words, fill: variable(termColour(term)) }];
-  const plate = { d: rectPath(-width / 2, -height / 2, width, height, 4), fill: variable('subject') };
-  return [plate, { ...words, fill: variable('subject-ink') }];
+function spriteOf({ text, width, height, fontSize, term }: PlacedName, sprites: Sprites): Sprite {
+  const words = { text, font: `600 ${fontSize}px ${sprites.variable('font-text')}`, x: 0, y: 0.36 * fontSize };
+  if (term !== undefined) return [{ ...words, fill: sprites.variable(termColour(term)) }];
+  const plate = { d: rectPath(-width / 2, -height / 2, width, height, 4), fill: sprites.variable('subject') };
+  return [plate, { ...words, fill: sprites.variable('subject-ink') }];
 }

@@ -1,5 +1,5 @@
 /** Draws the token of a message around the origin. The legend draws the same. */
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { Token } from '#view/stage';
 import { Shapes } from '../../../pictures/shapes.tsx';
 import { rectPath } from '../overlay/paint.ts';
@@ -17,7 +17,7 @@ interface TokenShapeProps {
 /** Pixels by which the cell behind a stack of entries shows. */
 const STACK = 3;
 
-export function TokenShape({ token, degrees, isLost }: TokenShapeProps): ReactNode {
+export const TokenShape = memo(function TokenShape({ token, degrees, isLost }: TokenShapeProps): ReactNode {
   const { width, height, entry, sign, text } = token;
   const [x, y] = [-width / 2, -height / 2];
   const radians = (degrees * Math.PI) / 180;
@@ -40,7 +40,7 @@ export function TokenShape({ token, degrees, isLost }: TokenShapeProps): ReactNo
       {isLost && <Cross x={-x} y={y} />}
     </>
   );
-}
+});
 
 function outlineOf({ outline, width, height }: Token): string {
   if (outline === 'diamond') return `M0 ${-height / 2}L${width / 2} 0 0 ${height / 2} ${-width / 2} 0Z`;

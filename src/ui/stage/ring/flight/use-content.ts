@@ -35,7 +35,9 @@ export function useContents({ flights, number }: Frame): Contents {
     // A scene that marks no entry may be about an earlier loss.
     const isEarlierLoss = status === 'lost' && !isOfEvent && subject.entries.length > 0;
     const importance: Importance = isRoutine(flight) || isEarlierLoss ? 'routine' : carries === 'commit' ? 'notice' : 'news';
-    const isOfStep = isOfEvent || (scene !== undefined && status === 'lost' && importance === 'news');
+    // A finished disk write also releases routine messages that earlier events have queued.
+    const isReleased = event?.frame.event.type === 'stored' && isRoutine(flight);
+    const isOfStep = (isOfEvent && !isReleased) || (scene !== undefined && status === 'lost' && importance === 'news');
     return hidesEntries && carries === 'entries' ? { importance: 'routine', isOfStep: false } : { importance, isOfStep };
   };
   const isOwn = ownAmong(playing ? [] : flights.map(weigh), isAsking);

@@ -4,7 +4,7 @@ import { useCallback, useRef, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { Flight } from '#sim';
 import type { Area, MessageLook, Overflow, Point, Space, Traffic, Trip } from '#view/stage';
-import { type CauseArrow, headingOf, lookSize, type PlacedName, stepPose, travellerOf } from '#view/stage';
+import { type DrawnCause, headingOf, lookSize, type PlacedName, stepPose, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
@@ -26,8 +26,8 @@ export interface DrawnTrip extends Trip {
   readonly hasArrived: boolean;
 }
 
-/** Connects one of a trip's two elements; null disconnects it. */
-export type Register = (key: string, part: 'element' | 'trail', element: SVGGraphicsElement | null) => void;
+/** Connects one of a trip's elements; null disconnects it. */
+export type Register = (key: string, part: 'element' | 'trail' | 'ahead', element: SVGGraphicsElement | null) => void;
 
 interface Pose extends Point {
   readonly look: MessageLook;
@@ -39,12 +39,15 @@ interface Pose extends Point {
 interface Mark {
   element?: SVGGraphicsElement;
   trail?: SVGGraphicsElement;
+  ahead?: SVGGraphicsElement;
   /** Real milliseconds since it appeared, and since it arrived. */
   age: number;
   landed: number;
   /** How it is drawn now, and how it was drawn when the current step began. */
   pose?: Pose | undefined;
   before?: Pose | undefined;
+  /** Its elements are hidden, as they are in every animation frame of playback. */
+  isHidden?: boolean;
   read?: { readonly trip: Trip; readonly look: string; readonly body: Sprite; readonly trail: Sprite };
 }
 
@@ -60,7 +63,7 @@ export function useTraffic(
   space: Space,
   trips: readonly DrawnTrip[],
   counter: Area | undefined,
-  cause: CauseArrow | undefined,
+  cause: DrawnCause | undefined,
 ): TrafficView {
   const [names] = useState(() => createStore<readonly PlacedName[]>(() => []));
   const placedNames = useRef<readonly PlacedName[]>([]);
@@ -143,9 +146,13 @@ function appearance({ opacity, crossed }: Pose): Record<string, string> {
 }
 
 /** Moves a message and its arrow to their poses, or hides them. */
-function drawMark({ element, trail }: Mark, trip: Trip, pose: Pose | undefined, arrow: Pose | undefined = pose): void {
-  if (element === undefined || trail === undefined) return;
+function drawMark(mark: Mark, trip: DrawnTrip, pose: Pose | undefined, arrow: Pose | undefined = pose): void {
+  const { element, trail, ahead } = mark;
+  const isHidden = pose === undefined && arrow === undefined;
+  if (element === undefined || trail === undefined || (isHidden && mark.isHidden)) return;
+  mark.isHidden = isHidden;
   draw(trail, arrow ? { ...appearance(arrow), d: trip.pathTo(arrow, arrow.look) } : { opacity: '0' });
+  draw(ahead ?? null, { d: pose === undefined || trip.flight.status === 'lost' ? '' : (trip.pathFrom?.(pose, pose.look) ?? '') });
   if (pose === undefined) {
     draw(element, HIDDEN);
     return;

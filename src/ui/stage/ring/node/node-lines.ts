@@ -87,6 +87,7 @@ function linesOf(wording: Wording, model: NodeModel, detail: Exclude<Detail, 'ti
     title: [title ?? [], values].flat().join(' · ') || undefined,
     facts,
     isNews,
+    summary: standing === 'stale' ? wording.text.ring.staleLeader : undefined,
     isImportant: role !== 'follower' || node.paused || isNews,
     cells,
     tallies: talliesOf(wording, model),

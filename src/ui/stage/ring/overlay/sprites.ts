@@ -17,6 +17,14 @@ interface ShapeStyle {
 export class Sprites {
   readonly #known = new Map<string, Sprite>();
   readonly #styles = new Map<string, ShapeStyle>();
+  readonly #variables = new Map<string, string>();
+
+  /** Returns the value of one of the page's custom properties. `name` has no leading dashes. */
+  variable(name: string): string {
+    const value = this.#variables.get(name) ?? getComputedStyle(document.documentElement).getPropertyValue(`--${name}`);
+    this.#variables.set(name, value);
+    return value;
+  }
 
   /** `look` must name everything that the sprite's appearance depends on. */
   get(look: string, create: () => Sprite): Sprite {
