@@ -5,7 +5,7 @@ import { messageShape } from '../frame/index.ts';
 import { along, near } from './candidates.ts';
 import { bandOf, type Point, type StageLayout } from './layout.ts';
 import type { MessageName, WantedName } from './message-names.ts';
-import { aroundNode } from './node-labels.ts';
+import { aroundNode, isOnLink } from './node-labels.ts';
 import { ringRoute, rowRoute } from './routes.ts';
 import { slotsBeside, slotsInBand } from './row-labels.ts';
 import { type Area, crosses, distanceTo, type Segment, type Size } from './space.ts';
@@ -44,7 +44,8 @@ function causeName(layout: StageLayout, key: string, wordings: readonly string[]
 
 export function triggerLabel(layout: StageLayout, node: NodeId, wordings: readonly string[]): DrawnCause {
   if (layout.rows === undefined) {
-    const places = TRIGGER_GAPS.map((gap) => (size: Size) => aroundNode(layout, node, size, false, gap));
+    const around = (size: Size): readonly Area[] => TRIGGER_GAPS.flatMap((gap) => [...aroundNode(layout, node, size, false, gap)]);
+    const places = [(size: Size) => around(size).filter((area) => !isOnLink(layout, node, area)), around];
     return { name: { ...causeName(layout, `${node}`, wordings), places } };
   }
   // A request or a tally can push the label out of its row, so it names its node.

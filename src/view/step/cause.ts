@@ -33,6 +33,7 @@ function isSubjectOf(scene: Scene, { id, message }: RunEvent, kind: EventKind | 
   const pointsAtEntry = points.some((point) => typeof point === 'object' && 'entry' in point);
   const isOfElection = message === undefined ? kind === 'candidate' : messageKind(message.type) === 'vote';
   if (pointsAtEntry && isOfElection) return false;
+  if (kind === 'learn-commit') return pointsAt(scene, 'messages');
   return kind === 'append' ? pointsAt(scene, 'progress') : DECISIVE.some((each) => each === kind);
 }
 

@@ -5,10 +5,15 @@ import type { Overlay } from '../overlay/overlay.ts';
 import { rectPath, type Sprite } from '../overlay/paint.ts';
 import type { Sprites } from '../overlay/sprites.ts';
 
+/** Interrupts the trails that would strike through a name. */
+const GAP: Sprite = [{ d: '', fill: 'black' }];
+
 export function paintNames(overlay: Overlay, sprites: Sprites, names: readonly PlacedName[]): void {
   for (const name of names) {
     const sprite = sprites.get(`name ${name.term} ${name.fontSize} ${name.text}`, () => spriteOf(name, sprites));
-    overlay.paint(sprite, { x: name.x, y: name.y });
+    const { x, y, width, height } = name;
+    overlay.paint(GAP, { x, y, d: rectPath(-width / 2, -height / 2, width, height), erases: true });
+    overlay.paint(sprite, { x, y });
   }
 }
 

@@ -37,7 +37,9 @@ export function useContents({ flights, number }: Frame): Contents {
     const importance: Importance = isRoutine(flight) || isEarlierLoss ? 'routine' : carries === 'commit' ? 'notice' : 'news';
     // A finished disk write also releases routine messages that earlier events have queued.
     const isReleased = event?.frame.event.type === 'stored' && isRoutine(flight);
-    const isOfStep = (isOfEvent && !isReleased) || (scene !== undefined && status === 'lost' && importance === 'news');
+    // A scene that happens to stop on a heartbeat is not about its reply.
+    const isIncidental = scene !== undefined && isRoutine(flight) && messageShape(flight.message.type) === 'reply';
+    const isOfStep = (isOfEvent && !isReleased && !isIncidental) || (scene !== undefined && status === 'lost' && importance === 'news');
     return hidesEntries && carries === 'entries' ? { importance: 'routine', isOfStep: false } : { importance, isOfStep };
   };
   const isOwn = ownAmong(playing ? [] : flights.map(weigh), isAsking);

@@ -95,7 +95,6 @@ export function useTraffic(
     const asElements = overlay === undefined ? shownNames : [];
     const isPainted = overlay === undefined || overlay.isShown();
     if (isPainted && JSON.stringify(asElements) !== JSON.stringify(names.getState())) names.setState(asElements, true);
-    if (overlay !== undefined) paintNames(overlay, moment.sprites, shownNames);
     const isGliding = traffic.glide(step ? 1 : 1 - Math.exp(-elapsed / GLIDE));
     const waits = step !== undefined && trips.some(({ hasArrived }) => hasArrived);
     for (const { trip, pose } of poses) {
@@ -114,7 +113,7 @@ export function useTraffic(
       const arrow = isPaused && at?.isCrowded && trip.trailTo === undefined ? { ...at, opacity: 1, crossed } : undefined;
       drawMark(mark, trip, overlay === undefined ? mark.pose : undefined, arrow);
     }
-    if (overlay !== undefined) paintMarks(overlay, moment, trips, marks);
+    if (overlay !== undefined) paintMarks(overlay, moment, trips, marks, shownNames);
     return isGliding;
   }, 'messages');
   const register: Register = useCallback(
@@ -184,8 +183,14 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   };
 }
 
-/** Paints all trails, then the signs, then the labels. */
-function paintMarks(overlay: Overlay, moment: Moment, trips: readonly DrawnTrip[], marks: ReadonlyMap<string, Mark>): void {
+/** Paints all trails, then the names, then the signs, then the labels. */
+function paintMarks(
+  overlay: Overlay,
+  moment: Moment,
+  trips: readonly DrawnTrip[],
+  marks: ReadonlyMap<string, Mark>,
+  names: readonly PlacedName[],
+): void {
   const bodies: Parameters<Overlay['paint']>[] = [];
   for (const trip of trips) {
     const mark = marks.get(trip.key);
@@ -201,5 +206,6 @@ function paintMarks(overlay: Overlay, moment: Moment, trips: readonly DrawnTrip[
     overlay.paint(read.trail, { x: 0, y: 0, opacity, d: trip.pathTo(mark.pose, look) });
     bodies[look === 'sign' ? 'unshift' : 'push']([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
   }
+  paintNames(overlay, moment.sprites, names);
   for (const body of bodies) overlay.paint(...body);
 }
