@@ -7,7 +7,7 @@ import { bandOf, type Point, type StageLayout } from './layout.ts';
 import type { MessageName, WantedName } from './message-names.ts';
 import { aroundNode, isOnLink } from './node-labels.ts';
 import { ringRoute, rowRoute } from './routes.ts';
-import { slotsBeside, slotsInBand } from './row-labels.ts';
+import { nameSlots, slotsInBand } from './row-labels.ts';
 import { type Area, crosses, distanceTo, type Segment, type Size } from './space.ts';
 import { TOKEN, tokenSide } from './token.ts';
 
@@ -48,10 +48,15 @@ export function triggerLabel(layout: StageLayout, node: NodeId, wordings: readon
     const places = [(size: Size) => around(size).filter((area) => !isOnLink(layout, node, area)), around];
     return { name: { ...causeName(layout, `${node}`, wordings), places } };
   }
-  // A request or a tally can push the label out of its row, so it names its node.
-  const numbered = wordings.map((wording) => `${node}: ${wording}`);
-  const places = [(size: Size) => slotsBeside(layout, node, size), (size: Size) => slotsInBand(layout, node, size)];
-  return { name: { ...causeName(layout, `${node}`, numbered), places } };
+  return { name: nameInRows(layout, causeName(layout, `${node}`, wordings), [node]) };
+}
+
+/** A name stands in the row of one of its nodes. In any other row, it begins with their numbers if they fit. */
+function nameInRows(layout: StageLayout, name: MessageName, nodes: readonly [NodeId, ...NodeId[]]): WantedName {
+  const inRows = (size: Size): readonly Area[] => nodes.flatMap((node) => nameSlots(layout, node, size));
+  const inBand = (size: Size): readonly Area[] => slotsInBand(layout, nodes[0], size);
+  const numbered = name.wordings.map((wording) => `${nodes.join('→')}: ${wording}`);
+  return { ...name, places: [inRows], fallback: { wordings: [...numbered, ...name.wordings], places: [inBand] } };
 }
 
 /** Returns undefined if one of the two nodes is not on the stage. */
@@ -67,12 +72,10 @@ export function causeArrow(
   if (layout.rows !== undefined) {
     const isReply = messageShape(message.type) === 'reply';
     const { line, pathTo } = rowRoute(layout, from, to, isReply);
-    // The sender's row comes first, which leaves the receiver's row to its reply.
-    const inRows = (size: Size): readonly Area[] => [from, to].flatMap((node) => [...slotsBeside(layout, node, size)]);
-    const places = [inRows, (size: Size) => slotsInBand(layout, from, size)];
     const tip = { x: layout.rows.headsStart + 5, y: line.to.y };
     const { head } = arrowPaths({ from: line.to, to: tip }, 5);
-    return { line, thickness: 4, shaft: pathTo(line.to, 'sign'), head, name: { ...name, places } };
+    // The sender's row comes first, which leaves the receiver's row to its reply.
+    return { line, thickness: 4, shaft: pathTo(line.to, 'sign'), head, name: nameInRows(layout, name, [from, to]) };
   }
 
   const { line } = ringRoute(layout, from, to);

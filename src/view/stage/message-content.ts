@@ -4,7 +4,7 @@ import type { EntryId, Message, Term } from '#raft';
 import type { History, NodeView } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
 import { isFigure2Message } from '../frame/looks.ts';
-import { messageLabel } from '../frame/message-label.ts';
+import { carriesOnlyTerm, messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
 import { entryLabel, snapshotLines } from '../log/contents.ts';
 import { cellWidth, type EntryCell } from '../log/entry-cell.ts';
@@ -130,6 +130,7 @@ function briefText(message: Message, smallest: MessageCard, text: Catalogue): st
   if (type === 'MsgSnap') return brief.snapshot;
   if (type === 'MsgHeartbeat' && smallest.lines[0] === messageLabel(message, text)) return text.ring.heartbeat;
   if (type === 'MsgVoteResp' || type === 'MsgPreVoteResp') return reject ? brief.no : brief.yes;
+  if (carriesOnlyTerm(message)) return smallest.lines.join(' ');
   if (type === 'MsgAppResp' || type === 'MsgHeartbeatResp') return reject ? brief.no : brief.ok;
   const last = smallest.cells.at(-1);
   if (last === undefined) return smallest.lines.join(' ');
@@ -145,7 +146,7 @@ function fullContent(
   { history, hidden = [], isRoutineReply }: ContentOptions,
 ): FullContent {
   const { type, entries, commit } = message;
-  const name = messageLabel(message, text);
+  const name = carriesOnlyTerm(message) && hidden.includes('terms') ? text.ring.legend.reply : messageLabel(message, text);
   const hidesLogs = hidden.includes('logs');
   if (type === 'MsgSnap' && message.snapshot !== undefined && !hidesLogs)
     return snapshotContent(name, message.snapshot.metadata, text, history);

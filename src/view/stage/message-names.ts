@@ -10,6 +10,8 @@ export interface MessageName {
   /** Longest first. */
   readonly wordings: readonly string[];
   readonly fontSize: number;
+  /** It names heartbeats or their replies. */
+  readonly isRoutine?: boolean;
   /** The term that gives it its colour. Undefined for the cause, which stands on an amber plate. */
   readonly term: Term | undefined;
 }
@@ -17,6 +19,8 @@ export interface MessageName {
 export interface WantedName extends MessageName {
   /** The candidates for a label of a size, in groups. A shorter wording in an earlier group beats a longer one in a later group. */
   readonly places: readonly ((size: Size) => Iterable<Area>)[];
+  /** Other words for other places, which are tried last. */
+  readonly fallback?: Pick<WantedName, 'wordings' | 'places'>;
 }
 
 export interface PlacedName extends Area, Omit<MessageName, 'wordings'> {
@@ -39,7 +43,7 @@ export function placeName(space: Space, name: WantedName, lines: readonly Segmen
       return { ...area, key, text, fontSize, term };
     }
   }
-  return undefined;
+  return name.fallback && placeName(space, { key, fontSize, term, ...name.fallback }, lines);
 }
 
 function firstFree(space: Space, candidates: Iterable<Area>, lines: readonly Segment[]): Area | undefined {

@@ -35,7 +35,7 @@ export interface Traveller {
   readonly name?: MessageName | undefined;
   readonly namePlaces?: ((token: Area, name: Size) => readonly Area[]) | undefined;
   /** The arrow of the step's cause, which its token keeps clear of if it can. */
-  readonly avoids?: Segment | undefined;
+  readonly avoids?: readonly Segment[] | undefined;
   /** Playback only holds for a moment, so it must stay by its lane. */
   readonly willTravelOn?: boolean;
   /** Empty if it is only a token. */
@@ -151,6 +151,8 @@ const ASIDE = {
 const OFFSETS_IN_ROWS = 7;
 /** Pixels between a token and the middle of the cause's arrow. */
 const CAUSE_CLEARANCE = 3;
+/** In rows, more tokens than this would bury the cause. Those that the step is not about are then counted instead. */
+const CROWD = 10;
 /** The least fraction of a lane by which a message is ahead of the next. */
 const LEAD = 0.01;
 
@@ -185,7 +187,7 @@ class Placement {
     if (area.y - area.height / 2 < top || area.y + area.height / 2 > bottom || !isFree(area)) return false;
     const tip = tipArea(traveller, spot, area);
     if (tip !== undefined && !isFree(tip)) return false;
-    if (spot.look === 'sign') return traveller.avoids === undefined || !crosses(area, traveller.avoids, CAUSE_CLEARANCE);
+    if (spot.look === 'sign') return !traveller.avoids?.some((line) => crosses(area, line, CAUSE_CLEARANCE));
     if (this.#trails.some(({ lane, trail }) => lane !== traveller.lane && crosses(area, trail))) return false;
     const trail = trailOf(traveller, spot);
     if (trail === undefined) return true;
@@ -297,10 +299,11 @@ export function placeMessages(
   }
   const mayBeSign = ({ waitsIn, endsAtWall }: Traveller): boolean => waitsIn === undefined && !endsAtWall;
   const signs = travellers.filter(mayBeSign);
+  const mayCoverCause = ({ trailTo, name }: Traveller): boolean => trailTo !== undefined || name !== undefined || signs.length <= CROWD;
   const withRest = (labels: Placement): Placement => {
     for (const look of ['short', 'brief', 'addressed'] as const) for (const { traveller } of queue) labels.place(traveller, look);
     inOrder(labels, (each) => (mayBeSign(each) ? 'sign' : undefined));
-    for (const traveller of signs) labels.place({ ...traveller, avoids: undefined }, 'sign');
+    for (const traveller of signs.filter(mayCoverCause)) labels.place({ ...traveller, avoids: undefined }, 'sign');
     for (const traveller of signs) labels.place(offLane(traveller), 'sign');
     return labels;
   };

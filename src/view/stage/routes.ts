@@ -5,7 +5,7 @@ import type { NodeId } from '#raft';
 import { directions, inside, near } from './candidates.ts';
 import { bandOf, extentOf, type Point, placeOf, radiusOf, type StageLayout } from './layout.ts';
 import type { MessageLook, Traveller } from './message-spots.ts';
-import { slotsBeside, TRUNK, waitingSlots } from './row-labels.ts';
+import { nameSlots, slotsBeside, TRUNK, waitingSlots } from './row-labels.ts';
 import type { Area, Segment, Size } from './space.ts';
 import { tokenSide } from './token.ts';
 
@@ -122,7 +122,7 @@ export function rowRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, 
   const rows = [...new Set([own, other, ...bandOf(layout, receiver).nodes])];
   return {
     line,
-    namePlaces: (_, size) => [...slotsBeside(layout, own, size)],
+    namePlaces: (_, size) => nameSlots(layout, own, size),
     slots: (look, size) => {
       if (look === 'sign') return undefined;
       return look === 'addressed' ? rows.flatMap((node) => waitingSlots(layout, node, size)) : slotsBeside(layout, own, size);

@@ -25,6 +25,13 @@ export function* slotsBeside(layout: StageLayout, node: NodeId, size: Size, gap:
   for (const offset of offsets) yield { ...size, x, y: inBand(placeOf(layout, node).y + offset) };
 }
 
+/** Pixels by which a name moves left, to get past the tokens on and beside the lines. */
+const PAST_TOKENS = [0, 7, 14, 28];
+
+export function nameSlots(layout: StageLayout, node: NodeId, size: Size): readonly Area[] {
+  return PAST_TOKENS.flatMap((further) => [...slotsBeside(layout, node, size, TRUNK.slots + further)]);
+}
+
 /** Returns the places of a label in the column of slots throughout a node's band, nearest to its row first. */
 export function slotsInBand(layout: StageLayout, node: NodeId, size: Size): readonly Area[] {
   const [own] = slotsBeside(layout, node, size);

@@ -13,7 +13,7 @@ test.each([
   ['MsgPreVote', {}, { outline: 'round', isTentative: true }],
   ['MsgVoteResp', { reject: true }, { outline: 'round', sign: 'cross' }],
   ['MsgTimeoutNow', {}, { outline: 'round', text: '!' }],
-  ['MsgAppResp', {}, { outline: 'square', sign: 'tick' }],
+  ['MsgAppResp', { index: 1 }, { outline: 'square', sign: 'tick' }],
   ['MsgApp', { commit: 12 }, { outline: 'square', sign: 'commit', text: '12' }],
   ['MsgHeartbeat', {}, { outline: 'square', width: 15 }],
   ['MsgHeartbeatResp', { reject: true }, { sign: 'cross', width: TOKEN.large }],
@@ -26,4 +26,11 @@ test.each([
 
 test.each(['MsgVoteResp', 'MsgAppResp', 'MsgHeartbeatResp'])('during a question, %s looks the same whatever its verdict', (type) => {
   expect(token(type, { reject: true }, true)).toEqual(token(type, { reject: false }, true));
+});
+
+test('etcd’s reply to a stale leader shows its term, and does not claim success', () => {
+  const message = { type: 'MsgAppResp', from: 4, to: 1, term: 2, index: 0, commit: 0, entries: [], reject: false };
+  expect(messageContent(message, undefined, EN).names).toEqual(['term 2']);
+  expect(messageContent(message, undefined, EN, { hidden: ['terms'] }).names).toEqual(['reply']);
+  expect(token(message.type, message).sign).toBeUndefined();
 });

@@ -7,6 +7,7 @@ import type { Message, MessageType } from '#raft';
 import type { Shape } from '../drawing/index.ts';
 import { textWidth } from '../drawing/text-width.ts';
 import { messageKind, messageShape } from '../frame/index.ts';
+import { carriesOnlyTerm } from '../frame/message-label.ts';
 import { CELL, cellShapes, cellWidth, type EntryCell } from '../log/entry-cell.ts';
 import { type StageLayout, smallestGap } from './layout.ts';
 import type { MessageContent } from './message-content.ts';
@@ -69,7 +70,7 @@ function newToken(message: Message, content: MessageContent, side: number, hides
   const { type, reject, context } = message;
   const kind = messageKind(type);
   const isReply = messageShape(type) === 'reply';
-  const verdict = isReply && !hidesVerdict ? (reject ? 'cross' : 'tick') : undefined;
+  const verdict = isReply && !hidesVerdict && !carriesOnlyTerm(message) ? (reject ? 'cross' : 'tick') : undefined;
   const sized = (length: number): Size => ({ width: length, height: length });
   const square = { ...sized(side), outline: 'square' } as const;
 

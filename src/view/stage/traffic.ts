@@ -126,7 +126,10 @@ export class Traffic {
     const lanes = named.map(({ traveller }) => traveller.line);
     const ofCause = cause && placeName(free, cause.name, lanes);
     if (cause?.line !== undefined) free.takeLine(cause.line);
-    return [ofCause, ...wanted.map((name) => placeName(free, name, lanes))].filter((name) => name !== undefined);
+    const ofNews = wanted.filter(({ isRoutine }) => !isRoutine).map((name) => placeName(free, name, lanes));
+    // Heartbeats are not named while something more important has no room for its name.
+    const routine = ofNews.includes(undefined) ? [] : wanted.filter(({ isRoutine }) => isRoutine);
+    return [ofCause, ...ofNews, ...routine.map((name) => placeName(free, name, lanes))].filter((name) => name !== undefined);
   }
 
   /** During playback, a name is placed once, beside the middle of its lane. It stays there until its messages have arrived. */

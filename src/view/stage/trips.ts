@@ -11,7 +11,7 @@ import type { Traveller } from './message-spots.ts';
 import { spanOn } from './message-spots.ts';
 import type { Pipeline } from './pipeline.ts';
 import { type Route, ringRoute, rowRoute, wallRoute } from './routes.ts';
-import { widestWaitingLabel } from './row-labels.ts';
+import { TRUNK, widestWaitingLabel } from './row-labels.ts';
 import type { Area, Segment } from './space.ts';
 import { TOKEN, type Token, tokenOf, tokenSide } from './token.ts';
 import type { Traffic } from './traffic.ts';
@@ -80,13 +80,13 @@ function cardsOf(
   return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
 }
 
-function nameOf(layout: StageLayout, { message }: Flight, { names, lastEntry }: MessageContent): MessageName {
+function nameOf(layout: StageLayout, { message }: Flight, { names, lastEntry, carries }: MessageContent): MessageName {
   const fontSize = tokenSide(layout) === TOKEN.large ? 14 : 12;
   const shownByToken = tokenSide(layout) > TOKEN.small ? lastEntry?.label : undefined;
   const wordings = names.filter((name) => name !== shownByToken);
   // The replies to one node share a name, as the requests of one node do.
   const node = messageShape(message.type) === 'reply' ? message.to : message.from;
-  return { key: `${node} ${message.term} ${names[0]}`, wordings, fontSize, term: message.term };
+  return { key: `${node} ${message.term} ${names[0]}`, wordings, fontSize, term: message.term, isRoutine: carries === 'heartbeat' };
 }
 
 export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptions): Trip {
@@ -144,10 +144,13 @@ const CLEARANCE = 0.25;
 /** Pixels before the head of the cause's arrow that tokens in rows leave free. */
 const FREE_END = 12;
 
-/** In rows, all arrows share two vertical lines, so tokens keep clear only of the end of the cause. */
-function endInRows({ from, to }: Segment): Segment {
+/** In rows, all arrows share two vertical lines, so the step's own tokens keep clear only of the end of the cause. */
+function avoidedParts({ trailTo, isFaint }: Trip, cause: Segment): readonly Segment[] {
+  if (trailTo !== undefined) return [cause];
+  const { from, to } = cause;
+  const head = { from: to, to: { x: to.x + TRUNK.up, y: to.y } };
   const y = Math.max(to.y - FREE_END, Math.min(to.y + FREE_END, from.y));
-  return { from: { x: from.x, y }, to };
+  return [head, isFaint ? cause : { from: { x: from.x, y }, to }];
 }
 
 /** The trip at `part` (0..1). At rest it keeps a distance from both nodes, so that its trail shows where it comes from. */
@@ -165,7 +168,7 @@ export function travellerOf(trip: Trip, part: number, cause?: Segment): Travelle
     token,
     name,
     namePlaces,
-    avoids: trailTo === undefined && cause !== undefined ? endInRows(cause) : cause,
+    avoids: cause && avoidedParts(trip, cause),
     cards,
     slots,
     trailTo,
