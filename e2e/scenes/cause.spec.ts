@@ -49,3 +49,9 @@ test('in a first visit, a full tally lasts as long as its headline, and no headl
   expect(aboutMajority).toHaveLength(2);
   for (const { frames, withMajority } of aboutMajority) expect(withMajority).toBeGreaterThanOrEqual(frames - 1);
 });
+
+test('with reduced motion, a first visit says what Raft is for before it plays', async ({ browser, baseURL }) => {
+  const page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  await page.goto(baseURL);
+  await expect(page.getByText('Raft keeps the same log')).toBeVisible();
+});

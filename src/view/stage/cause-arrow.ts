@@ -4,11 +4,11 @@ import type { Message, NodeId } from '#raft';
 import { messageShape } from '../frame/index.ts';
 import { along, near } from './candidates.ts';
 import { bandOf, type Point, type StageLayout } from './layout.ts';
-import type { MessageName, WantedName } from './message-names.ts';
+import { type MessageName, placeName, type WantedName } from './message-names.ts';
 import { aroundNode, isOnLink } from './node-labels.ts';
 import { ringRoute, rowRoute } from './routes.ts';
 import { nameSlots, slotsInBand } from './row-labels.ts';
-import { type Area, crosses, distanceTo, type Segment, type Size } from './space.ts';
+import { type Area, crosses, distanceTo, type Segment, type Size, type Space } from './space.ts';
 import { TOKEN, tokenSide } from './token.ts';
 
 export interface DrawnCause {
@@ -49,6 +49,14 @@ export function triggerLabel(layout: StageLayout, node: NodeId, wordings: readon
     return { name: { ...causeName(layout, `${node}`, wordings), places } };
   }
   return { name: nameInRows(layout, causeName(layout, `${node}`, wordings), [node]) };
+}
+
+/** Returns the space for messages. A label at a node has few possible places, so its shortest wording keeps one of them. */
+export function spaceBesideCause(space: Space, cause: DrawnCause | undefined): Space {
+  if (cause === undefined || cause.line !== undefined) return space;
+  const rest = space.fork();
+  placeName(rest, { ...cause.name, wordings: cause.name.wordings.slice(-1) }, []);
+  return rest;
 }
 
 /** A name stands in the row of one of its nodes. In any other row, it begins with their numbers if they fit. */

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
+import { withWholeAssignments } from '#ui/controls/whole-assignments.ts';
 import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
 import { useNarration } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
@@ -30,11 +31,6 @@ export function HallWords() {
   );
 }
 
-/** Keeps “x = 1” on one line. */
-function keepEquations(text = ''): string {
-  return text.replaceAll(' = ', '\u00a0=\u00a0');
-}
-
 /** Between stops, the caption describes the step that is shown. */
 function Narration(): ReactNode {
   const narration = useNarration();
@@ -55,7 +51,7 @@ function Asked({ question, answers }: HallScene) {
   return (
     <>
       {question?.decision && <p className="hidden-text">{situationText(decisionWords(language), question.decision)}</p>}
-      <p className={styles.question}>{keepEquations(question?.text)}</p>
+      <p className={styles.question}>{withWholeAssignments(question?.text)}</p>
       {question?.choices.some(({ node }) => node !== 0) ? <p className={styles.sentence}>{present.fingers}</p> : <Answers of={answers} />}
     </>
   );
@@ -100,7 +96,7 @@ function Told({ run, step, isEnd, answers }: HallScene) {
         </div>
       )}
       <p className={styles.sentence}>
-        {step === undefined ? saidIn(run.file.course.goal ?? '', run.file, text.language) : keepEquations(step.note)}
+        {step === undefined ? saidIn(run.file.course.goal ?? '', run.file, text.language) : withWholeAssignments(step.note)}
       </p>
     </>
   );

@@ -9,6 +9,7 @@ import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { focusContent, reveal } from '../../controls/offer-focus.ts';
+import { withWholeAssignments } from '../../controls/whole-assignments.ts';
 import { BareStrip } from '../../playback/narration/strip.tsx';
 import { useText } from '../../session-context.tsx';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
@@ -78,7 +79,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
       </ChallengeHead>
       <div className={own.goal}>
         <p ref={showGoal} className={styles.said}>
-          {translated(file.course.goal).replaceAll(' = ', '\u00a0=\u00a0')}
+          {withWholeAssignments(translated(file.course.goal))}
         </p>
         {progress !== undefined && loss === undefined && <GoalChecklist file={file} progress={progress} />}
         {verdict !== '' && (

@@ -108,7 +108,7 @@ function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactN
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
   const event = useIsUprightPhone() && !isDetailed ? undefined : narration.event;
   const introduction = useIntroduction();
-  const explanation = reason ? <Sentence>{reason}</Sentence> : introduction;
+  const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
   const showsSkipped = !playing && idea === undefined;
   const position = [scene && story.scene(place, of), showsSkipped && skipped, isLeaping && story.state.fastForward];
   const allLinks = (

@@ -1,8 +1,10 @@
 /** A figure that advances in its chapter: a text, a picture, and buttons or choices. Its height never changes. */
+
 import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Choice } from '#scenario';
 import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
+import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import styles from './figure.module.css';
 import type { FigureQuestion } from './plain-questions.ts';
@@ -55,10 +57,10 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
       </div>
       <div className={styles.text}>
         {[...new Set(texts)].map((each) => (
-          <span key={each} data-text={each} aria-hidden="true" />
+          <span key={each} data-text={withWholeAssignments(each)} aria-hidden="true" />
         ))}
         <p aria-live="polite">
-          {question === undefined ? text : <strong>{question.text} </strong>}
+          {question === undefined ? text : <strong>{withWholeAssignments(question.text)} </strong>}
           {mistake !== undefined && <span className={styles.mistake}>{`${words.figure.wrong} ${mistake.reply}`}</span>}
         </p>
       </div>

@@ -1,8 +1,10 @@
 /** A run that is only watched, played in its chapter with its predictions. It shares its progress with the lesson's own screen. */
+
 import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useRef, useState } from 'react';
 import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn, stopsOf } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
+import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import { useIsPhone } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
@@ -82,7 +84,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
     <>
       {target.by === 'answer' && <strong>{words.right} </strong>}
       {isHere && <strong>{words.named(step.name)} </strong>}
-      {isHere ? step.note : words.watch}
+      {isHere ? withWholeAssignments(step.note) : words.watch}
     </>
   );
   return (

@@ -1,7 +1,9 @@
 /** A picture of a run with its caption. It has its size before it is drawn, so that the text around it stays in place. */
+
 import { type CSSProperties, type ReactNode, type Ref, useRef } from 'react';
 import { Icon } from '../../../controls/icon.tsx';
 import { lazy } from '../../../controls/loading/lazy.ts';
+import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
 import { useDrawing } from './drawn.ts';
@@ -49,7 +51,7 @@ export function RunPicture({ name, caption, page, chapter, isForPaper = false, i
         {drawn !== undefined && drawn.image === undefined && course.picture.failed}
       </div>
       <figcaption>
-        {caption.replaceAll(' = ', '\u00a0=\u00a0')}{' '}
+        {withWholeAssignments(caption)}{' '}
         {page !== undefined && <a href={href}>{spec.compared === undefined ? course.picture.open : course.picture.openBoth}</a>}
       </figcaption>
       {hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}

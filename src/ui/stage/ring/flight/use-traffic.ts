@@ -4,7 +4,7 @@ import { useCallback, useRef, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { Flight } from '#sim';
 import type { Area, MessageLook, Overflow, Point, Space, Traffic, Trip } from '#view/stage';
-import { type DrawnCause, headingOf, lookSize, type PlacedName, stepPose, travellerOf } from '#view/stage';
+import { type DrawnCause, headingOf, lookSize, type PlacedName, spaceBesideCause, stepPose, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
@@ -83,7 +83,7 @@ export function useTraffic(
         return isPaused || trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat));
       });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
-      const next = traffic.update(space, travellers, pace, counter);
+      const next = traffic.update(isPaused ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
       if (isPaused || still) placedNames.current = traffic.names(space, cause, next?.place);
