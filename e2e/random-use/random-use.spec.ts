@@ -1,17 +1,18 @@
 /**
  * Seeded random use of the built page, with real workers. The page must keep answering, throw nothing, and share the run that it shows.
- * Where use begins in a comparison, Undo followed by Redo must also restore the same page.
+ * Where use begins in a comparison or at a rule, Undo followed by Redo must also restore the same page.
  * FLOTILLA_SEED is the first seed; further seeds follow until E2E_RANDOM_MINUTES have passed. With 0 minutes, only that seed runs.
  */
 import { readdirSync } from 'node:fs';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright/test';
 import { Random } from '#raft';
-import { PRESETS } from '#scenario';
+import { PRESETS, RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { sampleSize } from '#testkit/sample';
+import { COURSE_CHAPTERS } from '../../src/ui/course/lesson/chapters.ts';
 import { expect, test } from '../support/test.ts';
 import { readShortcuts, type Shortcut } from './controls.ts';
 import { compareSharedRun } from './shared-link.ts';
-import { RandomUser } from './user.ts';
+import { RandomUser, WINDOWS } from './user.ts';
 import { watchForFreeze } from './watchdog.ts';
 
 const FIRST_SEED = numberFrom('FLOTILLA_SEED', 1);
@@ -50,13 +51,8 @@ const STARTS: readonly ((pick: Pick) => string)[] = [
   (pick) => `?embed=1${pick(['', '&layout=learn', '&layout=lab'])}#${pick(PRESETS).id}`,
   () => '#teach',
   (pick) => `?layout=${pick(['learn', 'learn', 'lab'])}#${pick(COMPARISONS)}`,
-];
-
-const WINDOWS = [
-  { width: 1366, height: 768 },
-  { width: 1024, height: 768 },
-  { width: 1366, height: 768 },
-  { width: 390, height: 664 },
+  (pick) => ruleAddress(pick(RULE_CATALOGUE)),
+  (pick) => `#learn?chapter=${pick(COURSE_CHAPTERS).id}`,
 ];
 
 /** Opens a page in a new profile, and adds whatever it throws to `errors`. It opens no other window, and no dialog of the browser stays open. */
@@ -102,7 +98,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
     return openPage(contexts.at(-1), errors);
   };
   const page = await freshPage();
-  const user = new RandomUser(page, seed, shortcuts, address.includes('versus='));
+  const user = new RandomUser(page, seed, shortcuts, /versus=|#rule-/.test(address));
   const play = async (): Promise<boolean> => {
     // Back must not lead to the empty page with which the tab began.
     await page.evaluate((url) => void setTimeout(() => location.replace(url)), `${options.baseURL}${address}`);
@@ -111,7 +107,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
         .getByRole('main')
         .getByRole('button', { name: pick([/^New lesson/, /^New challenge/]) })
         .click();
-    await page.locator('[data-settled="true"]').waitFor({ state: 'attached' });
+    await page.locator('[data-settled="true"], article [data-section]').first().waitFor({ state: 'attached' });
     while (user.actions.length < ACTIONS_PER_SEED && errors.length === 0) await user.act();
     return errors.length === 0 && compareSharedRun(page, freshPage, user.actions);
   };
@@ -152,6 +148,13 @@ test('random use never freezes the page, throws an error or shares another run',
     `Seeds ${FIRST_SEED} to ${FIRST_SEED + outcomes.length - 1}; ${links} shared links compared; ${redos} redos checked in comparisons.`,
   );
   expect(outcomes.flatMap(({ failure }) => failure?.split('\n', 2).join(' ') ?? [])).toEqual([]);
+});
+
+test('the random user finds a choice in Compare', async ({ page }) => {
+  const user = new RandomUser(page, 1, await readShortcuts(page), true);
+  await user.compare('Shift+F');
+  expect(user.actions.join()).toContain(' and choose "');
+  await expect(page.locator('main[data-compared]')).toBeVisible();
 });
 
 test('the watchdog reports an endless loop, but not a page that is only busy', async ({ browser }) => {

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright/test';
 import { Random } from '#raft';
+import { expect } from '../support/test.ts';
 import { type Control, chooseControl, type Shortcut } from './controls.ts';
 import { canUndo, expectSamePageAfterRedo } from './undo-redo.ts';
 
@@ -35,6 +36,14 @@ const TEXTS = [
   '👩\u200d🔬',
   '\u200b',
   'etcdctl put a 1',
+];
+
+export const WINDOWS = [
+  { width: 1366, height: 768 },
+  { width: 1024, height: 768 },
+  { width: 1366, height: 768 },
+  { width: 390, height: 664 },
+  { width: 750, height: 340 },
 ];
 
 /** Back or a button may replace the document while the next action looks at it. */
@@ -80,7 +89,8 @@ export class RandomUser {
       [2, () => this.#press(this.#pick(LETTERS))],
       [1, () => this.#navigate('reload')],
       [2, () => this.#navigate(this.#pick(['back', 'back', 'forward'] as const))],
-      [compares ? 8 : 0, () => this.#compare(keyOf(/^Compare/))],
+      [3, () => this.#resize()],
+      [compares ? 8 : 0, () => this.compare(keyOf(/^Compare/))],
       [compares ? 16 : 0, () => this.#undoAndRedo(keyOf(/^Undo/), keyOf(/^Redo/))],
     ];
     this.#choices = weighted.flatMap(([weight, action]) => Array.from({ length: weight }, () => action));
@@ -102,7 +112,7 @@ export class RandomUser {
   }
 
   #record(action: string): void {
-    this.actions.push(`${this.actions.pop()}${action}`);
+    this.actions.push(`${this.actions.pop() ?? ''}${action}`);
   }
 
   async #press(key: string): Promise<void> {
@@ -110,12 +120,25 @@ export class RandomUser {
     await this.#page.keyboard.press(key);
   }
 
-  async #compare(key: string): Promise<void> {
+  async #resize(): Promise<void> {
+    const size = this.#pick(WINDOWS);
+    this.#record(`resize the window to ${size.width}x${size.height}`);
+    // A window cannot be resized in full screen, which Present may still be entering.
+    await expect(async () => {
+      await this.#page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
+      await this.#page.setViewportSize(size);
+    }).toPass({ timeout: 60_000 });
+  }
+
+  /** Opens Compare with its key, and picks a rule or a change. */
+  async compare(key: string): Promise<void> {
     const page = this.#page;
     await this.#closePopup();
     await this.#press(key);
-    const choices = page.locator('dialog[open] [data-group] button');
-    await choices.first().waitFor(BRIEFLY).catch(unlessTimedOut);
+    const groups = page.locator('dialog[open] section[aria-label]');
+    await groups.first().waitFor(BRIEFLY).catch(unlessTimedOut);
+    // The group is chosen first, because the rules far outnumber the changes to the open run.
+    const choices = groups.nth(this.#random.below(Math.max(1, await groups.count()))).getByRole('button');
     const names = await choices.allTextContents();
     if (names.length === 0) return;
     const position = this.#random.below(names.length);
