@@ -87,10 +87,10 @@ test('a deleted entry does not stand beside the request that deleted it', async 
   await expect(page.locator('[data-of="2"] [data-previous]')).toHaveCount(0);
 });
 
-test('both pictures of a comparison show the votes that their captions name', async ({ page }) => {
+test('both pictures of a comparison show what their captions name', async ({ page }) => {
   await page.goto('./#learn?chapter=restriction');
   await expect(page.locator('[data-picture="with-election-restriction"] img')).toHaveAttribute('src', /denies%203/);
-  await expect(page.locator('[data-picture="without-election-restriction"] img')).toHaveAttribute('src', /votes%20for%203/);
+  await expect(page.locator('[data-picture="without-election-restriction"] img')).toHaveAttribute('src', /x%3D2/);
 });
 
 test('a slide shows its rule beside both runs', async ({ page }) => {

@@ -122,7 +122,8 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
   const { scenario, frame, hidden, decision, sideAtHarm } = still;
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
-  const scene = useStillScene(still, true);
+  // At the harm, an outline around a row would cross the lost entry above it.
+  const scene = useStillScene(sideAtHarm === undefined ? still : { ...still, secondPoints: undefined }, true);
   const comparison = useComparison();
   const isOpening = useSessionState(({ versus }) => versus !== null) && comparison === undefined;
   const stageText = usePictureText(!hidden.includes('logs'));
