@@ -9,7 +9,10 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', 'Half of the votes suffice'],
     situation: 'The network splits four nodes into two halves, and nodes 1 and 3 campaign.',
     consequence: 'Without this rule, term 1 has two leaders.',
-    results: ['Two votes of four are no majority, so neither candidate wins.', 'Nodes 1 and 3 each won with the votes of their own half.'],
+    results: [
+      'Two of four votes are not a majority, so neither candidate wins.',
+      'Nodes 1 and 3 each won with the votes of their own half.',
+    ],
   },
   'majority-suffices': {
     title: 'A majority is enough',
@@ -25,7 +28,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Five nodes', 'Four nodes'],
     situation: 'Nodes 3 and 4 crash, and a client writes x=1.',
     consequence: 'Four nodes survive only one crash, just as three do.',
-    results: ['Three of five nodes are a majority, so x=1 is committed.', 'Two of four nodes are no majority, so x=1 waits.'],
+    results: ['Three of five nodes are a majority, so x=1 is committed.', 'Two of four nodes are not a majority, so x=1 waits.'],
   },
   'one-vote': {
     title: 'A node votes once in a term',
@@ -44,7 +47,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without this rule, one lost reply wastes the election.',
     results: [
       'Node 2 repeated its vote, so node 1 won term 1 and committed x=1.',
-      'Node 2 denied its own candidate. At 100 ms there is no leader to take x=1.',
+      'Node 2 denied the repeated request. At 100 ms there is no leader to accept x=1.',
     ],
   },
   'random-timeouts': {
@@ -62,7 +65,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'Heartbeats restart the election timeout',
     keywords: 'empty AppendEntries, reset, timer, idle, periodic, keep alive, authority',
     sides: ['Raft', 'Heartbeats are ignored'],
-    situation: 'Node 1 won term 1, and nothing has failed. After a quiet period, a client sends it x=1.',
+    situation: 'Node 1 won term 1, and nothing has failed. After an idle period, a client sends it x=1.',
     consequence: 'Without this rule, a follower deposes a healthy leader.',
     results: [
       'Heartbeats kept the followers waiting, so node 1 still leads and committed x=1.',
@@ -109,7 +112,10 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', 'Followers accept lower terms'],
     situation: 'Node 2 committed x=1 in term 2, and crashed. Then the old leader, node 1, sent x=2 in term 1.',
     consequence: 'Without this rule, an old leader overwrites the acknowledged x=1.',
-    results: ['Node 3 rejected the request of term 1, and now leads with x=1.', 'Node 3 replaced x=1 with x=2, and now leads without it.'],
+    results: [
+      'Node 3 rejected the request from term 1. It now leads, and has x=1.',
+      'Node 3 replaced x=1 with x=2. It now leads, but lacks x=1.',
+    ],
   },
   'election-restriction': {
     title: 'A voter denies an outdated log',
@@ -127,8 +133,8 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     situation: 'Nodes 2 and 3 committed x=3 in term 2. Node 1 campaigns with a longer log from term 1.',
     consequence: 'Without this rule, the committed x=3 is lost.',
     results: [
-      'Both voters denied node 1, because its last term is older. x=3 survives.',
-      'Node 1 won by length, and overwrote x=3 on both nodes.',
+      'Both voters denied node 1, whose log ends in an older term. x=3 survives.',
+      'Node 1 won with its longer log, and overwrote both copies of x=3.',
     ],
   },
   'commit-majority': {
@@ -151,7 +157,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without matchIndex, the acknowledged write x=1 is lost.',
     results: [
       'matchIndex stayed 0, so x=1 was never acknowledged.',
-      'Node 1 advanced nextIndex on sending, and committed by it. Node 2 overwrote the only copy.',
+      'Node 1 trusted nextIndex, and committed x=1 on sending it. Node 2 overwrote the only copy.',
     ],
   },
   'consistency-check': {
@@ -163,7 +169,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without this rule, nodes apply different commands as entry 1.',
     results: [
       'Node 2 saw that the terms differ, and got x=2 from the leader.',
-      'Node 2 took its x=1 for the leader’s entry, and applied it.',
+      'Node 2 mistook its x=1 for the leader’s entry, and applied it.',
     ],
   },
   'append-only': {
@@ -181,14 +187,14 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', 'Followers always truncate'],
     situation: 'Node 1 committed x=2. Then a late request with only x=1 reached node 2, and node 1 crashed.',
     consequence: 'Without this rule, a late message deletes the acknowledged x=2.',
-    results: ['Node 2 found no conflict and kept x=2. It now leads with it.', 'Node 2 cut its log after x=1. It now leads without x=2.'],
+    results: ['Node 2 found no conflict. It now leads, and still has x=2.', 'Node 2 cut its log after x=1. It now leads without x=2.'],
   },
   'commit-limit': {
     title: 'A follower commits only checked entries',
     keywords:
       'follower, min, minimum, leaderCommit, index of last new entry, commitIndex, commit index, heartbeat, last index, state machine safety',
     sides: ['Raft', 'Followers commit unchecked entries'],
-    situation: 'Node 1 committed x=3 as entry 2, where node 2 has an old x=2. A heartbeat checks only entry 1.',
+    situation: 'Node 1 committed x=3 as entry 2, but node 2’s entry 2 is an old x=2. A heartbeat checks only entry 1.',
     consequence: 'Without this rule, a follower applies a write that was never committed.',
     results: [
       'Node 2 committed only entry 1, which the heartbeat checked.',
@@ -204,15 +210,15 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     results: ['Node 2 sent commit index 0, so node 1 commits nothing.', 'Node 2 sent commit index 1, so node 1 applied its own x=1.'],
   },
   'own-term-commit': {
-    title: 'Only the leader’s term commits by counting',
+    title: 'A leader commits old entries only indirectly',
     keywords:
       'figure 8, previous term, earlier term, older term, old entries, current term, commit rule, counting replicas, stored on a majority, 5.4.2',
-    sides: ['Raft', 'Any term commits by counting'],
+    sides: ['Raft', 'Old entries commit directly'],
     situation: 'In term 3, node 1 copied its x=1 of term 1 to a majority. Then node 3 won, because its log ends in term 2.',
     consequence: 'Without this rule, the committed x=1 is overwritten.',
     results: [
       'Node 1 did not commit x=1, so overwriting it on node 2 does no harm.',
-      'Node 1 committed x=1, but node 3 leads without it and overwrote it on node 2.',
+      'Node 1 committed x=1, but node 3 won without x=1 and overwrote node 2’s copy.',
     ],
   },
   'no-op': {
@@ -240,7 +246,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without this rule, a restart gives term 1 two leaders.',
     results: [
       'Node 2 knew that it had voted in term 1, and denied node 3.',
-      'Node 2 took term 1 for a new term and voted again, so nodes 1 and 3 both lead.',
+      'Node 2 mistook term 1 for a new term and voted again, so nodes 1 and 3 both lead.',
     ],
   },
   fsync: {
@@ -248,7 +254,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     keywords:
       'fsync, sync, flush, WAL, write-ahead log, persist the log, stable storage, durable, in memory, acknowledge, power failure, crash, log persistent, every entry, missing entries, records, rejoin, replicas diverge',
     sides: ['Raft', 'Followers reply before fsync'],
-    situation: 'Node 2 received x=1, but lost power before its fsync ended. Node 1 crashed too, and node 3 won.',
+    situation: 'Node 2 received x=1, but lost power before fsync put it on disk. Node 1 crashed too, and node 3 won.',
     consequence: 'Without this rule, the acknowledged write x=1 is lost.',
     results: [
       'Node 2 never confirmed x=1, so the client was promised nothing.',
@@ -262,7 +268,10 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', 'A snapshot replaces the whole log'],
     situation: 'Node 2 acknowledged x=2, and then got a snapshot up to entry 1. Node 1 committed x=2 and crashed.',
     consequence: 'Without this rule, the acknowledged write x=2 is lost.',
-    results: ['Node 2 kept x=2 after the snapshot. It now leads with it.', 'Node 2 discarded x=2 with its log. It now leads without it.'],
+    results: [
+      'Node 2 kept the entry after the snapshot. It now leads, and has x=2.',
+      'Node 2 discarded its whole log. It now leads, but lacks x=2.',
+    ],
   },
   'joint-consensus': {
     title: 'Members change through joint consensus',
@@ -273,7 +282,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without this rule, term 2 has two leaders.',
     results: [
       'Node 5 also needs a majority of the old members, so only node 1 wins.',
-      'Nodes 1 and 2 are a majority of three, and nodes 3, 4 and 5 a majority of five.',
+      'Nodes 1 and 2 are a majority of the old members, and nodes 3, 4 and 5 of the new.',
     ],
   },
   'join-as-learner': {
@@ -313,7 +322,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     keywords:
       'serial number, sequence number, unique id, client session, duplicate, deduplication, retry, twice, exactly once, idempotent, linearizable',
     sides: ['Raft', 'Every entry executes'],
-    situation: 'The leader crashed before it answered x=1. Another client wrote x=2, and the first one retried.',
+    situation: 'The leader crashed before confirming x=1. Another client wrote x=2, and then x=1 was retried.',
     consequence: 'Without this rule, x=1 executes twice and undoes x=2.',
     results: ['Node 2 recognized the serial number and skipped the copy. x is 2.', 'Node 2 executed x=1 a second time. x is 1 again.'],
   },
@@ -324,7 +333,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', 'The leader reads at once'],
     situation: 'Node 1 is cut off, and node 2 has committed x=2. A client reads x at node 1.',
     consequence: 'Without this rule, a read returns the stale x=1.',
-    results: ['Node 1 hears from no majority, so it does not answer.', 'Node 1 still takes itself for the leader, and returned 1.'],
+    results: ['Node 1 cannot reach a majority, so it does not answer.', 'Node 1 still believes that it leads, so it returned x=1.'],
   },
   'commit-before-read': {
     title: 'A new leader commits before it reads',
@@ -362,7 +371,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     situation: 'The leader, node 1, is shut down for maintenance. Then a client writes x=1 at node 2.',
     consequence: 'Without a transfer, the cluster has no leader until a timeout elapses.',
     results: [
-      'Node 1 transferred leadership to node 2 first, which committed x=1 at once.',
+      'Node 1 first transferred leadership to node 2, which committed x=1 at once.',
       '96 ms after the shutdown there is still no leader, and x=1 waits.',
     ],
   },

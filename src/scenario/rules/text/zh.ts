@@ -41,10 +41,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '重复的请求被拒绝'],
     situation: '节点 3 已宕机。节点 2 投给了节点 1，但响应丢失了。随后同一请求再次到达。',
     consequence: '没有这条规则，丢失一个响应就会浪费整次选举。',
-    results: [
-      '节点 2 再次投出同一票，节点 1 赢得任期 1 并提交了 x=1。',
-      '节点 2 拒绝了自己选的候选人。到 100 毫秒时仍没有领导者能接受 x=1。',
-    ],
+    results: ['节点 2 再次投出同一票，节点 1 赢得任期 1 并提交了 x=1。', '节点 2 拒绝了重复的请求。到 100 毫秒时仍没有领导者能接受 x=1。'],
   },
   'random-timeouts': {
     title: '选举超时是随机的',
@@ -76,7 +73,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '领导者无视更高的任期'],
     situation: '节点 1 被隔离时，节点 2 赢得了任期 2。网络恢复后，节点 3 崩溃，客户端写入 x=2。',
     consequence: '没有这条规则，被取代的领导者无法重新加入集群。',
-    results: ['节点 1 退位并追上了日志，所以节点 2 能提交 x=2。', '节点 1 仍在领导任期 1，拒绝节点 2 的条目，x=2 只能等待。'],
+    results: ['节点 1 退位并追上了日志，所以节点 2 能提交 x=2。', '节点 1 仍是任期 1 的领导者，拒绝节点 2 的条目，x=2 只能等待。'],
   },
   'higher-term': {
     title: '更高的任期使领导者退位',
@@ -84,7 +81,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '领导者无视更高的任期'],
     situation: '节点 1 被隔离时，节点 2 赢得了任期 2。网络恢复后，客户端把 x=2 发给节点 1。',
     consequence: '没有这条规则，被取代的领导者会接受它无法提交的写入。',
-    results: ['节点 1 看到任期 2 后退位并追上日志。它立即拒绝了 x=2。', '节点 1 仍在领导任期 1。它缺少 x=1，客户端只能空等。'],
+    results: ['节点 1 看到任期 2 后退位并追上日志。它立即拒绝了 x=2。', '节点 1 仍是任期 1 的领导者。它缺少 x=1，客户端只能空等。'],
   },
   'lower-term': {
     title: '节点拒绝更低的任期',
@@ -92,7 +89,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '跟随者接受更低的任期'],
     situation: '节点 2 在任期 2 提交 x=1 后崩溃。旧领导者节点 1 以任期 1 发来 x=2。',
     consequence: '没有这条规则，旧领导者会覆盖已确认的 x=1。',
-    results: ['节点 3 拒绝了任期 1 的请求，现在带着 x=1 当选。', '节点 3 用 x=2 替换了 x=1，现在缺少它却当选。'],
+    results: ['节点 3 拒绝了任期 1 的请求，当选后仍有 x=1。', '节点 3 用 x=2 替换了 x=1，当选时已没有 x=1。'],
   },
   'election-restriction': {
     title: '投票者拒绝过时的日志',
@@ -108,7 +105,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '较长的日志获胜'],
     situation: '节点 2 和 3 在任期 2 提交了 x=3。节点 1 带着任期 1 的更长日志参选。',
     consequence: '没有这条规则，已提交的 x=3 会丢失。',
-    results: ['节点 1 最后的任期更旧，两个投票者都拒绝了它。x=3 得以保留。', '节点 1 凭长度当选，并覆盖了两个节点上的 x=3。'],
+    results: ['节点 1 的日志止于更早的任期，两个投票者都拒绝了它。x=3 得以保留。', '节点 1 凭更长的日志当选，并覆盖了两个节点上的 x=3。'],
   },
   'commit-majority': {
     title: '写入到达多数派才提交',
@@ -148,13 +145,13 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '跟随者总是截断'],
     situation: '节点 1 提交了 x=2。随后只带 x=1 的迟到请求到达节点 2，节点 1 崩溃。',
     consequence: '没有这条规则，迟到的消息会删除已确认的 x=2。',
-    results: ['节点 2 没有发现冲突，保留了 x=2，现在带着它当选。', '节点 2 截掉了 x=1 之后的日志，现在缺少 x=2 却当选。'],
+    results: ['节点 2 没有发现冲突，当选后仍有 x=2。', '节点 2 截掉了 x=1 之后的日志，现在缺少 x=2 却当选。'],
   },
   'commit-limit': {
     title: '跟随者只提交核对过的条目',
     keywords: '最小值，较小值，最后一个新条目，提交索引，心跳',
     sides: ['Raft', '跟随者提交未核对的条目'],
-    situation: '节点 1 把 x=3 提交为条目 2，而节点 2 在那里是旧的 x=2。心跳只核对了条目 1。',
+    situation: '节点 1 把 x=3 提交为条目 2，而节点 2 的条目 2 是旧的 x=2。心跳只核对了条目 1。',
     consequence: '没有这条规则，跟随者会应用从未提交的写入。',
     results: ['节点 2 只提交了心跳核对过的条目 1。', '节点 2 连条目 2 也提交了，应用的是 x=2 而不是 x=3。'],
   },
@@ -172,7 +169,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '任何任期都按副本数提交'],
     situation: '节点 1 在任期 3 把任期 1 的 x=1 复制到多数派。随后节点 3 当选，因为它的日志以任期 2 结尾。',
     consequence: '没有这条规则，已提交的 x=1 会被覆盖。',
-    results: ['节点 1 没有提交 x=1，所以在节点 2 上覆盖它并无危害。', '节点 1 提交了 x=1，但节点 3 缺少它却当选，并在节点 2 上覆盖了它。'],
+    results: ['节点 1 没有提交 x=1，所以在节点 2 上覆盖它并无危害。', '节点 1 提交了 x=1，但没有 x=1 的节点 3 当选，覆盖了节点 2 的副本。'],
   },
   'no-op': {
     title: '新领导者追加空操作',
@@ -202,7 +199,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     title: '回复之前先把条目写入磁盘',
     keywords: '刷盘，落盘，预写日志，持久化日志，内存，确认，断电，崩溃',
     sides: ['Raft', '跟随者在 fsync 之前回复'],
-    situation: '节点 2 收到 x=1，但在 fsync 完成前断电。节点 1 也崩溃了，节点 3 当选。',
+    situation: '节点 2 收到 x=1，但在 fsync 写盘完成前断电。节点 1 也崩溃了，节点 3 当选。',
     consequence: '没有这条规则，已确认的写入 x=1 会丢失。',
     results: ['节点 2 从未确认 x=1，客户端没有得到任何承诺。', '节点 2 过早确认了 x=1，客户端得到了成功的响应。新领导者却没有 x=1。'],
   },
@@ -212,7 +209,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '快照取代整份日志'],
     situation: '节点 2 确认了 x=2，随后收到截至条目 1 的快照。节点 1 提交 x=2 后崩溃。',
     consequence: '没有这条规则，已确认的写入 x=2 会丢失。',
-    results: ['节点 2 保留了快照之后的 x=2，现在带着它当选。', '节点 2 连同日志丢弃了 x=2，现在缺少它却当选。'],
+    results: ['节点 2 保留了快照之后的条目，当选后仍有 x=2。', '节点 2 丢弃了整份日志，当选时已没有 x=2。'],
   },
   'joint-consensus': {
     title: '成员变更经过联合共识',

@@ -48,7 +48,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'random-timeouts': {
     situation: 'Three nodes start together, without a leader.',
-    event: 'With equal timeouts, all three nodes campaign before any node does in Raft.',
+    event: 'With equal timeouts, all three nodes campaign at once. In Raft, none has timed out yet.',
     question: 'Which cluster gets a leader first?',
     reactions: ['Node 2 times out alone, and gets every vote.', 'Each node has voted for itself, so no candidate wins.'],
   },
@@ -72,7 +72,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     situation: 'Nodes 2 and 3 have committed x=3 in term 2.',
     event: 'Node 1 requests votes. It has the longest log, with two entries of term 1.',
     question: 'Should node 2 vote for node 1?',
-    reactions: ['Node 2 denies its vote, because its own last term is newer.', 'Node 2 votes for the longer log.'],
+    reactions: ['Node 2 denies its vote, because its own log ends in a later term.', 'Node 2 votes for the longer log.'],
   },
   'commit-majority': {
     situation: 'Node 1 leads term 1, and all logs are empty.',
@@ -100,13 +100,13 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'conflicts-only': {
     situation: 'Node 1 commits x=1 and x=2, but its first request is delayed.',
-    event: 'The late request reaches node 2. It holds only x=1.',
+    event: 'The late request, which carries only x=1, reaches node 2.',
     question: 'What should node 2 do with x=2?',
     reactions: ['Nothing conflicts, so node 2 keeps x=2.', 'Node 2 deletes everything after x=1.'],
   },
   'commit-limit': {
     situation: 'Node 1 leads term 2. Node 2 still has an uncommitted x=2 from term 1.',
-    event: 'Node 2 missed x=3. A heartbeat now checks its entry 1, and says that entry 2 is committed.',
+    event: 'Node 2 missed x=3. A heartbeat now checks only entry 1, and says that entry 2 is committed.',
     question: 'How far should node 2 commit?',
   },
   'follower-commit': {
@@ -130,8 +130,8 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   'saved-vote': {
     situation: 'Node 1 has won term 1 with node 2’s vote.',
     event: 'Node 1 is cut off just before node 2 crashes and restarts.',
-    question: 'The election is over. Does node 2 still need its vote?',
-    reactions: ['Node 2 reads its vote for node 1 from disk.', 'Node 2 restarts in term 1 without a vote.'],
+    question: 'The election is over. Must node 2 remember its vote?',
+    reactions: ['Node 2 reads its vote for node 1 from disk.', 'Node 2 restarts in term 1, with no record of its vote.'],
   },
   'saved-term': {
     situation: 'Node 1 has won term 1 with node 2’s vote.',
@@ -157,7 +157,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     question: 'May node 5 lead with three votes of five?',
   },
   'join-as-learner': {
-    situation: 'Node 1 leads three nodes, which all have the same log.',
+    situation: 'Node 1 leads a cluster of three nodes with identical logs.',
     event: 'Node 4 is about to join with an empty log. Copying takes one round trip for each entry.',
     question: 'When should node 4 begin to count in the majority?',
     reactions: [

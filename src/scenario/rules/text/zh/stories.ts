@@ -72,7 +72,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     situation: '节点 2 和 3 已在任期 2 提交 x=3。',
     event: '节点 1 请求投票。它的日志最长，有两个任期 1 的条目。',
     question: '节点 2 应该投票给节点 1 吗？',
-    reactions: ['节点 2 自己最后的任期更新，所以拒绝投票。', '节点 2 投票给更长的日志。'],
+    reactions: ['节点 2 的日志止于更晚的任期，所以拒绝投票。', '节点 2 投票给更长的日志。'],
   },
   'commit-majority': {
     situation: '节点 1 是任期 1 的领导者，所有日志都是空的。',
@@ -105,7 +105,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['没有冲突，所以节点 2 保留 x=2。', '节点 2 删除了 x=1 之后的所有条目。'],
   },
   'commit-limit': {
-    situation: '节点 1 领导任期 2。节点 2 还留着任期 1 未提交的 x=2。',
+    situation: '节点 1 是任期 2 的领导者。节点 2 还留着任期 1 未提交的 x=2。',
     event: '节点 2 没收到 x=3。现在心跳核对它的条目 1，并告知条目 2 已提交。',
     question: '节点 2 应该提交到哪里？',
   },
@@ -117,7 +117,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'own-term-commit': {
     situation: '节点 1 有任期 1 的 x=1，节点 3 有任期 2 的 x=2。',
-    event: '节点 1 领导任期 3，已把 x=1 复制给节点 2。多数派现在存有它。',
+    event: '节点 1 是任期 3 的领导者，已把 x=1 复制给节点 2。多数派现在存有它。',
     question: '节点 1 可以提交 x=1 吗？',
     reactions: ['x=1 来自更早的任期，所以节点 1 不提交它。', '节点 1 数到两个副本，提交了 x=1。'],
   },
@@ -189,7 +189,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     question: '节点 2 何时可以响应读取？',
   },
   'pre-vote': {
-    situation: '节点 1 领导任期 1，节点 3 被隔离。',
+    situation: '节点 1 是任期 1 的领导者，节点 3 被隔离。',
     event: '节点 1 已提交 x=1。节点 3 收不到领导者的消息，想要参选。',
     question: '节点 3 应该开始新的任期吗？',
     reactions: ['节点 3 先询问自己能否当选，仍留在任期 1。', '节点 3 虽然无法当选，仍开始了任期 2。'],

@@ -81,7 +81,7 @@ export const PROOF_EN: ProofTexts = {
     title: 'Log Matching',
     claim: 'If two logs have an entry with the same index and term, they are identical up to and including that entry.',
     method:
-      'We show an invariant, which is a statement that is true at every moment. Call an entry in the log of the leader that created it the original. Our invariant is that every copy of an entry has the same entries before it as the original. The proof is by induction. We check that the invariant is true at the start, and that each of the three ways to change a log keeps it true.',
+      'We show an invariant, which is a statement that is true at every moment. When a leader creates an entry, we call the leader’s own copy the original. Our invariant is that every copy of an entry has the same entries before it as the original. The proof is by induction, which means that we check that the invariant is true at the start, and that each of the three ways to change a log keeps it true.',
     lines: [
       {
         text: 'First, an index and a term identify a single entry. Only a leader creates entries, and by Election Safety a term has at most one leader. That leader only appends, so it never uses an index twice.',
@@ -114,7 +114,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'The logs are identical up to P',
       },
       {
-        text: 'So the invariant is always true. If two logs contain E, each is identical to the log of E’s creator up to E, and so they are identical to each other up to E.',
+        text: 'So the invariant is always true. If two logs contain E, both copies have the same entries before them as the original. So the two logs are identical up to E.',
         brief: 'So all logs that contain E are identical up to E.',
         note: 'The logs are identical up to E',
       },
@@ -154,7 +154,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'V stores E first, and votes later',
       },
       {
-        text: 'V still had E when it voted. Its log is on disk, so a crash did not erase E. A follower deletes entries only when they conflict with its leader’s log. But every leader that V followed in that time had E, and by Log Matching the same entries before E.',
+        text: 'V still had E when it voted. Its log is on disk, so a crash did not erase E. A follower deletes entries only when they conflict with its leader’s log. But every leader that V followed between storing E and voting had E. By Log Matching, those leaders’ logs matched V’s log up to E.',
         brief: 'V kept E until it voted, because every leader in between had E.',
         note: 'V’s log may grow, but it keeps E',
       },
