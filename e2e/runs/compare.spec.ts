@@ -169,6 +169,23 @@ test('added nodes join the largest side of a partition, and the page says so', a
   await expect(captions(page).getByText('The largest side of the partition also has nodes 6 and 7.')).toBeInViewport();
 });
 
+test('on a phone, the caption and the note about added nodes are both in sight before the outcome', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#minority-partition?versus=voters+7');
+  await expect(headlines(page)).toBeInViewport({ ratio: 0.95 });
+  await expect(captions(page).getByText('also has nodes 6 and 7')).toBeInViewport({ ratio: 0.95 });
+});
+
+test('before their first difference, both runs have the same caption', async ({ page }) => {
+  const cluster = await open(page, '#rule-serial-numbers?step=10&versus=brokenRules+M06');
+  for (let presses = 0; presses < 12; presses += 1) {
+    await page.keyboard.press('ArrowRight');
+    await cluster.settled();
+    const [first, second] = await headlines(page).allTextContents();
+    expect(second).toBe(first);
+  }
+});
+
 test('a partition with equal sides allows no conclusion about a larger cluster', async ({ page }) => {
   const cluster = await open(page, '#rule-majority?versus=voters+5');
   await cluster.button('Outcome').click();

@@ -24,6 +24,29 @@ test('the deciding vote arrives before its receiver becomes leader, and stays as
   await expect(page.locator('[data-names]')).toHaveText(['vote granted', /^AppendEntries/]);
 });
 
+test('in a comparison, a request arrives on both sides before their nodes decide', async ({ browser }) => {
+  const page = await (await browser.newContext()).newPage();
+  await page.clock.install();
+  const cluster = new ClusterPage(page);
+  await cluster.open('#rule-election-restriction', 'learn');
+  await cluster.button('From the start').click();
+  await page.keyboard.press('ArrowRight');
+  const voters = page.locator('[data-mark="node"][data-node="2"]');
+  const arrows = page.locator('[data-cause-arrow="3-2"]');
+  await expect(page.getByRole('heading', { name: /^Should node 2/ })).toBeVisible();
+  await cluster.settled();
+
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 10_000));
+  await page.keyboard.press('ArrowRight');
+  await expect(cluster.root).toHaveAttribute('data-frame', '16');
+  await page.clock.runFor(200);
+  await expect(voters).toHaveText([/t1/, /t1/]);
+  await expect(arrows).toHaveCount(0);
+  await page.clock.runFor(1_000);
+  await expect(voters).toHaveText([/denies 3/, /voted for 3/]);
+  await expect(arrows).toHaveCount(2);
+});
+
 test('in a first visit, a full tally lasts as long as its headline, and no headline returns', async ({ page }) => {
   await page.goto('./');
   await expect(page.getByText('Raft keeps the same log')).toBeVisible();

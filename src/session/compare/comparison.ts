@@ -14,10 +14,12 @@ import {
   type CatalogueRule,
   type FileProblem,
   isRuleName,
+  type PlayedRun,
   type ReadVersus,
   type RuleScene,
   readVersus,
   ruleOfComparison,
+  runScenario,
   type Scenario,
   scenesOfRule,
   type Transfer,
@@ -73,6 +75,8 @@ export interface ComparedRuns {
   readonly rule: CatalogueRule | undefined;
   /** The rule's scenes. A copy of the pair under another name, as on a user's slide, has its author's scenes instead. */
   readonly story: readonly RuleScene[] | undefined;
+  /** Copies of a story's runs up to its harm, which the sessions may not have reached yet. */
+  readonly storyRuns: Pair<PlayedRun> | undefined;
 }
 
 interface Current extends ComparedRuns {
@@ -283,7 +287,8 @@ export class Comparison {
       const hasEnded = mapPair([run, this.#secondRun], (each) => () => each.isAtLimit() || !Number.isFinite(each.horizon()));
       const findOutcome = rule ? finderOf(rule.pair.harm, alignment) : this.#options.outcomeFinder(this.sessions, alignment, hasEnded);
       const story = rule !== undefined && isRuleName(source.name) ? scenesOfRule(rule) : undefined;
-      const runs = { versus: read.versus, alignment, transfer, rule, story };
+      const storyRuns = story && rule && mapPair([run.world(), world], (each, side) => replayed(each, rule.pair.harm[side]));
+      const runs = { versus: read.versus, alignment, transfer, rule, story, storyRuns };
       const inputs = { text, source, sourceWorld: run.world(), runId };
       this.#current = { ...runs, ...inputs, playhead, findOutcome, firstCommands, difference: { searched: -1 } };
       const isAtRestored = restored?.[0].cursor === player.cursor() && !first.store.getState().playing;
@@ -394,6 +399,11 @@ export class Comparison {
 
 function finderOf(frames: Pair<FrameNumber>, { runs }: Alignment): OutcomeFinder {
   return () => SIDES.find((side) => runs[side].head() < frames[side]) ?? frames;
+}
+
+function replayed(world: SimulatedRun, last: FrameNumber): PlayedRun {
+  const scenario = world.scenario();
+  return { scenario, frames: runScenario(scenario, last, { program: world.engine.program }).frames };
 }
 
 function framesOf(run: RegionRun): Alignment['runs'][0] {

@@ -65,7 +65,7 @@ function RuleLink({ open: { comparison }, position: { outcome } }: Omit<ActionsP
   return <OutcomeLink onClick={() => void openRule(session, text, rule)}>{text.compare.showHarm}</OutcomeLink>;
 }
 
-function KeepLink({ open, headline }: Omit<ActionsProps, 'position'>): ReactNode {
+export function KeepLink({ open, headline }: Omit<ActionsProps, 'position'>): ReactNode {
   const { compare: words, screen, language } = useText();
   const titles = useTitles(open, true);
   const names = [open.rule?.[language].title, words.slideName(...titles), ...titles.toSorted((a, b) => b.length - a.length), words.label];

@@ -2,13 +2,14 @@
 import type { ReactNode } from 'react';
 import type { Side } from '#sim';
 import { secondRunNotes } from '#view/compare';
+import { stepAt } from '#view/step';
 import { Announcer } from '../controls/notices/announcer.tsx';
 import { useView } from '../current-view.ts';
 import { ReplacedNotice, useHasReplacedCommands } from '../playback/narration/replaced-notice.tsx';
 import { Sentence } from '../playback/narration/sentence.tsx';
 import { useNarration } from '../playback/narration/use-narration.ts';
-import { SessionContext, useSessionState, useText } from '../session-context.tsx';
-import type { OpenComparison } from '../state/comparison.ts';
+import { SessionContext, useSession, useSessionState, useText } from '../session-context.tsx';
+import { type OpenComparison, runWithoutScenes } from '../state/comparison.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { useStep } from '../state/step.ts';
 import { isAtOmission, type Position, type SidePosition, useTitles } from './use-position.ts';
@@ -27,22 +28,33 @@ export function Captions({ open, position, sides, isSlide }: CaptionsProps): Rea
   // Stacked diagrams are not in line with the columns, so a column must name its run.
   const showsTitles = useView().name === 'space-time' && sides.length > 1;
   const { transfer, rule } = open;
-  const note = transfer === undefined || rule !== undefined ? '' : text.screen.sentences(secondRunNotes(text, transfer));
+  const note =
+    transfer === undefined || rule !== undefined || !sides.includes(1) ? '' : text.screen.sentences(secondRunNotes(text, transfer));
   const { open: lesson } = useLesson();
   // Present and lessons have their own places for the notice.
   const hasNotice = useHasReplacedCommands() && !isSlide && lesson === null;
   return (
-    <div className={styles.captions} data-part="compared-captions" data-notice={hasNotice}>
+    <div
+      className={styles.captions}
+      data-part="compared-captions"
+      data-notice={hasNotice}
+      data-scene={position.story?.scene !== undefined}
+      data-slide={isSlide}
+    >
       {hasNotice && <ReplacedNotice className={styles.notice} />}
       {sides.map((side) => (
         <SessionContext key={side} value={open.comparison.sessions[side]}>
           <div className={styles.column} data-waiting={position.sides?.[side].isWaiting && !position.difference && !position.story?.scene}>
             {showsTitles && <small>{titles[side]}</small>}
             <Caption open={open} position={position} side={side} title={titles[side]} />
-            {side === 1 && note !== '' && <p className={styles.note}>{note}</p>}
           </div>
         </SessionContext>
       ))}
+      {note !== '' && (
+        <p className={styles.note} style={{ gridColumn: sides.length }}>
+          {note}
+        </p>
+      )}
     </div>
   );
 }
@@ -73,15 +85,27 @@ function Caption({ open, position: { sides, difference, outcome, story }, side, 
     const idle = hasNode ? words.idle(difference.node) : words.noNode(difference.node);
     return <h3>{isAtOmission(open, difference.frames) ? words.leftOut : idle}</h3>;
   }
-  return <Narration title={title} position={sides?.[side]} />;
+  const position = sides?.[side];
+  const differsAt = open.comparison.difference()?.frames[side] ?? Number.POSITIVE_INFINITY;
+  return <Narration title={title} position={position} isBeforeDifference={position !== undefined && position.step < differsAt} />;
 }
 
-function Narration({ title, position }: { readonly title: string; readonly position: SidePosition | undefined }): ReactNode {
+interface NarrationProps {
+  readonly title: string;
+  readonly position: SidePosition | undefined;
+  readonly isBeforeDifference: boolean;
+}
+
+function Narration({ title, position, isBeforeDifference }: NarrationProps): ReactNode {
+  const session = useSession();
   const text = useText();
   const played = useNarration();
   const step = useStep(position?.step);
   const cursor = useSessionState((state) => (state.playing ? 0 : state.cursor));
-  const { headline, reason, event, outcome } = position === undefined || position.step === cursor ? played : step.sentences(text);
+  const usual = position === undefined || position.step === cursor ? played : step.sentences(text);
+  // Some outcomes are predicted only for unchanged Raft, so they would make equal runs look different.
+  const omitsOutcome = isBeforeDifference && usual.outcome !== undefined;
+  const { headline, reason, event, outcome } = omitsOutcome ? stepAt(runWithoutScenes(session), step.frame.number).sentences(text) : usual;
   const detail = outcome?.lines.length ? (event ?? reason) : (reason ?? event);
   const spoken = [`${title}:`, headline.text, position && detail?.text].filter(Boolean).join(' ');
   return (

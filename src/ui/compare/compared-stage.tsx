@@ -72,7 +72,7 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
       <div className={styles.picture} data-part="picture" data-compared="" data-words={hasWords}>
         {hasWords && <ComparedWords open={open} bar={timeline !== 'buttons' && bar} />}
         {sides.length === 1 && !isShared && <SideSwitch open={open} chosen={chosen} harmed={harmed} onChoose={setChosen} />}
-        <div className={styles.sides} data-stacked={view.name === 'space-time'}>
+        <div className={styles.sides} data-stacked={view.name === 'space-time'} data-presents-story={isSlide && open.story !== undefined}>
           {sides.map((side) => (
             <SessionContext key={side} value={comparison.sessions[side]}>
               <section className={styles.side} aria-label={titles[side]}>

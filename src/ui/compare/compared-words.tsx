@@ -7,7 +7,7 @@ import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
-import { ComparisonActions } from './actions.tsx';
+import { ComparisonActions, KeepLink } from './actions.tsx';
 import { contrastHeadline, type Headline, outcomeHeadline, ruleHeadline } from './headline.ts';
 import { outcomesAt } from './outcomes.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';
@@ -31,11 +31,19 @@ export function ComparedWords({ open, isSlide = false, bar }: ComparedWordsProps
   const { rule, story = [] } = open;
   const scene = position.story?.scene;
   const isAtHarm = position.story === undefined || scene?.kind === 'harm';
-  const label = isAtHarm ? rule?.[text.language].title : scene && text.story.scene(story.indexOf(scene) + 1, story.length);
+  const place = scene && text.story.scene(story.indexOf(scene) + 1, story.length);
+  const label = isAtHarm ? rule?.[text.language].title : !isSlide && place;
+  const hasStory = story.length > 0;
   const spoken = [headline.text, headline.detail, ...(scene?.[text.language].captions ?? [])].join(' ');
   const spokenStep = position.outcome?.steps[0] ?? scene?.frames[0];
   return (
-    <section className={styles.words} aria-label={text.screen.narration.label} data-slide={isSlide} data-part="compared-words">
+    <section
+      className={styles.words}
+      aria-label={text.screen.narration.label}
+      data-slide={isSlide}
+      data-story={hasStory}
+      data-part="compared-words"
+    >
       <h2 data-long={headline.text.length > LONG_HEADLINE}>{headline.text}</h2>
       {bar && (
         <div className={styles.bar} data-paper="no">
@@ -46,7 +54,13 @@ export function ComparedWords({ open, isSlide = false, bar }: ComparedWordsProps
         {label && <b>{headline.detail === '' ? label : `${label} · `}</b>}
         {headline.detail}
       </p>
-      <ComparisonActions open={open} position={position} headline={headline} />
+      {isSlide && hasStory ? (
+        <div className={styles.place} data-paper="no">
+          {isAtHarm ? <KeepLink open={open} headline={headline} /> : place}
+        </div>
+      ) : (
+        <ComparisonActions open={open} position={position} headline={headline} />
+      )}
       {spokenStep !== undefined && <Announcer text={spoken} step={spokenStep} />}
     </section>
   );

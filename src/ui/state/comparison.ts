@@ -4,6 +4,7 @@ import { createContext, useContext } from 'react';
 import type { Index, NodeId } from '#raft';
 import type { ComparedRuns, Comparison, Session } from '#session';
 import type { FrameNumber, Side } from '#sim';
+import type { StoryPicture } from '#view/compare';
 import type { Mark, NarratedRun } from '#view/step';
 import { sessionState } from './run-state.ts';
 import { stageScene } from './stage-scene.ts';
@@ -42,14 +43,20 @@ export function secondSessionOf(session: Session): Session | undefined {
 export interface SideMarks {
   readonly open: OpenComparison;
   readonly side: Side;
+  /** The side's cursor; undefined during playback. */
+  readonly cursor: FrameNumber | undefined;
+  /** Set if the comparison tells the story of a rule. */
+  readonly picture: StoryPicture | undefined;
+  /** The sentences describe a state, so the names of passing messages would distract. */
+  readonly isAboutState: boolean;
   /** Both runs show the harm or their outcomes. */
   readonly isAtResult: boolean;
   /** The step whose transient marks are drawn; 0 for none. */
   readonly step: FrameNumber;
   /** The node that is marked in both runs; 0 for none. */
   readonly node: NodeId;
-  /** At the harm, the index of its entry. */
-  readonly harmIndex: Index | undefined;
+  /** The indexes that the harm or a rule's scene names. Elsewhere the steps decide. */
+  readonly namedIndexes: readonly Index[] | undefined;
   /** At the harm and in the scenes of a rule, returns the marks to draw in place of the step's. */
   readonly atHarm: ((marks: readonly Mark[]) => readonly Mark[]) | undefined;
 }

@@ -84,8 +84,10 @@ export function harmMarks(
   const frame = frames[side];
   const lost = mapPair(runs, (run, each) => lostCopies(run, steps[each], index));
   const unsafe = SIDES.findLast((each) => frames[each].violations.length > 0);
-  const isLostWrite = ({ op, result }: ClientCall): boolean => op.type !== 'get' && result?.ok === true && result.index === index;
-  const write = unsafe === undefined || lost[unsafe].length === 0 ? undefined : frames[unsafe].calls.find(isLostWrite);
+  const isAcknowledged = ({ op, result }: ClientCall): boolean => op.type !== 'get' && result?.ok === true && result.index === index;
+  // A crash can lose an entry that no node has overwritten.
+  const isLost = (call: ClientCall, own: Side): boolean => lost[own].length > 0 || isMissingAtLeader(frames[own], call);
+  const write = unsafe === undefined ? undefined : frames[unsafe].calls.find((call) => isAcknowledged(call) && isLost(call, unsafe));
   const calls = frame.calls.filter(({ call, op }) => call === write?.call && op.key === write.op.key);
   const lostCall = calls.find((call) => isMissingAtLeader(frame, call))?.call;
   const requests = calls.length === 0 ? [] : requestMarks({ ...stepAt(runs[side], steps[side]), frame: { ...frame, calls } }, lostCall);

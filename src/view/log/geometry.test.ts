@@ -189,3 +189,24 @@ test.each([
   const { tags } = logGeometry('main', { width, height: 200 }, content(4, 5, { prefersProgress: true }));
   expect(Object.keys(tags)).toEqual(columns);
 });
+
+test('beside the heads on a phone, the progress replaces the values and the named entry keeps its command', () => {
+  const more = { hasHeads: true, prefersWhole: true, prefersProgress: true, named: [2], tags: { values: 36, state: 46 } };
+  const geometry = logGeometry('main', { width: 172, height: 400 }, content(3, 9, more));
+  expect(Object.keys(geometry.tags)).toEqual(['state']);
+  expect([geometry.width, geometry.showsCommands, isFolded(geometry, 2)]).toEqual([172, true, false]);
+});
+
+test.each([
+  [[], [0, 2]],
+  [[2], [0, 1]],
+])('no-ops are folded before older commands: with %j named, the columns %j are folded', (named, folded) => {
+  const geometry = logGeometry('main', { width: 190, height: 300 }, content(5, 3, { hasHeads: true, tags: {}, noOps: [0, 2], named }));
+  expect([0, 1, 2, 3, 4].filter((column) => isFolded(geometry, column))).toEqual(folded);
+});
+
+test('logs whose final length is known keep no room for further entries', () => {
+  const sizes = [0, 1, 2].map((columns) => logGeometry('main', { width: 610, height: 480 }, content(columns, 3, { finalColumns: 2 })));
+  expect(sizes.map(({ emptySlots }) => emptySlots)).toEqual([2, 1, 0]);
+  expect(new Set(sizes.map(({ column }) => column)).size).toBe(1);
+});

@@ -37,12 +37,18 @@ export interface LogContent {
   readonly showsEveryEntry?: boolean;
   /** The step is about the progress states, so the values give way to them. */
   readonly prefersProgress?: boolean;
+  /** The progress states may leave the entries as little room as the values may. */
+  readonly isStateRequired?: boolean;
   /** The run began with given logs. */
   readonly isGiven?: boolean;
   /** The columns that the step names, the most important first. */
   readonly named?: readonly number[];
   /** The columns in which two nodes have different entries, from left to right. */
   readonly conflicts?: readonly number[];
+  /** The columns that are folded before all others, unless the step names them. */
+  readonly noOps?: readonly number[];
+  /** The number of columns at the end of the run, if it is known. No room is then kept for further entries. */
+  readonly finalColumns?: number | undefined;
 }
 
 export interface RowSizes {
@@ -147,8 +153,12 @@ export function logGeometry(place: LogPlace, box: Size, content: LogContent): Lo
   const usual = fitGrid(place, box, content);
   if (!content.prefersProgress || usual.tags.state !== undefined) return usual;
   const { values, ...tags } = content.tags;
-  const withoutValues = fitGrid(place, box, { ...content, tags });
-  return withoutValues.tags.state === undefined ? usual : withoutValues;
+  // The states stay if the entries still fit beside them, with the command of the most important one.
+  const reduced = { ...content, tags, prefersWhole: true, isStateRequired: true };
+  const tight = measure(place, box, reduced);
+  const isLegible = tight.width <= box.width && showsNamed(tight, { ...content, named: content.named?.slice(0, 1) ?? [] });
+  const withoutValues = [fitGrid(place, box, { ...content, tags }), ...(isLegible ? [tight] : [])];
+  return withoutValues.find((each) => each.tags.state !== undefined) ?? usual;
 }
 
 function fitGrid(place: LogPlace, box: Size, content: LogContent): LogGeometry {
@@ -211,11 +221,14 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const inlineTerm = rows.isOneLine ? INLINE_TERM : 0;
   const least = leastColumn(free, inlineTerm, content);
   const commandColumn = clamp(content.commandLetters * LETTER + 4, least, free - inlineTerm) + inlineTerm;
-  const columns = entryColumns(free, commandColumn, content);
+  const { finalColumns = Number.POSITIVE_INFINITY } = content;
+  // Without empty slots to replace, the numbers take their room before the entries are widened.
+  const numbers = content.numbers === 'spare' ? numbersWithin(free - Math.max(finalColumns, content.columns) * commandColumn) : [];
+  const columns = entryColumns(free - numbers.length * NUMBER_COLUMN, commandColumn, content);
   const { column, foldedColumns, foldedColumn } = columns;
   const spare = free - columnOffset(columns, content.columns);
-  const borrowed = content.numbers === 'spare' ? numbersWithin(spare) : [];
-  const emptySlots = Math.max(0, Math.floor((spare - borrowed.length * NUMBER_COLUMN) / column));
+  const borrowed = content.numbers === 'spare' && numbers.length === 0 ? numbersWithin(spare) : numbers;
+  const emptySlots = clamp((spare - borrowed.length * NUMBER_COLUMN) / column, 0, finalColumns - content.columns);
   const textWidth = column - 4 - inlineTerm;
   const fontSize = clamp(Math.min(rows.cell * 0.34, (12 * textWidth) / (LETTER * Math.max(6, content.commandLetters))), 12, 32);
   const narrowest = foldedColumns > 0 ? foldedColumn : column;
@@ -275,7 +288,7 @@ function fixedColumns(width: number, { cell }: RowSizes, content: LogContent): F
     const textWidth = content.tags[column];
     if (textWidth === undefined) continue;
     const wanted = column === 'state' ? textWidth + 12 : Math.ceil((textWidth * tagFont) / 12) + (isCompact ? 8 : 16);
-    const room = free - MIN_ENTRIES[column];
+    const room = free - MIN_ENTRIES[column === 'state' && content.isStateRequired ? 'values' : column];
     // The values are never left out.
     if (wanted > room && column !== 'values') continue;
     tags[column] = clamp(room, 40, wanted);
@@ -293,7 +306,7 @@ function numbersWithin(room: number): FixedColumns['numbers'] {
 
 /** Divides the free width among the entries, folding as few columns as possible. */
 function entryColumns(free: number, commandColumn: number, content: LogContent): EntryColumns {
-  const { columns, snapshotColumns, prefersWhole, isGiven, named = [], conflicts = [] } = content;
+  const { columns, snapshotColumns, prefersWhole, isGiven, named = [], conflicts = [], noOps = [], finalColumns } = content;
   const termColumn = Math.max(prefersWhole ? 12 : 13, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // A snapshot's block needs room for its text, also where its columns are folded.
   const blockColumn = snapshotColumns ? Math.min(40, Math.ceil(SNAPSHOT / snapshotColumns)) : 0;
@@ -308,7 +321,8 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
     foldedColumn,
   });
   const capacity = Math.max(1, Math.floor(free / commandColumn));
-  if (columns <= capacity) return uniform(Math.min(capacity, SLOTS.find((slots) => slots >= columns) ?? capacity));
+  const slotCounts = finalColumns ? [finalColumns, ...SLOTS] : SLOTS;
+  if (columns <= capacity) return uniform(Math.min(capacity, slotCounts.find((slots) => slots >= columns) ?? capacity));
   const fitting = Math.floor((free - columns * foldedColumn) / (commandColumn - foldedColumn));
   const required = prefersWhole || capacity < 3 ? 1 : 2;
   const prefersTerms = (isGiven && columns >= LONG_GIVEN_LOG) || (prefersWhole && fitting < required);
@@ -317,10 +331,12 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
   // Given logs may have no commands to keep.
   if (content.commandLetters === 0 || (prefersTerms && columns * termColumn <= free)) return uniform(columns);
   const unfolded = fitting >= required ? fitting : Math.max(required, Math.round(capacity * 0.6));
-  const newest = Array.from({ length: unfolded }, (_, i) => columns - 1 - i);
+  const foldedFirst = fitting >= required ? noOps : [];
+  const recent = Array.from({ length: unfolded + foldedFirst.length }, (_, i) => columns - 1 - i);
+  const newest = recent.filter((each) => !foldedFirst.includes(each));
   // One whole column among many conflicting ones would look like the subject.
   const conflicting = unfolded > 2 || conflicts.length < unfolded ? conflicts.slice(0, unfolded) : [];
-  const wanted = [...named, columns - 1, ...conflicting, ...newest].filter((each) => each >= 0 && each < columns);
+  const wanted = [...named, ...newest.slice(0, 1), ...conflicting, ...newest, ...recent].filter((each) => each >= 0 && each < columns);
   // A grid that scrolls has room for all of them.
   const whole = new Set([...new Set(wanted)].slice(0, fitting >= required ? unfolded : undefined));
   let foldedColumns = columns;

@@ -178,7 +178,7 @@ export function usePictureText(withLogs: boolean): string {
 /** Animation frames without a change after which the stage counts as drawn, and the most that its parts may take to load. */
 const FRAMES = { unchanged: 4, limit: 1_800 };
 
-const LOADING = '[data-part="main-view"]:empty, section > [data-side]:empty';
+const LOADING = '[data-part="main-view"]:empty, section > [data-side] > :first-child:empty';
 
 /** Waits until the views have loaded and measured themselves. Returns a function that cancels the wait. */
 function whenDrawn(stage: HTMLElement, done: (isDrawn: boolean) => void): () => void {

@@ -1,11 +1,11 @@
-import { type ReactNode, useContext } from 'react';
-import type { StoreApi } from 'zustand';
+import { type ReactNode, useContext, useState } from 'react';
+import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { Flight } from '#sim';
 import { CANVAS_ABOVE, FOCUS_ABOVE } from '#view/stage';
-import { marksOf } from '#view/step';
+import { marksOf, stepAt } from '#view/step';
 import { useSession } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
+import { runWithoutScenes, SideContext, type SideMarks, storyOf } from '../../state/comparison.ts';
 import { StoreContext } from '../../state/context/use-session.ts';
 import { describeStep } from '../../state/step.ts';
 import { createDrawnStore } from '../drawn-store.ts';
@@ -14,21 +14,46 @@ const REDUCED_MOTION = matchMedia('(prefers-reduced-motion: reduce)');
 const stores = new WeakMap<Session, StoreApi<SessionState>>();
 
 /** Returns the step's message, if the stage shows it as a token that moves. */
-function movingCause(session: Session, { cursor, versus }: SessionState): Flight | undefined {
+function movingCause(session: Session, first: Session, { cursor, steppedFrom }: SessionState): Flight | undefined {
   const { nodes, flights } = session.frame(cursor);
-  if (REDUCED_MOTION.matches || versus !== null || nodes.length > FOCUS_ABOVE || flights.length > CANVAS_ABOVE) return undefined;
-  return marksOf(describeStep(session, cursor).marks, 'cause')[0]?.flight;
+  if (REDUCED_MOTION.matches || nodes.length > FOCUS_ABOVE || flights.length > CANVAS_ABOVE) return undefined;
+  // Of a rule's scenes, only the decision is about the last of the events that lead to it.
+  const scenes = storyOf(first)?.story?.filter(({ frames }) => frames[session === first ? 0 : 1] === cursor) ?? [];
+  const isDecision = scenes.some(({ kind }) => kind === 'decision');
+  if (scenes.length > 0 && !isDecision && steppedFrom !== cursor - 1) return undefined;
+  const { marks } = isDecision ? stepAt(runWithoutScenes(session), cursor) : describeStep(session, cursor);
+  return marksOf(marks, 'cause')[0]?.flight;
 }
 
-function drawnStoreOf(session: Session): StoreApi<SessionState> {
-  const store = stores.get(session) ?? createDrawnStore(session, (state) => movingCause(session, state));
+/** Returns the state that the stage draws. In a comparison, `first` is the session of the first run. */
+export function drawnStoreOf(session: Session, first: Session = session): StoreApi<SessionState> {
+  const store = stores.get(session) ?? createDrawnStore(session, (state) => movingCause(session, first, state));
   stores.set(session, store);
   return store;
 }
 
-/** During a step by hand, its children show the previous step until the message has arrived. The sides of a comparison never lag. */
+/** During a step by hand, its children show the previous step until the message has arrived. */
 export function Lagging({ when, children }: { readonly when: boolean; readonly children: ReactNode }): ReactNode {
   const session = useSession();
-  const isCompared = useContext(SideContext) !== undefined;
-  return <StoreContext value={when && !isCompared ? drawnStoreOf(session) : undefined}>{children}</StoreContext>;
+  const marks = useContext(SideContext);
+  const sessions = marks?.open.comparison.sessions ?? [session];
+  // A story's second side appears with the decision, so its store must follow the run before it is drawn.
+  const drawn = sessions.map((each) => drawnStoreOf(each, sessions[0]))[marks?.side ?? 0];
+  const store = when ? drawn : undefined;
+  return (
+    <StoreContext value={store}>
+      <SideContext value={useDrawnMarks(marks, store ?? session.store)}>{children}</SideContext>
+    </StoreContext>
+  );
+}
+
+/** Returns the marks of a comparison's side for the step that is drawn. */
+function useDrawnMarks(marks: SideMarks | undefined, drawn: StoreApi<SessionState>): SideMarks | undefined {
+  const isBehind = useStore(drawn, ({ cursor }) => marks?.cursor !== undefined && cursor < marks.cursor);
+  const [{ latest, previous }, remember] = useState(() => ({
+    latest: marks,
+    previous: marks && ({ ...marks, step: 0, atHarm: undefined } as SideMarks | undefined),
+  }));
+  if (marks !== latest) remember({ latest: marks, previous: marks?.cursor === latest?.cursor ? previous : latest });
+  return isBehind ? previous : marks;
 }

@@ -45,7 +45,10 @@ function CopyTallies({ tallies, frame, grid, playing, hasQuestion }: CopyTallies
   const isSlide = useStageScene().slide !== undefined;
   const { tallyLines, tallyScale: scale, tallyHeight: height } = grid.geometry;
   const { view } = grid;
-  const room = (view.width - (isSlide ? MARGIN : LINK.short)) / scale;
+  const dotsWidth = tallies.length === 0 ? 0 : frame.nodes.length * TALLY.pitch + 2 * MARGIN;
+  // The link gives way if the dots fit only without it.
+  const hasLink = !isSlide && (dotsWidth + LINK.short <= view.width || dotsWidth + MARGIN > view.width);
+  const room = (view.width - (hasLink ? LINK.short : MARGIN)) / scale;
   const shown = tallies.slice(0, tallyLines);
   const lines = shown.flatMap((mark, position) => {
     const { node, majority } = mark;
@@ -82,7 +85,7 @@ function CopyTallies({ tallies, frame, grid, playing, hasQuestion }: CopyTallies
           )}
         </svg>
       )}
-      {hasQuestion && !playing && !isSlide && !isCommitted && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
+      {hasQuestion && !playing && hasLink && !isCommitted && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { SideContext } from '../../state/comparison.ts';
 
 /**
  * Returns the indexes, the most important first. Playback shows no reason, so only the marks count then. `steps` are those of
- * `useComparedSteps`; at the harm of a comparison, only its subject counts.
+ * `useComparedSteps`; at the harm of a comparison and in a rule's scene, only its subjects count.
  */
 export function useNamedIndexes(steps: readonly Step[], marks: readonly Mark[], playing: boolean): readonly Index[] {
   const text = useText();
@@ -18,7 +18,7 @@ export function useNamedIndexes(steps: readonly Step[], marks: readonly Mark[], 
     () => [first, second].flatMap((step) => (step === undefined || playing ? [] : indexesInSentences(step, text))),
     [first, second, text, playing],
   );
-  if (compared?.harmIndex !== undefined) return [compared.harmIndex];
+  if (compared?.namedIndexes !== undefined) return compared.namedIndexes;
   const marked = steps.flatMap((step) => markedIndexes(step, compared === undefined ? marks : step.marks));
   return [...new Set([...marked, ...inSentences])].filter((index) => index > 0);
 }

@@ -1,9 +1,18 @@
 /** Collects what the sizes of the log grid depend on. */
 
 import { useContext } from 'react';
-import { type ClusterSetup, lastIdOf, type NodeView } from '#sim';
+import { type ClusterSetup, lastIdOf, lastIndexOf, type NodeView } from '#sim';
 import { lettersOf, letterWidth } from '#view/drawing';
-import { columnOf, conflictingIndexes, type LogAxis, type LogGeometry, type LogPlace, logGeometry, recentCommandLetters } from '#view/log';
+import {
+  columnOf,
+  conflictingIndexes,
+  type LogAxis,
+  type LogGeometry,
+  type LogPlace,
+  logGeometry,
+  noOpIndexes,
+  recentCommandLetters,
+} from '#view/log';
 import type { RowPlan } from '#view/stage';
 import { marksOf, pointsAt, type Step } from '#view/step';
 import { useView } from '../../current-view.ts';
@@ -19,7 +28,7 @@ export interface BoxSize {
 }
 
 /** The widths of the tags' texts at 12 pixels. */
-const TAG_WIDTH = { values: 50, narrowValues: 36, members: 58, largeMembers: 78, state: 66, match: 48, progress: 112 };
+const TAG_WIDTH = { values: 50, narrowValues: 36, members: 58, largeMembers: 78, state: 66, narrowState: 46, match: 48, progress: 112 };
 /** Narrower logs have no room for match and next. */
 const PROGRESS_FROM = 540;
 const VALUE = { letters: 12, letterWidth: letterWidth('label', 12) };
@@ -46,6 +55,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const text = useText();
   const { slide, hidden, isLesson } = useStageScene();
   const compared = useContext(SideContext);
+  const story = compared?.picture;
   const isCompared = compared !== undefined;
   const showsViolation = compared?.atHarm !== undefined && steps.some((each) => each.frame.violations.length > 0);
   const blocks = marksOf(marks, 'snapshot').map(({ compacted }) => columnOf(axis, compacted) + 1);
@@ -56,10 +66,12 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const view = useView().name;
   // The etcd view shows the store itself, and its inset is too narrow for the keys.
   const isBesideStore = view === 'etcd' && place === 'side';
-  const hasValues = !isBesideStore && (expectsValues || longestWrite > 0 || tags.some(({ column }) => column === 'values'));
+  const hasValues =
+    !isBesideStore && ((story?.hasValues ?? (expectsValues || longestWrite > 0)) || tags.some(({ column }) => column === 'values'));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
   // From three keys on, the tag needs room for a line such as "+2 more".
-  const hasNarrowValues = box.width < NARROW && steps.every((each) => each.frame.nodes.every(({ pairs }) => pairs.size <= 2));
+  const hasNarrowValues =
+    (box.width < NARROW || story !== undefined) && steps.every((each) => each.frame.nodes.every(({ pairs }) => pairs.size <= 2));
   const valuesWidth = Math.max(hasNarrowValues ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
@@ -67,13 +79,18 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     scenes.some((scene) => pointsAt(scene, 'members')) ||
     tags.some(({ column }) => column === 'members') ||
     steps.some((each) => each.frame.nodes.some((node) => hasNewMembers(node, each.setup)));
-  const slideNumbers = slide?.showsProgress ? 'spare' : undefined;
+  const wantsNumbers = !showsViolation && (story === undefined ? slide?.showsProgress : compared?.open.rule?.isAboutProgress);
+  const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
   const hasNumbers = box.width >= PROGRESS_FROM && !isDetailed && setup.logs === undefined;
-  const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? TAG_WIDTH.state : TAG_WIDTH.match;
+  const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? stateWidth(step, box) : TAG_WIDTH.match;
   const hasProgress =
-    slide === undefined && !showsViolation && !hidden.includes('progress') && (hasStates || (isLaboratory && !isDetailed));
+    slide === undefined &&
+    (story === undefined || wantsNumbers) &&
+    !showsViolation &&
+    !hidden.includes('progress') &&
+    (hasStates || (isLaboratory && !isDetailed));
   return logGeometry(place, box, {
     rowSizes: plan?.sizes,
     hasHeads,
@@ -85,7 +102,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
       ...(hasMembers && { members: box.width >= LARGE_MEMBERS_FROM ? TAG_WIDTH.largeMembers : TAG_WIDTH.members }),
       ...(hasProgress && { state: progressWidth }),
     },
-    numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : slideNumbers,
+    numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : spareNumbers,
     highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ log }) => lastIdOf(log).term))),
     lastIndex: axis.last,
     commandLetters,
@@ -96,13 +113,35 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     ),
     prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
-    prefersProgress: !isCompared && pointsAt(step.scene, 'progress') && !pointsAt(step.scene, 'values'),
+    prefersProgress: !isCompared && isAboutProgress(step, isLaboratory),
     isGiven: setup.given !== undefined,
     named,
-    conflicts: [...new Set(steps.flatMap((each) => conflictingIndexes(each.frame)))]
-      .sort((a, b) => a - b)
-      .map((index) => columnOf(axis, index)),
+    finalColumns: story?.columns,
+    ...foldingOrder(steps, axis),
   });
+}
+
+/** A comparison has half the room, so its no-ops are folded first. */
+function foldingOrder(steps: readonly Step[], axis: LogAxis): Record<'conflicts' | 'noOps', readonly number[]> {
+  const frames = steps.map(({ frame }) => frame);
+  const conflicts = [...new Set(frames.flatMap(conflictingIndexes))].sort((a, b) => a - b);
+  const noOps = steps.length > 1 ? noOpIndexes(frames, axis.last) : [];
+  return { conflicts: conflicts.map((index) => columnOf(axis, index)), noOps: noOps.map((index) => columnOf(axis, index)) };
+}
+
+/** Outside scenes, the progress matters more than the values while a leader waits for copies, unless the step marks a value. */
+function isAboutProgress({ scene, marks, frame }: Step, isLaboratory: boolean): boolean {
+  if (scene !== undefined) return pointsAt(scene, 'progress') && !pointsAt(scene, 'values');
+  const tags = marksOf(marks, 'tag');
+  const marksValue = tags.some(({ column, tone }) => column === 'values' && tone !== undefined);
+  const isReplicating = frame.nodes.some(({ state, commit, log }) => state === 'StateLeader' && commit < lastIndexOf(log));
+  return isLaboratory && isReplicating && !marksValue && tags.some(({ column }) => column === 'state');
+}
+
+/** Only the reason for a pause needs more width than the name of a state. */
+function stateWidth({ marks }: Step, box: BoxSize): number {
+  const isPaused = marksOf(marks, 'tag').some(({ tone }) => tone === 'paused');
+  return box.width < NARROW && !isPaused ? TAG_WIDTH.narrowState : TAG_WIDTH.state;
 }
 
 /** The column of voters stays after a membership change, because removing it would move the entries. */

@@ -26,6 +26,8 @@ export interface StageContent extends Size {
   readonly chosenShare?: number | undefined;
   /** Rows replace a ring that would leave the logs fewer pixels than this. */
   readonly leastLogsWidth: number;
+  /** Given if the logs of the whole run are known: the widths that the entries need, and that the whole logs need. */
+  readonly knownLogs?: { readonly entriesWidth: number; readonly logsWidth: number } | undefined;
 }
 
 export interface Areas {

@@ -3,6 +3,7 @@ import { sum } from 'd3';
 import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
 import { type Box, plainLayout, type RowColumns, type StageLayout } from '../layout.ts';
 import { type Detail, NODE_SIZE } from '../node-size.ts';
+import type { Size } from '../space.ts';
 import { heightOf, nodeCount, rowAreas, type StageContent, widthOf } from './areas.ts';
 import { areaOf, bandParts, obstaclesOf, type StagePlan } from './plan.ts';
 import { fitRows, HEADING, type RowPlan, type Strip, stackBands, WALL } from './stack.ts';
@@ -14,6 +15,13 @@ const PADDING = 3;
 const LEAST_LOGS = 120;
 /** The widest row without a log. */
 const WIDEST_HEADS = 420;
+/** The widths left and right of a head: the usual minimum, and enough for a client's whole label and for any role. */
+const LANE = { least: 104, roomy: 140 };
+const WORDS = { least: 68, roomy: 100 };
+/** The lowest row whose head shows its term, and whose cells have two lines. */
+const ROOMY_ROW = 47;
+/** The width that a roomy stage adds to the minimum of the lane and the words. */
+const ROOMY_EXTRA = 36;
 
 const clamp = (value: number, least: number, most: number): number => Math.round(Math.max(least, Math.min(most, value)));
 
@@ -21,6 +29,16 @@ const clamp = (value: number, least: number, most: number): number => Math.round
 export function insetRowsHeight(sides: StageContent['sides'], hasLogs: boolean): number {
   const perBand = 2 * PADDING + WALL + (hasLogs ? TALLY_LINE : 0);
   return sides.flat().length * LEAST_ROW.head + sides.length * perBand - WALL + (hasLogs ? INDEX_ROW : PADDING);
+}
+
+/** Returns the size at which rows show everything, even if a partition divides them. */
+export function roomyRowsSize(nodes: number, logsWidth: number): Size {
+  const bands = INDEX_ROW + HEADING + WALL + 2 * (TALLY_LINE + PADDING);
+  return { width: leastHeadsWidth('small') + ROOMY_EXTRA + Math.max(LEAST_LOGS, logsWidth), height: bands + nodes * ROOMY_ROW };
+}
+
+function leastHeadsWidth(detail: Detail): number {
+  return LANE.least + 2 * (NODE_SIZE[detail].extent + PADDING) + WORDS.least;
 }
 
 /** Three or more sides get tight spacing if that avoids scrolling. */
@@ -80,15 +98,21 @@ function headDetail(row: number, width: number): Detail {
 }
 
 /** The columns follow the whole stage, so that opening a panel does not move the heads. */
-function headColumns({ width, hasLogs, hasPanel }: StageContent, box: Box, detail: Detail, height: number): RowColumns {
+function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box: Box, detail: Detail, height: number): RowColumns {
   const { extent } = NODE_SIZE[detail];
   const shared = hasLogs ? width : Math.min(1.5 * width, 1.5 * WIDEST_HEADS);
   const left = hasLogs || hasPanel ? PADDING : Math.max(PADDING, (widthOf(box) - WIDEST_HEADS) / 2);
-  const lane = clamp((hasLogs || width < 340 ? 0.23 : 0.3) * shared, shared < 340 ? 92 : 104, 170);
-  const wordsStart = left + lane + 2 * extent + 3;
-  const roomyWords = clamp(0.17 * shared, 68, 150);
+  const usualLane = clamp((hasLogs || width < 340 ? 0.23 : 0.3) * shared, shared < 340 ? 92 : LANE.least, 170);
+  // The lane and the words share the width that the logs will never need.
+  const spare = hasLogs && knownLogs ? Math.max(0, width - leastHeadsWidth(detail) - Math.max(LEAST_LOGS, knownLogs.logsWidth)) : undefined;
+  const lane = spare ? clamp(LANE.least + spare / 2, LANE.least, Math.max(usualLane, LANE.roomy)) : usualLane;
+  // The gap before the words leaves room for the ring that marks a violation.
+  const wordsStart = left + lane + 2 * extent + (knownLogs ? 7 : 3);
+  const roomyWords =
+    spare === undefined ? clamp(0.17 * shared, WORDS.least, 150) : clamp(WORDS.least + spare / 2 - 4, WORDS.least, WORDS.roomy);
+  const leastLogs = hasPanel ? LEAST_LOGS : knownLogs?.entriesWidth;
   // The shapes show the roles too, so the words give way to the logs.
-  const isCrowded = shared < 340 || (hasPanel && box.right - wordsStart - roomyWords < LEAST_LOGS);
+  const isCrowded = shared < 340 || (leastLogs !== undefined && box.right - wordsStart - roomyWords < leastLogs);
   const words = isCrowded ? 26 : roomyWords;
   return {
     left,

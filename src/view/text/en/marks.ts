@@ -110,7 +110,7 @@ export const MARKS_EN = {
     stale: (what: string) => `${what}, stale`,
     staleAlone: 'stale',
     lost: 'ok, but lost',
-    lostAlone: 'lost',
+    lostAlone: 'ok, lost',
     failed: 'failed',
     unknown: 'unknown',
   },

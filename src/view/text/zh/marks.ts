@@ -109,7 +109,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
     stale: (what) => `${what}，旧值`,
     staleAlone: '旧值',
     lost: '成功，却已丢失',
-    lostAlone: '已丢失',
+    lostAlone: '成功却丢失',
     failed: '失败',
     unknown: '结果未知',
   },

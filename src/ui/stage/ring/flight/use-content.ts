@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useContext, useMemo } from 'react';
 import type { Message } from '#raft';
 import type { Session } from '#session';
 import { type Flight, type Frame, nodeOf } from '#sim';
@@ -6,6 +6,7 @@ import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
 import { historyAt, marksOf, pointsAt } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
+import { SideContext } from '../../../state/comparison.ts';
 import { useHeartbeats } from '../../../state/heartbeats.ts';
 import { useIsAsking, useStageScene } from '../../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../../state/step.ts';
@@ -20,12 +21,17 @@ interface Contents {
 /** Returns the contents of a frame's messages, and which of them have labels: those of the step or the headline, and those that wait. */
 export function useContents({ flights, number }: Frame): Contents {
   const [showsHeartbeats] = useHeartbeats();
-  const { scene, event, subject, marks } = useStep();
+  const { scene, event, subject, marks, sentences } = useStep();
+  const text = useText();
   const playing = useSessionState((state) => state.playing);
   const moment = useSessionState((state) => (state.playing && state.byMeaning ? state.telling.moment : undefined));
   const isAsking = useIsAsking();
+  const isAboutState = useContext(SideContext)?.isAboutState;
   const contentOf = useContentOf();
   const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
+  const hasHeartbeats = !playing && scene === undefined && flights.some(isRoutine);
+  // A summary is not about the round of heartbeats at which its run has settled.
+  const isSummary = useMemo(() => hasHeartbeats && Boolean(sentences(text).outcome?.lines.length), [hasHeartbeats, sentences, text]);
   // Entries in flight would outweigh a scene about configurations or overwritten entries.
   const hidesEntries = scene !== undefined && (pointsAt(scene, 'members') || marksOf(marks, 'lost').length > 0);
   const weigh = (flight: Flight): WeighedMessage => {
@@ -49,6 +55,8 @@ export function useContents({ flights, number }: Frame): Contents {
   const hasLabel = (flight: Flight): boolean => {
     if (isWaiting(flight) || (showsHeartbeats && isRoutine(flight))) return true;
     if (playing) return !isRoutine(flight) && isOfHeadline(flight);
+    if (isAboutState && (isRoutine(flight) || !pointsAt(scene, 'messages'))) return false;
+    if (isRoutine(flight) && isSummary) return false;
     // The name of a reply is its verdict, which may be the answer to an open question.
     const mayRevealAnswer = isAsking && messageShape(flight.message.type) === 'reply';
     return pointsAt(scene, 'messages') || (!mayRevealAnswer && isOwn(weigh(flight)));

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { EN } from '#view/text';
+import { openCompared } from './comparison.testkit.ts';
+import { magnification, storyLayout } from './story-layout.ts';
+
+async function layoutOf(address) {
+  const { comparison } = await openCompared({ fragment: `#rule-${address}` });
+  const { rule, story, storyRuns } = comparison.store.getState().runs;
+  return storyLayout(rule, story, storyRuns, EN);
+}
+
+test.each([
+  ['one-vote', 0],
+  ['majority', 0],
+  ['no-op', 2],
+  ['serial-numbers', 5],
+  ['election-restriction?step=3&versus=change+vote-for-any-log', 1],
+])('the logs of %s have %i columns', async (address, columns) => {
+  expect((await layoutOf(address)).columns).toBe(columns);
+});
+
+test('a repeated write names both of its entries and the write that it undoes', async () => {
+  const { named } = await layoutOf('serial-numbers');
+  expect([...named.values()].at(-1)).toEqual([5, 4, 2]);
+});
+
+test('a picture grows with its box, less so with longer logs, and never shrinks', async () => {
+  const [short, long] = await Promise.all([layoutOf('election-restriction'), layoutOf('serial-numbers')]);
+  const halfOfLaptop = { width: 683, height: 410 };
+  expect(magnification(short, halfOfLaptop, false)).toBe(1.5);
+  expect(magnification(long, halfOfLaptop, false) * long.size.width).toBeCloseTo(halfOfLaptop.width);
+  expect(magnification(long, { width: 390, height: 300 }, false)).toBe(1);
+});

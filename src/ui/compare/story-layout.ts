@@ -1,0 +1,40 @@
+/** Fits the picture of a rule's story to its stage. */
+import type { Index } from '#raft';
+import type { CatalogueRule, PlayedRun, RuleScene } from '#scenario';
+import { type Frame, mapPair, type Pair } from '#sim';
+import { mentionedIndexes, type StoryPicture, storyPicture } from '#view/compare';
+import { roomyRowsSize, type Size } from '#view/stage';
+import type { Catalogue } from '#view/text';
+
+export interface StoryLayout extends StoryPicture {
+  /** The indexes that each scene names, the most important first. */
+  readonly named: ReadonlyMap<RuleScene, readonly Index[]>;
+  /** The least size of one side, in pixels. */
+  readonly size: Size;
+}
+
+/** The least size of a stage that stands for both runs, which is about that of a slide before it is magnified. */
+const SHARED_SIZE: Size = { width: 770, height: 330 };
+/** The labels of the picture must stay smaller than the headline. */
+const MAX_MAGNIFICATION = 1.5;
+
+export function storyLayout(rule: CatalogueRule, story: readonly RuleScene[], runs: Pair<PlayedRun>, text: Catalogue): StoryLayout {
+  const framesOf = (scene: RuleScene): Pair<Frame> => mapPair(runs, ({ frames }, side) => frames[scene.frames[side]] as Frame);
+  const namedIn = (scene: RuleScene): readonly Index[] => {
+    const { headline, detail, captions = [] } = scene[text.language];
+    const mentioned = mentionedIndexes(framesOf(scene), [headline, detail, ...captions].join(' '), text);
+    const { index } = rule.pair.subject;
+    return scene.kind === 'harm' && index !== undefined ? [...new Set([index, ...mentioned])] : mentioned;
+  };
+  const named = new Map(story.map((scene) => [scene, namedIn(scene)]));
+  const frames = story.flatMap(framesOf);
+  const picture = storyPicture(frames, [...named.values()].flat(), rule.isAboutProgress === true);
+  const nodes = Math.max(...frames.map((frame) => frame.nodes.length));
+  return { ...picture, named, size: roomyRowsSize(nodes, picture.logsWidth) };
+}
+
+/** Returns the factor by which the picture is enlarged to fill its box. */
+export function magnification(layout: StoryLayout, box: Size, isShared: boolean): number {
+  const { width, height } = isShared ? SHARED_SIZE : layout.size;
+  return Math.max(1, Math.min(MAX_MAGNIFICATION, box.width / width, box.height / height));
+}
