@@ -59,6 +59,8 @@ export function hiddenSubjects(subjects: readonly Subject[]): string[] {
     const { left, top, width, height } = (isNode ? element.firstElementChild : element).getClientRects()[0] ?? new DOMRect();
     const hitAt = (x, y) => document.elementsFromPoint(left + width * x, top + height * y);
     if (isNode) return width > 8 && hitAt(0.5, 0.5)[0]?.closest('svg') === element.closest('svg');
+    // A group is hit only through its shapes.
+    if (element.matches('[data-mark="client"]')) return element.contains(hitAt(0.5, 0.5)[0]);
     const isUnderHeader = (stack) =>
       stack.slice(0, stack.indexOf(element)).some((each) => !element.contains(each) && getComputedStyle(each).position === 'sticky');
     return [hitAt(0.2, 0.25), hitAt(0.8, 0.75)].every((stack) => stack.includes(element) && !isUnderHeader(stack));

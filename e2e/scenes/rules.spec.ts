@@ -1,0 +1,77 @@
+/** Walks the scenes of the rules. Their headlines and captions take room from the picture, so this walk needs the real page. */
+import { type CatalogueRule, RULE_CATALOGUE, type RuleScene, ruleAddress, scenesOfRule } from '#scenario';
+import { IS_WHOLE } from '#testkit/sample';
+import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
+import { LAPTOP, NARROW_PROJECTOR, PHONE, PROJECTOR, type Screen } from '#testkit/ui/stage/fit/screens';
+import { hiddenSubjects, type Subject } from '#testkit/ui/stage/fit/subjects';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+const { FLOTILLA_SCENES: selection, FLOTILLA_SCENES_SHOTS: shots } = process.env;
+
+type Device = Omit<Screen, 'stageHeight'>;
+
+const SIDEWAYS_PHONE: Device = { name: 'page-844x390', host: 'page', viewport: { width: 844, height: 390 } };
+
+const SAMPLE = new Map<Device, string>([
+  [LAPTOP, 'one-vote'],
+  [PHONE, 'serial-numbers'],
+  [SIDEWAYS_PHONE, 'own-term-commit'],
+  [PROJECTOR, 'commit-majority'],
+  [NARROW_PROJECTOR, 'joint-consensus'],
+]);
+
+function isWalked({ id }: CatalogueRule, screen: Device): boolean {
+  if (selection) return selection === 'all' || selection.split(',').includes(`rule-${id}`);
+  return IS_WHOLE || SAMPLE.get(screen) === id;
+}
+
+/** Runs in the page. Returns every node, and every entry whose accessible name has one of the commands. */
+function drawnSubjects(commands: readonly string[]): Subject[] {
+  return [...document.querySelectorAll<HTMLElement>('section > div[data-side]')].flatMap((side) => {
+    const nodes = [...side.querySelectorAll<HTMLElement>('[data-mark="node"]')].map(({ dataset: { node } }) => ({
+      name: `node ${node}`,
+      selector: `div[data-side="${side.dataset.side}"] [data-mark="node"][data-node="${node}"]`,
+    }));
+    const entries = [...side.querySelectorAll<HTMLElement>('[role="gridcell"][data-index]')].flatMap(({ id, title }) => {
+      const text = commands.find((command) => title.replace(/[\s"“”]/g, '').includes(command));
+      return text === undefined ? [] : { name: title, selector: `[id="${id}"]`, text };
+    });
+    return [...nodes, ...entries];
+  });
+}
+
+const LOST_WRITE: Subject = { name: 'the lost acknowledgement', selector: '[data-mark="client"][data-state="lost"]', text: 'ok, ' };
+
+async function faultsOf(page: Page, { en: { headline, detail, captions = [] } }: RuleScene): Promise<string[]> {
+  const commands = [headline, detail, ...captions].join(' ').match(/\w=\d/g) ?? [];
+  const subjects = await page.evaluate(drawnSubjects, commands);
+  if (subjects.length === 0) return ['no run is drawn'];
+  if (/acknowledged write .* is lost/.test(headline)) subjects.push(LOST_WRITE);
+  return [...(await page.evaluate(hiddenSubjects, subjects)), ...(await page.evaluate(layoutFaults))];
+}
+
+for (const screen of SAMPLE.keys()) {
+  test.describe(screen.name, () => {
+    test.use({ viewport: screen.viewport, reducedMotion: 'reduce', hasTouch: screen === PHONE || screen === SIDEWAYS_PHONE });
+    for (const rule of RULE_CATALOGUE.filter((each) => isWalked(each, screen))) {
+      test(`${rule.id}: every scene shows what it names, and nothing is covered or clipped`, async ({ page }) => {
+        const cluster = new ClusterPage(page);
+        await cluster.open(ruleAddress(rule), 'learn');
+        if (screen.host === 'present') {
+          await page.keyboard.press('p');
+          await expect(page.locator('[data-ink] [data-part="stage"]')).toBeVisible();
+        }
+        for (const [position, scene] of [...scenesOfRule(rule).entries()].reverse()) {
+          await expect(page.locator('[data-part="compared-words"] h2')).toHaveText(scene.en.headline);
+          await expect
+            .configure({ soft: true })
+            .poll(() => faultsOf(page, scene), { message: scene.kind })
+            .toEqual([]);
+          if (shots) await page.screenshot({ path: `test-results/scenes/${screen.name}/rule-${rule.id}-${position + 1}.png` });
+          await page.keyboard.press('ArrowLeft');
+        }
+      });
+    }
+  });
+}
