@@ -1,5 +1,6 @@
 /** Compare: the same commands with one change, on slides and in the laboratory. */
 import { readFileSync } from 'node:fs';
+import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -300,7 +301,7 @@ test.describe('on a phone, a chapter’s comparison', () => {
   async function openBoth(page, chapter) {
     await page.goto(`./#learn?chapter=${chapter}`);
     await page.getByRole('link', { name: 'Open both runs' }).first().tap();
-    await expect(side(page, 1)).toBeVisible();
+    await expect(headline(page)).toBeVisible();
     await new ClusterPage(page).settled();
   }
 
@@ -315,12 +316,12 @@ test.describe('on a phone, a chapter’s comparison', () => {
 
   test('shows the stale result, and every entry', async ({ page }) => {
     await openBoth(page, 'clients');
+    await page.getByRole('button', { name: 'Outcome' }).tap();
     await expect(side(page, 1).locator('[data-mark="client"] text:visible')).toHaveText(['get x', '→ 1, stale']);
     const cellOf = (index) => side(page, 1).locator(`[data-of="3"] [data-index="${index}"][role="gridcell"]`);
-    const values = await side(page, 1).getByText('x=2').last().boundingBox();
-    await expect(cellOf(1)).toBeInViewport({ ratio: 1 });
-    const last = await cellOf(4).boundingBox();
-    expect(last.x + last.width).toBeLessThan(values.x);
+    for (const index of [1, 2, 3, 4]) await expect(cellOf(index)).toBeInViewport({ ratio: 1 });
+    await expect(cellOf(4)).toContainText('x=2');
+    expect(await page.evaluate(layoutFaults)).toEqual([]);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Finds what the picture of a rule's story must hold. It is the same in all scenes, so that the columns stay in place. */
+/** Finds what the picture of a rule's story must hold. It is the same in all scenes, so that the picture keeps its size. */
 import { range, sum } from 'd3';
 import type { Entry, Index } from '#raft';
 import { entryAt, type Frame, lastIndexOf } from '#sim';
