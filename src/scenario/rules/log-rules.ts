@@ -92,6 +92,7 @@ export const LOG_RULES = {
     group: 'logs',
     switches: ['commit-past-request'],
     relatedBreaks: ['M11', 'M12'],
+    protects: ['state-machine-safety'],
     course: 'consistency-check',
     paper: '5.3',
     pair: {

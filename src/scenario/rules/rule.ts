@@ -9,7 +9,8 @@ export type RuleGroup = (typeof RULE_GROUPS)[number];
 /** The setting that turns a rule off or on in a cluster. `voters` stands for the parity of their number. */
 export type RuleSwitch = ChangeId | BreakId | 'preVote' | 'checkQuorum' | 'electionSpread' | 'voters' | 'maxInflightMsgs';
 
-export type Guarantee = 'overlap' | 'election-safety' | 'log-matching' | 'leader-completeness' | 'liveness' | 'clients';
+export type Guarantee =
+  'overlap' | 'election-safety' | 'log-matching' | 'leader-completeness' | 'state-machine-safety' | 'liveness' | 'clients';
 
 export interface RulePair {
   /** The run that keeps the rule, as the sections of a scenario file. */

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from 'react';
 import type { StageView } from '#scenario';
-import { followsRaft, mapPair, type Side } from '#sim';
+import { type ClusterSetup, followsRaft, mapPair, type Side } from '#sim';
 import { decisionMarks, harmMarks } from '#view/compare';
 import { type Mark, mainViolation } from '#view/step';
 import { Button } from '../controls/button.tsx';
@@ -29,10 +29,13 @@ interface VerdictProps {
   readonly isHarmed: boolean;
 }
 
+/** The paper allows these changes, so a run with one of them is still Raft. */
+const PERMITTED_CHANGES: readonly ClusterSetup['change'][] = ['no-op-on-election', 'empty-heartbeats'];
+
 export function SideTitle({ title, isHarmed, onClose }: SideTitleProps & VerdictProps): ReactNode {
   const setup = useSetup();
   return (
-    <div className={styles.title} data-changed={!followsRaft(setup) && setup.change !== 'no-op-on-election'}>
+    <div className={styles.title} data-changed={!followsRaft(setup) && !PERMITTED_CHANGES.includes(setup.change)}>
       <h2 title={title}>{title}</h2>
       <Verdict isHarmed={isHarmed} />
       <CloseButton title={title} onClose={onClose} />

@@ -23,7 +23,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     results: ['Node 1 won with two votes of three, and committed x=1.', 'No candidate has won in 4 terms, and the write was refused.'],
   },
   'odd-size': {
-    title: 'A cluster has an odd size',
+    title: 'A cluster should have an odd size',
     keywords: 'even, number of nodes, servers, members, three, four, five, 2f+1, fault tolerance, failures',
     sides: ['Five nodes', 'Four nodes'],
     situation: 'Nodes 3 and 4 crash, and a client writes x=1.',
@@ -204,7 +204,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
   'follower-commit': {
     title: 'A heartbeat commits only what matches',
     keywords: '',
-    sides: ['Raft', 'Heartbeats carry the full commit index'],
+    sides: ['etcd', 'Heartbeats carry the full commit index'],
     situation: 'Node 2 committed its no-op as entry 1. Node 1 still has an old x=1 there, and receives a heartbeat.',
     consequence: 'Without this rule, a follower applies a write that was never committed.',
     results: ['Node 2 sent commit index 0, so node 1 commits nothing.', 'Node 2 sent commit index 1, so node 1 applied its own x=1.'],

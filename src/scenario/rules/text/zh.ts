@@ -20,7 +20,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     results: ['节点 1 以三票中的两票当选，并提交了 x=1。', '4 个任期都没有人当选，写入被拒绝。'],
   },
   'odd-size': {
-    title: '集群的节点数是奇数',
+    title: '集群的节点数宜为奇数',
     keywords: '偶数，节点数量，三个，四个，五个，容错',
     sides: ['五个节点', '四个节点'],
     situation: '节点 3 和 4 崩溃，客户端写入 x=1。',
@@ -158,7 +158,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
   'follower-commit': {
     title: '心跳只让跟随者提交已匹配的条目',
     keywords: '',
-    sides: ['Raft', '心跳携带完整的提交索引'],
+    sides: ['etcd', '心跳携带完整的提交索引'],
     situation: '节点 2 把空操作提交为条目 1。节点 1 在那里仍是旧的 x=1，并收到了心跳。',
     consequence: '没有这条规则，跟随者会应用从未提交的写入。',
     results: ['节点 2 发送了提交索引 0，所以节点 1 什么也不提交。', '节点 2 发送了提交索引 1，所以节点 1 应用了自己的 x=1。'],

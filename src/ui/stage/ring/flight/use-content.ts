@@ -44,7 +44,8 @@ export function useContents({ flights, number }: Frame): Contents {
     // A finished disk write also releases routine messages that earlier events have queued.
     const isReleased = event?.frame.event.type === 'stored' && isRoutine(flight);
     // A scene that happens to stop on a heartbeat is not about its reply.
-    const isIncidental = scene !== undefined && isRoutine(flight) && messageShape(flight.message.type) === 'reply';
+    const isIncidental =
+      scene !== undefined && marksOf(marks, 'cause').length === 0 && isRoutine(flight) && messageShape(flight.message.type) === 'reply';
     const isOfStep = (isOfEvent && !isReleased && !isIncidental) || (scene !== undefined && status === 'lost' && importance === 'news');
     return hidesEntries && carries === 'entries' ? { importance: 'routine', isOfStep: false } : { importance, isOfStep };
   };

@@ -23,6 +23,7 @@ export const COMPARE_EN = {
       'election-safety': 'Election Safety',
       'log-matching': 'Log Matching',
       'leader-completeness': 'Leader Completeness',
+      'state-machine-safety': 'State Machine Safety',
       liveness: 'Liveness',
       clients: 'Linearizability',
     },

@@ -22,6 +22,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
       'election-safety': '选举安全性',
       'log-matching': '日志匹配',
       'leader-completeness': '领导者完整性',
+      'state-machine-safety': '状态机安全性',
       liveness: '活性',
       clients: '线性一致性',
     },

@@ -81,7 +81,7 @@ export const PROOF_EN: ProofTexts = {
     title: 'Log Matching',
     claim: 'If two logs have an entry with the same index and term, they are identical up to and including that entry.',
     method:
-      'We show an invariant, which is a statement that is true at every moment. When a leader creates an entry, we call the leader’s own copy the original. Our invariant is that every copy of an entry has the same entries before it as the original. The proof is by induction, which means that we check that the invariant is true at the start, and that each of the three ways to change a log keeps it true.',
+      'We show an invariant, which is a statement that is true at every moment. When a leader creates an entry, we call the leader’s own copy the original. That node’s log may be overwritten later, so we always mean the log as it was at that moment. Our invariant is that every copy of an entry has the same entries before it as the original. The proof is by induction, which means that we check that the invariant is true at the start, and that each of the three ways to change a log keeps it true.',
     lines: [
       {
         text: 'First, an index and a term identify a single entry. Only a leader creates entries, and by Election Safety a term has at most one leader. That leader only appends, so it never uses an index twice.',
@@ -104,12 +104,12 @@ export const PROOF_EN: ProofTexts = {
         note: 'F deletes X, and nothing before X changes',
       },
       {
-        text: 'Finally, F may copy an entry E from a leader L. If E is at index 1, there is nothing to show. Otherwise, let P be the entry just before E in L’s log. F stores E only if the preceding entry in its own log has P’s index and term. By line 1, that entry is P. (If a request has several entries, take them one at a time.)',
+        text: 'Finally, F may copy an entry E from a leader L. If E is at index 1, there is nothing to show. Otherwise, let P be the entry just before E in L’s log when L sent the request. F stores E only if the preceding entry in its own log has P’s index and term. By line 1, that entry is P. (If a request has several entries, take them one at a time.)',
         brief: 'A follower copies an entry E only directly after P, the entry that precedes E in the leader’s log.',
         note: 'F has P, but has not compared earlier entries',
       },
       {
-        text: 'The invariant was true before this change, so both copies of P have the same entries before them. F’s new copy of E therefore has the same entries before it as L’s copy, and the invariant stays true.',
+        text: 'The invariant was true at all times before this change, so both copies of P have the same entries before them. F’s new copy of E therefore has the same entries before it as L’s copy, and the invariant stays true.',
         brief: 'By induction, both logs agree up to P. So copying E keeps the invariant true.',
         note: 'The logs are identical up to P',
       },
@@ -154,7 +154,7 @@ export const PROOF_EN: ProofTexts = {
         note: 'V stores E first, and votes later',
       },
       {
-        text: 'V still had E when it voted. Its log is on disk, so a crash did not erase E. A follower deletes entries only when they conflict with its leader’s log. But every leader that V followed between storing E and voting had E. By Log Matching, those leaders’ logs matched V’s log up to E.',
+        text: 'V still had E when it voted. Its log is on disk, so a crash did not erase E. A follower deletes entries only when they conflict with its leader’s log. Between storing E and voting, V could follow only E’s creator and the leaders of the terms between T and L’s term. By line 1, they all had E. By Log Matching, those leaders’ logs matched V’s log up to E.',
         brief: 'V kept E until it voted, because every leader in between had E.',
         note: 'V’s log may grow, but it keeps E',
       },
