@@ -2,8 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
-import { withWholeAssignments } from '#ui/controls/whole-assignments.ts';
-import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
+import { nextTitleOf, titleOf, useLessonOnStage, withWholeAssignments } from '#ui/kit/lesson.ts';
 import { useNarration } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
 import cards from './card.module.css';
