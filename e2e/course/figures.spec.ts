@@ -3,6 +3,7 @@ import { expectNoViolation } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 
 const button = (parent, name) => parent.getByRole('button', { name, exact: true });
+const colorOf = (locator) => locator.evaluate((element) => getComputedStyle(element).color);
 const pageHeight = (page) => page.getByRole('main').evaluate((main) => main.scrollHeight);
 
 test('a proof and a run are finished in their chapter, with mistakes', async ({ page }) => {
@@ -81,6 +82,47 @@ test('a generated question is answered in its chapter, which keeps its place acr
   await expect(practice.getByRole('status')).not.toBeEmpty();
   await button(practice, 'Another question').click();
   await expect(practice.getByRole('status')).toBeEmpty();
+});
+
+test('a reload keeps the reader’s place below an open practice question', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?chapter=repair');
+  await page.getByText('Practice: how many').click();
+  await page.getByRole('heading', { name: 'Question 1' }).waitFor();
+  const run = page.locator('[data-figure="unit-partition"]');
+  await run.evaluate((figure) => figure.scrollIntoView());
+  await page.reload();
+  await expect(run).toBeInViewport({ ratio: 0.9 });
+});
+
+test('a proof’s question at the bottom of the screen shows its feedback, and marks a wrong line', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?chapter=consensus');
+  const question = page.getByRole('group', { name: /Which is the first line/ });
+  await question.evaluate((group) => group.scrollIntoView({ block: 'end' }));
+  await button(question, 'Line 1').click();
+  const mistake = question.getByText('Not quite.');
+  await expect(mistake).toBeInViewport({ ratio: 1 });
+  await expect(button(question, 'Line 1')).toHaveCSS('border-color', await colorOf(mistake));
+  await button(question, 'Line 2').click();
+  await expect(question.getByRole('link')).toBeInViewport({ ratio: 1 });
+});
+
+test('a double click on the last Next does not replay the run', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=consensus');
+  const run = page.locator('[data-figure="paper-figure-1"]');
+  for (const name of ['Start', 'Next', 'Next']) await button(run, name).click();
+  await button(run, 'Next').dblclick({ delay: 150 });
+  await expect(run).toContainText('4 of 4');
+  await button(run, 'Replay').click();
+  await expect(run).toContainText('1 of 4');
+});
+
+test('a link to a rule’s story has the colour of the chapter’s other links', async ({ page }) => {
+  await page.goto('./#learn?chapter=consensus');
+  const color = await colorOf(page.getByRole('link', { name: 'All chapters' }));
+  await expect(page.getByRole('link', { name: 'See why' }).first()).toHaveCSS('color', color);
 });
 
 test('the first challenge has no button that crashes the leader', async ({ page }) => {

@@ -3,7 +3,8 @@ import { type RefObject, useEffect } from 'react';
 import { currentRoute, onRouteChange } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 
-const LANDMARKS = 'h2, h3, [data-figure], [data-picture]';
+/** A practice question is closed after a reload, so counting its heading would shift every later index. */
+const LANDMARKS = 'h2, h3:not(details *), [data-figure], [data-picture]';
 
 interface Position {
   readonly chapter: string;

@@ -1,6 +1,6 @@
 /** A figure that advances in its chapter: a text, a picture, and buttons or choices. Its height never changes. */
 
-import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Choice } from '#scenario';
 import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
@@ -41,6 +41,12 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   const choose = (choice: Choice): void => {
     setMissed(choice.isRight ? undefined : { question: question?.text ?? '', choice });
     onChoose(choice);
+  };
+  const onNextClick = (event: MouseEvent): void => {
+    // Replay takes the place of Next, so a double click would restart the run before its last scene is read.
+    const isReplay = isLast && nextLabel === undefined;
+    if (isReplay && event.detail > 1) return;
+    if (question === undefined) onNext();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
@@ -84,12 +90,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
           <Icon name="left" size={16} />
           {words.figure.back}
         </Button>
-        <Button
-          kind={isLast ? 'quiet' : 'strong'}
-          aria-disabled={question !== undefined}
-          data-next=""
-          onClick={() => question === undefined && onNext()}
-        >
+        <Button kind={isLast ? 'quiet' : 'strong'} aria-disabled={question !== undefined} data-next="" onClick={onNextClick}>
           {nextLabel ?? (isLast ? words.again : words.figure.next)}
         </Button>
       </div>

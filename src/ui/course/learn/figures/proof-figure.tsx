@@ -1,7 +1,8 @@
 /** A part of the safety proof in its chapter: numbered lines beside a schematic, and questions about where each rule is needed. */
-import { type ReactNode, useState } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { ruleAddress } from '#scenario';
 import { Button } from '../../../controls/button.tsx';
+import { reveal } from '../../../controls/offer-focus.ts';
 import { useText } from '../../../session-context.tsx';
 import { countedActivities, firstAnswers } from '../../lesson/chapter-progress.ts';
 import type { Chapter } from '../../lesson/chapters.ts';
@@ -43,12 +44,22 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
   );
 }
 
+/** Revealing the feedback can move its link under the second tap of a double tap. */
+function ignoreRepeatedClick(event: MouseEvent): void {
+  if (event.detail > 1) event.preventDefault();
+}
+
 function LineQuestion({ id, question }: { readonly id: ProofId; readonly question: WordedQuestion }): ReactNode {
   const { course: words, screen, language } = useText();
   const { rule, story = rule, failingLine, text, explanation } = question;
   const wasSolved = isSolved(useProgress(), id, question);
   const [lastChoice, setLastChoice] = useState<number>();
   const chosen = lastChoice ?? (wasSolved ? failingLine : undefined);
+  const isWrong = chosen !== undefined && chosen !== failingLine;
+  const feedback = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (lastChoice !== undefined) reveal(feedback.current);
+  }, [lastChoice]);
   const numbers = proofText(id, language).lines.map((_line, at) => at + 1);
   const choose = (line: number): void => {
     setLastChoice(line);
@@ -57,20 +68,23 @@ function LineQuestion({ id, question }: { readonly id: ProofId; readonly questio
   return (
     <fieldset className={styles.question}>
       <legend>{screen.sentences([text, words.proof.whichLine])}</legend>
-      <div className={styles.numbers}>
+      <div className={styles.numbers} data-wrong={isWrong}>
         {numbers.map((line) => (
           <Button key={line} aria-label={words.proof.line(line)} aria-pressed={line === chosen} onClick={() => choose(line)}>
             {line}
           </Button>
         ))}
       </div>
-      <p aria-live="polite">
+      <p ref={feedback} aria-live="polite">
         {chosen === failingLine && (
           <>
-            <strong>{words.right}</strong> {explanation} <a href={ruleAddress({ id: story })}>{words.proof.seeRule}</a>
+            <strong>{words.right}</strong> {explanation}{' '}
+            <a href={ruleAddress({ id: story })} onClick={ignoreRepeatedClick}>
+              {words.proof.seeRule}
+            </a>
           </>
         )}
-        {chosen !== undefined && chosen !== failingLine && (
+        {isWrong && (
           <span className={frame.mistake}>
             {screen.sentences([
               words.figure.wrong,
