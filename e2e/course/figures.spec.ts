@@ -82,6 +82,7 @@ test('a generated question is answered in its chapter, which keeps its place acr
   await expect(practice.getByRole('status')).not.toBeEmpty();
   await button(practice, 'Another question').click();
   await expect(practice.getByRole('status')).toBeEmpty();
+  await expect(practice).toBeInViewport({ ratio: 0.95 });
 });
 
 test('a reload keeps the reader’s place below an open practice question', async ({ page }) => {
