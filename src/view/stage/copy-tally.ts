@@ -43,7 +43,8 @@ export function copyTallyLines(count: CopyCount, width: number, lines: number, t
   const isWriting = copies === 0 && pending !== undefined;
   const known = isWriting ? words.writing(who) : words.knows(who, copies);
   const brief = isWriting ? text.ring.writing : words.known(copies);
-  const counts = [words.about(entry, known), known, brief];
+  const named = leader === undefined || isWriting ? [] : [words.counted(who, copies)];
+  const counts = [words.about(entry, known), known, ...named, brief];
   // Where the dots have no room, a single line counts in words. Further lines have the count anyway.
   const inWords = lines === 1 ? [brief, text.marks.outOf(copies, half.needed)] : [];
   const dots = (wordings: readonly string[]): TallyLine =>

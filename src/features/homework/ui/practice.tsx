@@ -54,22 +54,27 @@ export function PracticeScreen(): ReactNode {
   );
 }
 
+/** Questions of different kinds can share their logs if they share a seed, and one would then give away the other's answer. */
+const SEEDS_PER_KIND = 1_000;
+
 export function ChapterQuestion({ kind }: { readonly kind: QuestionKind }): ReactNode {
   const [number, setNumber] = useState(1);
-  return <Exercise key={number} kind={kind} number={number} onNext={setNumber} />;
+  const seed = QUESTION_KINDS.indexOf(kind) * SEEDS_PER_KIND + number;
+  return <Exercise key={number} kind={kind} number={number} seed={seed} onNext={setNumber} />;
 }
 
 interface ExerciseProps {
   readonly kind: QuestionKind;
   readonly number: number;
+  readonly seed?: number;
   readonly onNext: (number: number) => void;
 }
 
-function Exercise({ kind, number, onNext }: ExerciseProps): ReactNode {
+function Exercise({ kind, number, seed = number, onNext }: ExerciseProps): ReactNode {
   const { homework: words, course } = useWords(HOMEWORK_WORDS);
   const question = useMemo(
-    () => generateQuestion({ question: kind, nodes: 5, ...(kind === 'entry' && { generator: 2 }) }, number),
-    [kind, number],
+    () => generateQuestion({ question: kind, nodes: 5, ...(kind === 'entry' && { generator: 2 }) }, seed),
+    [kind, seed],
   );
   const [answer, setAnswer] = useState<string>();
   return (

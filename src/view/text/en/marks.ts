@@ -21,6 +21,7 @@ export const MARKS_EN = {
     about: (entry: string, what: string) => `${entry}: ${what}`,
     knows: (leader: string, count: number) => `${leader} knows of ${count} ${count === 1 ? 'copy' : 'copies'}`,
     known: (count: number) => `${count} known ${count === 1 ? 'copy' : 'copies'}`,
+    counted: (leader: string, count: number) => `${leader} counts ${count}`,
     knownTo: (leader: string) => `copies known to ${leader}`,
     writing: (leader: string) => `${leader} is saving its copy`,
     older: (entry: number, leader: number) => `it is from term ${entry}, so it cannot commit before an entry from term ${leader} does`,

@@ -48,6 +48,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
     about: (entry, what) => `${entry}：${what}`,
     knows: (leader, count) => `${leader}已知 ${count} 个副本`,
     known: (count) => `已知 ${count} 个副本`,
+    counted: (leader, count) => `${leader}：${count} 份`,
     knownTo: (leader) => `${leader}已知的副本`,
     writing: (leader) => `${leader}的副本正在落盘`,
     older: (entry, leader) => `它属于任期 ${entry}，只能随任期 ${leader} 的条目一并提交`,

@@ -83,7 +83,9 @@ export function useTraffic(
         return isPaused || trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat));
       });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
-      const next = traffic.update(isPaused ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
+      // The user chooses among waiting messages, so they come before the label of the cause.
+      const reservesLabel = isPaused && travellers.every(({ waitsIn }) => waitsIn === undefined);
+      const next = traffic.update(reservesLabel ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
       if (isPaused || still) placedNames.current = traffic.names(space, cause, next?.place);
