@@ -168,3 +168,21 @@ test('the picture of a run without notes keeps two thirds of the screen, with th
   await (await cluster.reach(cluster.button('Manual'))).tap();
   await expectInSight(cluster.button(/^Deliver all/));
 });
+
+test('a message’s actions cover neither its sender nor its receiver', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await cluster.open('#calm-election?step=7', 'learn');
+  for (const receiver of [1, 2, 4, 5]) {
+    await cluster.button(`RequestVote from node 3 to node ${receiver}`).tap();
+    const bar = page.getByRole('group', { name: `RequestVote 3 → ${receiver}` });
+    await expect(bar).toBeInViewport({ ratio: 1 });
+    const box = await bar.boundingBox();
+    for (const node of [3, receiver]) {
+      const { x, y, width, height } = await page.locator(`[data-mark="node"][data-node="${node}"] g[data-role]`).first().boundingBox();
+      const isCovered = x < box.x + box.width && box.x < x + width && y < box.y + box.height && box.y < y + height;
+      expect(isCovered, `node ${node}`).toBe(false);
+    }
+    await page.keyboard.press('Escape');
+  }
+});

@@ -1,6 +1,7 @@
 /** Positions menus and tooltips. */
 import { autoUpdate, computePosition, flip, offset, type Placement, type ReferenceElement, shift, size } from '@floating-ui/dom';
 import { type RefObject, useLayoutEffect } from 'react';
+import { topClearOf } from './clear-of.ts';
 
 /** Pixels between a popup and its anchor, and the edge of the window. */
 const GAP = 8;
@@ -8,6 +9,7 @@ const GAP = 8;
 /**
  * Shows an element with `popover="manual"` above the page, and keeps it beside its anchor and inside the window. It sets `--room` to the
  * height that is available. `isMoving`: the anchor may move in any animation frame. The popup changes sides rather than leave `boundary`.
+ * It moves up or down rather than cover one of the elements that `keptInSight` returns.
  */
 export function useAnchored(
   popup: RefObject<HTMLElement | null>,
@@ -15,6 +17,7 @@ export function useAnchored(
   placement: Placement,
   isMoving = false,
   boundary?: Element,
+  keptInSight?: () => readonly Element[],
 ): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a popup keeps its anchor.
   useLayoutEffect(() => {
@@ -32,7 +35,9 @@ export function useAnchored(
     ];
     const place = async (): Promise<void> => {
       const { x, y } = await computePosition(reference, element, { placement, strategy: 'fixed', middleware });
-      element.style.translate = `${pixels(x)} ${pixels(y)}`;
+      const obstacles = keptInSight?.().map((each) => each.getBoundingClientRect()) ?? [];
+      const top = topClearOf({ x, y, width: element.offsetWidth, height: element.offsetHeight }, obstacles, window.innerHeight, GAP);
+      element.style.translate = `${pixels(x)} ${pixels(top)}`;
     };
     return autoUpdate(reference, element, () => void place(), { animationFrame: isMoving });
   }, [popup, placement, isMoving]);

@@ -12,6 +12,8 @@ import { useText } from '../../session-context.tsx';
 export interface ObjectMenu {
   readonly title: string;
   readonly items: readonly MenuItem[];
+  /** A message's sender and receiver. */
+  readonly ends?: readonly NodeId[];
 }
 
 export function useNodeMenu(id: NodeId): ObjectMenu {
@@ -25,7 +27,7 @@ export function useMessageMenu(): ObjectMenu {
   const context = useActionContext();
   const message = selectedFlight(context)?.message;
   const title = message === undefined ? '' : `${text.messageName(namedType(message))} ${message.from} → ${message.to}`;
-  return { title, items: itemsOf(MESSAGE_MENU, text, context) };
+  return { title, items: itemsOf(MESSAGE_MENU, text, context), ends: message === undefined ? [] : [message.from, message.to] };
 }
 
 function itemsOf(sections: readonly (readonly Action[])[], text: Catalogue, context: ActionContext): readonly MenuItem[] {

@@ -59,11 +59,14 @@ export function ActionBar(props: ActionBarProps): ReactNode {
 /** How many of a node's actions fit into one row of a phone, before Details and the menu. */
 const PHONE_ACTIONS = 3;
 
-function Bar({ title, items, on, origin, onMore, onClose }: ObjectMenu & ActionBarProps): ReactNode {
+function Bar({ title, items, ends, on, origin, onMore, onClose }: ObjectMenu & ActionBarProps): ReactNode {
   const { short } = useText().network.menu;
   const bar = useRef<HTMLDivElement>(null);
   const anchor = (on.type === 'node' && origin.querySelector('g[data-role]')) || origin;
-  useAnchored(bar, () => anchor, 'top', on.type === 'message', origin.closest('[data-part="picture"]') ?? undefined);
+  const picture = origin.closest('[data-part="picture"]') ?? undefined;
+  const shapeOf = (node: NodeId) => picture?.querySelector(`[data-mark="node"][data-node="${node}"] g[data-role]`) ?? [];
+  const keptInSight = ends && (() => [anchor, ...ends.flatMap(shapeOf)]);
+  useAnchored(bar, () => anchor, 'top', on.type === 'message', picture, keptInSight);
   useEffect(() => {
     document.documentElement.toggleAttribute('data-action-bar', true);
     return () => document.documentElement.removeAttribute('data-action-bar');
