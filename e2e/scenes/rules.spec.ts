@@ -48,7 +48,9 @@ async function faultsOf(page: Page, { en: { headline, detail, captions = [] } }:
   const subjects = await page.evaluate(drawnSubjects, commands);
   if (subjects.length === 0) return ['no run is drawn'];
   if (/acknowledged write .* is lost/.test(headline)) subjects.push(LOST_WRITE);
-  return [...(await page.evaluate(hiddenSubjects, subjects)), ...(await page.evaluate(layoutFaults))];
+  const labels = await page.locator('div[data-side] svg text').allTextContents();
+  const cut = labels.filter((label) => /(?<!writing)…$/.test(label)).map((label) => `“${label}” is cut`);
+  return [...cut, ...(await page.evaluate(hiddenSubjects, subjects)), ...(await page.evaluate(layoutFaults))];
 }
 
 for (const screen of SAMPLE.keys()) {

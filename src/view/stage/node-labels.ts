@@ -41,6 +41,8 @@ export interface NodeLines {
   readonly isNews: boolean;
   /** The first fact together with the role, for a place without room for the title. */
   readonly summary?: string | undefined;
+  /** Shorter wordings of the title and the facts, for a row that would cut them. */
+  readonly shorter?: ReadonlyMap<string, string>;
   /** The words tell more than that the node is a follower, so they may also take room inside the ring. */
   readonly isImportant: boolean;
   /** The wordings of its progress towards a majority, longest first. */

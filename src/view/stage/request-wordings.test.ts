@@ -22,6 +22,8 @@ test.each([
   [378, ['put x=2', '→ unknown'], ['put x=2', 'unknown']],
   [378, ['put x=2:', 'waiting'], ['put x=2:', 'waiting']],
   [378, ['put colour=blue', '→ ok'], ['put colou…', '→ ok']],
+  [378, ['retry put x=1', '→ ok'], ['retry x=1', '→ ok']],
+  [378, ['put x=3 (+2):', 'waiting'], ['x=3 (+2)', 'waiting']],
   [308, ['put x=2', '→ 结果未知'], ['put x=2', '结果未知']],
 ])('in rows of %i pixels, %j stands in its node’s row, clear of the arrows', (width, lines, shown) => {
   const { layout } = planStage(contentAt([width, 448], [range(1, 9)]));

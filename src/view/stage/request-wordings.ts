@@ -27,11 +27,17 @@ export function requestSize({ lines, hasFigure }: RequestWording): Size {
 /** `texts` and the result are ordered largest first. Only `smallest` may be cut. */
 export function requestWordings({ rows }: Pick<StageLayout, 'rows'>, texts: readonly Lines[], smallest: Lines): readonly RequestWording[] {
   const width = (rows === undefined ? SHORT_WIDTH : widestSlot(rows)) - 2 * REQUEST.padding;
-  const cut = withoutJoiner(smallest).map((line) => fitText(line, width, FONT_SIZE));
+  const cut = withoutJoiner(smallest).map((line, position) => (position === 0 ? fitRequest(line, width) : fitText(line, width, FONT_SIZE)));
   const shortened = smallest.map((line, position) => (textWidth(line, FONT_SIZE) <= width ? line : (cut[position] ?? line)));
   const withFigure = texts.flatMap((lines) => [[lines.join(' ')], lines]).map((lines) => ({ lines, hasFigure: true }));
   const bare = [texts.at(-1) ?? smallest, shortened, cut.slice(0, 1)];
   return [...withFigure, ...bare.map((lines) => ({ lines, hasFigure: false }))];
+}
+
+/** "x=1" still reads as a write, so a request leaves out "put" if the rest then fits whole. */
+function fitRequest(request: string, width: number): string {
+  const wordings = [request, request.replace(/\bput (?=\S+=)/, '')];
+  return wordings.find((wording) => textWidth(wording, FONT_SIZE) <= width) ?? fitText(request, width, FONT_SIZE);
 }
 
 /** Removes the colon or the arrow that joins a request to its outcome. */

@@ -9,3 +9,15 @@ test.each([
   const layout = { rows: { head: 120, wordsStart: 140, wordsEnd: 208, height } };
   expect(rowWords(layout, { title: 'leader', facts: ['stale'], isNews: true }, ['term 1', 't1'])).toMatchObject(words);
 });
+
+test.each([
+  [68, { title: 'pre-vote', fact: 'stuck' }],
+  [100, { title: 'pre-candidate', fact: 'cannot commit' }],
+])('a column of %i pixels has the longest wordings that fit whole', (width, words) => {
+  const layout = { rows: { head: 120, wordsStart: 140, wordsEnd: 140 + width, height: 50 } };
+  const shorter = new Map([
+    ['pre-candidate', 'pre-vote'],
+    ['cannot commit', 'stuck'],
+  ]);
+  expect(rowWords(layout, { title: 'pre-candidate', facts: ['cannot commit'], isNews: true, shorter }, undefined)).toMatchObject(words);
+});

@@ -76,9 +76,11 @@ export function rowWords(layout: StageLayout, lines: NodeLines, term: readonly [
   const isShared = prefix !== '' && (title ?? note) !== undefined;
   const termLine = isShared ? undefined : term?.[width < WORDED_FROM ? 1 : 0];
   const hasNote = note !== undefined && (title === undefined || room > (termLine === undefined ? 1 : 2));
+  const shortened = (start: string, line: string): string =>
+    fitted(start + (fits(start + line) ? line : (lines.shorter?.get(line) ?? line)), width);
   const words = {
-    title: title && fitted(prefix + title, width),
-    fact: hasNote ? fitted((title === undefined ? prefix : '') + note, width) : undefined,
+    title: title && shortened(prefix, title),
+    fact: hasNote ? shortened(title === undefined ? prefix : '', note) : undefined,
     term: termLine,
   };
   const count = Object.values(words).filter((line) => line !== undefined).length;

@@ -42,6 +42,8 @@ export const RING_EN = {
   wall: 'Partition',
   wallHeals: 'Heal the partition',
   staleLeader: 'stale leader',
+  /** For narrow rows. */
+  short: { preCandidate: 'pre-vote', cannotCommit: 'stuck' },
   writing: 'writing…',
   empty: 'empty',
   heartbeat: 'heartbeat',

@@ -37,6 +37,7 @@ export const RING_ZH: Catalogue['ring'] = {
   wall: '分区',
   wallHeals: '恢复网络',
   staleLeader: '旧领导者',
+  short: { preCandidate: '预投票', cannotCommit: '受阻' },
   writing: '写盘中…',
   empty: '无条目',
   heartbeat: '心跳',

@@ -66,7 +66,16 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
 export function rowLines(wording: Wording, model: NodeModel, detail: Detail): NodeLines {
   const lines = linesOf({ ...wording, few: true }, model, detail === 'medium' || detail === 'small' ? detail : 'head');
   const isNamed = lines.title === undefined && !wording.few;
-  return isNamed ? { ...lines, title: roleWords(wording.text, wording.setup, model).title } : lines;
+  const title = isNamed ? roleWords(wording.text, wording.setup, model).title : lines.title;
+  return { ...lines, title, shorter: shorterWordings(wording.text, model.role) };
+}
+
+function shorterWordings({ screen, stage, ring: { short } }: Catalogue, role: Role): ReadonlyMap<string, string> {
+  return new Map([
+    [`${screen.role[role]}, ${screen.frozen}`, screen.frozen],
+    [screen.role['pre-candidate'], short.preCandidate],
+    [stage.leader['cannot-commit'], short.cannotCommit],
+  ]);
 }
 
 function linesOf(wording: Wording, model: NodeModel, detail: Exclude<Detail, 'tiny' | 'dot'>): NodeLines {
