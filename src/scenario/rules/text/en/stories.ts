@@ -89,7 +89,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   'consistency-check': {
     situation: 'Entry 1 is the committed x=2, but node 2 has an old x=1 there.',
     event: 'Node 1 has won. Its heartbeat says that entry 1 is committed.',
-    question: 'Should node 2 accept the heartbeat?',
+    question: 'Should node 2 accept the heartbeat with “commit 1”?',
     reactions: ['Node 2 rejects it, because its entry 1 has another term.', 'Node 2 accepts it, and commits its own x=1.'],
   },
   'append-only': {
@@ -173,7 +173,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   'removed-servers': {
     situation: 'Node 3 is removed while it is cut off, so it never learns of that.',
     event: 'The network heals. Node 3 gets no heartbeats, and requests votes in term 2.',
-    question: 'Should node 1 adopt the higher term?',
+    question: 'Should node 1 adopt the higher term and step down?',
     reactions: ['Node 1 ignores the request, and keeps leading.', 'Node 1 adopts term 2, and steps down.'],
   },
   'serial-numbers': {
@@ -183,8 +183,8 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'read-index': {
     situation: 'Node 1 has committed x=1, and is then cut off.',
-    event: 'Node 2 has won term 2 and committed x=2. A client is about to read x at node 1.',
-    question: 'Node 1 knows nothing of this. When may it answer?',
+    event: 'Unknown to node 1, node 2 leads and has committed x=2. A client is about to read x at node 1.',
+    question: 'When may node 1 answer the read?',
   },
   'commit-before-read': {
     situation: 'Node 1 has committed x=1, but its followers do not know that yet.',

@@ -89,7 +89,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   'consistency-check': {
     situation: '条目 1 是已提交的 x=2，但节点 2 在那里是旧的 x=1。',
     event: '节点 1 已当选。它的心跳表明条目 1 已提交。',
-    question: '节点 2 应该接受这个心跳吗？',
+    question: '节点 2 应该接受这个带有“提交至 1”的心跳吗？',
     reactions: ['节点 2 的条目 1 任期不同，所以它拒绝了心跳。', '节点 2 接受心跳，提交了自己的 x=1。'],
   },
   'append-only': {
@@ -170,7 +170,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   'removed-servers': {
     situation: '节点 3 在被隔离时遭到移除，所以并不知情。',
     event: '网络恢复。节点 3 收不到心跳，于是在任期 2 请求投票。',
-    question: '节点 1 应该采用更高的任期吗？',
+    question: '节点 1 应该采用更高的任期并退位吗？',
     reactions: ['节点 1 忽略请求，继续领导。', '节点 1 采用任期 2 并退位。'],
   },
   'serial-numbers': {
@@ -180,8 +180,8 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'read-index': {
     situation: '节点 1 提交了 x=1，随后被隔离。',
-    event: '节点 2 已赢得任期 2 并提交了 x=2。客户端即将在节点 1 读取 x。',
-    question: '节点 1 对此一无所知。它何时可以响应？',
+    event: '节点 1 不知道节点 2 已当选并提交了 x=2。客户端即将在节点 1 读取 x。',
+    question: '节点 1 何时可以响应读取？',
   },
   'commit-before-read': {
     situation: '节点 1 已提交 x=1，但跟随者还不知道。',
