@@ -317,3 +317,13 @@ test('a pasted table becomes markup, and Undo restores what was pasted', async (
   await page.keyboard.press('ControlOrMeta+z');
   await expect(text).toHaveValue('Compare');
 });
+
+test('the slide editor reports a link to a rule that does not exist', async ({ page }) => {
+  await page.goto('./#lecture');
+  await button(page, 'Add a slide').click();
+  const text = page.getByLabel('Text of the slide');
+  await text.fill('[Why?](#rule-prevote)');
+  await expect(page.getByText('There is no rule at #rule-prevote.')).toBeVisible();
+  await text.fill('[Why?](#rule-pre-vote)');
+  await expect(page.getByText('There is no rule')).toBeHidden();
+});

@@ -97,7 +97,8 @@ export const CREATE_EN = {
     slideText: 'Text of the slide',
     converted: 'The pasted text was converted. Undo restores it as it was pasted.',
     markup:
-      'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code. You can paste lists, tables and https links.',
+      'Start a list item with “- ” or “1. ”. Write *emphasis*, **bold** and `code`, and put ``` above and below a block of code. You can paste lists, tables and https links. To link to a rule, write [Why?](#rule-one-vote).',
+    unknownRule: (address: string): string => `There is no rule at ${address}. “Add a part” lists the rules.`,
     notes: 'Speaker notes',
     differs: 'Your lesson in Teach differs from the lecture’s copy.',
     update: 'Use the edited lesson',

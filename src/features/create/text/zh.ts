@@ -90,7 +90,9 @@ export const CREATE_ZH: CreateWords = {
     slideTitle: '幻灯片标题',
     slideText: '幻灯片正文',
     converted: '已转换粘贴的文本。撤销可恢复粘贴时的原文。',
-    markup: '列表项以“- ”或“1. ”开头。可使用 *强调*、**粗体** 和 `代码`；代码块的上下各写一行 ```。也可以粘贴列表、表格和 https 链接。',
+    markup:
+      '列表项以“- ”或“1. ”开头。可使用 *强调*、**粗体** 和 `代码`；代码块的上下各写一行 ```。也可以粘贴列表、表格和 https 链接。要链接到某条规则，请写 [为什么？](#rule-one-vote)。',
+    unknownRule: (address) => `${address} 没有对应的规则。“添加内容”中列出了各条规则。`,
     notes: '演讲者备注',
     differs: '“教学”中的这节课程与讲座里的副本不同。',
     update: '改用修改后的课程',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { unitSections } from '../lesson/unit/files.ts';
-import { linkedRules, storiesOnSlide } from './linked-rules.ts';
+import { linkedRules, storiesOnSlide, unknownRuleLinks } from './linked-rules.ts';
 
 const idsOf = (rules) => rules.map(({ id }) => id);
 
@@ -27,4 +27,9 @@ test('the lectures link only to listed rules, and to the same ones in both langu
 test('the lectures link to every rule of the course’s summary', () => {
   const linked = slideTexts('en').flatMap(linkedRules);
   expect(idsOf(RULE_CATALOGUE.filter((rule) => rule.protects !== undefined && !linked.includes(rule)))).toEqual([]);
+});
+
+test('a mistyped rule is reported once, and other links are not', () => {
+  const text = '[a](#rule-prevote) [b](#rule-prevote) [c](#rule-pre-vote?step=3) [d](#figure-8) `[e](#rule-none)`';
+  expect(unknownRuleLinks(text)).toEqual(['#rule-prevote']);
 });

@@ -21,3 +21,9 @@ export function storiesOnSlide(parts: readonly DeckPart[], position: number): re
   const onOwnLine = text.match(LINE_WITH_ONLY_A_LINK)?.flatMap(linkedRules) ?? [];
   return linkedRules(text).filter((rule) => onOwnLine.includes(rule) || !earlier.includes(rule));
 }
+
+/** Returns the targets of links that look like a rule's address, but name no rule. */
+export function unknownRuleLinks(text: string): readonly string[] {
+  const addresses = linkTargets(text).flatMap((target) => target.match(/^#rule-[^?]*/)?.[0] ?? []);
+  return [...new Set(addresses)].filter((address) => !ADDRESSABLE_RULES.some((rule) => ruleAddress(rule) === address));
+}

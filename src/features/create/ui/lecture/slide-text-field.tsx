@@ -2,6 +2,7 @@
 import { type ClipboardEvent, type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useWords } from '#ui/feature-text.ts';
+import { unknownRuleLinks } from '#ui/kit/rules.ts';
 import { convertPasted } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
@@ -17,6 +18,7 @@ interface SlideTextFieldProps {
 export function SlideTextField({ value, onChange }: SlideTextFieldProps): ReactNode {
   const { lecture: words } = useWords(CREATE_WORDS).create;
   const [afterConversion, setAfterConversion] = useState<string>();
+  const [unknownRule] = unknownRuleLinks(value);
   const paste = (event: ClipboardEvent<HTMLInputElement | HTMLTextAreaElement>): void => {
     const field = event.currentTarget;
     const before = field.value.slice(0, field.selectionStart ?? 0);
@@ -36,7 +38,10 @@ export function SlideTextField({ value, onChange }: SlideTextFieldProps): ReactN
     <>
       <Field label={words.slideText} value={value} max={LECTURE_LIMITS.text} isLong onChange={onChange} onPaste={paste} />
       <p className={styles.muted}>
-        <strong aria-live="polite">{value === afterConversion && words.converted}</strong> {words.markup}
+        <strong aria-live="polite">
+          {value === afterConversion && words.converted} {unknownRule !== undefined && words.unknownRule(unknownRule)}
+        </strong>{' '}
+        {words.markup}
       </p>
     </>
   );
