@@ -148,3 +148,15 @@ test('on a phone held sideways, a rule shows all its nodes', async ({ page }) =>
   await page.goto('./#rule-own-term-commit');
   for (const node of [1, 2, 3]) await expect(page.locator(`[data-mark="node"][data-node="${node}"]`)).toBeInViewport({ ratio: 0.9 });
 });
+
+test('closing a rule says how to return only if it holds work', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  for (const keys of [[], ['2', 'k']]) {
+    await openRule(page);
+    await press(cluster, page, keys);
+    await cluster.button('Back to my run').click();
+    await expect(page).toHaveURL(/#calm-election/);
+    await expect(page.getByText('Back button returns to that work')).toHaveCount(keys.length === 0 ? 0 : 1);
+  }
+});

@@ -53,6 +53,7 @@ export const NOTICES_EN = {
     text: () => 'This run has reached the maximum length.',
     wayOn: 'Go back and continue from an earlier step, or start with another seed.',
   },
+  'rule-closed': { text: () => 'You closed a rule that you had changed.', wayOn: 'The browser’s Back button returns to that work.' },
   'not-fetched': {
     text: () => 'The code that opens links and scenarios could not be loaded.',
     wayOn: 'Try again when the network is back. If that fails, reload the page.',

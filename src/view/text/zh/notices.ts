@@ -29,6 +29,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
     text: () => '此次运行过长，无法放入链接，且浏览器存储空间不足：重新加载将恢复到较早的状态。',
     wayOn: '请通过“分享”将整个运行保存为文件。',
   },
+  'rule-closed': { text: () => '你修改过的规则已关闭。', wayOn: '用浏览器的后退按钮可以回到这些修改。' },
   'not-fetched': { text: () => '用于打开链接和场景的代码加载失败。', wayOn: '请在网络恢复后重试；若仍失败，请重新加载页面。' },
   'unknown-preset': { text: () => '没有这个场景。', wayOn: '请从列表中选择。' },
   quiet: { text: () => '集群空闲。', wayOn: '请发送客户端请求；若有节点宕机，也可以重启它。' },
