@@ -78,3 +78,14 @@ test('with reduced motion, a first visit says what Raft is for before it plays',
   await page.goto(baseURL);
   await expect(page.getByText('Raft keeps the same log')).toBeVisible();
 });
+
+test('a story’s question emphasises the message that it asks about, and does not call a leader stale', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#rule-lower-term', 'learn');
+  await cluster.button('From the start').click();
+  await expect(page.getByText('Scene 1/4')).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByText('Scene 2/4')).toBeVisible();
+  await expect(page.locator('[data-message][data-dimmed="false"]')).toHaveAccessibleName(/AppendEntries.* 1 to (node )?3/);
+  await expect(page.locator('[data-part="board"]')).not.toContainText('stale');
+});

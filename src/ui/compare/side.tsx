@@ -2,7 +2,7 @@
 
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from 'react';
 import type { StageView } from '#scenario';
-import { type ClusterSetup, followsRaft, mapPair, type Side } from '#sim';
+import { type ClusterSetup, followsRaft, type MessageId, mapPair, type Side } from '#sim';
 import { decisionMarks, harmMarks } from '#view/compare';
 import { type Mark, mainViolation } from '#view/step';
 import { Button } from '../controls/button.tsx';
@@ -123,10 +123,21 @@ function useSideMarks({ open, side, position }: SideStageProps, layout: StoryLay
       picture: layout,
       isAtResult: hasOutcome || scene !== undefined,
       isAboutState: hasOutcome || scene?.kind === 'situation',
+      isBeforeDecision: scene?.kind === 'situation' || scene?.kind === 'question',
+      askedMessage: scene?.kind === 'question' ? decidingMessage(open, side) : undefined,
       namedIndexes: (scene && layout?.named.get(scene)) ?? harmIndexes,
       atHarm: harm || scene ? chooseMarks : undefined,
     };
   }, [open, side, cursor, layout, hasOutcome, step, node, harm, scene]);
+}
+
+/** Returns the message whose delivery leads to the story's decision; undefined if a timeout or a command does. */
+function decidingMessage({ story, storyRuns }: OpenComparison, side: Side): MessageId | undefined {
+  const decision = story?.find(({ kind }) => kind === 'decision');
+  if (decision === undefined || storyRuns === undefined) return undefined;
+  const frames = storyRuns[side].frames.slice(0, decision.frames[side] + 1);
+  const cause = frames.findLast(({ event }) => 'node' in event && event.node === decision.node && event.type !== 'stored')?.event;
+  return cause?.type === 'deliver' ? cause.flight.id : undefined;
 }
 
 /** The leader's bookkeeping would distract from a rule that is not about it. */

@@ -3,7 +3,7 @@
 import { createContext, useContext } from 'react';
 import type { Index, NodeId } from '#raft';
 import type { ComparedRuns, Comparison, Session } from '#session';
-import type { FrameNumber, Side } from '#sim';
+import type { FrameNumber, MessageId, Side } from '#sim';
 import type { StoryPicture } from '#view/compare';
 import type { Mark, NarratedRun } from '#view/step';
 import { sessionState } from './run-state.ts';
@@ -49,6 +49,10 @@ export interface SideMarks {
   readonly picture: StoryPicture | undefined;
   /** The sentences describe a state, so the names of passing messages would distract. */
   readonly isAboutState: boolean;
+  /** A rule's story has not reached its decision, and must not give it away. */
+  readonly isBeforeDecision: boolean;
+  /** The message that a story's question is about. */
+  readonly askedMessage: MessageId | undefined;
   /** Both runs show the harm or their outcomes. */
   readonly isAtResult: boolean;
   /** The step whose transient marks are drawn; 0 for none. */

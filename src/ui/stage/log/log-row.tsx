@@ -1,11 +1,12 @@
 /** One row of the log grid: the node's name, its snapshot and cells, and its marks. */
 
-import { memo, type ReactNode, useCallback } from 'react';
+import { memo, type ReactNode, useCallback, useContext } from 'react';
 import type { Index } from '#raft';
 import { isLit, roleOf } from '#view/frame';
 import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk } from '#view/log';
 import { marksOf } from '#view/step';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { SideContext } from '../../state/comparison.ts';
 import { useIsAsking } from '../../state/stage-scene.ts';
 import { NodeShape } from '../ring/node/node-shape.tsx';
 import { termStyle } from '../ring/node/term-style.ts';
@@ -147,7 +148,8 @@ function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role
 
   const label = useSetup().given?.[node.id - 1]?.label;
   const word = node.paused ? `${screen.role[role]}, ${screen.frozen}` : screen.role[role];
-  const isStale = stale && !isAsking;
+  const isBeforeDecision = useContext(SideContext)?.isBeforeDecision;
+  const isStale = stale && !isAsking && !isBeforeDecision;
   const known = isStale ? `${word}, ${stage.leader.stale}` : word;
   const name = members.length === 1 ? stage.log.row(node.id, known) : stage.log.rows(members, known);
   const flags = stage.log.markers(Math.min(lastOnDisk(node), row.last), node.commit, node.applied);

@@ -26,7 +26,8 @@ export function useContents({ flights, number }: Frame): Contents {
   const playing = useSessionState((state) => state.playing);
   const moment = useSessionState((state) => (state.playing && state.byMeaning ? state.telling.moment : undefined));
   const isAsking = useIsAsking();
-  const isAboutState = useContext(SideContext)?.isAboutState;
+  const { isAboutState, askedMessage } = useContext(SideContext) ?? {};
+  const asked = flights.find(({ id }) => id === askedMessage);
   const contentOf = useContentOf();
   const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
   const hasHeartbeats = !playing && scene === undefined && flights.some(isRoutine);
@@ -56,6 +57,7 @@ export function useContents({ flights, number }: Frame): Contents {
   const hasLabel = (flight: Flight): boolean => {
     if (isWaiting(flight) || (showsHeartbeats && isRoutine(flight))) return true;
     if (playing) return !isRoutine(flight) && isOfHeadline(flight);
+    if (asked !== undefined) return flight === asked;
     if (isAboutState && (isRoutine(flight) || !pointsAt(scene, 'messages'))) return false;
     if (isRoutine(flight) && isSummary) return false;
     // The name of a reply is its verdict, which may be the answer to an open question.
