@@ -26,6 +26,19 @@ const differUpTo = (node, other, last) =>
 const wasRemoved = ({ before, after, index }) => !hasCommitted(after, entryOn(before, index));
 const configurationsIn = (frames) => frames.flatMap(({ facts }) => facts.filter(({ type }) => type === 'ConfApplied'));
 
+/** A follower with unacknowledged entries replied to a heartbeat, and got no entries up to the next heartbeat. */
+function hasIgnoredReply({ run, after, frame }) {
+  return run.frames.slice(0, frame.number).some(({ event, nodes, number }) => {
+    if (event.type !== 'deliver' || event.node !== after.id || event.flight.message.type !== 'MsgHeartbeatResp') return false;
+    const follower = event.flight.message.from;
+    const leader = nodes[after.id - 1];
+    const isBehind = leader.progress.some(({ id, match }) => id === follower && match < lastEntryOf(leader).index);
+    const sent = run.frames.slice(number, frame.number + 1).flatMap(sentIn);
+    const types = sent.filter(({ from, to }) => from === after.id && to === follower).map(({ type }) => type);
+    return isBehind && types.includes('MsgHeartbeat') && !types.includes('MsgApp');
+  });
+}
+
 function hasUnsavedState({ after, frame }) {
   const { term, vote } = after.durable;
   const isUnsaved = (message) => message.term > term || (message.type === 'MsgVoteResp' && !message.reject && message.to !== vote);
@@ -163,13 +176,7 @@ const EVENTS = {
     ({ after }) =>
       leads(after) && after.conf.autoLeave && !entriesOf(after.log).some((entry) => isChange(entry) && entry.index > after.applied),
   ],
-  'answers-are-heeded': [
-    'NODE stopped sending entries to a follower that needed them',
-    ({ after, frame }) =>
-      sentIn(frame).some(
-        ({ type, to }) => type === 'MsgHeartbeat' && after.progress.some(({ id, match }) => id === to && match < lastEntryOf(after).index),
-      ),
-  ],
+  'answers-are-heeded': ['NODE did not resend unacknowledged entries after a follower’s reply', hasIgnoredReply],
   'indexes-ordered': ['NODE’s snapshot, commit index and log became inconsistent', hasInconsistentIndexes],
   recovered: ['NODE lost stored data in a restart', hasLostData],
   'no-panic': ['NODE stopped in a state that Raft rules out', ({ after }) => after.health === 'stopped'],

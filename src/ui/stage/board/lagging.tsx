@@ -17,7 +17,7 @@ const stores = new WeakMap<Session, StoreApi<SessionState>>();
 function movingCause(session: Session, first: Session, { cursor, steppedFrom }: SessionState): Flight | undefined {
   const { nodes, flights } = session.frame(cursor);
   if (REDUCED_MOTION.matches || nodes.length > FOCUS_ABOVE || flights.length > CANVAS_ABOVE) return undefined;
-  // Of a rule's scenes, only the decision is about the last of the events that lead to it.
+  // In a rule's story, only the decision is about its last event. The other scenes show a state.
   const scenes = storyOf(first)?.story?.filter(({ frames }) => frames[session === first ? 0 : 1] === cursor) ?? [];
   const isDecision = scenes.some(({ kind }) => kind === 'decision');
   if (scenes.length > 0 && !isDecision && steppedFrom !== cursor - 1) return undefined;

@@ -110,7 +110,7 @@ export const EVENTS_EN = {
     `${ref.Node(node)} learns that ${ref.node(from)} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `${ref.Node(node)} wins the election and becomes leader of term ${term}.`,
   winsSo: (isAlone: boolean, index: Index) =>
-    `It appends${isAlone ? '' : ' and sends'} an empty ${ref.entry(index)} (a no-op)${index === 1 ? ', as every etcd leader does' : '. Committing it will also commit all earlier entries'}.`,
+    `It appends${isAlone ? '' : ' and sends'} an empty ${ref.entry(index)} (a no-op)${index === 1 ? ', as every etcd leader does' : '. Committing it also commits all earlier entries'}.`,
   announces: () => 'It announces itself with heartbeats.',
   leader: (node: NodeId, isSole: boolean) => (isSole ? refer('node', [node], 'The leader') : ref.Node(node)),
   stepsDown: (node: NodeId, term: Term) => `${ref.Node(node)} sees term ${term} and steps down.`,
@@ -237,7 +237,7 @@ export const EVENTS_EN = {
   callTimeoutSo: (isRead: boolean) =>
     isRead
       ? 'A read has no side effects; the client can retry it.'
-      : 'The client cannot know whether the request has taken effect, or will later.',
+      : 'The client cannot know whether the request has taken effect. It can also take effect later.',
   retry: (what: string, node: NodeId) => `The client got no response and retries at ${ref.node(node)}: ${what}.`,
   retrySo: (isRead: boolean) =>
     isRead ? 'A read is always safe to retry.' : 'The request keeps its serial number, so it takes effect only once.',

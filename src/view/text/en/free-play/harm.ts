@@ -30,7 +30,7 @@ const OF_PROPERTY: Readonly<Record<PropertyName, (node: NodeId, index: Index, te
   'quorum-heard': (node) => `${ref.Node(node)} kept leading without hearing from a majority`,
   'transfer-is-quiet': (node) => `${ref.Node(node)} accepted a write during a transfer`,
   'joint-is-left': (node) => `${ref.Node(node)} did not leave joint consensus when it should have`,
-  'answers-are-heeded': (node) => `${ref.Node(node)} stopped sending entries to a follower that needed them`,
+  'answers-are-heeded': (node) => `${ref.Node(node)} did not resend unacknowledged entries after a follower’s reply`,
   'indexes-ordered': (node) => `${ref.Node(node)}’s snapshot, commit index and log became inconsistent`,
   recovered: (node) => `${ref.Node(node)} lost stored data in a restart`,
   'no-panic': (node) => `${ref.Node(node)} stopped in a state that Raft rules out`,
