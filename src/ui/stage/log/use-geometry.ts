@@ -129,13 +129,14 @@ function foldingOrder(steps: readonly Step[], axis: LogAxis): Record<'conflicts'
   return { conflicts: conflicts.map((index) => columnOf(axis, index)), noOps: noOps.map((index) => columnOf(axis, index)) };
 }
 
-/** Outside scenes, the progress matters more than the values while a leader waits for copies, unless the step marks a value. */
+/** Outside scenes, the progress outranks the values while a leader waits for copies, unless a value is marked or a read waits. */
 function isAboutProgress({ scene, marks, frame }: Step, isLaboratory: boolean): boolean {
   if (scene !== undefined) return pointsAt(scene, 'progress') && !pointsAt(scene, 'values');
   const tags = marksOf(marks, 'tag');
   const marksValue = tags.some(({ column, tone }) => column === 'values' && tone !== undefined);
   const isReplicating = frame.nodes.some(({ state, commit, log }) => state === 'StateLeader' && commit < lastIndexOf(log));
-  return isLaboratory && isReplicating && !marksValue && tags.some(({ column }) => column === 'state');
+  const isReading = frame.calls.some(({ op, result }) => op.type === 'get' && result === undefined);
+  return isLaboratory && isReplicating && !marksValue && !isReading && tags.some(({ column }) => column === 'state');
 }
 
 /** Only the reason for a pause needs more width than the name of a state. */
