@@ -77,3 +77,19 @@ for (const screen of SAMPLE.keys()) {
     }
   });
 }
+
+test('a story that loses most of its width draws nothing with a negative size', async ({ page }) => {
+  const errors = [];
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  await new ClusterPage(page).open('#rule-odd-size', 'learn');
+  const side = page.locator('section > div[data-side="1"]');
+  await expect(side.locator('[data-copies-of]').first()).toBeVisible();
+  // While the window shrinks, a side is this narrow until the comparison has changed its arrangement.
+  await side.evaluate(async (element) => {
+    for (const width of [195, 130, 60]) {
+      element.style.width = `${width}px`;
+      for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    }
+  });
+  expect(errors).toEqual([]);
+});

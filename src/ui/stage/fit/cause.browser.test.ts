@@ -13,7 +13,7 @@ describe.each(USUAL_SCREENS)('$name', (screen) => {
     'in random run %i, the arrow joins the sender and the receiver of the cause',
     async (seed) => {
       const scenario = randomScenario(seed);
-      const steps = runScenario(scenario, 260).frames.filter(({ number }) => number % 13 === 12);
+      const steps = runScenario(scenario, 260).frames.filter(({ number }) => number % 13 === 1);
       const stage = await mountStage(screen, scenario, { frame: steps[0].number });
       for (const { number } of steps) {
         await stage.show({ frame: number });

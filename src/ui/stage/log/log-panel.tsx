@@ -24,7 +24,8 @@ export function Logs({ place, box: area, rows, hasHeads }: LogsProps): ReactNode
   const role = usePartRole();
   const { screen } = useText();
   const [box, measured] = useScrollBox();
-  const size = (rows === undefined ? measured : undefined) ?? { width: widthOf(area), height: heightOf(area) };
+  // While the window shrinks, the heads of the rows can be wider than the whole stage.
+  const size = (rows === undefined ? measured : undefined) ?? { width: Math.max(0, widthOf(area)), height: heightOf(area) };
   useReportLogsShown();
   return (
     <section className={styles.panel} role={role} aria-label={screen.log.title} data-place={place} data-planned={rows !== undefined}>
