@@ -96,6 +96,8 @@ test('both pictures of a comparison show what their captions name', async ({ pag
 test('a slide shows its rule beside both runs', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto('./#?screen=present&from=lecture&unit=safety&item=7');
+  await expect(page.getByRole('heading', { name: 'The commit rule' })).toBeVisible();
+  await page.keyboard.press('ArrowDown');
   await expectDrawn(page);
   const captions = page.locator('[data-slide] figcaption');
   await expect(captions).toHaveText([/No node has applied anything/, /node 5 has applied x\s=\s3/]);

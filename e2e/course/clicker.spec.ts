@@ -6,15 +6,15 @@ test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
 const LAST_PART = 16;
 const RULES_BY_PART = {
-  2: ['consistency-check', 'conflicts-only', 'append-only'],
+  2: ['append-only'],
   4: ['election-restriction', 'last-term'],
   7: ['own-term-commit'],
   11: ['saved-term', 'saved-vote'],
   13: ['fsync'],
 };
 
-const openPart = (page, part) => page.goto(`./#?screen=present&from=lecture&unit=safety&item=${part}`);
-const partNumber = (page, part) => page.getByText(`Part ${part} of ${LAST_PART}`);
+const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
+const partNumber = (page, part) => page.getByText(`Part ${part} of `);
 const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
 const expectSituation = (page, id) => expect(headline(page)).toHaveText(scenesOfRule(ruleById(id))[0].en.headline);
 
@@ -50,20 +50,20 @@ test('Page Down alone gives the lecture, and shows each of its rules on the way'
 });
 
 test('a lecturer skips one story or all the others, also after a reload', async ({ page }) => {
-  await openPart(page, 2);
-  await expect(partNumber(page, 2)).toBeVisible();
-  for (const id of RULES_BY_PART[2].slice(0, 2)) {
+  await openPart(page, 5, 'elections');
+  await expect(partNumber(page, 5)).toBeVisible();
+  for (const id of ['heartbeat-timer', 'step-down']) {
     await page.keyboard.press('ArrowRight');
     await expectSituation(page, id);
     await page.reload();
     await expectSituation(page, id);
     await page.keyboard.press('PageUp');
-    await expect(partNumber(page, 2)).toBeVisible();
+    await expect(partNumber(page, 5)).toBeVisible();
   }
   for (const [key, part] of [
-    ['ArrowDown', 3],
-    ['PageUp', 2],
-    ['PageDown', 3],
+    ['ArrowDown', 6],
+    ['PageUp', 5],
+    ['PageDown', 6],
   ]) {
     await page.keyboard.press(key);
     await expect(partNumber(page, part)).toBeVisible();
@@ -77,4 +77,52 @@ test('↓ skips to the next proof, and from the last one to the next part', asyn
     await page.keyboard.press('ArrowDown');
   }
   await expect(partNumber(page, 11)).toBeVisible();
+});
+
+test('a picture that answers a story appears after that story, or when ↓ skips it', async ({ page }) => {
+  const picture = page.locator('[data-picture="without-election-restriction"]');
+  await openPart(page, 4);
+  await expect(partNumber(page, 4)).toBeVisible();
+  await expect(picture).toBeHidden();
+  await page.keyboard.press('PageDown');
+  await expectSituation(page, 'election-restriction');
+  await page.keyboard.press('Escape');
+  await expect(picture).toBeVisible();
+
+  await page.reload();
+  await expect(partNumber(page, 4)).toBeVisible();
+  await expect(picture).toBeHidden();
+  await page.keyboard.press('ArrowDown');
+  await expect(picture).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(partNumber(page, 5)).toBeVisible();
+
+  await page.goto('./#lecture?unit=safety&item=4');
+  await expect(picture).toBeVisible();
+});
+
+test('a slide’s picture is drawn while the previous slide is shown', async ({ page }) => {
+  await openPart(page, 0, 'elections');
+  await page.waitForFunction(() => document.querySelector('[data-part="easel"]') !== null);
+  await expect(page.locator('[data-part="easel"]')).toHaveCount(0);
+  const firstState = page.waitForFunction(() => document.querySelector('[data-picture]')?.getAttribute('aria-busy'));
+  await page.keyboard.press('PageDown');
+  expect(await (await firstState).jsonValue()).toBe('false');
+  await expect(page.locator('[data-picture="silence"] img')).toBeVisible();
+});
+
+test('a student who reads a lecture’s run is offered its rules at the end, and returns there', async ({ page }) => {
+  await page.goto('./#lecture?unit=safety&item=9');
+  for (const scene of ['Node 1 creates entry 2', 'Node 5 lacks entry 2', 'so every later leader has it']) {
+    await expect(page.locator('[data-part="sentence"]')).toContainText(scene);
+    await expect(page.locator('[data-settled="false"]')).toHaveCount(0);
+    await page.keyboard.press('ArrowRight');
+  }
+  const menu = page.getByRole('button', { name: 'Why is it needed?' });
+  await menu.click();
+  await page.getByRole('button', { name: ruleById('election-restriction').en.title }).click();
+  await expectSituation(page, 'election-restriction');
+  await page.reload();
+  await page.getByRole('button', { name: /^Back to/ }).click();
+  await expect(menu).toBeVisible();
 });

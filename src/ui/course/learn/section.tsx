@@ -1,10 +1,11 @@
 /** A section of a chapter: the problem, the rule in a box, and the reasons, with their pictures, pairs and proofs. */
 import type { ReactNode } from 'react';
-import { RULE_CATALOGUE, ruleAddress } from '#scenario';
+import { ruleAddress } from '#scenario';
 import { useText } from '../../session-context.tsx';
 import type { Chapter, Explanation } from '../lesson/chapters.ts';
 import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../lesson/unit/pictures.ts';
 import { courseSection } from '../lesson/unit/sections.ts';
+import { rulesOfSection } from '../lesson/unit/stated-rules.ts';
 import { RunPicture } from '../slides/pictures/run-picture.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
 import { LogQuestion } from './figures/log-question.tsx';
@@ -47,10 +48,10 @@ export function Section({ explanation, chapter }: { readonly explanation: Explan
   );
 }
 
-/** Links to the stories of the rules that a section teaches. */
+/** Links to the stories of the rules that a section states. */
 function RuleStories({ section }: { readonly section: string }): ReactNode {
   const { course: words, language } = useText();
-  return RULE_CATALOGUE.filter(({ course }) => course === section).map((rule) => (
+  return rulesOfSection(section).map((rule) => (
     <p key={rule.id} data-paper="no">
       <a href={ruleAddress(rule)}>{words.ruleStory(rule[language].title)}</a>
     </p>

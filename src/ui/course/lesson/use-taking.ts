@@ -5,6 +5,7 @@ import { type Choice, type Place, placeAfter, placeAt, questionsOf, restOf, want
 import { isSameRun } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../../session-context.tsx';
+import { coveredStop, keepStopWhenCovered } from '../../state/covered-stop.ts';
 import { freePlayStart, useIsFreePlay, useSlide } from '../../state/free-play.ts';
 import { allowsFreePlay, leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
 import { continuesFreePlay } from './continued-free-play.ts';
@@ -40,11 +41,7 @@ export function useTaking(run: OpenRun): Taking {
   const playing = useSessionState((state) => state.playing);
 
   useLessonPace();
-  const isAtEnd = place.step >= steps.length;
-  useEffect(() => {
-    if (isAtEnd && of.host === undefined) atEnd.add(of);
-    else atEnd.delete(of);
-  }, [of, isAtEnd]);
+  useKeptEnd(run, place.step >= steps.length);
   useEffect(() => {
     let isWanted = true;
     void session.idle().then(async () => {
@@ -111,6 +108,15 @@ export function useTaking(run: OpenRun): Taking {
   };
 }
 
+/** Lets a finished lesson return to its end, for example after a rule has covered it. */
+function useKeptEnd({ of, steps }: OpenRun, isAtEnd: boolean): void {
+  useEffect(() => {
+    if (isAtEnd && of.host === undefined) atEnd.add(of);
+    else atEnd.delete(of);
+    return isAtEnd && of.host?.place !== undefined ? keepStopWhenCovered(() => steps.length) : undefined;
+  }, [of, steps, isAtEnd]);
+}
+
 /** Continues the lesson after the command that it asked for. Returns true after any other, if that starts free play; else it ends the lesson. */
 function useCommands(run: OpenRun, place: Place, isOpen: boolean, goOn: () => void): boolean {
   const session = useSession();
@@ -150,7 +156,7 @@ export function submittedAnswer({ of, steps }: OpenRun, step: number): { readonl
 /** Takes over the host's answers. After a reload, or with questions left, the lesson continues at the verdict on the last answer in a row. */
 function firstPlace(run: OpenRun): Place {
   const { of, steps } = run;
-  if (atEnd.has(of)) return placeAt(steps.length);
+  if (atEnd.has(of) || coveredStop() === steps.length) return placeAt(steps.length);
   const answers = steps.map((_step, at) => submittedAnswer(run, at));
   for (const [at, answer] of answers.entries()) if (answer !== undefined) keepAnswer(of, at, answer.choice);
   const open = steps.findIndex(({ question }, at) => question !== undefined && answers[at] === undefined);

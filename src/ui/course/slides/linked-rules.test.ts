@@ -15,17 +15,24 @@ test('a later slide repeats a story only if the link has a line of its own', () 
   expect(parts.map((_part, position) => idsOf(storiesOnSlide(parts, position)))).toEqual([['fsync'], ['no-op'], ['fsync']]);
 });
 
-const LECTURES = ['elections', 'safety', 'practice'];
-const slideTexts = (language) => LECTURES.flatMap((name) => unitSections(name, language)).map(({ text }) => text);
+test('an optional link only offers its story, and leaves it to a later slide', () => {
+  const parts = ['**[a](#rule-fsync "optional")**', 'See [a](#rule-fsync).', '[a](#rule-fsync "optional")'].map((text) => ({ text }));
+  expect(parts.map(({ text }) => idsOf(linkedRules(text)))).toEqual([['fsync'], ['fsync'], ['fsync']]);
+  expect(parts.map((_part, position) => idsOf(storiesOnSlide(parts, position)))).toEqual([[], ['fsync'], []]);
+});
+
+const LISTED = ['elections', 'safety', 'practice'];
+const LECTURES = [...LISTED, 'lecture-1', 'lecture-2', 'lab'];
+const slideTexts = (language, names = LECTURES) => names.flatMap((name) => unitSections(name, language)).map(({ text }) => text);
 
 test('the lectures link only to listed rules, and to the same ones in both languages', () => {
-  const written = slideTexts('en').map((text) => text.match(/#rule-[^)]*/g) ?? []);
+  const written = slideTexts('en').map((text) => text.match(/#rule-[^ )]*/g) ?? []);
   expect(RULE_CATALOGUE.map(ruleAddress)).toEqual(expect.arrayContaining(written.flat()));
   for (const language of ['en', 'zh']) expect(slideTexts(language).map((text) => linkedRules(text).map(ruleAddress))).toEqual(written);
 });
 
 test('the lectures link to every rule of the course’s summary', () => {
-  const linked = slideTexts('en').flatMap(linkedRules);
+  const linked = slideTexts('en', LISTED).flatMap(linkedRules);
   expect(idsOf(RULE_CATALOGUE.filter((rule) => rule.protects !== undefined && !linked.includes(rule)))).toEqual([]);
 });
 

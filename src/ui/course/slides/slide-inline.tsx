@@ -20,11 +20,14 @@ const URL_PART = String.raw`${URL_CHARACTER}|(?!${SENTENCE_RESUMES})[([{]${URL_C
 /** An address ends before closing punctuation. If it seems to go on after a backslash or an open bracket, none of it is linked. */
 const ADDRESS = String.raw`https://(?!(?:${URL_PART})*(?:\\\S|[([{]${URL_CHARACTER}+(?:[([{]|$)))(?:${URL_PART})+(?<![,.:;?!'’*|–·])`;
 
+/** The title of a link to a rule whose story the presenter's keys leave out. */
+const OPTIONAL_STORY = String.raw`(?<optional>(?<=\(#rule-[a-z-]+) "optional")`;
+
 const MARKUP = new RegExp(
   [
     '\\\\(?<escaped>[!-/:-@[-`{-~])',
     '(?<!`)(?<ticks>`+)(?!`)(?<code>.+?)(?<!`)\\k<ticks>(?!`)',
-    String.raw`(?<!!)\[(?<label>(?:[^[\]]|\[[^[\]]*\])+)\]\((?<target>(?:#|https://)(?:[^\s()]|\([^\s()]*\))+)\)`,
+    String.raw`(?<!!)\[(?<label>(?:[^[\]]|\[[^[\]]*\])+)\]\((?<target>(?:#|https://)(?:[^\s()]|\([^\s()]*\))+)${OPTIONAL_STORY}?\)`,
     `(?<url>${ADDRESS})`,
     String.raw`__\w+__`,
     String.raw`${OPENS}(?<double>\*\*|__)(?![*_]{2})(?<strong>${EMPHASISED})\k<double>(?!\*)`,
@@ -50,10 +53,15 @@ export function renderInline(typed: string, page: string | undefined): ReactNode
   return createElement(Fragment, null, ...parts, text.slice(end));
 }
 
-/** Returns the targets of the `[label](target)` links in a text, in order. Code contains no links. */
-export function linkTargets(text: string): readonly string[] {
-  return [...text.matchAll(MARKUP)].flatMap(({ groups: { target, strong, starred, underscored } = {} }) =>
-    target === undefined ? linkTargets(strong ?? starred ?? underscored ?? '') : [target],
+export interface SlideLink {
+  readonly target: string;
+  readonly isOptional: boolean;
+}
+
+/** Returns the `[label](target)` links in a text, in order. Code contains no links. */
+export function linksIn(text: string): readonly SlideLink[] {
+  return [...text.matchAll(MARKUP)].flatMap(({ groups: { target, optional, strong, starred, underscored } = {} }) =>
+    target === undefined ? linksIn(strong ?? starred ?? underscored ?? '') : [{ target, isOptional: optional !== undefined }],
   );
 }
 

@@ -1,11 +1,14 @@
 /** A slide with a title, text and pictures of runs. It fills its box, and its type shrinks until all of the text fits. */
 import { type ReactNode, useLayoutEffect } from 'react';
+import { useRoute } from '#page/route.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { isProofId, takePictures } from '../lesson/unit/pictures.ts';
-import { RunPicture } from './pictures/run-picture.tsx';
+import { type DeckPlace, deckPlaceOf } from './deck.ts';
+import { PicturesAhead, RunPicture } from './pictures/run-picture.tsx';
 import { ProofSlide } from './proof/slide.tsx';
 import { SlideText } from './slide-text.tsx';
 import styles from './slides.module.css';
+import { useWithheldPictures } from './story-progress.ts';
 
 const SHRINK_STEP = 0.95;
 /** A text that does not fit at this scale scrolls. */
@@ -21,9 +24,12 @@ interface TextSlideProps {
 
 export function TextSlide({ type, title, text, presentedFrom }: TextSlideProps): ReactNode {
   const [box, size] = useBox();
+  const route = useRoute();
+  const place = presentedFrom && deckPlaceOf(route);
+  const withheld = useWithheldPictures(place);
   const { text: words, pictures: placed } = takePictures(text);
   const proofs = placed.filter(({ name }) => isProofId(name));
-  const pictures = placed.filter(({ name }) => !isProofId(name));
+  const pictures = placed.filter(({ name }) => !isProofId(name) && !withheld.includes(name));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect measures the rendered text in its box.
   useLayoutEffect(() => {
     const slide = box.current?.firstElementChild as HTMLElement;
@@ -36,7 +42,7 @@ export function TextSlide({ type, title, text, presentedFrom }: TextSlideProps):
     };
     fit();
     void document.fonts.ready.then(fit);
-  }, [type, title, text, size]);
+  }, [type, title, text, size, pictures.length]);
   return (
     <div ref={box} className={styles.frame}>
       <div className={styles.slide} data-slide={type} data-pictures={Math.min(pictures.length, 2)}>
@@ -52,6 +58,19 @@ export function TextSlide({ type, title, text, presentedFrom }: TextSlideProps):
           </div>
         )}
       </div>
+      {place !== undefined && (
+        <PicturesAhead
+          key={place.position}
+          current={pictures.map(({ name }) => name)}
+          upcoming={[...withheld, ...nextPictureNames(place)]}
+        />
+      )}
     </div>
   );
+}
+
+/** Looks past any runs to the next slide of text, because drawing during a run would disturb its animation. */
+function nextPictureNames({ deck, position }: DeckPlace): readonly string[] {
+  const next = deck.parts.slice(position + 1).find((part) => 'text' in part);
+  return takePictures(next?.text ?? '').pictures.flatMap(({ name }) => (isProofId(name) ? [] : name));
 }

@@ -6,6 +6,7 @@ import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { WorkElsewhere } from '#ui/kit/editing.ts';
+import { PartRules } from '#ui/kit/rules.ts';
 import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
 import { ExperimentSlide, RESUME_DECK, SlideAnnouncer, SlideText, TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS, type CreateText } from '../../text/index.ts';
@@ -152,6 +153,7 @@ function SlideReader({ deck, position }: { readonly deck: LectureDeck; readonly 
         <Button kind="strong" onClick={() => deck.present(position)}>
           {words.presentFrom}
         </Button>
+        <PartRules deck={deck} position={position} />
       </div>
       <div ref={root} className={styles.slide} data-reading data-spoken="">
         {part.type === 'experiment' ? <ExperimentSlide key={position} experiment={part.experiment} /> : <TextSlide {...part} />}

@@ -8,6 +8,7 @@ import { readLectureFile, sourceOf, writeLectureFile } from '../lecture/lecture.
 import { UNIT_LECTURES, unitLecture } from './unit.ts';
 
 const RELEASED = ['lecture-1', 'lecture-2'];
+const LINK_TARGET = /\(#rule-.*?\)/g;
 const minutesOf = ({ notes }) => Number.parseInt(notes, 10);
 
 test.each([...UNIT_LECTURES, ...RELEASED, 'lab'])(
@@ -119,7 +120,7 @@ test.each([
   const texts = UNIT_LECTURES.flatMap((name) =>
     unitLecture(name, 'en').parts.map(
       (part) =>
-        part.text ??
+        part.text?.replace(LINK_TARGET, '') ??
         sourceOf(part)
           ?.match(/(?:scene|beat|ask) ".*/g)
           .join(' ') ??

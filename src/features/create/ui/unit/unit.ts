@@ -3,7 +3,7 @@ import { type UnitSection, unitRunSource, unitSections } from '#ui/kit/unit.ts';
 import type { Language } from '#view/text';
 import { EMPTY_LECTURE, type Lecture, type Part } from '../lecture/lecture.ts';
 
-/** The lectures that Teach lists. `lecture-1` and `lecture-2` are those of 1.0, and stay unchanged for their links. */
+/** The lectures that Teach lists. `lecture-1` and `lecture-2` are those of 1.0, and keep their parts for their links. */
 export const UNIT_LECTURES = ['elections', 'safety', 'practice'] as const;
 
 function readPart({ head, text, notes }: UnitSection): Part {

@@ -10,6 +10,8 @@ export interface RunPictureSpec {
   readonly run: string;
   /** The picture shows this rule of the catalogue at its harm, which takes the place of `scene`. */
   readonly rule?: CatalogueRule['id'];
+  /** The picture gives away the answer to the question in this rule's story. */
+  readonly answers?: CatalogueRule['id'];
   /** The English name of the scene. By default the run's first step, before the answer to its question. */
   readonly scene?: string;
   /** The parts and concepts that are left out, as under `hide:`. A picture can also leave out `timers` and `majorities`. */
@@ -69,7 +71,7 @@ type Pictures = Readonly<Record<string, RunPictureSpec>>;
 
 /** Returns the pictures `with-RULE` and `without-RULE`, which show the two runs of a rule in the catalogue. */
 function rulePair(rule: CatalogueRule['id'], shape: Shape, violates?: PropertyName): Pictures {
-  const common = { run: `rule-${rule}`, rule, ...shape, hide: [...shape.hide, 'majorities'] };
+  const common = { run: `rule-${rule}`, rule, answers: rule, ...shape, hide: [...shape.hide, 'majorities'] };
   return {
     [`with-${rule}`]: { ...common, compared: { side: 0 } },
     [`without-${rule}`]: { ...common, compared: { side: 1 }, harm: { violates } },
@@ -95,19 +97,25 @@ export const COURSE_PICTURES: Pictures = {
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),
   terms: still('paper-figure-5', 'A node can miss a whole term', figure(240)),
   replication: still('majorities', 'stored', logs(5, { entry: 2 }, 'progress')),
-  'consistency-check': still('consistency-check', 'rejected', logs(3)),
+  'consistency-check': { ...still('consistency-check', 'rejected', logs(3)), answers: 'consistency-check' },
   'old-leader': still('old-leader', 'rejected', RING),
   repair: still('repair', 'matched', logs(3)),
   'earlier-term': still('earlier-term', 'copied', withoutTallies(logs(3))),
   'no-op': still('no-op', 'committed', logs(3)),
-  'commit-rule': still('figure-8', 'overwritten', withoutTallies(logs(5))),
-  'commit-rule-counted': changed('figure-8', 'overwritten', withoutTallies(logs(5)), 'change commit-any-term', 'state-machine-safety'),
+  'commit-rule': { ...still('figure-8', 'overwritten', withoutTallies(logs(5))), answers: 'own-term-commit' },
+  'commit-rule-counted': {
+    ...changed('figure-8', 'overwritten', withoutTallies(logs(5)), 'change commit-any-term', 'state-machine-safety'),
+    answers: 'own-term-commit',
+  },
   properties: still('paper-figure-3', 'One command for each index', figure(340)),
-  fsync: still('unit-disk', 'Written, but not yet safe', figure(390)),
+  fsync: { ...still('unit-disk', 'Written, but not yet safe', figure(390)), answers: 'fsync' },
   snapshot: still('compaction', 'taken', logs(3)),
   configurations: still('removal', 'stored', withoutTallies(logs(5))),
-  'joint-consensus': corrected('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'brokenRules'),
-  'direct-switch': harmed('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'election-safety', 'brokenRules'),
+  'joint-consensus': { ...corrected('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'brokenRules'), answers: 'joint-consensus' },
+  'direct-switch': {
+    ...harmed('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'election-safety', 'brokenRules'),
+    answers: 'joint-consensus',
+  },
   learners: still('learners', 'joint', logs(5)),
   'find-leader': still('find-leader', 'refused', RING),
   'no-response': still('unit-retry', 'No response', logs(3)),

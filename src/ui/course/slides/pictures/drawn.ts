@@ -30,6 +30,12 @@ export function useAreDrawnForPaper(names: readonly string[]): boolean {
   return store((drawn) => names.every((name) => keyOf(name) in drawn));
 }
 
+/** Returns the first of the pictures that has not been drawn for the screen yet. */
+export function useFirstUndrawn(names: readonly string[]): string | undefined {
+  const keyOf = useKeyOf(false);
+  return store((drawn) => names.find((name) => !(keyOf(name) in drawn)));
+}
+
 interface Drawing {
   readonly key: string;
   readonly drawn: Drawn | undefined;

@@ -6,7 +6,7 @@ import { lazy } from '../../../controls/loading/lazy.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
-import { useDrawing } from './drawn.ts';
+import { useDrawing, useFirstUndrawn } from './drawn.ts';
 import styles from './run-picture.module.css';
 
 const Easel = lazy(async () => (await import('./easel.tsx')).Easel);
@@ -57,6 +57,15 @@ export function RunPicture({ name, caption, page, chapter, isForPaper = false, i
       {hasEasel && <Easel key={key} spec={spec} onDrawn={onDrawn} />}
     </figure>
   );
+}
+
+/** Draws the `upcoming` pictures out of sight, one at a time, once the `current` ones are ready. */
+export function PicturesAhead({ current, upcoming }: Readonly<Record<'current' | 'upcoming', readonly string[]>>): ReactNode {
+  const name = useFirstUndrawn([...current, ...upcoming]) ?? '';
+  // Without a figure, the drawing starts after a delay, so paging quickly through the slides prepares nothing.
+  const { key, hasEasel, onDrawn } = useDrawing(name, useRef(null), false);
+  const spec = current.includes(name) ? undefined : RUN_PICTURES[name];
+  return hasEasel && spec && <Easel key={key} spec={spec} onDrawn={onDrawn} />;
 }
 
 /** The first scene of a run that can be played. It fills its parent. */
