@@ -105,3 +105,35 @@ test.describe('a finger', () => {
     await expect(page.getByRole('group', { name: 'Node 3' })).toHaveCount(0);
   });
 });
+
+test('in a comparison, one tooltip describes the run under the pointer', async ({ page }) => {
+  await new ClusterPage(page).open('#rule-one-vote', 'learn');
+  for (const [side, role] of [/candidate/i, /leader/i].entries()) {
+    await page
+      .locator(`div[data-side="${side}"] [data-mark="node"][data-node="3"]`)
+      .getByText('3', { exact: true })
+      .first()
+      .hover({ force: true });
+    await expect(tip(page)).toHaveCount(1);
+    await expect(tip(page)).toContainText(role);
+  }
+});
+
+test('a picture that appears under a resting pointer opens no tooltip until the pointer moves', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await new ClusterPage(page).open('#rule-one-vote', 'learn');
+  const node = page.locator('div[data-side="0"] [data-mark="node"][data-node="1"]');
+  const headline = page.locator('[data-part="compared-words"] h2');
+  const { x, y } = await node.getByText('1', { exact: true }).first().boundingBox();
+  await page.getByRole('button', { name: 'From the start' }).click();
+  await expect(headline).toContainText('Node 1 has won');
+  await page.mouse.move(x, y);
+  for (const next of ['Should node 2', 'votes once']) {
+    await page.keyboard.press('ArrowRight');
+    await expect(headline).toContainText(next);
+  }
+  await expect(node.and(page.locator(':hover'))).toBeVisible();
+  await expect(page.locator('#tip')).toHaveCount(0);
+  await page.mouse.move(x + 1, y + 1);
+  await expect(tip(page)).toBeVisible();
+});

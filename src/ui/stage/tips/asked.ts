@@ -24,19 +24,27 @@ export function useAsked(): Asked | undefined {
       turn += 1;
       setAsked(next && { element: next, turn });
     };
-    return listen(ask);
+    return listen(ask, () => now);
   }, []);
   return asked;
 }
 
 /** Gives how to stop. */
-function listen(ask: (element: Element | null | undefined) => void): () => void {
+function listen(ask: (element: Element | null | undefined) => void, current: () => Element | undefined): () => void {
   const stop = new AbortController();
   const on = <K extends keyof DocumentEventMap>(type: K, listener: (event: DocumentEventMap[K]) => void) =>
     document.addEventListener(type, listener, { signal: stop.signal, capture: true, passive: true });
   const at = ({ target }: Event) => (target instanceof Element ? target : undefined);
+  // The browser also reports `pointerover` when the picture changes under a resting pointer, so the pointer must move too.
+  let hasEntered = false;
+  const isHover = ({ pointerType, buttons }: PointerEvent): boolean => pointerType !== 'touch' && buttons === 0;
   on('pointerover', (event) => {
-    if (event.pointerType !== 'touch' && event.buttons === 0) ask(at(event));
+    hasEntered = true;
+    if (isHover(event) && at(event)?.closest(ANSWERS) !== current()) ask(undefined);
+  });
+  on('pointermove', (event) => {
+    if (hasEntered && isHover(event)) ask(at(event));
+    hasEntered = false;
   });
   on('pointerdown', () => ask(undefined));
   // A finger asks by touching; buttons just do what they say, and a message opens in the inspector.
