@@ -11,6 +11,7 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
     const element = root.current;
     if (element === null) return;
     let turn = 0;
+    let stopSecond: (() => void) | undefined;
     const mark = () => {
       const { cursor, head, status, playing, canUndo } = session.store.getState();
       const now = ++turn;
@@ -18,13 +19,19 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
       for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
       if (playing || status !== 'ready' || isArriving(session)) return;
       void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
-        if (now === turn) Object.assign(element.dataset, { second: secondStepOf(session), canUndo, settled: 'true' });
+        if (now !== turn) return;
+        const second = secondSessionOf(session);
+        stopSecond?.();
+        stopSecond = second && arrival.subscribe(second, mark);
+        if (second !== undefined && isArriving(second)) return;
+        Object.assign(element.dataset, { second: secondStepOf(session), canUndo, settled: 'true' });
       });
     };
     mark();
     const stops = [session.store.subscribe(mark), arrival.subscribe(session, mark)];
     return () => {
-      for (const stop of stops) stop();
+      turn += 1;
+      for (const stop of [...stops, stopSecond]) stop?.();
     };
   }, [session]);
   return root;
