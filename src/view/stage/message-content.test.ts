@@ -23,3 +23,11 @@ test('a message that carries a new commit index differs from a heartbeat, on bot
   expect(shown({ ...empty, type: 'MsgHeartbeat', rpc: {} })).toEqual(['AppendEntries', 'commit 2']);
   expect(shown({ ...empty, type: 'MsgHeartbeat', rpc: {} }, 2)).toEqual(['AppendEntries', 'heartbeat']);
 });
+
+test('a rejection names its term only if that deposes the receiver', () => {
+  const nameAt = (term, options) =>
+    messageContent({ ...message, type: 'MsgAppResp', entries: [], reject: true, term: 2 }, { health: 'up', term }, EN, options).names[0];
+  expect(nameAt(1)).toBe('rejected: term 2');
+  expect(nameAt(2)).toBe('rejected');
+  expect(nameAt(1, { hidden: ['terms'] })).toBe('rejected');
+});

@@ -100,11 +100,18 @@ export function messageContent(
   const stacked = (): MessageCard => card([`${message.from}→${message.to}`, brief]);
   return {
     ...content,
-    names: [...new Set([...namesOf(message, content, text, options), lastResort])],
+    names: [...new Set([...higherTermNames(message, receiver, text, options), ...namesOf(message, content, text, options), lastResort])],
     brief: card([brief]),
     addressed: card([`${link} ${brief}`]),
     stacked,
   };
+}
+
+/** A rejection with a higher term deposes its receiver, so the term is part of its name. */
+function higherTermNames(message: Message, receiver: NodeView | undefined, text: Catalogue, options: ContentOptions): readonly string[] {
+  const isDeposing = message.type === 'MsgAppResp' && message.reject && receiver?.health === 'up' && message.term > receiver.term;
+  if (!isDeposing || options.isFromLogs || options.hidden?.includes('terms')) return [];
+  return [text.ring.names.carrying(messageLabel(message, text), text.screen.term(message.term))];
 }
 
 function namesOf(message: Message, { label, lastEntry }: FullContent, { ring }: Catalogue, options: ContentOptions): readonly string[] {
