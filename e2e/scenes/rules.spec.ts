@@ -64,15 +64,24 @@ for (const screen of SAMPLE.keys()) {
           await page.keyboard.press('p');
           await expect(page.locator('[data-ink] [data-part="stage"]')).toBeVisible();
         }
+        const sides = page.locator('section > div[data-side]');
+        const places = [];
         for (const [position, scene] of [...scenesOfRule(rule).entries()].reverse()) {
           await expect(page.locator('[data-part="compared-words"] h2')).toHaveText(scene.en.headline);
           await expect
             .configure({ soft: true })
             .poll(() => faultsOf(page, scene), { message: scene.kind })
             .toEqual([]);
+          if (scene.kind === 'situation' || scene.kind === 'question')
+            await expect(page.getByText(rule.en.sides[1], { exact: true })).toHaveCount(0);
+          const arrows = await page.locator('div[data-side] [data-cause-arrow]').count();
+          if (scene.kind !== 'harm') expect(scene.kind === 'decision' ? [0, await sides.count()] : [0], 'amber arrows').toContain(arrows);
+          if (!scene.isShared) places.push(await sides.first().boundingBox());
           if (shots) await page.screenshot({ path: `test-results/scenes/${screen.name}/rule-${rule.id}-${position + 1}.png` });
           await page.keyboard.press('ArrowLeft');
         }
+        const shifts = places.flatMap(({ y, height }) => [y - places[0].y, height - places[0].height].map(Math.abs));
+        if (screen.host === 'present') expect(Math.max(...shifts), 'the picture stays in place').toBeLessThan(2);
       });
     }
   });

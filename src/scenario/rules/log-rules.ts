@@ -23,7 +23,6 @@ export const LOG_RULES = {
     switches: ['count-next-index'],
     course: 'repair',
     paper: '5.3',
-    isAboutProgress: true,
     pair: {
       cluster: PAPER,
       logs: FIRST_TERM,
@@ -39,7 +38,6 @@ export const LOG_RULES = {
     course: 'consistency-check',
     paper: '5.3',
     protects: ['log-matching'],
-    isAboutProgress: true,
     pair: {
       cluster: PAPER,
       logs: ['1: 2(x=2); commit 1', '2: 1(x=1); term 2', '3: 2(x=2); commit 1'],

@@ -32,7 +32,6 @@ export const REPLACED_RULES = {
     group: 'logs',
     switches: ['M12'],
     paper: '5.3',
-    isAboutProgress: true,
     pair: {
       cluster: ETCD,
       logs: ['1: 1(x=1)', '2: -', '3: -'],

@@ -38,8 +38,6 @@ export interface RuleDefinition {
   readonly dissertation?: string;
   /** Set if the course's summary lists the rule. */
   readonly protects?: readonly Guarantee[];
-  /** The story needs the leader's nextIndex and matchIndex, or the consistency check, even on a slide. */
-  readonly isAboutProgress?: true;
   readonly pair: RulePair;
 }
 

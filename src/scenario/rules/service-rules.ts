@@ -184,7 +184,6 @@ export const SERVICE_RULES = {
     group: 'etcd',
     switches: ['maxInflightMsgs'],
     dissertation: '10.2.2',
-    isAboutProgress: true,
     pair: {
       cluster: [...ETCD, 'voters: 3', 'heartbeatTick: 500', 'maxInflightMsgs: 2'],
       steps: ['at 10ms: campaign 1', 'at 100ms: pause 3', 'put x = 1 at 1', 'put x = 2 at 1', 'put x = 3 at 1', 'put x = 4 at 1'],

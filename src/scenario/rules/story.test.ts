@@ -31,8 +31,8 @@ function evidenceAt(played, side, step) {
 const HEARTBEAT_TIMER = [
   (run) => run.isCandidate(1) && run.sends('MsgVote', 1, 2),
   (run) => run.leaders === '1@1' && run.log(1) === '' && run.sends('MsgHeartbeat', 1, 2),
-  (run) => run.node(2).state === 'StateFollower' && run.term === 1,
-  (run) => run.isCandidate(2),
+  (run) => run.silenceAt(2) === 0 && run.node(2).electionElapsed === 0,
+  (run) => run.silenceAt(2) === 0 && run.next().next().isCandidate(2),
 ];
 
 const STEP_DOWN = [
@@ -169,7 +169,7 @@ const CLAIMS = {
     (run) => run.sides === '1,2/3' && run.waits('1'),
     (run) => run.sends('MsgApp', 1, 2) && run.command('flush-latency').node === 2,
     (run) => run.has(2, '1') && !run.sends('MsgAppResp', 2, 1) && run.waits('1'),
-    (run) => run.acknowledged('1'),
+    (run) => run.sends('MsgAppResp', 2, 1) && run.last.event.type === 'deliver',
   ],
   'snapshot-suffix': [
     (run) => run.log(2) === '1,2' && run.sends('MsgAppResp', 2, 1),
@@ -178,8 +178,10 @@ const CLAIMS = {
     (run) => run.log(2) === '',
   ],
   'joint-consensus': [
-    (run) => run.sides === '1,2/3,4,5' && run.node(3).conf.voters.length === 3,
-    (run) => run.leaders === '1@2' && run.voters(1) === '1,2' && run.voters(5) === '3,4,5',
+    (run) => run.leaders === '3@1' && run.last.nodes.length === 5 && run.node(3).conf.voters.length === 3,
+    (run) => run.sides === '1,2/3,4,5' && run.next().command('conf-change').node === 3,
+    (run) => run.node(3).conf.voters.length === 5 && run.node(3).conf.votersOutgoing.length === 3,
+    (run) => run.node(3).conf.voters.length === 5 && run.node(3).conf.votersOutgoing.length === 0,
   ],
   'join-as-learner': [
     (run) => run.leaders === '1@2' && run.last.nodes.length === 3 && [2, 3].every((id) => run.log(id) === run.log(1)),
@@ -224,8 +226,8 @@ const CLAIMS = {
   'leadership-transfer': [
     (run) => run.leaders === '1@1',
     (run) => [1, 2, 3].every((id) => run.log(id) === 'no-op') && !run.isDown(1),
-    (run) => run.leaders === '2@2',
-    (run) => run.leaders === '1@1',
+    (run) => run.sends('MsgTimeoutNow', 1, 2) && run.next().isCandidate(2),
+    (run) => run.next().leaders === '1@1' && run.next().term === 1,
   ],
   'inflight-limit': [
     (run) => run.leaders === '1@1' && run.node(3).paused,

@@ -11,7 +11,7 @@ import { useFollowScenes } from '../stage/follow-scenes.ts';
 import { SceneLoader } from '../stage/stage.tsx';
 import { StageNotices } from '../stage/stage-notices.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
-import { useShowScene, useStageScene } from '../state/stage-scene.ts';
+import { useStageScene } from '../state/stage-scene.ts';
 import { Captions } from './captions.tsx';
 import styles from './compare.module.css';
 import { ComparedWords } from './compared-words.tsx';
@@ -37,16 +37,26 @@ interface ComparedStageProps {
   readonly hasCaptions?: boolean;
   /** For a screen without the laboratory's time row: a row of its own, or only its buttons, beside the bar. */
   readonly timeline?: 'row' | 'buttons' | undefined;
+  /** On a slide, the factor by which a story's picture must grow for its labels to be as large as those of a single run. */
+  readonly slideFactor?: number;
 }
 
-export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWords, timeline }: ComparedStageProps): ReactNode {
+export function ComparedStage({
+  open,
+  bar,
+  hasWords = false,
+  hasCaptions = hasWords,
+  timeline,
+  slideFactor,
+}: ComparedStageProps): ReactNode {
   const { comparison } = open;
   const words = useText().compare;
   const view = useView();
   const titles = useTitles(open);
   const position = usePosition(open);
   const [chosen, setChosen] = useState<Side>(1);
-  const isSlide = useStageScene().slide !== undefined;
+  const { slide, isLesson } = useStageScene();
+  const isSlide = slide !== undefined;
   const [box, size] = useBox<HTMLElement>();
   const stacked = useStackedHeight();
   const isTooLow = stacked > 0 && size.height > 0 && size.height < stacked + (hasWords ? WORDS : 0);
@@ -77,9 +87,14 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
             <SessionContext key={side} value={comparison.sessions[side]}>
               <section className={styles.side} aria-label={titles[side]}>
                 {sides.length > 1 && (
-                  <SideTitle title={titles[side]} isHarmed={side === harmed} onClose={() => void comparison.close(side)} />
+                  <SideTitle
+                    title={titles[side]}
+                    isHarmed={side === harmed}
+                    isNeutral={position.story?.isBeforeDecision === true}
+                    onClose={() => void comparison.close(side)}
+                  />
                 )}
-                <SideStage open={open} side={side} view={view} position={position} />
+                <SideStage open={open} side={side} view={view} position={position} slideFactor={slideFactor} isLesson={isLesson} />
               </section>
             </SessionContext>
           ))}
@@ -89,16 +104,9 @@ export function ComparedStage({ open, bar, hasWords = false, hasCaptions = hasWo
         )}
       </div>
       {timeline === 'row' && <ComparedTimeline open={open} isOwnRow />}
-      {position.story?.isBeforeDecision && <WithoutForecasts />}
       <SceneLoader />
     </section>
   );
-}
-
-/** The forecast for a side of a partition would answer a story's question. */
-function WithoutForecasts(): null {
-  useShowScene({ hidden: ['majorities'] });
-  return null;
 }
 
 interface SideSwitchProps {

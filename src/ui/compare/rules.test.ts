@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { ADDRESSABLE_RULES, ruleAddress, ruleById, scenesOfRule } from '#scenario';
-import { decisionMarks, harmMarks } from '#view/compare';
+import { harmMarks } from '#view/compare';
 import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
 import { EN } from '#view/text';
@@ -141,24 +141,6 @@ test('two diagrams fold their common beginning, share their columns, and mark th
   expect(first.columns.length).toBeGreaterThan(1);
   expect(diagrams[0].pairing.deciding).toMatchObject({ node: 2, state: { role: 'follower' } });
   expect(keyOf(diagrams[0], EN)[0].name).toBe('first difference');
-});
-
-describe('at the decision', () => {
-  async function marksOfSides(id, shape) {
-    const { comparison } = await openCompared({ fragment: `#rule-${id}` });
-    const { frames, node } = scenesOfRule(ruleById(id)).find(({ kind }) => kind === 'decision');
-    return [0, 1].flatMap((side) => marksOf(decisionMarks(comparison.sessions.map(runWithoutScenes), frames, side, node, []), shape));
-  }
-
-  test('both sides show the message that the node reacts to', async () => {
-    const causes = await marksOfSides('consistency-check', 'cause');
-    expect(causes.map(({ flight: { message } }) => `${message.type} to ${message.to}`)).toEqual(Array(2).fill('MsgHeartbeat to 2'));
-  });
-
-  test('a vote that only one side remembers is shown on both', async () => {
-    const notes = await marksOfSides('saved-vote', 'note');
-    expect(notes.map(({ words }) => words(EN))).toEqual(['voted for 1', EN.marks.noVote]);
-  });
 });
 
 test('a write that a crash has lost is marked at its client', async () => {

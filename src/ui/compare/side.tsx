@@ -2,9 +2,8 @@
 
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from 'react';
 import type { StageView } from '#scenario';
-import { type ClusterSetup, followsRaft, type MessageId, mapPair, type Side } from '#sim';
-import { decisionMarks, harmMarks } from '#view/compare';
-import { type Mark, mainViolation } from '#view/step';
+import { type ClusterSetup, followsRaft, type Side } from '#sim';
+import { mainViolation } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
@@ -13,11 +12,12 @@ import { useSession, useSessionState, useSetup, useText } from '../session-conte
 import { SelectionAnnouncer } from '../stage/ring/selection-announcer.tsx';
 import { mainView } from '../stage/views/view-list.ts';
 import { Views } from '../stage/views.tsx';
-import { cursorOf, type OpenComparison, runWithoutScenes, SideContext, type SideMarks, stageRoot } from '../state/comparison.ts';
+import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
 import { stageScene, useSceneAttributes } from '../state/stage-scene.ts';
 import styles from './compare.module.css';
 import { magnification, type StoryLayout, storyLayout } from './story-layout.ts';
 import type { Position } from './use-position.ts';
+import { useSideMarks } from './use-side-marks.ts';
 
 interface SideTitleProps {
   readonly title: string;
@@ -32,10 +32,16 @@ interface VerdictProps {
 /** The paper allows these changes, so a run with one of them is still Raft. */
 const PERMITTED_CHANGES: readonly ClusterSetup['change'][] = ['no-op-on-election', 'empty-heartbeats'];
 
-export function SideTitle({ title, isHarmed, onClose }: SideTitleProps & VerdictProps): ReactNode {
+/** `isNeutral`: the title's colour does not show which run keeps the rule. */
+export function SideTitle({
+  title,
+  isHarmed,
+  isNeutral,
+  onClose,
+}: SideTitleProps & VerdictProps & { readonly isNeutral: boolean }): ReactNode {
   const setup = useSetup();
   return (
-    <div className={styles.title} data-changed={!followsRaft(setup) && !PERMITTED_CHANGES.includes(setup.change)}>
+    <div className={styles.title} data-changed={!isNeutral && !followsRaft(setup) && !PERMITTED_CHANGES.includes(setup.change)}>
       <h2 title={title}>{title}</h2>
       <Verdict isHarmed={isHarmed} />
       <CloseButton title={title} onClose={onClose} />
@@ -69,14 +75,15 @@ interface SideStageProps {
   readonly side: Side;
   readonly view: StageView;
   readonly position: Position;
+  readonly slideFactor?: number | undefined;
+  readonly isLesson?: boolean;
 }
 
-export function SideStage(props: SideStageProps): ReactNode {
-  const { side, view, position } = props;
-  const layout = useStoryLayout(props.open);
+export function SideStage({ open, side, view, position, slideFactor, isLesson = false }: SideStageProps): ReactNode {
+  const layout = useStoryLayout(open, isLesson);
   const session = useSession();
   const root = useCallback((element: HTMLElement | null) => stageRoot.set(session, { element }), [session]);
-  const marks = useSideMarks(props, layout);
+  const marks = useSideMarks(open, side, position, layout);
   const [box, size] = useBox();
   useLayoutEffect(() => {
     if (side === 1) stageScene.set(session, { view });
@@ -84,7 +91,8 @@ export function SideStage(props: SideStageProps): ReactNode {
   const hasSelection = (): boolean => side === 1 && session.store.getState().selection !== null;
   useEscape('selection', () => session.select(null), hasSelection);
   const { Body } = mainView(view.name);
-  const scale = layout === undefined || Body !== undefined ? 1 : magnification(layout, size, position.story?.isShared === true);
+  const scale =
+    layout === undefined || Body !== undefined ? 1 : magnification(layout, size, position.story?.isShared === true, slideFactor);
   const magnified = scale === 1 ? undefined : { width: `${100 / scale}%`, height: `${100 / scale}%`, transform: `scale(${scale})` };
   const picture = Body === undefined ? <Views isEditingLogs={false} /> : <Body />;
   return (
@@ -98,56 +106,10 @@ export function SideStage(props: SideStageProps): ReactNode {
 }
 
 /** Returns undefined in a comparison without a story. */
-function useStoryLayout({ rule, story, storyRuns }: OpenComparison): StoryLayout | undefined {
+function useStoryLayout({ rule, story, storyRuns }: OpenComparison, isLesson: boolean): StoryLayout | undefined {
   const text = useText();
-  return useMemo(() => story && rule && storyRuns && storyLayout(rule, story, storyRuns, text), [rule, story, storyRuns, text]);
-}
-
-function useSideMarks({ open, side, position }: SideStageProps, layout: StoryLayout | undefined): SideMarks {
-  const { sides, difference, harm, outcome, story } = position;
-  const cursor = sides && cursorOf(open.comparison.sessions[side]);
-  const step = sides?.[side].hasMarks ? sides[side].step : 0;
-  const scene = story?.scene;
-  const node = harm?.subject.node ?? scene?.node ?? difference?.node ?? 0;
-  const hasOutcome = outcome !== undefined;
-  return useMemo(() => {
-    const runs = mapPair(open.comparison.sessions, runWithoutScenes);
-    const chooseMarks = (own: readonly Mark[]): readonly Mark[] => {
-      const marks = scene === undefined ? own : own.filter((mark) => !distracts(mark, open, layout));
-      if (harm !== undefined) return harmMarks(runs, harm.frames, side, harm.subject, marks);
-      return scene?.kind === 'decision' ? decisionMarks(runs, scene.frames, side, node, marks) : marks.filter(isOfState);
-    };
-    const harmIndexes = harm?.subject.index === undefined ? undefined : [harm.subject.index];
-    return {
-      ...{ open, side, cursor, step, node },
-      picture: layout,
-      isAtResult: hasOutcome || scene !== undefined,
-      isAboutState: hasOutcome || scene?.kind === 'situation',
-      isBeforeDecision: scene?.kind === 'situation' || scene?.kind === 'question',
-      askedMessage: scene?.kind === 'question' ? decidingMessage(open, side) : undefined,
-      namedIndexes: (scene && layout?.named.get(scene)) ?? harmIndexes,
-      atHarm: harm || scene ? chooseMarks : undefined,
-    };
-  }, [open, side, cursor, layout, hasOutcome, step, node, harm, scene]);
-}
-
-/** Returns the message whose delivery leads to the story's decision; undefined if a timeout or a command does. */
-function decidingMessage({ story, storyRuns }: OpenComparison, side: Side): MessageId | undefined {
-  const decision = story?.find(({ kind }) => kind === 'decision');
-  if (decision === undefined || storyRuns === undefined) return undefined;
-  const frames = storyRuns[side].frames.slice(0, decision.frames[side] + 1);
-  const cause = frames.findLast(({ event }) => 'node' in event && event.node === decision.node && event.type !== 'stored')?.event;
-  return cause?.type === 'deliver' ? cause.flight.id : undefined;
-}
-
-/** The leader's bookkeeping would distract from a rule that is not about it. */
-function distracts(mark: Mark, { rule }: OpenComparison, layout: StoryLayout | undefined): boolean {
-  if (mark.shape === 'tally' && mark.majority.of === 'copies') return layout?.columns === 0;
-  const isProgress = mark.isProgress === true || (mark.shape === 'tag' && mark.column === 'state');
-  return isProgress && !rule?.isAboutProgress;
-}
-
-/** Before the decision, a scene shows a state, without the event that came last or what will follow. */
-function isOfState({ revealsAnswer, shape }: Mark): boolean {
-  return !revealsAnswer && shape !== 'cause';
+  return useMemo(
+    () => story && rule && storyRuns && storyLayout(rule, story, storyRuns, text, isLesson),
+    [rule, story, storyRuns, text, isLesson],
+  );
 }

@@ -3,10 +3,10 @@ import { EN } from '#view/text';
 import { openCompared } from './comparison.testkit.ts';
 import { magnification, storyLayout } from './story-layout.ts';
 
-async function layoutOf(address) {
+async function layoutOf(address, isLesson = false) {
   const { comparison } = await openCompared({ fragment: `#rule-${address}` });
   const { rule, story, storyRuns } = comparison.store.getState().runs;
-  return storyLayout(rule, story, storyRuns, EN);
+  return storyLayout(rule, story, storyRuns, EN, isLesson);
 }
 
 test.each([
@@ -30,4 +30,13 @@ test('a picture grows with its box, less so with longer logs, and never shrinks'
   expect(magnification(short, halfOfLaptop, false)).toBe(1.5);
   expect(magnification(long, halfOfLaptop, false) * long.size.width).toBeCloseTo(halfOfLaptop.width);
   expect(magnification(long, { width: 390, height: 300 }, false)).toBe(1);
+});
+
+test.each(['election-restriction', 'pre-vote'])('on a narrow projector, %s has the labels of any slide', async (id) => {
+  expect(magnification(await layoutOf(id), { width: 512, height: 440 }, false, 20 / 12)).toBe(20 / 12);
+});
+
+test('a user’s lesson keeps the logs and values that the story leaves out', async () => {
+  expect(await layoutOf('pre-vote')).toMatchObject({ columns: 0, hasValues: false });
+  expect(await layoutOf('pre-vote', true)).toMatchObject({ columns: 3, hasValues: true });
 });

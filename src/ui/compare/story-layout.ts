@@ -1,16 +1,19 @@
 /** Fits the picture of a rule's story to its stage. */
 import type { Index } from '#raft';
-import type { CatalogueRule, PlayedRun, RuleScene } from '#scenario';
+import { type CatalogueRule, type PlayedRun, type RuleScene, STORY_TOPICS, type StoryTopic } from '#scenario';
 import { type Frame, mapPair, type Pair } from '#sim';
 import { mentionedIndexes, type StoryPicture, storyPicture } from '#view/compare';
-import { roomyRowsSize, type Size } from '#view/stage';
+import { roomyRowsSize, type Size, tightRowsSize } from '#view/stage';
 import type { Catalogue } from '#view/text';
 
 export interface StoryLayout extends StoryPicture {
+  /** The runs are shown in a lesson that a user has made from the rule. */
+  readonly isLesson: boolean;
   /** The indexes that each scene names, the most important first. */
   readonly named: ReadonlyMap<RuleScene, readonly Index[]>;
-  /** The least size of one side, in pixels. */
+  /** The least size of one side in pixels, and the same on a slide, where large labels matter more than room around them. */
   readonly size: Size;
+  readonly sizeOnSlide: Size;
 }
 
 /** The least size of a stage that stands for both runs, which is about that of a slide before it is magnified. */
@@ -18,7 +21,16 @@ const SHARED_SIZE: Size = { width: 770, height: 330 };
 /** The labels of the picture must stay smaller than the headline. */
 const MAX_MAGNIFICATION = 1.5;
 
-export function storyLayout(rule: CatalogueRule, story: readonly RuleScene[], runs: Pair<PlayedRun>, text: Catalogue): StoryLayout {
+/** The text of a user's lesson may describe any of these. */
+const LESSON_TOPICS: readonly StoryTopic[] = ['logs', 'values', 'voters'];
+
+export function storyLayout(
+  rule: CatalogueRule,
+  story: readonly RuleScene[],
+  runs: Pair<PlayedRun>,
+  text: Catalogue,
+  isLesson: boolean = false,
+): StoryLayout {
   const framesOf = (scene: RuleScene): Pair<Frame> => mapPair(runs, ({ frames }, side) => frames[scene.frames[side]] as Frame);
   const namedIn = (scene: RuleScene): readonly Index[] => {
     const { headline, detail, captions = [] } = scene[text.language];
@@ -28,13 +40,21 @@ export function storyLayout(rule: CatalogueRule, story: readonly RuleScene[], ru
   };
   const named = new Map(story.map((scene) => [scene, namedIn(scene)]));
   const frames = story.flatMap(framesOf);
-  const picture = storyPicture(frames, [...named.values()].flat(), rule.isAboutProgress === true);
+  const picture = storyPicture(frames, [...named.values()].flat(), [...STORY_TOPICS[rule.id], ...(isLesson ? LESSON_TOPICS : [])]);
   const nodes = Math.max(...frames.map((frame) => frame.nodes.length));
-  return { ...picture, named, size: roomyRowsSize(nodes, picture.logsWidth) };
+  const isDivided = frames.some(({ links }) => links.some(({ cut }) => cut));
+  return {
+    ...picture,
+    isLesson,
+    named,
+    size: roomyRowsSize(nodes, picture.logsWidth),
+    sizeOnSlide: tightRowsSize(nodes, picture.logsWidth, isDivided),
+  };
 }
 
-/** Returns the factor by which the picture is enlarged to fill its box. */
-export function magnification(layout: StoryLayout, box: Size, isShared: boolean): number {
-  const { width, height } = isShared ? SHARED_SIZE : layout.size;
-  return Math.max(1, Math.min(MAX_MAGNIFICATION, box.width / width, box.height / height));
+/** Returns the factor by which the picture is enlarged to fill its box. On a slide, `slideFactor` gives its labels the size of any slide's. */
+export function magnification(layout: StoryLayout, box: Size, isShared: boolean, slideFactor?: number): number {
+  const sideSize = slideFactor === undefined ? layout.size : layout.sizeOnSlide;
+  const { width, height } = isShared ? SHARED_SIZE : sideSize;
+  return Math.max(1, Math.min(slideFactor ?? MAX_MAGNIFICATION, box.width / width, box.height / height));
 }

@@ -46,12 +46,16 @@ export interface Position {
   readonly outcome: ComparedOutcome | undefined;
 }
 
-export function useTitles({ comparison, versus, rule }: OpenComparison, isShort: boolean = false): Pair<string> {
+/** Call it within the first run's session. Before a story's decision, the sides' names would give the rule away. */
+export function useTitles(open: OpenComparison, isShort: boolean = false): Pair<string> {
+  const { comparison, versus, rule } = open;
   const text = useText();
-  return useMemo(
-    () => rule?.[text.language].sides ?? sideTitles(text, versus, comparison.sessions, isShort),
-    [text, versus, rule, comparison, isShort],
-  );
+  useStore(comparison.sessions[1].store, () => isBeforeDecision(open));
+  const isUnnamed = useSessionState(() => isBeforeDecision(open));
+  return useMemo(() => {
+    if (isUnnamed) return mapPair(['A', 'B'], text.compare.unnamedSide);
+    return rule?.[text.language].sides ?? sideTitles(text, versus, comparison.sessions, isShort);
+  }, [text, versus, rule, comparison, isShort, isUnnamed]);
 }
 
 /** Call it within the first run's session. During playback it renders again only when an outcome appears or goes. */

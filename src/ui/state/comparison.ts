@@ -3,11 +3,11 @@
 import { createContext, useContext } from 'react';
 import type { Index, NodeId } from '#raft';
 import type { ComparedRuns, Comparison, Session } from '#session';
-import type { FrameNumber, MessageId, Side } from '#sim';
+import type { Flight, FrameNumber, MessageId, Side } from '#sim';
 import type { StoryPicture } from '#view/compare';
 import type { Mark, NarratedRun } from '#view/step';
 import { sessionState } from './run-state.ts';
-import { stageScene } from './stage-scene.ts';
+import { stageScene, useIsAsking } from './stage-scene.ts';
 
 export interface OpenComparison extends ComparedRuns {
   readonly comparison: Comparison;
@@ -52,7 +52,9 @@ export interface SideMarks {
   /** A rule's story has not reached its decision, and must not give it away. */
   readonly isBeforeDecision: boolean;
   /** The message that a story's question is about. */
-  readonly askedMessage: MessageId | undefined;
+  readonly askedMessage?: MessageId | undefined;
+  /** In a story's scene, only the messages that pass this test are drawn. */
+  readonly showsMessage?: ((flight: Flight) => boolean) | undefined;
   /** Both runs show the harm or their outcomes. */
   readonly isAtResult: boolean;
   /** The step whose transient marks are drawn; 0 for none. */
@@ -62,10 +64,16 @@ export interface SideMarks {
   /** The indexes that the harm or a rule's scene names. Elsewhere the steps decide. */
   readonly namedIndexes: readonly Index[] | undefined;
   /** At the harm and in the scenes of a rule, returns the marks to draw in place of the step's. */
-  readonly atHarm: ((marks: readonly Mark[]) => readonly Mark[]) | undefined;
+  readonly chooseMarks: ((marks: readonly Mark[]) => readonly Mark[]) | undefined;
 }
 
 export const SideContext = createContext<SideMarks | undefined>(undefined);
+
+/** Returns true while the question of a lesson or a story is open, so that the picture must not show what follows. */
+export function useHidesAnswer(): boolean {
+  const side = useContext(SideContext);
+  return useIsAsking() || side?.isBeforeDecision === true;
+}
 
 /** In a comparison, each side is the landmark, so its parts are only groups. */
 export function usePartRole(): 'group' | undefined {

@@ -123,14 +123,14 @@ export function useMarks(): readonly Mark[] {
   const headlineTime = useSessionState(({ playing, byMeaning, telling }) =>
     playing && byMeaning ? (telling.moment?.time ?? 0) : undefined,
   );
-  const { node = 0, atHarm, isAtResult } = side ?? {};
+  const { node = 0, chooseMarks, isAtResult } = side ?? {};
   return useMemo(() => {
     const all = [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)];
-    const newsFrom = isAtResult || atHarm || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
+    const newsFrom = isAtResult || chooseMarks || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
     const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
-    return (atHarm?.(marked) ?? marked).filter(isAllowed);
-  }, [current, headline, ofMajority, headlineTime, node, atHarm, isAtResult, isAllowed]);
+    return (chooseMarks?.(marked) ?? marked).filter(isAllowed);
+  }, [current, headline, ofMajority, headlineTime, node, chooseMarks, isAtResult, isAllowed]);
 }
 
 const NO_MARKS: readonly Mark[] = [];

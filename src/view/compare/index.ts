@@ -1,8 +1,9 @@
 /** Two runs side by side: where both have reached their outcomes, and how those differ. */
 export { type ComparedLine, type ComparedOutcome, type ComparedRuns, compareOutcomes } from './compared-outcome.ts';
-export { decisionMarks } from './decision.ts';
 export { findHarm, type Harm, type HarmSubject, harmMarks } from './harm.ts';
 export { outcomeFinder, type SearchedRun } from './outcome-finder.ts';
 export { plainRun } from './plain-run.ts';
 export { secondRunNotes } from './second-run-notes.ts';
-export { mentionedIndexes, type StoryPicture, storyPicture } from './story-picture.ts';
+export { sceneMarks } from './story-marks.ts';
+export { askedMessage, isMessageOfScene } from './story-messages.ts';
+export { mentionedIndexes, type StoryPicture, type StorySide, storyPicture } from './story-picture.ts';

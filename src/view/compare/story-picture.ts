@@ -1,13 +1,17 @@
 /** Finds what the picture of a rule's story must hold. It is the same in all scenes, so that the picture keeps its size. */
+
 import { range, sum } from 'd3';
 import type { Entry, Index } from '#raft';
-import { entryAt, type Frame, lastIndexOf } from '#sim';
+import type { RuleScene, StoryTopic } from '#scenario';
+import { entryAt, type Frame, lastIndexOf, type Side } from '#sim';
 import { entryName } from '../log/cell-text.ts';
 import { NUMBER_COLUMN } from '../log/geometry.ts';
 import { noOpIndexes } from '../log/no-ops.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import type { HarmSubject } from './harm.ts';
 
 export interface StoryPicture {
+  readonly topics: readonly StoryTopic[];
   /** The number of columns in the logs; 0 if the story is not about the logs. */
   readonly columns: number;
   readonly hasValues: boolean;
@@ -16,20 +20,48 @@ export interface StoryPicture {
   readonly logsWidth: number;
 }
 
+/** One run of a story at one of its scenes. */
+export interface StorySide {
+  readonly story: readonly RuleScene[];
+  readonly scene: RuleScene;
+  readonly side: Side;
+  readonly picture: StoryPicture;
+  readonly subject: HarmSubject;
+  /** The side's frames up to the harm. */
+  readonly frames: readonly Frame[];
+}
+
 /** In pixels. */
-const WIDTH = { margins: 15, entry: 48, noOp: 17, values: 46, members: 110, numbers: 3 * NUMBER_COLUMN };
+const WIDTH = {
+  margins: 15,
+  entry: 48,
+  foldedEntry: 17,
+  values: 46,
+  members: 110,
+  check: 30,
+  tallyPerNode: 24,
+  numbers: 2 * NUMBER_COLUMN,
+};
+/** Logs with at most this many commands show them all. Longer logs need room only for those that the story names. */
+const FEW_COMMANDS = 2;
 
 /** `frames` are those of both runs in all scenes, and `named` are the indexes that any scene names. */
-export function storyPicture(frames: readonly Frame[], named: readonly Index[], isAboutProgress: boolean): StoryPicture {
-  const entries = entriesOf(frames);
+export function storyPicture(frames: readonly Frame[], named: readonly Index[], topics: readonly StoryTopic[]): StoryPicture {
+  const entries = topics.includes('logs') ? entriesOf(frames) : [];
   const last = Math.max(0, ...entries.map(({ index }) => index));
-  const noOps = noOpIndexes(frames, last).filter((index) => !named.includes(index));
-  if (noOps.length === last) return { columns: 0, hasValues: false, entriesWidth: 0, logsWidth: 0 };
-  const hasValues = frames.some(({ nodes }) => nodes.some(({ health, pairs }) => health === 'up' && pairs.size > 0));
-  const hasMembers = entries.some(({ type }) => type !== 'EntryNormal');
-  const entriesWidth = WIDTH.margins + noOps.length * WIDTH.noOp + (last - noOps.length) * WIDTH.entry;
-  const besideEntries = [hasValues ? WIDTH.values : 0, hasMembers ? WIDTH.members : 0, isAboutProgress ? WIDTH.numbers : 0];
-  return { columns: last, hasValues, entriesWidth, logsWidth: entriesWidth + sum(besideEntries) };
+  const commands = last - noOpIndexes(frames, last).filter((index) => !named.includes(index)).length;
+  if (commands === 0) return { topics, columns: 0, hasValues: false, entriesWidth: 0, logsWidth: 0 };
+  const whole = commands <= FEW_COMMANDS ? commands : Math.max(1, new Set(named).size);
+  const isApplied = frames.some(({ nodes }) => nodes.some(({ health, pairs }) => health === 'up' && pairs.size > 0));
+  const hasValues = topics.includes('values') && isApplied;
+  const hasMembers = topics.includes('voters') && entries.some(({ type }) => type !== 'EntryNormal');
+  const entriesWidth = WIDTH.margins + (last - whole) * WIDTH.foldedEntry + whole * WIDTH.entry;
+  const progressWidth = topics.includes('numbers') ? WIDTH.numbers : WIDTH.check;
+  const besideEntries = [hasValues ? WIDTH.values : 0, hasMembers ? WIDTH.members : 0, topics.includes('progress') ? progressWidth : 0];
+  // One column is wide enough for the tally of three nodes.
+  const nodes = Math.max(...frames.map((frame) => frame.nodes.length));
+  const tallyWidth = nodes > 3 ? nodes * WIDTH.tallyPerNode : 0;
+  return { topics, columns: last, hasValues, entriesWidth, logsWidth: Math.max(tallyWidth, entriesWidth + sum(besideEntries)) };
 }
 
 /** Returns the indexes of the entries whose commands occur in the sentences, newest first. "No-op" stands for the newest no-op. */

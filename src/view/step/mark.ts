@@ -36,8 +36,11 @@ export type Shape =
 
 export type RequestLines = readonly [request: string, outcome: string];
 type Lines = (text: Catalogue) => readonly string[];
-/** `unknown`: the client got no response, so the request may or may not take effect. */
-export type RequestState = 'waiting' | 'done' | 'stale' | 'lost' | 'failed' | 'unknown';
+/**
+ * `unknown`: the client got no response, so the request may or may not take effect.
+ * `delayed`: it still waits, although it has succeeded in the compared run.
+ */
+export type RequestState = 'waiting' | 'delayed' | 'done' | 'stale' | 'lost' | 'failed' | 'unknown';
 /** `rival` and `second-rival`: entries that conflict with the subject, and with each other. */
 export type Tone = 'subject' | 'rival' | 'second-rival' | 'good' | 'bad' | 'read' | 'paused';
 

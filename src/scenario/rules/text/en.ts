@@ -109,7 +109,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
   'lower-term': {
     title: 'A node rejects a lower term',
     keywords: 'older, smaller, stale, outdated request, reply false, old leader, zombie, fencing, epoch, term number, terms',
-    sides: ['Raft', 'Followers accept lower terms'],
+    sides: ['Raft', 'Lower terms are accepted'],
     situation: 'Node 2 committed x=1 in term 2, and crashed. Then the old leader, node 1, sent x=2 in term 1.',
     consequence: 'Without this rule, an old leader overwrites the acknowledged x=1.',
     results: [
@@ -121,7 +121,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'A voter denies an outdated log',
     keywords:
       'election restriction, up-to-date, RequestVote, lastLogIndex, compare logs, any node, behind, stale candidate, all committed entries, elected leader, leader completeness, figure 9, 5.4.1',
-    sides: ['Raft', 'Voters do not compare logs'],
+    sides: ['Raft', 'Logs are not compared'],
     situation: 'Node 3 was cut off while node 1 committed x=1. Node 1 crashed before announcing the commit, and node 3 campaigned.',
     consequence: 'Without this rule, the acknowledged write x=1 is lost.',
     results: ['Node 2 denied its vote, because node 3 lacks x=1. So x=1 survives.', 'Node 3 won without x=1, and overwrote node 2’s copy.'],
@@ -152,12 +152,12 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
   'match-index': {
     title: 'A leader counts matchIndex, not nextIndex',
     keywords: 'matchIndex, nextIndex, match index, next index, both, difference, redundant, optimistic, guess, sent, confirmed, pipelining',
-    sides: ['Raft', 'The leader counts what it has sent'],
-    situation: 'nextIndex is only a guess; matchIndex is what a follower has confirmed. Node 1 sent x=1, but it never arrived.',
+    sides: ['Raft', 'Sent entries count'],
+    situation: 'Only matchIndex says what a follower has confirmed. Node 1 sent x=1, but it never arrived.',
     consequence: 'Without matchIndex, the acknowledged write x=1 is lost.',
     results: [
       'matchIndex stayed 0, so x=1 was never acknowledged.',
-      'Node 1 trusted nextIndex, and committed x=1 on sending it. Node 2 overwrote the only copy.',
+      'Node 1 committed x=1 on sending it, and node 2 overwrote the only copy.',
     ],
   },
   'consistency-check': {
@@ -176,7 +176,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'A leader only appends',
     keywords:
       'leader append-only, never overwrites, deletes its own entries, remove, discard uncommitted entries, strong leader, force followers, repair',
-    sides: ['Raft', 'A leader deletes what a follower lacks'],
+    sides: ['Raft', 'A leader deletes entries'],
     situation: 'Node 1 committed x=1, and crashed. The new leader, node 2, finds that node 3 lacks x=1.',
     consequence: 'Without this rule, a leader deletes the acknowledged x=1.',
     results: ['Node 2 kept its log, and copied x=1 to node 3.', 'Node 2 did not know that x=1 was committed, and deleted it.'],
@@ -193,7 +193,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'A follower commits only checked entries',
     keywords:
       'follower, min, minimum, leaderCommit, index of last new entry, commitIndex, commit index, heartbeat, last index, state machine safety',
-    sides: ['Raft', 'Followers commit unchecked entries'],
+    sides: ['Raft', 'Unchecked entries commit'],
     situation: 'Node 1 committed x=3 as entry 2, but node 2’s entry 2 is an old x=2. A heartbeat checks only entry 1.',
     consequence: 'Without this rule, a follower applies a write that was never committed.',
     results: [
@@ -253,7 +253,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'Entries are on disk before the reply',
     keywords:
       'fsync, sync, flush, WAL, write-ahead log, persist the log, stable storage, durable, in memory, acknowledge, power failure, crash, log persistent, every entry, missing entries, records, rejoin, replicas diverge',
-    sides: ['Raft', 'Followers reply before fsync'],
+    sides: ['Raft', 'Replies before fsync'],
     situation: 'Node 2 received x=1, but lost power before fsync put it on disk. Node 1 crashed too, and node 3 won.',
     consequence: 'Without this rule, the acknowledged write x=1 is lost.',
     results: [
@@ -265,7 +265,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'Entries after a snapshot are kept',
     keywords:
       'InstallSnapshot, retain, following entries, discard the entire log, prefix, compaction, lastIncludedIndex, lastIncludedTerm, figure 13',
-    sides: ['Raft', 'A snapshot replaces the whole log'],
+    sides: ['Raft', 'The whole log is discarded'],
     situation: 'Node 2 acknowledged x=2, and then got a snapshot up to entry 1. Node 1 committed x=2 and crashed.',
     consequence: 'Without this rule, the acknowledged write x=2 is lost.',
     results: [
@@ -282,7 +282,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     consequence: 'Without this rule, term 2 has two leaders.',
     results: [
       'Node 5 also needs a majority of the old members, so only node 1 wins.',
-      'Nodes 1 and 2 are a majority of the old members, and nodes 3, 4 and 5 of the new.',
+      'Node 1 wins among the old members, and node 5 among the new.',
     ],
   },
   'join-as-learner': {
@@ -309,7 +309,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     title: 'A removed server cannot depose the leader',
     keywords:
       'removed servers, removed members, disruptive, disrupt the cluster, disconnected, force, revert to follower, disregard RequestVote, minimum election timeout, leader stickiness, sticky, lease',
-    sides: ['Nodes with a leader ignore candidates', 'Every higher term counts'],
+    sides: ['The candidate is ignored', 'Every higher term counts'],
     situation: 'Node 3 was removed, but never learned of it. It gets no heartbeats, so it campaigns. Then a client writes x=1.',
     consequence: 'Without this rule, a removed server deposes a healthy leader.',
     results: [

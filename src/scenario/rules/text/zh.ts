@@ -119,9 +119,9 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     title: '领导者按 matchIndex 而非 nextIndex 计数',
     keywords: '匹配索引，下一个索引，区别，多余，乐观，猜测，已发送',
     sides: ['Raft', '领导者把已发送的算作副本'],
-    situation: 'nextIndex 只是猜测，matchIndex 才是跟随者确认过的。节点 1 发出了 x=1，但它从未到达。',
+    situation: '只有 matchIndex 才是跟随者确认过的。节点 1 发出了 x=1，但它从未到达。',
     consequence: '没有 matchIndex，已确认的写入 x=1 会丢失。',
-    results: ['matchIndex 一直是 0，所以 x=1 从未得到确认。', '节点 1 一发送就推进 nextIndex，并据此提交。节点 2 覆盖了唯一的副本。'],
+    results: ['matchIndex 一直是 0，所以 x=1 从未得到确认。', '节点 1 一发出 x=1 就提交了它。节点 2 覆盖了唯一的副本。'],
   },
   'consistency-check': {
     title: '跟随者检查前一个条目',
@@ -217,10 +217,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '成员直接切换'],
     situation: '节点 4 和 5 加入，但节点 1 和 2 还不知道。节点 1 和 5 参选。',
     consequence: '没有这条规则，任期 2 会有两个领导者。',
-    results: [
-      '节点 5 还需要旧成员的多数派，所以只有节点 1 当选。',
-      '节点 1 和 2 是原来三个节点的多数派。节点 3、4 和 5 是全部五个节点的多数派。',
-    ],
+    results: ['节点 5 还需要旧成员的多数派，所以只有节点 1 当选。', '节点 1 在旧成员中当选，节点 5 在新成员中当选。'],
   },
   'join-as-learner': {
     title: '新节点先追上日志再参与投票',

@@ -1,6 +1,7 @@
 /** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
 
 import { type ReactNode, useLayoutEffect } from 'react';
+import { STORY_TOPICS } from '#scenario';
 import { ComparedStage, InspectedRun } from '../../compare/comparison-parts.tsx';
 import { useStackedHeight } from '../../compare/stacked-height.ts';
 import { useBox } from '../../controls/use-box.ts';
@@ -27,7 +28,8 @@ const UPRIGHT = 1.2;
 export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
   const comparison = useComparison();
   // The leader's bookkeeping would distract from a rule that is not about it.
-  const hidesProgress = comparison?.story !== undefined && comparison.rule?.isAboutProgress !== true;
+  const hidesProgress =
+    comparison?.story !== undefined && comparison.rule !== undefined && !STORY_TOPICS[comparison.rule.id].includes('progress');
   useShowScene({ slide: { showsProgress: showsProgress && !hidesProgress, hasLargeLogs } });
   // A slide shows only a panel that the presenter opens on it.
   useLayoutEffect(closeSidePanel, []);
@@ -57,7 +59,12 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
           {comparison === undefined ? (
             <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
           ) : (
-            <ComparedStage open={comparison} timeline={comparison.story === undefined ? 'row' : undefined} hasCaptions={isOwnRun} />
+            <ComparedStage
+              open={comparison}
+              timeline={comparison.story === undefined ? 'row' : undefined}
+              hasCaptions={isOwnRun}
+              slideFactor={single / scale}
+            />
           )}
           {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
         </div>

@@ -52,7 +52,7 @@ function useDrawnMarks(marks: SideMarks | undefined, drawn: StoreApi<SessionStat
   const isBehind = useStore(drawn, ({ cursor }) => marks?.cursor !== undefined && cursor < marks.cursor);
   const [{ latest, previous }, remember] = useState(() => ({
     latest: marks,
-    previous: marks && ({ ...marks, step: 0, atHarm: undefined } as SideMarks | undefined),
+    previous: marks && ({ ...marks, step: 0, chooseMarks: undefined } as SideMarks | undefined),
   }));
   if (marks !== latest) remember({ latest: marks, previous: marks?.cursor === latest?.cursor ? previous : latest });
   return isBehind ? previous : marks;

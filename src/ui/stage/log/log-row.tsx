@@ -1,13 +1,12 @@
 /** One row of the log grid: the node's name, its snapshot and cells, and its marks. */
 
-import { memo, type ReactNode, useCallback, useContext } from 'react';
+import { memo, type ReactNode, useCallback } from 'react';
 import type { Index } from '#raft';
 import { isLit, roleOf } from '#view/frame';
 import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk } from '#view/log';
 import { marksOf } from '#view/step';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useHidesAnswer } from '../../state/comparison.ts';
 import { NodeShape } from '../ring/node/node-shape.tsx';
 import { termStyle } from '../ring/node/term-style.ts';
 import { inColumn } from './in-column.ts';
@@ -143,13 +142,12 @@ function Earlier({ last }: { readonly last: Index }) {
 function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role' | 'stale' | 'hasHead'>): ReactNode {
   const { screen, stage } = useText();
   const session = useSession();
-  const isAsking = useIsAsking();
+  const hidesAnswer = useHidesAnswer();
   const { node, members } = row;
 
   const label = useSetup().given?.[node.id - 1]?.label;
   const word = node.paused ? `${screen.role[role]}, ${screen.frozen}` : screen.role[role];
-  const isBeforeDecision = useContext(SideContext)?.isBeforeDecision;
-  const isStale = stale && !isAsking && !isBeforeDecision;
+  const isStale = stale && !hidesAnswer;
   const known = isStale ? `${word}, ${stage.leader.stale}` : word;
   const name = members.length === 1 ? stage.log.row(node.id, known) : stage.log.rows(members, known);
   const flags = stage.log.markers(Math.min(lastOnDisk(node), row.last), node.commit, node.applied);

@@ -57,7 +57,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const compared = useContext(SideContext);
   const story = compared?.picture;
   const isCompared = compared !== undefined;
-  const showsViolation = compared?.atHarm !== undefined && steps.some((each) => each.frame.violations.length > 0);
+  const showsViolation = compared?.chooseMarks !== undefined && steps.some((each) => each.frame.violations.length > 0);
   const blocks = marksOf(marks, 'snapshot').map(({ compacted }) => columnOf(axis, compacted) + 1);
   const commandLetters = Math.max(...steps.map((each) => recentCommandLetters(text, each.frame, each.history)));
   const tags = marksOf(marks, 'tag');
@@ -66,8 +66,8 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const view = useView().name;
   // The etcd view shows the store itself, and its inset is too narrow for the keys.
   const isBesideStore = view === 'etcd' && place === 'side';
-  const hasValues =
-    !isBesideStore && ((story?.hasValues ?? (expectsValues || longestWrite > 0)) || tags.some(({ column }) => column === 'values'));
+  const hasWrites = longestWrite > 0 || tags.some(({ column }) => column === 'values');
+  const hasValues = !isBesideStore && (story?.hasValues ?? (expectsValues || hasWrites));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
   // From three keys on, the tag needs room for a line such as "+2 more".
   const hasNarrowValues =
@@ -75,11 +75,9 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const valuesWidth = Math.max(hasNarrowValues ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
-  const hasMembers =
-    scenes.some((scene) => pointsAt(scene, 'members')) ||
-    tags.some(({ column }) => column === 'members') ||
-    steps.some((each) => each.frame.nodes.some((node) => hasNewMembers(node, each.setup)));
-  const wantsNumbers = !showsViolation && (story === undefined ? slide?.showsProgress : compared?.open.rule?.isAboutProgress);
+  const isAboutMembers = scenes.some((scene) => pointsAt(scene, 'members')) || steps.some(showsMembers);
+  const hasMembers = isAboutMembers && (story?.topics.includes('voters') ?? true);
+  const wantsNumbers = !showsViolation && (story === undefined ? slide?.showsProgress : story.topics.includes('numbers'));
   const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
@@ -143,6 +141,10 @@ function isAboutProgress({ scene, marks, frame }: Step, isLaboratory: boolean): 
 function stateWidth({ marks }: Step, box: BoxSize): number {
   const isPaused = marksOf(marks, 'tag').some(({ tone }) => tone === 'paused');
   return box.width < NARROW && !isPaused ? TAG_WIDTH.narrowState : TAG_WIDTH.state;
+}
+
+function showsMembers({ marks, frame, setup }: Step): boolean {
+  return marksOf(marks, 'tag').some(({ column }) => column === 'members') || frame.nodes.some((node) => hasNewMembers(node, setup));
 }
 
 /** The column of voters stays after a membership change, because removing it would move the entries. */

@@ -18,7 +18,7 @@ export function WhyNotCommitted({ frame, isShort }: { readonly frame: Frame; rea
   const session = useSession();
   const { log } = useText().stage;
   // At a harm, the question would seem to be about the harmed entry.
-  const isAtHarm = useContext(SideContext)?.atHarm !== undefined;
+  const isAtHarm = useContext(SideContext)?.chooseMarks !== undefined;
   const index = majorityStable(frame.nodes, configurationOf(frame));
   let commit = Math.max(...frame.nodes.map((node) => node.commit));
   // A crash can erase the commit index of the only node that knew it.

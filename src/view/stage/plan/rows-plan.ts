@@ -22,6 +22,9 @@ const WORDS = { least: 68, roomy: 100 };
 const ROOMY_ROW = 47;
 /** The width that a roomy stage adds to the minimum of the lane and the words. */
 const ROOMY_EXTRA = 36;
+/** The same on a tight stage, where the lane gets all but the ring around a violating node. */
+const TIGHT_EXTRA = 22;
+const VIOLATION_RING = 4;
 
 const clamp = (value: number, least: number, most: number): number => Math.round(Math.max(least, Math.min(most, value)));
 
@@ -35,6 +38,16 @@ export function insetRowsHeight(sides: StageContent['sides'], hasLogs: boolean):
 export function roomyRowsSize(nodes: number, logsWidth: number): Size {
   const bands = INDEX_ROW + HEADING + WALL + 2 * (TALLY_LINE + PADDING);
   return { width: leastHeadsWidth('small') + ROOMY_EXTRA + Math.max(LEAST_LOGS, logsWidth), height: bands + nodes * ROOMY_ROW };
+}
+
+/** Returns the size at which rows still show their terms and commands, and a client's label without its figure. */
+export function tightRowsSize(nodes: number, logsWidth: number, isDivided: boolean): Size {
+  // Without a partition, the tally has two more lines for its words.
+  const extra = isDivided ? HEADING + WALL + TALLY_LINE + PADDING : 2 * TALLY_LINE;
+  return {
+    width: leastHeadsWidth('small') + TIGHT_EXTRA + logsWidth,
+    height: INDEX_ROW + TALLY_LINE + PADDING + extra + nodes * ROOMY_ROW + 1,
+  };
 }
 
 function leastHeadsWidth(detail: Detail): number {
@@ -103,16 +116,13 @@ function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box:
   const shared = hasLogs ? width : Math.min(1.5 * width, 1.5 * WIDEST_HEADS);
   const left = hasLogs || hasPanel ? PADDING : Math.max(PADDING, (widthOf(box) - WIDEST_HEADS) / 2);
   const usualLane = clamp((hasLogs || width < 340 ? 0.23 : 0.3) * shared, shared < 340 ? 92 : LANE.least, 170);
-  // The lane and the words share the width that the logs will never need.
-  const spare = hasLogs && knownLogs ? Math.max(0, width - leastHeadsWidth(detail) - Math.max(LEAST_LOGS, knownLogs.logsWidth)) : undefined;
-  const lane = spare ? clamp(LANE.least + spare / 2, LANE.least, Math.max(usualLane, LANE.roomy)) : usualLane;
-  // The gap before the words leaves room for the ring that marks a violation.
-  const wordsStart = left + lane + 2 * extent + (knownLogs ? 7 : 3);
-  const roomyWords =
-    spare === undefined ? clamp(0.17 * shared, WORDS.least, 150) : clamp(WORDS.least + spare / 2 - 4, WORDS.least, WORDS.roomy);
+  const known = hasLogs && knownLogs ? widthsBeside(knownLogs.logsWidth, width, detail, usualLane) : undefined;
+  const lane = known?.lane ?? usualLane;
+  const wordsStart = left + lane + 2 * extent + PADDING + (knownLogs ? VIOLATION_RING : 0);
+  const roomyWords = known?.words ?? clamp(0.17 * shared, WORDS.least, 150);
   const leastLogs = hasPanel ? LEAST_LOGS : knownLogs?.entriesWidth;
   // The shapes show the roles too, so the words give way to the logs.
-  const isCrowded = shared < 340 || (leastLogs !== undefined && box.right - wordsStart - roomyWords < leastLogs);
+  const isCrowded = (shared < 340 && known === undefined) || (leastLogs !== undefined && box.right - wordsStart - roomyWords < leastLogs);
   const words = isCrowded ? 26 : roomyWords;
   return {
     left,
@@ -122,6 +132,14 @@ function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box:
     wordsEnd: hasLogs ? wordsStart + words : box.right,
     height,
   };
+}
+
+/** The lane and the words share the width that the logs will never need. The lane comes first, because it holds the client. */
+function widthsBeside(logsWidth: number, width: number, detail: Detail, usualLane: number): Record<'lane' | 'words', number> {
+  const spare = width - leastHeadsWidth(detail) - VIOLATION_RING - logsWidth;
+  const first = clamp(spare, 0, TIGHT_EXTRA - VIOLATION_RING);
+  const share = Math.max(0, Math.floor((spare - first) / 3));
+  return { lane: Math.min(LANE.least + first + share, Math.max(usualLane, LANE.roomy)), words: Math.min(WORDS.least + share, WORDS.roomy) };
 }
 
 /** A head is level with the cells of its row. */

@@ -6,7 +6,7 @@ const HEARTBEAT_TIMER: StoryWords = {
   situation: 'Node 1 times out first, and requests votes.',
   event: 'Node 1 has won. No client writes, so it sends only heartbeats.',
   question: 'What should node 2 do with a message that has no entries?',
-  reactions: ['Node 2 restarts its timeout each time, and keeps following.', 'Node 2’s timeout elapses, and it campaigns.'],
+  reactions: ['Node 2 restarts its election timeout at each heartbeat.', 'Node 2’s timeout keeps running, and is about to elapse.'],
 };
 
 const STEP_DOWN: StoryWords = {
@@ -48,7 +48,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'random-timeouts': {
     situation: 'Three nodes start together, without a leader.',
-    event: 'With equal timeouts, all three nodes campaign at once. In Raft, none has timed out yet.',
+    event: 'In cluster A, no node has timed out yet. In cluster B, all three time out at once and campaign.',
     question: 'Which cluster gets a leader first?',
     reactions: ['Node 2 times out alone, and gets every vote.', 'Each node has voted for itself, so no candidate wins.'],
   },
@@ -143,7 +143,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     situation: 'A client writes x=1 while node 3 is cut off.',
     event: 'Node 1 sends x=1 to node 2, whose disk is slow.',
     question: 'When should node 2 confirm x=1?',
-    reactions: ['Node 2 waits for its disk, so the client waits too.', 'Node 2 confirms at once, and the client gets “ok”.'],
+    reactions: ['Node 2 does not reply until x=1 is on its disk.', 'Node 2 confirms x=1 at once, while it is only in memory.'],
   },
   'snapshot-suffix': {
     situation: 'Node 2 has confirmed x=1 and x=2, but its replies are delayed.',
@@ -152,9 +152,13 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['Node 2 installs the snapshot, and keeps x=2.', 'Node 2 discards its whole log, including x=2.'],
   },
   'joint-consensus': {
-    situation: 'Nodes 4 and 5 are about to join, but nodes 1 and 2 are cut off.',
-    event: 'Node 1 has won term 2 among the old members. Nodes 3, 4 and 5 vote for node 5.',
-    question: 'May node 5 lead with three votes of five?',
+    situation: 'Node 3 leads a cluster of three, and nodes 4 and 5 are about to join.',
+    event: 'Nodes 1 and 2 are cut off just before the change, so they do not learn of it.',
+    question: 'May node 3 switch straight to five members?',
+    reactions: [
+      'Node 3 first requires majorities of both the old and the new members.',
+      'Node 3 switches at once, so any three of the five are a majority.',
+    ],
   },
   'join-as-learner': {
     situation: 'Node 1 leads a cluster of three nodes with identical logs.',
@@ -207,7 +211,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     situation: 'Node 1 wins term 1.',
     event: 'All logs are up to date, and node 1 must soon be shut down for maintenance.',
     question: 'What should node 1 do before it stops?',
-    reactions: ['Node 1 tells node 2 to campaign at once, and node 2 wins.', 'Node 1 keeps leading until it stops.'],
+    reactions: ['Node 1 tells node 2 to campaign at once.', 'Node 1 keeps leading until it stops.'],
   },
   'inflight-limit': {
     situation: 'Node 1 leads, and node 3 is paused.',

@@ -6,7 +6,7 @@ const HEARTBEAT_TIMER: StoryWords = {
   situation: '节点 1 最先超时，开始请求投票。',
   event: '节点 1 已当选。没有客户端写入，所以它只发送心跳。',
   question: '节点 2 该如何处理不带条目的消息？',
-  reactions: ['节点 2 每次都重新计时，继续跟随。', '节点 2 超时，开始参选。'],
+  reactions: ['节点 2 每收到一次心跳，就重置选举超时。', '节点 2 继续计时，马上就要超时了。'],
 };
 
 const STEP_DOWN: StoryWords = {
@@ -48,7 +48,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'random-timeouts': {
     situation: '三个节点同时启动，还没有领导者。',
-    event: '超时时间相同时，三个节点都已参选，而 Raft 一侧还没有节点参选。',
+    event: '集群 A 中还没有节点超时。集群 B 的三个节点同时超时并参选。',
     question: '哪个集群先选出领导者？',
     reactions: ['只有节点 2 超时，它得到了全部选票。', '每个节点都投给了自己，所以无人当选。'],
   },
@@ -143,7 +143,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     situation: '节点 3 被隔离时，客户端写入 x=1。',
     event: '节点 1 把 x=1 发给磁盘很慢的节点 2。',
     question: '节点 2 应该何时确认 x=1？',
-    reactions: ['节点 2 等待磁盘，所以客户端也在等待。', '节点 2 立即确认，客户端得到成功的响应。'],
+    reactions: ['节点 2 要等 x=1 写入磁盘后才回复。', '节点 2 立即确认 x=1，而它还只在内存中。'],
   },
   'snapshot-suffix': {
     situation: '节点 2 已确认 x=1 和 x=2，但它的回复被延迟了。',
@@ -152,9 +152,10 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['节点 2 安装快照，并保留 x=2。', '节点 2 丢弃整份日志，包括 x=2。'],
   },
   'joint-consensus': {
-    situation: '节点 4 和 5 即将加入，但节点 1 和 2 被隔离了。',
-    event: '节点 1 在旧成员中赢得了任期 2。节点 3、4 和 5 投票给节点 5。',
-    question: '节点 5 得到五票中的三票，可以当选吗？',
+    situation: '节点 3 领导着三个节点的集群，节点 4 和 5 即将加入。',
+    event: '节点 1 和 2 恰好在变更前被隔离，因此不知道这次变更。',
+    question: '节点 3 可以直接切换到五个成员吗？',
+    reactions: ['节点 3 先要求新旧成员各自达到多数。', '节点 3 立即切换，五个节点中任意三个就是多数。'],
   },
   'join-as-learner': {
     situation: '节点 1 领导着三个节点的集群，它们的日志都相同。',
@@ -204,7 +205,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     situation: '节点 1 赢得任期 1。',
     event: '所有日志都是最新的，节点 1 很快要关机维护。',
     question: '节点 1 在关机前应该做什么？',
-    reactions: ['节点 1 让节点 2 立即参选，节点 2 当选。', '节点 1 继续领导，直到关机。'],
+    reactions: ['节点 1 让节点 2 立即参选。', '节点 1 继续领导，直到关机。'],
   },
   'inflight-limit': {
     situation: '节点 1 是领导者，节点 3 已暂停。',

@@ -1,6 +1,6 @@
 /** The messages in flight as buttons, with their trails. */
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useContext, useMemo } from 'react';
 import type { Flight, Frame } from '#sim';
 import type { Area, Space, StageLayout, Traffic } from '#view/stage';
 import {
@@ -18,6 +18,7 @@ import {
 import { type MarkOf, marksOf } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { arrival } from '../../../state/arrival.ts';
+import { SideContext } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
 import { useIsAsking } from '../../../state/stage-scene.ts';
 import { useMarks } from '../../../state/step.ts';
@@ -45,6 +46,8 @@ interface FlightsProps {
   readonly children: ReactNode;
 }
 
+const showsAll = (): boolean => true;
+
 export function Flights({ frame, withMessages, layout, space, counter, traffic, onSelect, children }: FlightsProps): ReactNode {
   const session = useSession();
   const text = useText();
@@ -55,14 +58,16 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
   const { contentOf, hasLabel, isRoutine } = useContents(frame);
   const isAsking = useIsAsking();
-  const departed = useDeparted(frame, withMessages);
-  const messages = (withMessages ? [...frame.flights, ...departed] : []).map((flight, i) => {
-    const hasArrived = i >= frame.flights.length;
+  const showsMessage = useContext(SideContext)?.showsMessage ?? showsAll;
+  const flights = withMessages ? frame.flights.filter((flight) => showsMessage(flight) || flight.id === selected) : [];
+  const departed = useDeparted(frame, flights, withMessages);
+  const messages = [...flights, ...departed].map((flight, i) => {
+    const hasArrived = i >= flights.length;
     return { flight, hasArrived, content: contentOf(flight), isOwn: hasLabel(flight), isSelected: flight.id === selected && !hasArrived };
   });
   // The messages that leave take no room from those that stay.
-  const staying = wallLabels(layout, messages.slice(0, frame.flights.length), text);
-  const leaving = wallLabels(layout, messages.slice(frame.flights.length), text);
+  const staying = wallLabels(layout, messages.slice(0, flights.length), text);
+  const leaving = wallLabels(layout, messages.slice(flights.length), text);
   const trips = messages.map(({ flight, ...options }) => {
     const { hasArrived } = options;
     const wallLabel = (hasArrived ? leaving : staying).get(flight.id);
@@ -115,15 +120,16 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
 }
 
 /** Returns the messages that are not in flight at the frame, but are drawn while they move to their receivers. */
-function useDeparted(frame: Frame, isWanted: boolean): readonly Flight[] {
+function useDeparted(frame: Frame, drawn: readonly Flight[], isWanted: boolean): readonly Flight[] {
   const session = useSession();
   const playing = useSessionState((state) => state.playing);
   const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
   const { flight: arriving } = arrival.useValue();
+  const isStoryScene = useContext(SideContext)?.showsMessage !== undefined;
   if (!isWanted) return [];
   // A step can skip the event that sent its message.
-  if (arriving !== undefined) return frame.flights.some(({ id }) => id === arriving.id) ? [] : [arriving];
-  return playing || before ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
+  if (arriving !== undefined) return drawn.some(({ id }) => id === arriving.id) ? [] : [arriving];
+  return playing || (before && !isStoryScene) ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
 }
 
 /** The previous step's cause leaves as soon as the next message begins to arrive. */

@@ -5,6 +5,7 @@ import { type RequestWording, requestWordings, type StageLayout } from '#view/st
 import { type MarkOf, marksOf, type RequestState } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../../session-context.tsx';
+import { useHidesAnswer } from '../../../state/comparison.ts';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import { useMarks } from '../../../state/step.ts';
 import { type ClientRoute, useClientRoute } from './client-route.ts';
@@ -23,10 +24,11 @@ export function useRequests(layout: StageLayout): readonly ClientRequest[] {
   const text = useText();
   const route = useClientRoute();
   const requests = marksOf(useMarks(), 'request');
-  const { isAsking, hidden } = useStageScene();
+  const { hidden } = useStageScene();
+  const hidesAnswer = useHidesAnswer();
   if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
   // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
-  const isBrief = isAsking || hidden.includes('logs') || hidden.includes('commits');
+  const isBrief = hidesAnswer || hidden.includes('logs') || hidden.includes('commits');
   return requests.map(({ node, state, arrow, wordings }) => {
     const texts = wordings(text).slice(isBrief ? -1 : 0);
     const [request = '', outcome = ''] = texts.at(-1) ?? [];

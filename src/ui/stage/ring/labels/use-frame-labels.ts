@@ -1,6 +1,6 @@
 /** Places the labels that can change with every event: requests, the nodes' words, timer figures and vote marks. */
 
-import { useRef, useSyncExternalStore } from 'react';
+import { useContext, useRef, useSyncExternalStore } from 'react';
 import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
@@ -23,6 +23,7 @@ import {
   WORDS,
 } from '#view/stage';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
+import { SideContext } from '../../../state/comparison.ts';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import { useStep } from '../../../state/step.ts';
 import type { PlacedRequest } from '../flight/client-layer.tsx';
@@ -71,7 +72,8 @@ export function useFrameLabels(
   const placed = isRing ? ringWords(layout, space, models, wording) : headWords(layout, space, models, wording, !hidden.includes('terms'));
   const [words, tallies] = [useSameItems(placed.words), useSameItems(placed.tallies)];
   const { subject } = useStep();
-  const hasOtherSubject = useIsSceneAboutVoters() || subject.entries.length > 0;
+  const story = useContext(SideContext)?.picture;
+  const hasOtherSubject = useIsSceneAboutVoters() || subject.entries.length > 0 || story?.topics.includes('timers') === false;
   const needsFigure = ({ node }: NodeModel): boolean =>
     (selection?.type === 'node' && selection.node === node.id) || (!hasOtherSubject && isTimerDecisive(frame, node));
   const figures = useSameItems(

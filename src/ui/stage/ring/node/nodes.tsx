@@ -1,6 +1,6 @@
 /** All nodes of the picture, with what has just happened to each, and what belongs to the selection. */
 
-import { useCallback, useContext, useState } from 'react';
+import { useCallback, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { leaderOf } from '#sim';
@@ -11,7 +11,7 @@ import { detailOf } from '#view/stage';
 import { marksOf } from '#view/step';
 import { useIsPicking } from '../../../actions/drawing-tool.ts';
 import { useSession, useSessionState, useSetup } from '../../../session-context.tsx';
-import { SideContext, stageOf } from '../../../state/comparison.ts';
+import { stageOf, useHidesAnswer } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
 import { togglePick, usePicks } from '../../../state/picks.ts';
 import { useAreLogsShown } from '../../../state/shown-logs.ts';
@@ -38,9 +38,7 @@ export function useNodeModels(frame: Frame): readonly NodeModel[] {
   const setup = useSetup();
   const marks = useMarks();
   // Which leader can commit may be the answer to the question of a lesson or a story.
-  const isAsking = useIsAsking();
-  const isBeforeDecision = useContext(SideContext)?.isBeforeDecision;
-  const rivals = isAsking || isBeforeDecision ? undefined : rivalLeaders(frame, setup);
+  const rivals = useHidesAnswer() ? undefined : rivalLeaders(frame, setup);
   const isAmidCuts = hasCutWithinSide(frame);
   const leader = leaderOf(frame);
   const [tallies, notes, countdowns, halos] = [

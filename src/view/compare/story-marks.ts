@@ -1,0 +1,61 @@
+/** Chooses the marks of one side in a scene of a rule's story, so that the picture shows what the sentences name. */
+
+import type { Frame, Pair } from '#sim';
+import { memberWordings } from '../log/contents.ts';
+import { type Mark, note } from '../step/mark.ts';
+import type { NarratedRun } from '../step/run.ts';
+import { decisionMarks, timeoutNotes, withCause } from './decision.ts';
+import { harmMarks } from './harm.ts';
+import { askedMessage } from './story-messages.ts';
+import type { StoryPicture, StorySide } from './story-picture.ts';
+
+/** Returns the marks to draw in place of the step's own. */
+export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: readonly Mark[]): readonly Mark[] {
+  const { scene, side, picture, subject } = shown;
+  const step = scene.frames[side];
+  const marks = [...own.filter((mark) => isOnTopic(mark, picture)), ...voterNotes(runs[side].frame(step), picture)];
+  switch (scene.kind) {
+    case 'situation':
+    case 'question':
+      return marks.filter(isOfState);
+    case 'decision': {
+      const timeouts = picture.topics.includes('timers') ? timeoutNotes(runs[side], step, scene.node) : [];
+      const atDecision = [...decisionMarks(runs, scene.frames, side, scene.node, marks), ...timeouts];
+      // The last delivery is a coincidence unless the node reacts to a message.
+      return askedMessage(shown) === undefined ? atDecision.filter(({ shape }) => shape !== 'cause') : atDecision;
+    }
+    case 'harm': {
+      const atHarm = harmMarks(runs, scene.frames, side, subject, marks);
+      const isFromSubject = (mark: Mark): boolean => mark.shape !== 'cause' || mark.flight.message.from === subject.node;
+      const all = picture.topics.includes('messages') ? withCause(atHarm, runs[side], step).filter(isFromSubject) : atHarm;
+      return side === 0 ? all : all.map((mark) => withDelay(mark, runs[0].frame(scene.frames[0])));
+    }
+  }
+}
+
+function isOnTopic(mark: Mark, { topics, columns }: StoryPicture): boolean {
+  if (mark.concepts?.includes('logs') && columns === 0) return false;
+  if (mark.shape === 'tag' && mark.column === 'members') return topics.includes('voters');
+  const isProgress = mark.isProgress === true || mark.shape === 'check' || (mark.shape === 'tag' && mark.column === 'state');
+  return !isProgress || topics.includes('progress');
+}
+
+/** Without the logs, each node's configuration stands beside it. */
+function voterNotes({ nodes }: Frame, { topics, columns }: StoryPicture): readonly Mark[] {
+  if (!topics.includes('voters') || columns > 0) return [];
+  return nodes
+    .filter(({ id, conf }) => conf.voters.includes(id))
+    .map(({ id, conf }) => note(id, (text) => text.compare.knownMembers(memberWordings(text, conf)[0] ?? '')));
+}
+
+/** Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows. */
+function isOfState({ revealsAnswer, shape }: Mark): boolean {
+  return !revealsAnswer && shape !== 'cause' && shape !== 'countdown';
+}
+
+/** A request that still waits is the harm if it has succeeded in the run with the rule. */
+function withDelay(mark: Mark, withRule: Frame): Mark {
+  if (mark.shape !== 'request' || mark.state !== 'waiting') return mark;
+  const hasSucceeded = withRule.calls.some(({ call, result }) => call === mark.call?.call && result?.ok);
+  return hasSucceeded ? { ...mark, state: 'delayed' } : mark;
+}

@@ -1,0 +1,42 @@
+/** Chooses the messages that one side draws in a scene of a rule's story. */
+import type { Message } from '#raft';
+import type { Flight, MessageId } from '#sim';
+import { messageShape } from '../frame/looks.ts';
+import type { StoryPicture, StorySide } from './story-picture.ts';
+
+/** Returns the message that the story's question is about; undefined if a timeout or a command leads to the decision. */
+export function askedMessage({ story, side, frames }: StorySide): MessageId | undefined {
+  const [question, answer] = story.slice(story.findIndex(({ kind }) => kind === 'question'));
+  if (question === undefined || answer === undefined) return undefined;
+  const askedAt = question.frames[side];
+  const events = frames.slice(askedAt + 1, answer.frames[side] + 1).map(({ event }) => event);
+  const delivered = events.flatMap((event) => (event.type === 'deliver' && event.node === question.node ? event.flight.id : []));
+  return delivered.findLast((id) => frames[askedAt]?.flights.some((flight) => flight.id === id));
+}
+
+/** Returns false for a message that only happens to be in flight during the scene. */
+export function isMessageOfScene(shown: StorySide, { id, message, sentIn, status }: Flight): boolean {
+  const { story, scene, side, picture, subject } = shown;
+  const isNews = picture.topics.includes('heartbeats') || !isRoutine(message, picture);
+  const isOfSubject = picture.topics.includes('messages') && [message.from, message.to].includes(subject.node);
+  switch (scene.kind) {
+    case 'situation':
+    case 'question':
+      return isNews || id === askedMessage(shown);
+    case 'decision': {
+      const askedAt = story[story.indexOf(scene) - 1]?.frames[side] ?? 0;
+      const isOfDecider = scene.node === 0 || message.from === scene.node;
+      const isAnswer = messageShape(message.type) === 'reply' && sentIn === scene.frames[side];
+      const isReaction = sentIn > askedAt && status !== 'held';
+      return isOfDecider && (isNews || isAnswer) && (picture.topics.includes('messages') ? isOfSubject : isReaction);
+    }
+    case 'harm':
+      return isOfSubject;
+  }
+}
+
+/** Heartbeats and no-ops are routine, and so are acknowledgements where no log is drawn. */
+function isRoutine({ type, entries }: Message, { columns }: StoryPicture): boolean {
+  if (type === 'MsgApp') return entries.every(({ data }) => !data?.length);
+  return type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' || (type === 'MsgAppResp' && columns === 0);
+}
