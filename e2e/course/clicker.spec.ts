@@ -126,3 +126,13 @@ test('a student who reads a lecture’s run is offered its rules at the end, and
   await page.getByRole('button', { name: /^Back to/ }).click();
   await expect(menu).toBeVisible();
 });
+
+test('a presented run offers its rules under More', async ({ page }) => {
+  await openPart(page, 6);
+  await shownStop(page);
+  await page.getByRole('button', { name: /^More/ }).first().click();
+  await page.getByRole('button', { name: ruleById('own-term-commit').en.title }).click();
+  await expectSituation(page, 'own-term-commit');
+  await page.keyboard.press('Escape');
+  await expect(partNumber(page, 6)).toBeVisible();
+});

@@ -23,7 +23,7 @@ import { ViewSwitch } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
 import { useHallScene } from './hall.ts';
 import styles from './present.module.css';
-import { SlideRules } from './slide-rules.tsx';
+import { RuleItems, SlideRules } from './slide-rules.tsx';
 import type { Show } from './use-show.ts';
 
 /** The pixels that Back to the slide and two lines of the notice need. */
@@ -69,6 +69,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
         </Button>
         <Menu label={present.more} title={present.more} name="present" tone="bare" opensUp face={<Icon name="more" size={22} />}>
           <Tools {...tools} />
+          {part !== undefined && part.type !== 'slide' && <RuleItems part={part} />}
           {place !== undefined && <PartList place={place} />}
         </Menu>
         {hasRun && !isDeciding && <RunControls />}
