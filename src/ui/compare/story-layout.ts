@@ -1,10 +1,12 @@
 /** Fits the picture of a rule's story to its stage. */
+
 import type { Index } from '#raft';
-import { type CatalogueRule, type PlayedRun, type RuleScene, STORY_TOPICS, type StoryTopic } from '#scenario';
+import type { CatalogueRule, PlayedRun, RuleScene } from '#scenario';
 import { type Frame, mapPair, type Pair } from '#sim';
-import { mentionedIndexes, type StoryPicture, storyPicture } from '#view/compare';
+import { mentionedIndexes, type StoryPicture, type StoryTopic, storyPicture } from '#view/compare';
 import { roomyRowsSize, type Size, tightRowsSize } from '#view/stage';
 import type { Catalogue } from '#view/text';
+import { STORY_TOPICS } from './story-topics.ts';
 
 export interface StoryLayout extends StoryPicture {
   /** The runs are shown in a lesson that a user has made from the rule. */

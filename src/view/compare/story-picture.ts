@@ -1,14 +1,29 @@
 /** Finds what the picture of a rule's story must hold. It is the same in all scenes, so that the picture keeps its size. */
 
 import { range, sum } from 'd3';
-import type { Entry, Index } from '#raft';
-import type { RuleScene, StoryTopic } from '#scenario';
-import { entryAt, type Frame, lastIndexOf, type Side } from '#sim';
+import type { Entry, Index, NodeId } from '#raft';
+import { entryAt, type Frame, type FrameNumber, lastIndexOf, type Pair, type Side } from '#sim';
 import { entryName } from '../log/cell-text.ts';
 import { NUMBER_COLUMN } from '../log/geometry.ts';
 import { noOpIndexes } from '../log/no-ops.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { HarmSubject } from './harm.ts';
+
+/** A part of the picture that is drawn only if the story is about it. */
+export type StoryTopic =
+  | 'logs'
+  /** The columns of applied values, and of nextIndex and matchIndex. */
+  | 'values'
+  | 'numbers'
+  /** The configuration that each node uses. */
+  | 'voters'
+  /** The consistency check, and the leader's progress along each follower's log. */
+  | 'progress'
+  | 'timers'
+  /** Heartbeats and other messages without a command, up to the decision. */
+  | 'heartbeats'
+  /** The messages to and from the node that the harm marks, at the harm. */
+  | 'messages';
 
 export interface StoryPicture {
   readonly topics: readonly StoryTopic[];
@@ -20,10 +35,17 @@ export interface StoryPicture {
   readonly logsWidth: number;
 }
 
+interface StoryScene {
+  readonly kind: 'situation' | 'question' | 'decision' | 'harm';
+  readonly frames: Pair<FrameNumber>;
+  /** The node that the scene marks; 0 for none. */
+  readonly node: NodeId;
+}
+
 /** One run of a story at one of its scenes. */
 export interface StorySide {
-  readonly story: readonly RuleScene[];
-  readonly scene: RuleScene;
+  readonly story: readonly StoryScene[];
+  readonly scene: StoryScene;
   readonly side: Side;
   readonly picture: StoryPicture;
   readonly subject: HarmSubject;
@@ -38,7 +60,7 @@ const WIDTH = {
   foldedEntry: 17,
   values: 46,
   members: 110,
-  check: 30,
+  check: 42,
   tallyPerNode: 24,
   numbers: 2 * NUMBER_COLUMN,
 };

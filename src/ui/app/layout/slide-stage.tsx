@@ -1,9 +1,9 @@
 /** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
 
 import { type ReactNode, useLayoutEffect } from 'react';
-import { STORY_TOPICS } from '#scenario';
 import { ComparedStage, InspectedRun } from '../../compare/comparison-parts.tsx';
 import { useStackedHeight } from '../../compare/stacked-height.ts';
+import { STORY_TOPICS } from '../../compare/story-topics.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { Side } from '../../panels/side.tsx';
 import { useSessionState } from '../../session-context.tsx';

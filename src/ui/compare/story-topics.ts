@@ -1,20 +1,6 @@
 /** The parts of the picture that each rule's story needs. Nodes and clients are always drawn, and the rest gives its room to them. */
-import type { RuleId } from './catalogue.ts';
-
-export type StoryTopic =
-  | 'logs'
-  /** The columns of applied values, and of nextIndex and matchIndex. */
-  | 'values'
-  | 'numbers'
-  /** The configuration that each node uses. */
-  | 'voters'
-  /** The consistency check, and the leader's progress along each follower's log. */
-  | 'progress'
-  | 'timers'
-  /** Heartbeats and other messages without a command, up to the decision. */
-  | 'heartbeats'
-  /** The messages to and from the node that the harm marks, at the harm. */
-  | 'messages';
+import type { RuleId } from '#scenario';
+import type { StoryTopic } from '#view/compare';
 
 export const STORY_TOPICS: Readonly<Record<RuleId, readonly StoryTopic[]>> = {
   majority: [],
