@@ -90,14 +90,11 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       className={styles.sheet}
       style={{ ...sizesOf(geometry), height: plan && size.height }}
       data-planned={plan !== undefined}
+      data-scrolls={geometry.width > size.width}
       data-heads={hasHeads}
       data-centred={place === 'main' && !isShared && plan === undefined}
       data-playing={playing}
-      data-tally-lines={geometry.tallyLines}
-      data-low-cells={geometry.isOneLine}
-      data-compact={geometry.isCompact}
-      data-content={!geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both'}
-      data-lost-place={lostPlace(geometry)}
+      {...attributesOf(geometry)}
     >
       {/* biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are not seen. */}
       <div
@@ -145,6 +142,16 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       {axis.columns === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
+}
+
+function attributesOf(geometry: LogGeometry): Readonly<Record<`data-${string}`, string | number | boolean>> {
+  return {
+    'data-tally-lines': geometry.tallyLines,
+    'data-low-cells': geometry.isOneLine,
+    'data-compact': geometry.isCompact,
+    'data-content': !geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both',
+    'data-lost-place': lostPlace(geometry),
+  };
 }
 
 /** Outside lessons, slides and scenes, returns the followers whose progress state matters now: they are paused, or have just replied. */
