@@ -30,7 +30,7 @@ export const STORY_STEPS: Readonly<Record<RuleId, StorySteps>> = {
   fsync: { node: 2, situation: [26, 26], question: [27, 27], decision: [29, 29] },
   'snapshot-suffix': { node: 2, situation: [16, 16], question: [18, 18], decision: [19, 19] },
   'joint-consensus': { node: 3, situation: [31, 31], question: [32, 32], decision: [33, 33] },
-  'join-as-learner': { node: 1, situation: [22, 22], question: [24, 24], decision: [62, 35] },
+  'join-as-learner': { node: 1, situation: [22, 22], question: [24, 24], decision: [52, 25] },
   learners: { node: 1, situation: [24, 24], question: [29, 29], differsFromStart: true },
   'removed-servers': { node: 1, situation: [30, 30], question: [33, 33], decision: [34, 34] },
   'serial-numbers': { node: 2, situation: [32, 32], question: [70, 70] },

@@ -143,7 +143,7 @@ const CLAIMS = {
   ],
   'own-term-commit': [
     (run) => run.log(1) === '1' && run.log(3) === '2',
-    (run) => run.leaders === '1@3' && run.has(2, '1') && run.sends('MsgAppResp', 2, 1),
+    (run) => run.leaders === '1@3' && run.has(2, '1') && run.log(3) === '2' && run.sends('MsgAppResp', 2, 1),
     (run) => run.node(1).commit === 0,
     (run) => run.node(1).commit === 1,
   ],
@@ -155,13 +155,13 @@ const CLAIMS = {
   ],
   'saved-vote': [
     (run) => run.leaders === '1@1' && run.voters(1) === '1,2',
-    (run) => run.sides === '1/2,3' && run.next().isDown(2),
+    (run) => run.sides === '1/2,3' && run.next().isDown(2) && run.node(3).term === 0,
     (run) => !run.isDown(2) && run.node(2).vote === 1,
     (run) => !run.isDown(2) && run.node(2).term === 1 && run.node(2).vote === 0,
   ],
   'saved-term': [
     (run) => run.leaders === '1@1' && run.voters(1) === '1,2',
-    (run) => run.sides === '1/2,3' && run.next().isDown(2),
+    (run) => run.sides === '1/2,3' && run.next().isDown(2) && run.node(3).term === 0,
     (run) => !run.isDown(2) && run.node(2).term === 1,
     (run) => !run.isDown(2) && run.node(2).term === 0,
   ],

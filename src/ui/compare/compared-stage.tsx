@@ -55,8 +55,7 @@ export function ComparedStage({
   const titles = useTitles(open);
   const position = usePosition(open);
   const [chosen, setChosen] = useState<Side>(1);
-  const { slide, isLesson } = useStageScene();
-  const isSlide = slide !== undefined;
+  const isSlide = useStageScene().slide !== undefined;
   const [box, size] = useBox<HTMLElement>();
   const stacked = useStackedHeight();
   const isTooLow = stacked > 0 && size.height > 0 && size.height < stacked + (hasWords ? WORDS : 0);
@@ -94,7 +93,7 @@ export function ComparedStage({
                     onClose={() => void comparison.close(side)}
                   />
                 )}
-                <SideStage open={open} side={side} view={view} position={position} slideFactor={slideFactor} isLesson={isLesson} />
+                <SideStage open={open} side={side} view={view} position={position} slideFactor={slideFactor} />
               </section>
             </SessionContext>
           ))}

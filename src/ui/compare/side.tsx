@@ -13,7 +13,7 @@ import { SelectionAnnouncer } from '../stage/ring/selection-announcer.tsx';
 import { mainView } from '../stage/views/view-list.ts';
 import { Views } from '../stage/views.tsx';
 import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
-import { stageScene, useSceneAttributes } from '../state/stage-scene.ts';
+import { stageScene, useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import styles from './compare.module.css';
 import { magnification, type StoryLayout, storyLayout } from './story-layout.ts';
 import type { Position } from './use-position.ts';
@@ -76,11 +76,10 @@ interface SideStageProps {
   readonly view: StageView;
   readonly position: Position;
   readonly slideFactor?: number | undefined;
-  readonly isLesson?: boolean;
 }
 
-export function SideStage({ open, side, view, position, slideFactor, isLesson = false }: SideStageProps): ReactNode {
-  const layout = useStoryLayout(open, isLesson);
+export function SideStage({ open, side, view, position, slideFactor }: SideStageProps): ReactNode {
+  const layout = useStoryLayout(open);
   const session = useSession();
   const root = useCallback((element: HTMLElement | null) => stageRoot.set(session, { element }), [session]);
   const marks = useSideMarks(open, side, position, layout);
@@ -106,7 +105,8 @@ export function SideStage({ open, side, view, position, slideFactor, isLesson = 
 }
 
 /** Returns undefined in a comparison without a story. */
-function useStoryLayout({ rule, story, storyRuns }: OpenComparison, isLesson: boolean): StoryLayout | undefined {
+function useStoryLayout({ rule, story, storyRuns }: OpenComparison): StoryLayout | undefined {
+  const { isLesson } = useStageScene();
   const text = useText();
   return useMemo(
     () => story && rule && storyRuns && storyLayout(rule, story, storyRuns, text, isLesson),

@@ -91,6 +91,11 @@ describe('at the harm', () => {
     expect(marksAt(id, 'harm', 'request').map(([{ state }]) => state)).toEqual(states);
   });
 
+  test('an overwritten entry is labelled as committed only in the run that committed it', () => {
+    const labelled = marksAt('own-term-commit', 'harm', 'tag').map((tags) => tags.filter(({ lines }) => lines(EN)[0] === 'committed'));
+    expect(labelled.map((tags) => tags.map(({ node }) => node))).toEqual([[], [1]]);
+  });
+
   test('a leader that ignores the higher term is seen to reject the entry', () => {
     expect(marksAt('step-down', 'harm', 'cause').map(([{ flight }]) => flight.message.reject)).toEqual([false, true]);
   });

@@ -23,7 +23,7 @@ export const STORY_TOPICS: Readonly<Record<RuleId, readonly StoryTopic[]>> = {
   'conflicts-only': ['logs'],
   'commit-limit': ['logs', 'values'],
   'follower-commit': ['logs', 'values', 'progress', 'heartbeats'],
-  'own-term-commit': ['logs'],
+  'own-term-commit': ['logs', 'values'],
   'no-op': ['logs', 'values'],
   'saved-vote': [],
   'saved-term': [],

@@ -1,8 +1,9 @@
 /** Chooses the marks of one side in a scene of a rule's story, so that the picture shows what the sentences name. */
 
-import type { Frame, Pair } from '#sim';
+import type { Index } from '#raft';
+import { entryAt, type Frame, leaderOf, type Pair } from '#sim';
 import { memberWordings } from '../log/contents.ts';
-import { type Mark, note } from '../step/mark.ts';
+import { type Mark, note, tag } from '../step/mark.ts';
 import type { NarratedRun } from '../step/run.ts';
 import { decisionMarks, timeoutNotes, withCause } from './decision.ts';
 import { harmMarks } from './harm.ts';
@@ -25,7 +26,7 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
       return askedMessage(shown) === undefined ? atDecision.filter(({ shape }) => shape !== 'cause') : atDecision;
     }
     case 'harm': {
-      const atHarm = harmMarks(runs, scene.frames, side, subject, marks);
+      const atHarm = [...harmMarks(runs, scene.frames, side, subject, marks), ...wrongCommitTags(runs[side].frame(step), subject.index)];
       const isFromSubject = (mark: Mark): boolean => mark.shape !== 'cause' || mark.flight.message.from === subject.node;
       const all = picture.topics.includes('messages') ? withCause(atHarm, runs[side], step).filter(isFromSubject) : atHarm;
       return side === 0 ? all : all.map((mark) => withDelay(mark, runs[0].frame(scene.frames[0])));
@@ -51,6 +52,15 @@ function voterNotes({ nodes }: Frame, { topics, columns }: StoryPicture): readon
 /** Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows. */
 function isOfState({ revealsAnswer, shape }: Mark): boolean {
   return !revealsAnswer && shape !== 'cause' && shape !== 'countdown';
+}
+
+/** Labels each committed entry at the index that differs from the leader's. Both runs may have that entry, and differ only in its shade. */
+function wrongCommitTags(frame: Frame, index: Index | undefined): readonly Mark[] {
+  const leader = leaderOf(frame);
+  if (leader === undefined || index === undefined || frame.violations.length === 0) return [];
+  return frame.nodes
+    .filter(({ commit, log }) => commit >= index && entryAt(log, index)?.term !== entryAt(leader.log, index)?.term)
+    .map(({ id }) => tag(id, 'status', ({ compare }) => [compare.committed], { tone: 'bad' }));
 }
 
 /** A request that still waits is the harm if it has succeeded in the run with the rule. */

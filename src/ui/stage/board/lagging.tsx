@@ -54,6 +54,10 @@ function useDrawnMarks(marks: SideMarks | undefined, drawn: StoreApi<SessionStat
     latest: marks,
     previous: marks && ({ ...marks, step: 0, chooseMarks: undefined } as SideMarks | undefined),
   }));
-  if (marks !== latest) remember({ latest: marks, previous: marks?.cursor === latest?.cursor ? previous : latest });
+  if (marks !== latest) {
+    // The messages that a story's next scene leaves out go at once, so that both sides show the same arrival.
+    const leaving = latest && { ...latest, showsMessage: marks?.showsMessage ?? latest.showsMessage };
+    remember({ latest: marks, previous: marks?.cursor === latest?.cursor ? previous : leaving });
+  }
   return isBehind ? previous : marks;
 }

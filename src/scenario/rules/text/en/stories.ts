@@ -25,7 +25,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'majority-suffices': {
     situation: 'Node 3 has crashed, and there is no leader yet.',
-    event: 'Node 1 campaigns and gets node 2’s vote. Node 3 cannot reply.',
+    event: 'Node 1 campaigns and gets node 2’s vote. It has heard nothing from node 3.',
     question: 'Should node 1 wait for node 3?',
     reactions: ['Node 1 becomes the leader with two votes.', 'Node 1 waits for the third vote.'],
   },
@@ -100,7 +100,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'conflicts-only': {
     situation: 'Node 1 commits x=1 and x=2, but its first request is delayed.',
-    event: 'The late request, which carries only x=1, reaches node 2.',
+    event: 'Node 2 got both entries from the second request. Now the first arrives, with only x=1.',
     question: 'What should node 2 do with x=2?',
     reactions: ['Nothing conflicts, so node 2 keeps x=2.', 'Node 2 deletes everything after x=1.'],
   },
@@ -117,7 +117,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'own-term-commit': {
     situation: 'Node 1 has x=1 from term 1, and node 3 has x=2 from term 2.',
-    event: 'Node 1 leads term 3, and has copied x=1 to node 2. A majority now stores it.',
+    event: 'Node 1 leads term 3, and has copied x=1 to node 2. A majority stores it, but node 3 still has x=2.',
     question: 'May node 1 commit x=1?',
     reactions: ['Node 1 does not commit x=1, which is from an earlier term.', 'Node 1 counts two copies, and commits x=1.'],
   },
@@ -129,14 +129,14 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'saved-vote': {
     situation: 'Node 1 has won term 1 with node 2’s vote.',
-    event: 'Node 1 is cut off just before node 2 crashes and restarts.',
+    event: 'Node 1 is cut off, and node 2 is about to restart. Node 3 missed the election, and may campaign.',
     question: 'The election is over. Must node 2 remember its vote?',
     reactions: ['Node 2 reads its vote for node 1 from disk.', 'Node 2 restarts in term 1, with no record of its vote.'],
   },
   'saved-term': {
     situation: 'Node 1 has won term 1 with node 2’s vote.',
-    event: 'Node 1 is cut off just before node 2 crashes and restarts.',
-    question: 'Is it enough if node 2 remembers whom it voted for?',
+    event: 'Node 1 is cut off, and node 2 is about to restart. Node 3 missed the election, and may campaign.',
+    question: 'Node 2 has saved its vote. Must it save its term too?',
     reactions: ['Node 2 also reads term 1 from disk.', 'Node 2 restarts in term 0.'],
   },
   fsync: {
@@ -162,7 +162,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'join-as-learner': {
     situation: 'Node 1 leads a cluster of three nodes with identical logs.',
-    event: 'Node 4 is about to join with an empty log. Copying takes one round trip for each entry.',
+    event: 'Node 4 is about to join with an empty log. Copying is slow, and another node may crash meanwhile.',
     question: 'When should node 4 begin to count in the majority?',
     reactions: [
       'Node 4 first copies the log as a learner, and then becomes a voter.',
@@ -209,14 +209,14 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'leadership-transfer': {
     situation: 'Node 1 wins term 1.',
-    event: 'All logs are up to date, and node 1 must soon be shut down for maintenance.',
+    event: 'Node 1 must soon be shut down, but clients need a leader at all times. All logs are up to date.',
     question: 'What should node 1 do before it stops?',
     reactions: ['Node 1 tells node 2 to campaign at once.', 'Node 1 keeps leading until it stops.'],
   },
   'inflight-limit': {
     situation: 'Node 1 leads, and node 3 is paused.',
-    event: 'Clients write four values. Node 1 has sent the first, but node 3 will not reply.',
-    question: 'Should node 1 send node 3 all the others too?',
+    event: 'Clients write four values, and node 1 has sent the first. A request takes up memory until it is read.',
+    question: 'Should node 1 send node 3 the other three values too?',
     reactions: ['Node 1 stops after two requests to node 3.', 'Node 1 sends all four requests to node 3.'],
   },
 };

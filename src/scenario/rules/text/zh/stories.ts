@@ -25,7 +25,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'majority-suffices': {
     situation: '节点 3 已崩溃，集群还没有领导者。',
-    event: '节点 1 参选并得到节点 2 的选票。节点 3 无法回复。',
+    event: '节点 1 参选，得到了节点 2 的选票，但还没有收到节点 3 的回复。',
     question: '节点 1 应该等待节点 3 吗？',
     reactions: ['节点 1 以两票当选。', '节点 1 继续等待第三票。'],
   },
@@ -100,7 +100,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'conflicts-only': {
     situation: '节点 1 提交了 x=1 和 x=2，但它的第一个请求被延迟了。',
-    event: '迟到的请求到达节点 2，其中只有 x=1。',
+    event: '节点 2 已从第二个请求得到这两个条目。现在第一个请求才到达，其中只有 x=1。',
     question: '节点 2 该如何处理 x=2？',
     reactions: ['没有冲突，所以节点 2 保留 x=2。', '节点 2 删除了 x=1 之后的所有条目。'],
   },
@@ -117,7 +117,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'own-term-commit': {
     situation: '节点 1 有任期 1 的 x=1，节点 3 有任期 2 的 x=2。',
-    event: '节点 1 是任期 3 的领导者，已把 x=1 复制给节点 2。多数派现在存有它。',
+    event: '节点 1 是任期 3 的领导者，已把 x=1 复制给节点 2。多数节点存有它，但节点 3 仍存着 x=2。',
     question: '节点 1 可以提交 x=1 吗？',
     reactions: ['x=1 来自更早的任期，所以节点 1 不提交它。', '节点 1 数到两个副本，提交了 x=1。'],
   },
@@ -129,14 +129,14 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'saved-vote': {
     situation: '节点 1 靠节点 2 的选票赢得了任期 1。',
-    event: '节点 1 被隔离，紧接着节点 2 崩溃并重启。',
+    event: '节点 1 被隔离，节点 2 即将重启。节点 3 错过了那次选举，随时可能参选。',
     question: '选举已经结束。节点 2 还需要记得自己的选票吗？',
     reactions: ['节点 2 从磁盘读回投给节点 1 的选票。', '节点 2 重启后处于任期 1，却没有投票记录。'],
   },
   'saved-term': {
     situation: '节点 1 靠节点 2 的选票赢得了任期 1。',
-    event: '节点 1 被隔离，紧接着节点 2 崩溃并重启。',
-    question: '节点 2 只记得投给了谁，这样够吗？',
+    event: '节点 1 被隔离，节点 2 即将重启。节点 3 错过了那次选举，随时可能参选。',
+    question: '节点 2 保存了选票。它还必须保存任期吗？',
     reactions: ['节点 2 还从磁盘读回了任期 1。', '节点 2 重启后处于任期 0。'],
   },
   fsync: {
@@ -159,7 +159,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'join-as-learner': {
     situation: '节点 1 领导着三个节点的集群，它们的日志都相同。',
-    event: '节点 4 即将加入，日志还是空的。每复制一个条目需要一次往返。',
+    event: '节点 4 即将加入，日志还是空的。复制很慢，而其间可能有别的节点崩溃。',
     question: '节点 4 应该从何时起计入多数派？',
     reactions: ['节点 4 先作为学习者复制日志，然后才成为投票者。', '节点 4 的日志还是空的，就成了投票者。'],
   },
@@ -203,14 +203,14 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'leadership-transfer': {
     situation: '节点 1 赢得任期 1。',
-    event: '所有日志都是最新的，节点 1 很快要关机维护。',
+    event: '节点 1 很快要关机，但客户端随时都需要领导者。所有日志都是最新的。',
     question: '节点 1 在关机前应该做什么？',
     reactions: ['节点 1 让节点 2 立即参选。', '节点 1 继续领导，直到关机。'],
   },
   'inflight-limit': {
     situation: '节点 1 是领导者，节点 3 已暂停。',
-    event: '客户端写入四个值。节点 1 已发出第一个，但节点 3 不会回复。',
-    question: '节点 1 应该把其余的也都发给节点 3 吗？',
+    event: '客户端写入四个值，节点 1 已发出第一个。请求在被读取之前一直占用内存。',
+    question: '节点 1 应该把其余三个值也发给节点 3 吗？',
     reactions: ['节点 1 向节点 3 发出两个请求后就停下。', '节点 1 把四个请求都发给节点 3。'],
   },
 };

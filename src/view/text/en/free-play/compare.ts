@@ -99,6 +99,7 @@ export const COMPARE_EN = {
   },
   situation: 'The situation',
   knownMembers: (members: string) => `members: ${members}`,
+  committed: 'committed',
   unnamedSide: (letter: string) => `Cluster ${letter}`,
   timeoutIn: (milliseconds: number) => `timeout in ${milliseconds} ms`,
   whyRule: (name: string): string => `Why: ${name}`,

@@ -93,6 +93,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   found: { scenario: (title) => `场景：${title}`, misconception: (title) => `误解：${title}`, section: (title) => `课程：${title}` },
   situation: '当前局面',
   knownMembers: (members) => `成员：${members}`,
+  committed: '已提交',
   unnamedSide: (letter) => `集群 ${letter}`,
   timeoutIn: (milliseconds) => `${milliseconds} ms 后超时`,
   whyRule: (name) => `为什么：${name}`,
