@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, presetScenario } from '#scenario';
+import { framesOfActs, PRESETS, playRule, presetScenario, ruleById } from '#scenario';
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
@@ -124,4 +124,10 @@ test('scene counters and vote counts have different forms', () => {
   expect([ZH.story.scene(2, 5), ZH.present.beat(2, 5)]).toEqual(['场景 2/5', '场景 2/5']);
   expect([0, 1].map((granted) => EN.marks.counted.votes(granted))).toEqual(['0 votes', '1 vote']);
   expect(EN.marks.counted['pre-votes'](2)).toBe('2 pre-votes');
+});
+
+test('between events, two leaders of one term are not described as one', () => {
+  const [safe, unsafe] = playRule(ruleById('one-vote'), WITH_PROGRAMS).map(({ frames }) => stateText(EN, frames.at(-1)));
+  expect(safe).toBe(EN.story.state.leads(1));
+  expect(unsafe).toBe('There are 2 leaders in the same term.');
 });

@@ -102,6 +102,7 @@ export const STORY_EN = {
     prelude: 'Setting up the scenario',
     silence: 'No heartbeats: election timers are running',
     leads: (node: NodeId) => `${ref.Node(node)} is the leader.`,
+    severalLead: (count: number) => `There are ${count} leaders in the same term.`,
     leaderless: 'There is no leader.',
     down: 'All nodes are down.',
     fastForward: 'Fast-forward',
