@@ -74,6 +74,8 @@ for (const screen of SAMPLE.keys()) {
             .toEqual([]);
           if (scene.kind === 'situation' || scene.kind === 'question')
             await expect(page.getByText(rule.en.sides[1], { exact: true })).toHaveCount(0);
+          if (scene.en.captions)
+            await expect(page.getByRole('heading', { name: scene.en.captions[scene.kind === 'harm' ? 1 : 0] })).toBeVisible();
           const arrows = await page.locator('div[data-side] [data-cause-arrow]').count();
           if (scene.kind !== 'harm') expect(scene.kind === 'decision' ? [0, await sides.count()] : [0], 'amber arrows').toContain(arrows);
           if (!scene.isShared) places.push(await sides.first().boundingBox());

@@ -1,6 +1,7 @@
 /** Two stages side by side, or two space-time diagrams one above the other. A phone shows one side at a time. */
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
+import type { RuleScene } from '#scenario';
 import { SIDES, type Side } from '#sim';
 import { Segmented } from '../controls/segmented.tsx';
 import { useBox } from '../controls/use-box.ts';
@@ -54,7 +55,7 @@ export function ComparedStage({
   const view = useView();
   const titles = useTitles(open);
   const position = usePosition(open);
-  const [chosen, setChosen] = useState<Side>(1);
+  const [chosen, setChosen] = useChosenSide(position.story?.scene);
   const isSlide = useStageScene().slide !== undefined;
   const [box, size] = useBox<HTMLElement>();
   const stacked = useStackedHeight();
@@ -106,6 +107,17 @@ export function ComparedStage({
       <SceneLoader />
     </section>
   );
+}
+
+/** Where only one side fits, a story shows the right decision first, and then the harm of the wrong one. The user can switch at any time. */
+function useChosenSide(scene: RuleScene | undefined): readonly [Side, (side: Side) => void] {
+  const [chosen, setChosen] = useState<Side>(1);
+  const kind = scene?.kind;
+  useLayoutEffect(() => {
+    if (kind === 'decision') setChosen(0);
+    if (kind === 'harm') setChosen(1);
+  }, [kind]);
+  return [chosen, setChosen];
 }
 
 interface SideSwitchProps {

@@ -2,7 +2,7 @@
 
 import type { Index } from '#raft';
 import { entryAt, type Frame, leaderOf, type Pair } from '#sim';
-import { memberWordings } from '../log/contents.ts';
+import { fitting, memberWordings } from '../log/contents.ts';
 import { type Mark, note, tag } from '../step/mark.ts';
 import type { NarratedRun } from '../step/run.ts';
 import { decisionMarks, timeoutNotes, withCause } from './decision.ts';
@@ -14,7 +14,7 @@ import type { StoryPicture, StorySide } from './story-picture.ts';
 export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: readonly Mark[]): readonly Mark[] {
   const { scene, side, picture, subject } = shown;
   const step = scene.frames[side];
-  const marks = [...own.filter((mark) => isOnTopic(mark, picture)), ...voterNotes(runs[side].frame(step), picture)];
+  const marks = [...own.filter((mark) => isOnTopic(mark, picture)), ...voterNotes(runs[side].frame(step), shown)];
   switch (scene.kind) {
     case 'situation':
     case 'question':
@@ -41,12 +41,19 @@ function isOnTopic(mark: Mark, { topics, columns }: StoryPicture): boolean {
   return !isProgress || topics.includes('progress');
 }
 
+/** A longer list of members is written without spaces. */
+const MEMBER_LETTERS = 9;
+
 /** Without the logs, each node's configuration stands beside it. */
-function voterNotes({ nodes }: Frame, { topics, columns }: StoryPicture): readonly Mark[] {
+function voterNotes({ nodes }: Frame, { scene, picture: { topics, columns } }: StorySide): readonly Mark[] {
   if (!topics.includes('voters') || columns > 0) return [];
   return nodes
     .filter(({ id, conf }) => conf.voters.includes(id))
-    .map(({ id, conf }) => note(id, (text) => text.compare.knownMembers(memberWordings(text, conf)[0] ?? '')));
+    .map(({ id, conf }) =>
+      note(id, (text) => text.compare.knownMembers(fitting(memberWordings(text, conf), MEMBER_LETTERS)), {
+        isProminent: scene.kind === 'decision' && id === scene.node,
+      }),
+    );
 }
 
 /** Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows. */

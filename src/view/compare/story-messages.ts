@@ -35,8 +35,10 @@ export function isMessageOfScene(shown: StorySide, { id, message, sentIn, status
   }
 }
 
-/** Heartbeats and no-ops are routine, and so are acknowledgements where no log is drawn. */
-function isRoutine({ type, entries }: Message, { columns }: StoryPicture): boolean {
-  if (type === 'MsgApp') return entries.every(({ data }) => !data?.length);
-  return type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' || (type === 'MsgAppResp' && columns === 0);
+/** Heartbeats and no-ops are routine, and so is all replication in a story that is about neither the logs nor the messages. */
+function isRoutine({ type, entries }: Message, { columns, topics }: StoryPicture): boolean {
+  const showsReplication = columns > 0 || topics.includes('messages');
+  if (type === 'MsgApp') return !showsReplication || entries.every(({ data }) => !data?.length);
+  if (type === 'MsgAppResp') return !showsReplication;
+  return type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp';
 }

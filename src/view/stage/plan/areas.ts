@@ -129,3 +129,8 @@ export function rowAreas(content: StageContent): Pick<Areas, 'panel' | 'diagram'
   const right = keepsLogs ? clamp(ROWS_BESIDE_PANEL.width, ring.right, ROWS_BESIDE_PANEL.most * content.width) : ring.right;
   return { rows: { ...ring, left: 0, right }, panel: { ...whole, left: right }, diagram };
 }
+
+/** A band's heading holds its forecast. An inset has no room for one, and a rule's story, whose logs are known, makes none. */
+export function hasHeadings({ place, knownLogs }: StageContent): boolean {
+  return place === 'main' && knownLogs === undefined;
+}

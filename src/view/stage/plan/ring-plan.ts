@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
 import { type Band, type Box, plainLayout, type StageLayout } from '../layout.ts';
 import { ringLayout } from '../ring.ts';
-import { type Areas, heightOf, nodeCount, type StageContent, wholeOf, widthOf } from './areas.ts';
+import { type Areas, hasHeadings, heightOf, nodeCount, type StageContent, wholeOf, widthOf } from './areas.ts';
 import { isLegible, seatBands } from './band-seats.ts';
 import { areaOf, type BandParts, bandParts, obstaclesOf, type StagePlan } from './plan.ts';
 import { fitRows, HEADING, type Strip, stackBands, WALL } from './stack.ts';
@@ -43,7 +43,7 @@ export function bandsPlan(content: StageContent, areas: Areas): RingPlan {
   return isUpright ? uprightBands(content, areas) : bandsBesideLogs(content, areas);
 }
 
-const headingOf = (nodes: readonly NodeId[], { place }: StageContent): number => (nodes.length > 1 && place === 'main' ? HEADING : 0);
+const headingOf = (nodes: readonly NodeId[], content: StageContent): number => (nodes.length > 1 && hasHeadings(content) ? HEADING : 0);
 
 function bandsBesideLogs(content: StageContent, areas: Areas): RingPlan {
   const { ring, logs } = areas;

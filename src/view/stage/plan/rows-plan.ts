@@ -4,7 +4,7 @@ import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
 import { type Box, plainLayout, type RowColumns, type StageLayout } from '../layout.ts';
 import { type Detail, NODE_SIZE } from '../node-size.ts';
 import type { Size } from '../space.ts';
-import { heightOf, nodeCount, rowAreas, type StageContent, widthOf } from './areas.ts';
+import { hasHeadings, heightOf, nodeCount, rowAreas, type StageContent, widthOf } from './areas.ts';
 import { areaOf, bandParts, obstaclesOf, type StagePlan } from './plan.ts';
 import { fitRows, HEADING, type RowPlan, type Strip, stackBands, WALL } from './stack.ts';
 
@@ -43,7 +43,7 @@ export function roomyRowsSize(nodes: number, logsWidth: number): Size {
 /** Returns the size at which rows still show their terms and commands, and a client's label without its figure. */
 export function tightRowsSize(nodes: number, logsWidth: number, isDivided: boolean): Size {
   // Without a partition, the tally has two more lines for its words.
-  const extra = isDivided ? HEADING + WALL + TALLY_LINE + PADDING : 2 * TALLY_LINE;
+  const extra = isDivided ? WALL + TALLY_LINE + 2 * PADDING : 2 * TALLY_LINE;
   return {
     width: leastHeadsWidth('small') + TIGHT_EXTRA + logsWidth,
     height: INDEX_ROW + TALLY_LINE + PADDING + extra + nodes * ROOMY_ROW + 1,
@@ -66,7 +66,7 @@ export function rowsPlan(content: StageContent): StagePlan {
 function stackRows(content: StageContent, isTight: boolean): StagePlan {
   const { sides, place, hasNodes, hasLogs, hasStatus } = content;
   const { rows: box, panel, diagram } = rowAreas(content);
-  const hasHeading = ({ nodes }: Pick<Strip, 'nodes'>): boolean => sides.length > 1 && nodes.length > 1 && place === 'main';
+  const hasHeading = ({ nodes }: Pick<Strip, 'nodes'>): boolean => sides.length > 1 && nodes.length > 1 && hasHeadings(content);
   const footOf = (band: Pick<Strip, 'nodes'>): number => (isTight && hasHeading(band) ? 0 : (hasLogs ? TALLY_LINE : 0) + PADDING);
   const demands = sides.map((nodes, i) => {
     const heading = hasHeading({ nodes }) ? HEADING - (isTight ? 2 : 0) : PADDING;
