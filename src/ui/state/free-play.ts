@@ -26,6 +26,9 @@ export function useSlide(place: SlidePlace | undefined): void {
   useLayoutEffect(() => {
     if (place === undefined) return undefined;
     session.setSlidePlace(place);
-    return () => session.setSlidePlace(null);
+    return () => {
+      // A rule that opens over a lesson sets its own place before the lesson has let go.
+      if (session.store.getState().slidePlace === place) session.setSlidePlace(null);
+    };
   }, [session, place]);
 }

@@ -74,7 +74,8 @@ function OpenLecture({ lecture, parameters }: { readonly lecture: Lecture; reado
     if (part !== undefined && route.data === RESUME_DECK) deck.present(position);
     else if (part?.type === 'lesson') deck.open(position);
   });
-  if (part !== undefined) return <SlideReader deck={deck} position={position} />;
+  // On the way back to Present, the reader would discard the place at which a rule has covered the slide.
+  if (part !== undefined) return route.data !== RESUME_DECK && <SlideReader deck={deck} position={position} />;
   if (route.parameters.show === 'handout') return <Handout key={text.language + JSON.stringify(lecture)} deck={deck} />;
   return parameters.id === undefined ? (
     <Reader lecture={lecture} deck={deck} />
