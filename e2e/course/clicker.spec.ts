@@ -57,7 +57,7 @@ test('a lecturer skips one story or all the others, also after a reload', async 
     await expectSituation(page, id);
     await page.reload();
     await expectSituation(page, id);
-    await page.keyboard.press('PageUp');
+    await page.keyboard.press('Escape');
     await expect(partNumber(page, 5)).toBeVisible();
   }
   for (const [key, part] of [
@@ -127,12 +127,76 @@ test('a student who reads a lecture’s run is offered its rules at the end, and
   await expect(menu).toBeVisible();
 });
 
-test('a presented run offers its rules under More', async ({ page }) => {
+test('a presented run offers its rules under More, in which a command can be undone', async ({ page }) => {
   await openPart(page, 6);
   await shownStop(page);
   await page.getByRole('button', { name: /^More/ }).first().click();
   await page.getByRole('button', { name: ruleById('own-term-commit').en.title }).click();
   await expectSituation(page, 'own-term-commit');
+  await page.keyboard.press('End');
+  await expect(headline(page)).toContainText('Without this rule');
+  await page.getByRole('button', { name: /^Write/ }).click();
+  await expect(headline(page)).not.toContainText('Without this rule');
+  await page.getByRole('button', { name: /^Undo/ }).first().click();
+  await expect(headline(page)).toContainText('Without this rule');
   await page.keyboard.press('Escape');
   await expect(partNumber(page, 6)).toBeVisible();
 });
+
+test('Page Up takes back one press too many, into a story and out of it', async ({ page }) => {
+  const scenes = scenesOfRule(ruleById('own-term-commit'));
+  await openPart(page, 7);
+  await expect(partNumber(page, 7)).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expectSituation(page, 'own-term-commit');
+  await page.keyboard.press('PageUp');
+  await expect(partNumber(page, 7)).toBeVisible();
+  await expect(page.locator('[data-picture]')).toHaveCount(0);
+  for (const scene of scenes) {
+    await page.keyboard.press('PageDown');
+    await expect(headline(page)).toHaveText(scene.en.headline);
+  }
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('[data-picture]')).toHaveCount(2);
+  for (const scene of scenes.toReversed()) {
+    await page.keyboard.press('PageUp');
+    await expect(headline(page)).toHaveText(scene.en.headline);
+  }
+  for (const part of [7, 6]) {
+    await page.keyboard.press('PageUp');
+    await expect(partNumber(page, part)).toBeVisible();
+  }
+});
+
+test('a proof keeps its line under a rule, also after a reload', async ({ page }) => {
+  await openPart(page, 10);
+  await expect(partNumber(page, 10)).toBeVisible();
+  await page.keyboard.press('ArrowDown');
+  await expect(page.getByRole('heading', { name: 'Election Safety' })).toBeVisible();
+  const before = await shownStop(page);
+  await page.getByRole('button', { name: 'Why is it needed?' }).click();
+  await page.getByRole('button', { name: ruleById('one-vote').en.title }).click();
+  await expectSituation(page, 'one-vote');
+  await page.reload();
+  await expectSituation(page, 'one-vote');
+  await page.keyboard.press('Escape');
+  await expect(partNumber(page, 10)).toBeVisible();
+  expect(await shownStop(page)).toBe(before);
+});
+
+for (const [unit, parts] of Object.entries({
+  elections: [1, 2, 4, 5, 6, 10, 13, 14],
+  safety: [2, 4, 7, 11, 13],
+  practice: [1, 3, 5, 7, 10],
+})) {
+  test(`the text of the lecture on ${unit} stays legible beside its pictures`, async ({ page }) => {
+    for (const part of parts) {
+      await openPart(page, part, unit);
+      await expect(partNumber(page, part)).toBeVisible();
+      if ((await page.locator('[data-picture]').count()) === 0) await page.keyboard.press('ArrowDown');
+      await expect(page.locator('[data-picture]').first()).toBeVisible();
+      const size = await page.locator('[data-slide="slide"]').evaluate((slide) => Number.parseFloat(getComputedStyle(slide).fontSize));
+      expect.soft(size, `part ${part}`).toBeGreaterThanOrEqual(20);
+    }
+  });
+}

@@ -327,3 +327,28 @@ test('the slide editor reports a link to a rule that does not exist', async ({ p
   await text.fill('[Why?](#rule-pre-vote)');
   await expect(page.getByText('There is no rule')).toBeHidden();
 });
+
+test('in Present, a mistyped link to a rule says that it cannot open', async ({ page }) => {
+  await page.goto('./#lecture');
+  await button(page, 'Add a slide').click();
+  await page.getByLabel('Text of the slide').fill('[Why?](#rule-prevote)');
+  await page
+    .getByRole('button', { name: /^Present/ })
+    .first()
+    .click();
+  const presented = page.locator('[data-ink]');
+  await expect(presented.locator('[data-slide="title"]')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await presented.getByRole('link', { name: 'Why?' }).click();
+  await expect(presented.getByRole('alert')).toContainText('rule-prevote');
+  await page.keyboard.press('PageUp');
+  await expect(presented.getByRole('alert')).toBeHidden();
+});
+
+test('the handout tells a rule that is a part of the lecture, and prints its address', async ({ page }) => {
+  await page.goto('./#lecture');
+  await button(page, 'Add a slide').click();
+  await page.getByLabel('Text of the slide').fill('[Why?](#rule-one-vote)');
+  await button(page, 'Handout').click();
+  await expect(page.getByText(/Without this rule, term 1 has two leaders. http\S+#rule-one-vote/)).toBeVisible();
+});

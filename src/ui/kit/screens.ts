@@ -1,6 +1,7 @@
 /** The frames of a feature's screens and of its section under Learn, and opening dialogs and Present. */
 
 export { ScreenAside } from '../app/screens/screen-aside.tsx';
+export { NoticeBar } from '../controls/notices/notice-bar.tsx';
 export { UpdateOffer } from '../controls/notices/update-offer.tsx';
 export { focusContent } from '../controls/offer-focus.ts';
 export { ScreenPage } from '../controls/screens/screen-page.tsx';

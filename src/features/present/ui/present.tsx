@@ -12,6 +12,7 @@ import { ComparedOr } from './compared-or.tsx';
 import { asksQuestions, STOPS, useHall, useHallScene, usePresentedLesson } from './hall.ts';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
+import { LinkNotice } from './link-notice.tsx';
 import styles from './present.module.css';
 import { PresenterControls } from './presenter-controls.tsx';
 import { SceneWords } from './scene-words.tsx';
@@ -79,6 +80,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
           <Slide />
         </>
       )}
+      {!hasRun && <LinkNotice key={`notice ${place?.position}`} />}
       <Ink key={show.page} on={show.ink} />
       <Laser />
       {(lesson !== null || !hasRun) && <SlideAnnouncer parent={root} slide={`${place?.position} ${lesson?.id} ${failure}`} />}

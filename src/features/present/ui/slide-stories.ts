@@ -1,9 +1,10 @@
 /** Shows the stories of the rules that a slide links to, one after the other, before the lecture goes on. */
+
 import { useEffect, useMemo } from 'react';
 import { currentRoute } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
 import type { Session } from '#session';
-import { openRule, passStories, remainingStories, withheldPictures } from '#ui/kit/rules.ts';
+import { openRule, passStories, previousStory, remainingStories, rewindStory, withheldPictures } from '#ui/kit/rules.ts';
 import { type DeckPlace, deckPlaceOf, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useComparison } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
@@ -14,7 +15,7 @@ export function nextStory(place: DeckPlace | undefined): CatalogueRule | undefin
   return remainingStories(place)[0];
 }
 
-/** Returns a road whose `next` goes through a slide's stories before it follows `road`. */
+/** Returns a road that goes through a slide's stories before it follows `road`. */
 export function useSlideStories(road: Road): Road {
   const text = useText();
   const shownRule = useComparison()?.rule;
@@ -31,7 +32,15 @@ export function useSlideStories(road: Road): Road {
       // A story that fails to load must not hold up the lecture.
       if (currentRoute() === route || coversSlide()) passStories([rule]);
     };
-    return { ...road, next };
+    const previous = async (session: Session): Promise<void> => {
+      const route = currentRoute();
+      const rule = previousStory(deckPlaceOf(route));
+      if (rule === undefined) return road.previous(session);
+      await openRule(session, text, rule, 'harm');
+      // Going backwards, too, passes a story that fails to load.
+      if (currentRoute() === route) rewindStory(rule);
+    };
+    return { ...road, next, previous };
   }, [road, text]);
 }
 

@@ -1,6 +1,8 @@
 /** Moving through the scenes of a rule. Past either end lies the slide that the rule covers. */
+
 import { currentRoute, uncoverScreen } from '#page/route.ts';
 import type { Session } from '#session';
+import { rewindStory } from '#ui/kit/rules.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { BEATS, type Road } from './show.ts';
 
@@ -9,8 +11,11 @@ export function coversSlide(): boolean {
 }
 
 async function turn(session: Session, direction: 1 | -1): Promise<void> {
-  if (storyOf(session)?.comparison.adjacentScene(direction) !== undefined) await session.stepToKeyEvent(direction);
-  else if (coversSlide()) uncoverScreen();
+  const story = storyOf(session);
+  if (story?.comparison.adjacentScene(direction) !== undefined) return void (await session.stepToKeyEvent(direction));
+  if (!coversSlide()) return;
+  if (direction === -1 && story?.rule !== undefined) rewindStory(story.rule);
+  uncoverScreen();
 }
 
 export const STORY: Road = {

@@ -14,6 +14,10 @@ export function linkedRules(text: string): readonly CatalogueRule[] {
   return rulesOf(linksIn(text));
 }
 
+export function rulesOnOwnLines(text: string): readonly CatalogueRule[] {
+  return [...new Set(text.match(LINE_WITH_ONLY_A_LINK)?.flatMap(linkedRules))];
+}
+
 function taughtRules(text: string): readonly CatalogueRule[] {
   return rulesOf(linksIn(text).filter(({ isOptional }) => !isOptional));
 }
@@ -26,7 +30,7 @@ export function storiesOnSlide(parts: readonly DeckPart[], position: number): re
   const texts = parts.map((part) => ('text' in part ? part.text : ''));
   const text = texts[position] ?? '';
   const earlier = texts.slice(0, position).flatMap(taughtRules);
-  const onOwnLine = text.match(LINE_WITH_ONLY_A_LINK)?.flatMap(linkedRules) ?? [];
+  const onOwnLine = rulesOnOwnLines(text);
   return taughtRules(text).filter((rule) => onOwnLine.includes(rule) || !earlier.includes(rule));
 }
 
