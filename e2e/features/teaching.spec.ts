@@ -340,7 +340,7 @@ test('in Present, a mistyped link to a rule says that it cannot open', async ({ 
   await expect(presented.locator('[data-slide="title"]')).toBeVisible();
   await page.keyboard.press('PageDown');
   await presented.getByRole('link', { name: 'Why?' }).click();
-  await expect(presented.getByRole('alert')).toContainText('rule-prevote');
+  await expect(presented.getByRole('alert')).toContainText('This link refers to an unknown scenario.');
   await page.keyboard.press('PageUp');
   await expect(presented.getByRole('alert')).toBeHidden();
 });

@@ -52,6 +52,10 @@ describe('before the decision', () => {
     expect(messages).toContain(asked[0]);
   });
 
+  test.each(['one-vote', 'saved-vote', 'saved-term'])('%s shows the vote that its situation names', (id) => {
+    expect(marksAt(id, 'situation', 'note')[0].map(({ node, words }) => [node, words(EN)])).toEqual([[2, 'voted for 1']]);
+  });
+
   test('a heartbeat that the sentences do not name is left out', () => {
     expect(sidesAt('read-index', 'question')[0].messages).toEqual([]);
   });

@@ -1,34 +1,33 @@
 /** Chooses the marks of one side in a scene of a rule's story, so that the picture shows what the sentences name. */
 
 import type { Index } from '#raft';
-import { entryAt, type Frame, leaderOf, type Pair } from '#sim';
-import { fitting, memberWordings } from '../log/contents.ts';
-import { type Mark, note, tag } from '../step/mark.ts';
+import { entryAt, type Frame, type FrameNumber, leaderOf, type Pair } from '#sim';
+import { type Mark, marksOf, tag } from '../step/mark.ts';
 import type { NarratedRun } from '../step/run.ts';
-import { decisionMarks, timeoutNotes, withCause } from './decision.ts';
+import { stepAt } from '../step/step.ts';
 import { harmMarks } from './harm.ts';
 import { askedMessage } from './story-messages.ts';
+import { storyNotes } from './story-notes.ts';
 import type { StoryPicture, StorySide } from './story-picture.ts';
 
 /** Returns the marks to draw in place of the step's own. */
 export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: readonly Mark[]): readonly Mark[] {
   const { scene, side, picture, subject } = shown;
   const step = scene.frames[side];
-  const marks = [...own.filter((mark) => isOnTopic(mark, picture)), ...voterNotes(runs[side].frame(step), shown)];
+  const run = runs[side];
+  const onTopic = own.filter((mark) => isOnTopic(mark, picture));
+  const marks = [...onTopic, ...storyNotes(shown, run.frame(step), run.setup(), onTopic)];
   switch (scene.kind) {
     case 'situation':
     case 'question':
       return marks.filter(isOfState);
-    case 'decision': {
-      const timeouts = picture.topics.includes('timers') ? timeoutNotes(runs[side], step, scene.node) : [];
-      const atDecision = [...decisionMarks(runs, scene.frames, side, scene.node, marks), ...timeouts];
+    case 'decision':
       // The last delivery is a coincidence unless the node reacts to a message.
-      return askedMessage(shown) === undefined ? atDecision.filter(({ shape }) => shape !== 'cause') : atDecision;
-    }
+      return askedMessage(shown) === undefined ? marks.filter(({ shape }) => shape !== 'cause') : withCause(marks, run, step);
     case 'harm': {
-      const atHarm = [...harmMarks(runs, scene.frames, side, subject, marks), ...wrongCommitTags(runs[side].frame(step), subject.index)];
+      const atHarm = [...harmMarks(runs, scene.frames, side, subject, marks), ...wrongCommitTags(run.frame(step), subject.index)];
       const isFromSubject = (mark: Mark): boolean => mark.shape !== 'cause' || mark.flight.message.from === subject.node;
-      const all = picture.topics.includes('messages') ? withCause(atHarm, runs[side], step).filter(isFromSubject) : atHarm;
+      const all = picture.topics.includes('messages') ? withCause(atHarm, run, step).filter(isFromSubject) : atHarm;
       return side === 0 ? all : all.map((mark) => withDelay(mark, runs[0].frame(scene.frames[0])));
     }
   }
@@ -41,19 +40,9 @@ function isOnTopic(mark: Mark, { topics, columns }: StoryPicture): boolean {
   return !isProgress || topics.includes('progress');
 }
 
-/** A longer list of members is written without spaces. */
-const MEMBER_LETTERS = 9;
-
-/** Without the logs, each node's configuration stands beside it. */
-function voterNotes({ nodes }: Frame, { scene, picture: { topics, columns } }: StorySide): readonly Mark[] {
-  if (!topics.includes('voters') || columns > 0) return [];
-  return nodes
-    .filter(({ id, conf }) => conf.voters.includes(id))
-    .map(({ id, conf }) =>
-      note(id, (text) => text.compare.knownMembers(fitting(memberWordings(text, conf), MEMBER_LETTERS)), {
-        isProminent: scene.kind === 'decision' && id === scene.node,
-      }),
-    );
+/** Adds the step's delivery if it is missing. A step at which its run has settled is described as an outcome, which has no cause. */
+function withCause(marks: readonly Mark[], run: NarratedRun, step: FrameNumber): readonly Mark[] {
+  return marksOf(marks, 'cause').length > 0 ? marks : [...marks, ...marksOf(stepAt(run, step).marks, 'cause')];
 }
 
 /** Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows. */

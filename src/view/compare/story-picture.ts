@@ -20,6 +20,8 @@ export type StoryTopic =
   /** The consistency check, and the leader's progress along each follower's log. */
   | 'progress'
   | 'timers'
+  /** The vote of the node that the harm marks, even after the election. */
+  | 'vote'
   /** Heartbeats and other messages without a command, up to the decision. */
   | 'heartbeats'
   /** The messages to and from the node that the harm marks, at the harm. */

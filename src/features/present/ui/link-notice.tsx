@@ -5,7 +5,7 @@ import { useSession, useSessionState } from '#ui/session-context.tsx';
 import styles from './present.module.css';
 
 function hasLinkNotice({ notice }: SessionState): boolean {
-  return notice !== null && (notice.code.startsWith('link.') || notice.code === 'not-fetched');
+  return notice !== null && (notice.code.includes('link.') || notice.code === 'not-fetched');
 }
 
 /** Says why a link on a slide without a stage did not open. The notice ends with the slide. */
