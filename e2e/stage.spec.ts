@@ -1,5 +1,6 @@
+import { readScenarioFile, runScenarioFile } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
-import { momentOfPreset } from './support/moments.ts';
+import { momentOf, momentOfPreset } from './support/moments.ts';
 import { expect, test } from './support/test.ts';
 
 /** The middle of a node's shape on the screen. */
@@ -159,4 +160,19 @@ test('the Leader table shows its last column', async ({ page }) => {
     await page.setViewportSize({ width, height: 768 });
     await expect.poll(() => panel.evaluate((section) => section.scrollWidth - section.clientWidth)).toBe(0);
   }
+});
+
+test('the names of the rows have a background only if entries can scroll under them', async ({ page }) => {
+  const TRANSPARENT = 'rgba(0, 0, 0, 0)';
+  const cluster = new ClusterPage(page);
+  const name = page.getByRole('rowheader').first();
+  const openWith = async (writes) => {
+    const steps = Array.from({ length: writes }, (_, value) => `  put x = ${value} at 1\n`).join('');
+    const { file } = readScenarioFile(`scenario: writes\nsteps:\n  at 10ms: campaign 1\n  at 100ms: put y = 1 at 1\n${steps}`);
+    await cluster.open(await momentOf(runScenarioFile(file).scenario, ({ nodes }) => nodes[0].commit > writes), 'learn');
+  };
+  await openWith(1);
+  await expect(name).toHaveCSS('background-color', TRANSPARENT);
+  await openWith(60);
+  await expect(name).not.toHaveCSS('background-color', TRANSPARENT);
 });
