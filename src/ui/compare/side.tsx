@@ -104,12 +104,12 @@ export function SideStage({ open, side, view, position, slideFactor }: SideStage
   );
 }
 
-/** Returns undefined in a comparison without a story. */
+/** Returns undefined without a story, and in a user's lesson, whose text may describe what a story leaves out. */
 function useStoryLayout({ rule, story, storyRuns }: OpenComparison): StoryLayout | undefined {
   const { isLesson } = useStageScene();
   const text = useText();
   return useMemo(
-    () => story && rule && storyRuns && storyLayout(rule, story, storyRuns, text, isLesson),
+    () => (story && rule && storyRuns && !isLesson ? storyLayout(rule, story, storyRuns, text) : undefined),
     [rule, story, storyRuns, text, isLesson],
   );
 }

@@ -3,10 +3,10 @@ import { EN } from '#view/text';
 import { openCompared } from './comparison.testkit.ts';
 import { magnification, storyLayout } from './story-layout.ts';
 
-async function layoutOf(address, isLesson = false) {
+async function layoutOf(address) {
   const { comparison } = await openCompared({ fragment: `#rule-${address}` });
   const { rule, story, storyRuns } = comparison.store.getState().runs;
-  return storyLayout(rule, story, storyRuns, EN, isLesson);
+  return storyLayout(rule, story, storyRuns, EN);
 }
 
 test.each([
@@ -34,9 +34,4 @@ test('a picture grows with its box, less so with longer logs, and never shrinks'
 
 test.each(['election-restriction', 'pre-vote'])('on a narrow projector, %s has the labels of any slide', async (id) => {
   expect(magnification(await layoutOf(id), { width: 512, height: 440 }, false, 20 / 12)).toBe(20 / 12);
-});
-
-test('a user’s lesson keeps the logs and values that the story leaves out', async () => {
-  expect(await layoutOf('pre-vote')).toMatchObject({ columns: 0, hasValues: false });
-  expect(await layoutOf('pre-vote', true)).toMatchObject({ columns: 3, hasValues: true });
 });

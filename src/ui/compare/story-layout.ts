@@ -3,14 +3,12 @@
 import type { Index } from '#raft';
 import type { CatalogueRule, PlayedRun, RuleScene } from '#scenario';
 import { type Frame, mapPair, type Pair } from '#sim';
-import { mentionedIndexes, type StoryPicture, type StoryTopic, storyPicture } from '#view/compare';
+import { mentionedIndexes, type StoryPicture, storyPicture } from '#view/compare';
 import { roomyRowsSize, type Size, tightRowsSize } from '#view/stage';
 import type { Catalogue } from '#view/text';
 import { STORY_TOPICS } from './story-topics.ts';
 
 export interface StoryLayout extends StoryPicture {
-  /** The runs are shown in a lesson that a user has made from the rule. */
-  readonly isLesson: boolean;
   /** The indexes that each scene names, the most important first. */
   readonly named: ReadonlyMap<RuleScene, readonly Index[]>;
   /** The least size of one side in pixels, and the same on a slide, where large labels matter more than room around them. */
@@ -23,16 +21,7 @@ const SHARED_SIZE: Size = { width: 770, height: 330 };
 /** The labels of the picture must stay smaller than the headline. */
 const MAX_MAGNIFICATION = 1.5;
 
-/** The text of a user's lesson may describe any of these. */
-const LESSON_TOPICS: readonly StoryTopic[] = ['logs', 'values', 'voters'];
-
-export function storyLayout(
-  rule: CatalogueRule,
-  story: readonly RuleScene[],
-  runs: Pair<PlayedRun>,
-  text: Catalogue,
-  isLesson: boolean = false,
-): StoryLayout {
+export function storyLayout(rule: CatalogueRule, story: readonly RuleScene[], runs: Pair<PlayedRun>, text: Catalogue): StoryLayout {
   const framesOf = (scene: RuleScene): Pair<Frame> => mapPair(runs, ({ frames }, side) => frames[scene.frames[side]] as Frame);
   const namedIn = (scene: RuleScene): readonly Index[] => {
     const { headline, detail, captions = [] } = scene[text.language];
@@ -42,12 +31,11 @@ export function storyLayout(
   };
   const named = new Map(story.map((scene) => [scene, namedIn(scene)]));
   const frames = story.flatMap(framesOf);
-  const picture = storyPicture(frames, [...named.values()].flat(), [...STORY_TOPICS[rule.id], ...(isLesson ? LESSON_TOPICS : [])]);
+  const picture = storyPicture(frames, [...named.values()].flat(), STORY_TOPICS[rule.id]);
   const nodes = Math.max(...frames.map((frame) => frame.nodes.length));
   const isDivided = frames.some(({ links }) => links.some(({ cut }) => cut));
   return {
     ...picture,
-    isLesson,
     named,
     size: roomyRowsSize(nodes, picture.logsWidth),
     sizeOnSlide: tightRowsSize(nodes, picture.logsWidth, isDivided),

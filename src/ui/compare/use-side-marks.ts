@@ -32,8 +32,7 @@ export function useSideMarks(open: OpenComparison, side: Side, position: Positio
       namedIndexes: picture.named.get(scene),
       chooseMarks: (marks) => sceneMarks(shown, runs, marks),
       askedMessage: scene.kind === 'question' ? askedMessage(shown) : undefined,
-      // The text of a user's lesson may name any message.
-      showsMessage: picture.isLesson ? undefined : (flight) => isMessageOfScene(shown, flight),
+      showsMessage: (flight) => isMessageOfScene(shown, flight),
     };
   }, [open, side, cursor, picture, hasOutcome, step, node, harm, scene, isBeforeDecision]);
 }
