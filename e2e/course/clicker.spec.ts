@@ -200,3 +200,17 @@ for (const [unit, parts] of Object.entries({
     }
   });
 }
+
+test('Page Up neither opens a skipped story nor skips one that is due', async ({ page }) => {
+  await openPart(page, 4);
+  await page.getByRole('link', { name: 'later term wins' }).click();
+  await expectSituation(page, 'last-term');
+  await page.keyboard.press('PageUp');
+  await expect(partNumber(page, 4)).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expectSituation(page, 'election-restriction');
+  await page.keyboard.press('Escape');
+  await expect(partNumber(page, 4)).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(partNumber(page, 3)).toBeVisible();
+});

@@ -169,7 +169,7 @@ const CLAIMS = {
     (run) => run.sides === '1,2/3' && run.waits('1'),
     (run) => run.sends('MsgApp', 1, 2) && run.command('flush-latency').node === 2,
     (run) => run.has(2, '1') && !run.sends('MsgAppResp', 2, 1) && run.waits('1'),
-    (run) => run.sends('MsgAppResp', 2, 1) && run.last.event.type === 'deliver',
+    (run) => run.sends('MsgAppResp', 2, 1) && run.node(2).durable.last.index === 1 && run.log(2) === 'no-op,1',
   ],
   'snapshot-suffix': [
     (run) => run.log(2) === '1,2' && run.sends('MsgAppResp', 2, 1),

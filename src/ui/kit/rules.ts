@@ -3,4 +3,4 @@ export { openRule } from '../compare/open-rule.ts';
 export { rulesOfPart, rulesOfSlide } from '../course/lesson/unit/stated-rules.ts';
 export { rulesOnOwnLines, unknownRuleLinks } from '../course/slides/linked-rules.ts';
 export { PartRules, RuleMenu } from '../course/slides/rule-menu.tsx';
-export { passStories, previousStory, remainingStories, rewindStory, withheldPictures } from '../course/slides/story-progress.ts';
+export { finishedStory, leaveStory, passStories, remainingStories, withheldPictures } from '../course/slides/story-progress.ts';

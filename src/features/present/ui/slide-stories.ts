@@ -4,7 +4,7 @@ import { useEffect, useMemo } from 'react';
 import { currentRoute } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
 import type { Session } from '#session';
-import { openRule, passStories, previousStory, remainingStories, rewindStory, withheldPictures } from '#ui/kit/rules.ts';
+import { finishedStory, openRule, passStories, remainingStories, withheldPictures } from '#ui/kit/rules.ts';
 import { type DeckPlace, deckPlaceOf, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useComparison } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
@@ -32,13 +32,10 @@ export function useSlideStories(road: Road): Road {
       // A story that fails to load must not hold up the lecture.
       if (currentRoute() === route || coversSlide()) passStories([rule]);
     };
+    // This takes back one press too many. Going further back leaves out the stories.
     const previous = async (session: Session): Promise<void> => {
-      const route = currentRoute();
-      const rule = previousStory(deckPlaceOf(route));
-      if (rule === undefined) return road.previous(session);
-      await openRule(session, text, rule, 'harm');
-      // Going backwards, too, passes a story that fails to load.
-      if (currentRoute() === route) rewindStory(rule);
+      const rule = finishedStory(deckPlaceOf(currentRoute()));
+      await (rule === undefined ? road.previous(session) : openRule(session, text, rule, 'harm'));
     };
     return { ...road, next, previous };
   }, [road, text]);

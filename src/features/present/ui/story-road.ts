@@ -2,7 +2,7 @@
 
 import { currentRoute, uncoverScreen } from '#page/route.ts';
 import type { Session } from '#session';
-import { rewindStory } from '#ui/kit/rules.ts';
+import { leaveStory } from '#ui/kit/rules.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { BEATS, type Road } from './show.ts';
 
@@ -14,7 +14,7 @@ async function turn(session: Session, direction: 1 | -1): Promise<void> {
   const story = storyOf(session);
   if (story?.comparison.adjacentScene(direction) !== undefined) return void (await session.stepToKeyEvent(direction));
   if (!coversSlide()) return;
-  if (direction === -1 && story?.rule !== undefined) rewindStory(story.rule);
+  if (story?.rule !== undefined) leaveStory(story.rule, direction);
   uncoverScreen();
 }
 

@@ -9,8 +9,8 @@ import { storiesOnSlide } from './linked-rules.ts';
 interface StoryProgress {
   /** The rules that have been opened or skipped on the current slide. After a reload, it holds only the rule that was open. */
   readonly passed: readonly CatalogueRule[];
-  /** The rule that the presenter has just backed out of. */
-  readonly rewound?: CatalogueRule;
+  /** Set from the end of a story until the next one is opened or skipped. */
+  readonly finished?: CatalogueRule;
 }
 
 const useProgress = create<StoryProgress>(() => ({ passed: [] }));
@@ -25,36 +25,33 @@ export function passStories(rules: readonly CatalogueRule[]): void {
   useProgress.setState(({ passed }) => ({ passed: [...passed, ...rules] }), true);
 }
 
-/** Makes the story the next one again, when the presenter backs out of it. The slide's earlier stories stay passed. */
-export function rewindStory(rule: CatalogueRule): void {
-  useProgress.setState(({ passed }) => ({ passed: passed.filter((each) => each !== rule), rewound: rule }));
+/** Records that the presenter's keys have left a story: forwards from its harm, or backwards, which makes it due again. */
+export function leaveStory(rule: CatalogueRule, direction: 1 | -1): void {
+  if (direction === 1) useProgress.setState({ finished: rule });
+  else useProgress.setState(({ passed }) => ({ passed: passed.filter((each) => each !== rule) }), true);
 }
 
-/** Returns the slide's story that was passed last. Going backwards through a lecture leaves out the stories. */
-export function previousStory(place: DeckPlace | undefined): CatalogueRule | undefined {
-  if (place === undefined || place.startsAtEnd) return undefined;
-  const rules = storiesOnSlide(place.deck.parts, place.position);
-  return rules[rules.length - remainingStories(place).length - 1];
+/** Returns the slide's story if it has just been told to its end. */
+export function finishedStory(place: DeckPlace | undefined): CatalogueRule | undefined {
+  return place && storiesOnSlide(place.deck.parts, place.position).find((rule) => rule === useProgress.getState().finished);
 }
 
 /** Returns the rules after the last one that was passed. A presenter who came backwards is already past them all. */
-export function remainingStories(place: DeckPlace | undefined, progress = useProgress.getState()): readonly CatalogueRule[] {
+export function remainingStories(place: DeckPlace | undefined, passed = useProgress.getState().passed): readonly CatalogueRule[] {
   if (place === undefined || place.startsAtEnd) return [];
   const rules = storiesOnSlide(place.deck.parts, place.position);
-  const afterPassed = rules.findLastIndex((rule) => progress.passed.includes(rule)) + 1;
-  const rewound = rules.findIndex(({ id }) => id === progress.rewound?.id);
-  return rules.slice(rewound < 0 ? afterPassed : rewound);
+  return rules.slice(rules.findLastIndex((rule) => passed.includes(rule)) + 1);
 }
 
 /** Returns the names of the slide's pictures that would answer the question of a story that is still to come. */
-export function withheldPictures(place: DeckPlace | undefined, progress = useProgress.getState()): readonly string[] {
+export function withheldPictures(place: DeckPlace | undefined, passed = useProgress.getState().passed): readonly string[] {
   const part = place?.deck.parts[place.position];
   if (part === undefined || !('text' in part)) return [];
-  const stories = remainingStories(place, progress);
+  const stories = remainingStories(place, passed);
   const names = takePictures(part.text).pictures.map(({ name }) => name);
   return names.filter((name) => stories.some(({ id }) => id === RUN_PICTURES[name]?.answers));
 }
 
 export function useWithheldPictures(place: DeckPlace | undefined): readonly string[] {
-  return withheldPictures(place, useProgress());
+  return withheldPictures(place, useProgress().passed);
 }

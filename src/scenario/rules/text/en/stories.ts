@@ -209,7 +209,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   'leadership-transfer': {
     situation: 'Node 1 wins term 1.',
-    event: 'Node 1 must soon be shut down, but clients need a leader at all times. All logs are up to date.',
+    event: 'Node 1 must soon be shut down, but clients need a leader at all times.',
     question: 'What should node 1 do before it stops?',
     reactions: ['Node 1 tells node 2 to campaign at once.', 'Node 1 keeps leading until it stops.'],
   },

@@ -203,7 +203,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   'leadership-transfer': {
     situation: '节点 1 赢得任期 1。',
-    event: '节点 1 很快要关机，但客户端随时都需要领导者。所有日志都是最新的。',
+    event: '节点 1 很快要关机，但客户端随时都需要领导者。',
     question: '节点 1 在关机前应该做什么？',
     reactions: ['节点 1 让节点 2 立即参选。', '节点 1 继续领导，直到关机。'],
   },

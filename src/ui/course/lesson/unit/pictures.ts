@@ -96,7 +96,7 @@ export const COURSE_PICTURES: Pictures = {
   majority: still('majorities', 'stored', withoutTerms(logs(5))),
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),
   terms: still('paper-figure-5', 'A node can miss a whole term', figure(240)),
-  replication: still('majorities', 'stored', logs(5, { entry: 2 }, 'progress')),
+  replication: { ...still('majorities', 'stored', logs(5, { entry: 2 }, 'progress')), answers: 'commit-majority' },
   'consistency-check': { ...still('consistency-check', 'rejected', logs(3)), answers: 'consistency-check' },
   'old-leader': still('old-leader', 'rejected', RING),
   repair: still('repair', 'matched', logs(3)),
