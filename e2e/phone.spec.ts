@@ -186,3 +186,19 @@ test('a message’s actions cover neither its sender nor its receiver', async ({
     await page.keyboard.press('Escape');
   }
 });
+
+test('a message’s toolbar leaves the narration and its Undo uncovered', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const cluster = new ClusterPage(page);
+  const bar = page.locator('[data-part="actions"][popover]');
+  for (const type of ['MsgVote', 'MsgVoteResp']) {
+    const isInFlight = ({ flights }) => flights.filter(({ message }) => message.type === type).length === 4;
+    await cluster.open(await momentOf(clusterOf(5), isInFlight), 'learn');
+    const picture = await page.locator('[data-part="picture"]').boundingBox();
+    for (let message = 0; message < 4; message++) {
+      await page.keyboard.press('j');
+      await bar.hover({ trial: true });
+      expect((await bar.boundingBox()).y).toBeGreaterThanOrEqual(picture.y);
+    }
+  }
+});

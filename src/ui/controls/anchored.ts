@@ -36,7 +36,8 @@ export function useAnchored(
     const place = async (): Promise<void> => {
       const { x, y } = await computePosition(reference, element, { placement, strategy: 'fixed', middleware });
       const obstacles = keptInSight?.().map((each) => each.getBoundingClientRect()) ?? [];
-      const top = topClearOf({ x, y, width: element.offsetWidth, height: element.offsetHeight }, obstacles, window.innerHeight, GAP);
+      const box = { x, y, width: element.offsetWidth, height: element.offsetHeight };
+      const top = topClearOf(box, obstacles, window.innerHeight, GAP, boundary?.getBoundingClientRect());
       element.style.translate = `${pixels(x)} ${pixels(top)}`;
     };
     return autoUpdate(reference, element, () => void place(), { animationFrame: isMoving });

@@ -13,3 +13,8 @@ test.each([
 ])('a popup %s', (_name, obstacles, top) => {
   expect(topClearOf(POPUP, obstacles, 400, 8)).toBe(top);
 });
+
+test('a popup leaves its boundary only if no place in it is clear', () => {
+  expect(topClearOf(POPUP, [box(130)], 400, 8, box(90, 300))).toBe(178);
+  expect(topClearOf(POPUP, [box(130)], 400, 8, box(90, 100))).toBe(72);
+});
