@@ -160,3 +160,15 @@ test('closing a rule says how to return only if it holds work', async ({ page })
     await expect(page.getByText('Back button returns to that work')).toHaveCount(keys.length === 0 ? 0 : 1);
   }
 });
+
+test('on a phone, the nodes stay in sight above the inspector', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#rule-step-down', 'learn');
+  await press(cluster, page, ['ArrowLeft', '2']);
+  await cluster.button(/^Details: /).click();
+  await expect(page.getByRole('tabpanel')).toBeVisible();
+  for (const id of [1, 2, 3]) {
+    await expect(page.locator(`[data-mark="node"][data-node="${id}"] g[data-role]`)).toBeInViewport({ ratio: 0.95 });
+  }
+});
