@@ -50,6 +50,7 @@ export interface Position {
 export function useTitles(open: OpenComparison, isShort: boolean = false): Pair<string> {
   const { comparison, versus, rule } = open;
   const text = useText();
+  // A step of either run can pass the decision.
   useStore(comparison.sessions[1].store, () => isBeforeDecision(open));
   const isUnnamed = useSessionState(() => isBeforeDecision(open));
   return useMemo(() => {

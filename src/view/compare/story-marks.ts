@@ -35,7 +35,7 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
 
 function isOnTopic(mark: Mark, { topics, columns }: StoryPicture): boolean {
   if (mark.concepts?.includes('logs') && columns === 0) return false;
-  if (mark.shape === 'tag' && mark.column === 'members') return topics.includes('voters');
+  if (mark.shape === 'tag' && mark.column === 'members') return false;
   const isProgress = mark.isProgress === true || mark.shape === 'check' || (mark.shape === 'tag' && mark.column === 'state');
   return !isProgress || topics.includes('progress');
 }

@@ -15,15 +15,14 @@ export function storyNotes(
   setup: ClusterSetup,
   own: readonly Mark[],
 ): readonly Mark[] {
-  const { topics, columns } = picture;
+  const { topics } = picture;
   const decider = scene.kind === 'decision' ? nodeOf(frame.nodes, scene.node) : undefined;
   const voter = topics.includes('vote') ? nodeOf(frame.nodes, subject.node) : undefined;
   const notes: Mark[] = [];
   if (voter !== undefined && marksOf(own, 'note', voter.id).length === 0) notes.push(voteNote(voter));
-  // Two arcs are hard to compare.
+  // The timer's arc alone is hard to compare between two runs.
   if (decider !== undefined && topics.includes('timers')) notes.push(...timeoutNotes(decider, frame, setup));
-  // The logs have a column for the members.
-  if (topics.includes('voters') && columns === 0) {
+  if (topics.includes('voters')) {
     const members = frame.nodes.filter(({ id, conf }) => conf.voters.includes(id));
     notes.push(...members.map((node) => membersNote(node, node === decider)));
   }

@@ -15,7 +15,7 @@ export type StoryTopic =
   /** The columns of applied values, and of nextIndex and matchIndex. */
   | 'values'
   | 'numbers'
-  /** The configuration that each node uses. */
+  /** A note at each node with the members that it knows. */
   | 'voters'
   /** The consistency check, and the leader's progress along each follower's log. */
   | 'progress'
@@ -24,7 +24,7 @@ export type StoryTopic =
   | 'vote'
   /** Heartbeats and other messages without a command, up to the decision. */
   | 'heartbeats'
-  /** The messages to and from the node that the harm marks, at the harm. */
+  /** The messages to and from the node that the harm marks, from the decision on. */
   | 'messages';
 
 export interface StoryPicture {
@@ -61,7 +61,6 @@ const WIDTH = {
   entry: 48,
   foldedEntry: 17,
   values: 46,
-  members: 110,
   check: 42,
   tallyPerNode: 24,
   numbers: 2 * NUMBER_COLUMN,
@@ -76,12 +75,10 @@ export function storyPicture(frames: readonly Frame[], named: readonly Index[], 
   const commands = last - noOpIndexes(frames, last).filter((index) => !named.includes(index)).length;
   if (commands === 0) return { topics, columns: 0, hasValues: false, entriesWidth: 0, logsWidth: 0 };
   const whole = commands <= FEW_COMMANDS ? commands : Math.max(1, new Set(named).size);
-  const isApplied = frames.some(({ nodes }) => nodes.some(({ health, pairs }) => health === 'up' && pairs.size > 0));
-  const hasValues = topics.includes('values') && isApplied;
-  const hasMembers = topics.includes('voters') && entries.some(({ type }) => type !== 'EntryNormal');
+  const hasValues = topics.includes('values');
   const entriesWidth = WIDTH.margins + (last - whole) * WIDTH.foldedEntry + whole * WIDTH.entry;
   const progressWidth = topics.includes('numbers') ? WIDTH.numbers : WIDTH.check;
-  const besideEntries = [hasValues ? WIDTH.values : 0, hasMembers ? WIDTH.members : 0, topics.includes('progress') ? progressWidth : 0];
+  const besideEntries = [hasValues ? WIDTH.values : 0, topics.includes('progress') ? progressWidth : 0];
   // One column is wide enough for the tally of three nodes.
   const nodes = Math.max(...frames.map((frame) => frame.nodes.length));
   const tallyWidth = nodes > 3 ? nodes * WIDTH.tallyPerNode : 0;

@@ -76,7 +76,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
   const isAboutMembers = scenes.some((scene) => pointsAt(scene, 'members')) || steps.some(showsMembers);
-  const hasMembers = isAboutMembers && (story?.topics.includes('voters') ?? true);
+  const hasMembers = isAboutMembers && story === undefined;
   const wantsNumbers = !showsViolation && (story === undefined ? slide?.showsProgress : story.topics.includes('numbers'));
   const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
