@@ -100,6 +100,10 @@ describe('at the harm', () => {
     expect(labelled.map((tags) => tags.map(({ node }) => node))).toEqual([[], [1]]);
   });
 
+  test('an entry that only a follower takes for committed is not labelled so', () => {
+    expect(marksAt('commit-limit', 'harm', 'tag')[1].flatMap(({ lines }) => lines(EN))).not.toContain('committed');
+  });
+
   test('a leader that ignores the higher term is seen to reject the entry', () => {
     expect(marksAt('step-down', 'harm', 'cause').map(([{ flight }]) => flight.message.reject)).toEqual([false, true]);
   });

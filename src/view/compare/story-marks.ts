@@ -50,11 +50,12 @@ function isOfState({ revealsAnswer, shape }: Mark): boolean {
   return !revealsAnswer && shape !== 'cause' && shape !== 'countdown';
 }
 
-/** Labels each committed entry at the index that differs from the leader's. Both runs may have that entry, and differ only in its shade. */
+/** Labels an entry that an old leader has committed and the new leader lacks. Otherwise the runs would differ only in its shade. */
 function wrongCommitTags(frame: Frame, index: Index | undefined): readonly Mark[] {
   const leader = leaderOf(frame);
   if (leader === undefined || index === undefined || frame.violations.length === 0) return [];
   return frame.nodes
+    .filter(({ state }) => state === 'StateLeader')
     .filter(({ commit, log }) => commit >= index && entryAt(log, index)?.term !== entryAt(leader.log, index)?.term)
     .map(({ id }) => tag(id, 'status', ({ compare }) => [compare.committed], { tone: 'bad' }));
 }
