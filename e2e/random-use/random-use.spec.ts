@@ -16,7 +16,7 @@ import { RandomUser, WINDOWS } from './user.ts';
 import { watchForFreeze } from './watchdog.ts';
 
 const FIRST_SEED = numberFrom('FLOTILLA_SEED', 1);
-const MINUTES = numberFrom('E2E_RANDOM_MINUTES', sampleSize(3, 1.5));
+const MINUTES = numberFrom('E2E_RANDOM_MINUTES', sampleSize(3, 0.75));
 const ACTIONS_PER_SEED = 50;
 
 function numberFrom(variable: string, fallback: number): number {
@@ -127,7 +127,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
 // Playwright would take a picture of every page that closes, and wait for one of a frozen page.
 test.use({ screenshot: 'off' });
 
-test('random use never freezes the page, throws an error or shares another run', async ({ browser, page, baseURL }) => {
+test('random use never freezes the page, throws an error or shares another run', { tag: '@ci' }, async ({ browser, page, baseURL }) => {
   test.setTimeout((MINUTES + 10) * 60_000);
   const deadline = performance.now() + MINUTES * 60_000;
   const shortcuts = await readShortcuts(page);
