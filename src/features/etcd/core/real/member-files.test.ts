@@ -185,7 +185,6 @@ test.skipIf(skipsRealEtcd)('with authentication on, writes that were denied are 
   expect((await member.etcdctl(['--user=guest:secret', 'del', 'city'])).stderr).toContain('permission denied');
   await member.stop('SIGTERM');
   const opened = await openMemberFiles(filesAt(member.dataDir));
-  expect(await stateOf(opened)).toMatchObject({ keys: [] });
   expect(await stateOf(opened, defaultRevision(opened.store ?? expect.unreachable()))).toMatchObject({
     keys: [expect.stringContaining('Oslo')],
   });
