@@ -15,7 +15,7 @@ import { thirdParty } from './scripts/build/third-party.ts';
 import { versionTag } from './scripts/build/version.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { windowlessOptions } from './scripts/testing/find-browser.mjs';
-import { LONG_UNIT_FILES } from './scripts/testing/long-tests.mjs';
+import { longUnitFiles } from './scripts/testing/long-tests.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
@@ -125,7 +125,7 @@ export default defineConfig({
           exclude: [
             '**/*.browser.test.ts',
             ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : []),
-            ...(process.env.FLOTILLA_SLOW === 'without-long' ? LONG_UNIT_FILES : []),
+            ...(process.env.FLOTILLA_SLOW === 'without-long' ? longUnitFiles() : []),
           ],
           setupFiles: ['scripts/testing/default-seed.ts', 'scripts/testing/own-imports.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of

@@ -5,7 +5,7 @@ import { expect, type Locator, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-test('elect, propose, partition, heal, crash and recover, go back, share: by touch alone', async ({ page }) => {
+test('elect, propose, partition, heal, crash and recover, go back, share: by touch alone', { tag: '@ci' }, async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   const panel = page.getByRole('tabpanel');

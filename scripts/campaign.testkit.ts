@@ -1,7 +1,7 @@
 /**
  * The campaigns of every day, in two shards that run side by side, each made by the command that people use. One cluster: runs of chaos on sound rules, some
  * of them twice. No property breaks, no history contradicts itself, every healed quorum comes to life, and every situation that a campaign must meet is met. Then the
- * same of many regions, each run once. A test run makes a tenth of them; as a whole they are made by `npm test -- --all`, as in CI.
+ * same of many regions, each run once. A test run makes a tenth of them; as a whole they are made by `npm test -- --all`.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -168,7 +168,7 @@ function reportSlowFiles(outcomes, workload, isUpdating) {
   console.log(unlisted.map(timeLine).join('\n'));
 }
 
-/** Stores the times from which long-tests.mjs writes its list. */
+/** Stores the times from which long-tests.mjs updates its list. */
 function storeTimes(outcomes, workload) {
   const outcomeOf = (stage) => outcomes.find(({ name }) => name === stage);
   writeFileSync(TIMES_FILE, JSON.stringify({ workload, slowFiles: outcomeOf('slow').files, endToEndTests: outcomeOf('e2e').tests ?? [] }));
@@ -208,7 +208,7 @@ async function runStages(options) {
   reportTimes(outcomes, machine.description);
   reportSlowFiles(outcomes, machine.workload, options['update-slow']);
   // With --all, sampled tests take longer than they do in CI.
-  if (options.runsEveryTest && !options.all) storeTimes(outcomes, machine.workload);
+  if (options.ci || (options.runsEveryTest && !options.all)) storeTimes(outcomes, machine.workload);
   console.log(`\nall stages: ${minutes(BEGAN)}`);
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');

@@ -1,1 +1,2 @@
-export const LONG_UNIT_FILES: readonly string[];
+export function longUnitFiles(listed?: readonly string[]): string[];
+export function longTestPatterns(listed?: readonly string[]): RegExp[];

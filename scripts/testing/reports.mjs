@@ -8,9 +8,18 @@ function testsOf({ specs = [], suites = [] }, groups = []) {
     .filter(({ tests }) => tests.some(({ status }) => status !== 'skipped'))
     .map(({ file, title, tags, tests }) => {
       const millis = sum(tests.flatMap(({ results }) => results.map(({ duration }) => duration)));
-      return { file, titles: [...groups, title], tags, millis };
+      const hasFailed = tests.some(({ status }) => status !== 'expected');
+      return { file, titles: [...groups, title], tags, millis, hasFailed };
     });
   return [...own, ...suites.flatMap((suite) => testsOf(suite, [...groups, suite.title].filter(Boolean)))];
+}
+
+/** Returns every test of a report as its file and titles, whether it ran or not. */
+export function listedTests({ specs = [], suites = [] }, titles = []) {
+  return [
+    ...specs.map(({ title }) => [...titles, title]),
+    ...suites.flatMap((suite) => listedTests(suite, [...titles, suite.title].filter(Boolean))),
+  ];
 }
 
 export function readPlaywright({ stats, suites }) {

@@ -1,7 +1,6 @@
 /** The stages of `npm test`, and which of them a set of options selects. */
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { LONG_TESTS_FILE } from './long-tests.mjs';
 import { readPlaywright } from './reports.mjs';
 
 const node = (script, ...args) => [process.execPath, resolve(import.meta.dirname, '../..', script), ...args];
@@ -46,7 +45,7 @@ const withArguments = (stage, args) => ({ ...stage, command: [...stage.command, 
 
 function withoutLongTests(stage) {
   if (stage.name === 'slow') return { ...stage, env: { ...stage.env, FLOTILLA_SLOW: 'without-long' } };
-  return stage.name === 'e2e' ? withArguments(stage, [`--test-list-invert=${LONG_TESTS_FILE}`]) : stage;
+  return stage.name === 'e2e' ? { ...stage, env: { E2E_WITHOUT_LONG: 'yes' } } : stage;
 }
 
 /** Returns the stages that have a test in a folder, each limited to it. `folder` is a path from the project's root. */

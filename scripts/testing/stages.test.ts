@@ -26,7 +26,7 @@ test.each([
 });
 
 test('only --ci leaves out the long tests', () => {
-  const shortened = (options) => selectStages(options).filter((stage) => /without-long|long-tests/.test(JSON.stringify(stage)));
+  const shortened = (options) => selectStages(options).filter((stage) => /without.long/i.test(JSON.stringify(stage)));
   expect(shortened({ ci: true }).map(({ name }) => name)).toEqual(['slow', 'e2e']);
   expect(shortened({ isUnfiltered: true })).toEqual([]);
 });
