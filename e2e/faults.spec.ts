@@ -191,7 +191,7 @@ test('a violation after a disk has lied is labelled as expected, with whose disk
   await cluster.settled();
   await expect(page.getByText(/Expected: node 1’s disk lost synced writes\. This is outside Raft’s fault model\./).first()).toBeVisible();
   await chip.click();
-  const safety = page.getByRole('dialog', { name: 'Safety properties' });
+  const safety = page.getByRole('dialog', { name: 'Checked properties' });
   await expect(safety.getByText('Expected: node 1’s disk lost synced writes. This is outside Raft’s fault model.')).toBeVisible();
   await expect(safety.getByText(/^violated at step \d+ \(expected\)$/)).toBeVisible();
 });

@@ -70,7 +70,7 @@ test('it says as much as the picture: each node and each message stands in it', 
     ).toBeAttached();
   }
   await expect(section(page, 'Network')).toContainText(/Nodes? [\d, ]+: (can elect and commit|cannot commit)/);
-  await expect(section(page, 'Safety')).toContainText('All safety properties hold.');
+  await expect(section(page, 'Properties')).toContainText('All checked properties hold.');
   await page.keyboard.press('Home');
   await cluster.settled();
   await expect(view(page)).toContainText('Step 0 of');
@@ -78,7 +78,16 @@ test('it says as much as the picture: each node and each message stands in it', 
 
 test('it has headings in order, and lists', async ({ page }) => {
   await listening(page);
-  const all = ['What just happened', 'About to happen', 'Nodes', 'Messages in flight', 'Network', 'Clients', 'Safety', /^Inside node \d$/];
+  const all = [
+    'What just happened',
+    'About to happen',
+    'Nodes',
+    'Messages in flight',
+    'Network',
+    'Clients',
+    'Properties',
+    /^Inside node \d$/,
+  ];
   await expect(view(page).getByRole('heading', { level: 3 })).toHaveText(all);
   expect(await section(page, 'Nodes').getByRole('list').count()).toBeGreaterThan(5);
 });

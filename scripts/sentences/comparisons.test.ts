@@ -127,9 +127,15 @@ test('a write keeps its time although only the second run has events before it',
   expect(contrastOf(outcome)[1]).toBe('x=1 is committed.');
 });
 
+test('a loss of availability is listed under liveness, and leaves safety intact', async () => {
+  const { cells } = await compare(PRESETS.find(({ id }) => id === 'deaf-leader').text, 'brokenRules');
+  expect(cells('Safety')).toEqual([['No violation.', 'No violation.']]);
+  expect(cells('Liveness')).toEqual([['Violated: Leader keeps a quorum.', 'No violation.']]);
+});
+
 test('a stale leader is named with its term', async () => {
   const outcome = await compare(fileOf(THREE, ['when agreed: partition 1 | rest', 'after 600ms: put x = 1 at leader']), 'checkQuorum on');
-  expect(contrastOf(outcome)[0]).toBe('Node 1 still acts as the leader of term 1.');
+  expect(contrastOf(outcome)[0]).toBe('Node 1 still leads term 1.');
 });
 
 test('the loss of a majority is no detail, even without a request', async () => {

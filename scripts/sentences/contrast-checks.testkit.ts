@@ -4,7 +4,7 @@ import { NODE, NUMBER } from './patterns.testkit.ts';
 export const CONTRAST_CHECKS = [
   [
     'compare.stillLeads',
-    `${NODE} still acts as the leader of term ${NUMBER}`,
+    `${NODE} still leads term ${NUMBER}`,
     (run, id, term) => run.node(id).health === 'up' && run.node(id).state === 'StateLeader' && run.node(id).term === +term,
   ],
 ];

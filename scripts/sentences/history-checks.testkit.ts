@@ -1,9 +1,12 @@
 /** The checks of sentences about leaders, elections, nodes that return, faults and violations. request-checks.testkit.ts explains the rows. */
-import { LIMITS } from '#sim';
+import { isLivenessProperty, LIMITS } from '#sim';
 import { EN } from '#view/text';
 import { hasCommitted, leads, runs } from './evidence.testkit.ts';
 import { eachNode, exactlyNodes, isDuration, NODE, NODES, NUMBER, numbersIn } from './patterns.testkit.ts';
 
+/** The lines Safety and Liveness each speak of their own properties. A headline speaks of all. */
+const violationsOfLine = ({ last, lineKey }) =>
+  last.violations.filter(({ property }) => lineKey === undefined || isLivenessProperty(property) === (lineKey === 'liveness'));
 const latestWin = (run, id) => run.leaders.findLast(({ node }) => node === +id);
 const leadsAfterWin = (run, id) => leads(run.node(id)) && run.leading[0].term === run.node(id).term;
 const predecessorOf = (run, id) => run.leaders.findLast(({ term }) => term < latestWin(run, id).term);
@@ -289,9 +292,12 @@ export const HISTORY_CHECKS = [
   [
     'summary.violated',
     'violated: (.*)',
-    ({ last }, names) =>
-      last.violations.reduce((rest, { property }) => rest.replace(EN.screen.property[property], ''), names).replace(/,|and| /g, '') === '',
+    (run, names) =>
+      violationsOfLine(run)
+        .reduce((rest, { property }) => rest.replace(EN.screen.property[property], ''), names)
+        .replace(/,|and| /g, '') === '',
   ],
-  ['summary.violated', 'Raft does not promise that here', ({ last }) => last.violations[0]?.expected === true],
-  ['compare.absent.safety', 'no violation', ({ last }) => last.violations.length === 0],
+  ['summary.violated', 'Raft does not promise that here', (run) => violationsOfLine(run)[0]?.expected === true],
+  ['compare.absent.safety', 'no violation', (run) => violationsOfLine(run).length === 0],
+  ['compare.absent.liveness', 'no violation', (run) => violationsOfLine(run).length === 0],
 ];

@@ -10,6 +10,7 @@ const isForecast = (run) => run.allowsForecast;
 const isRule = (run) => followsRaft(run.setup);
 
 const halvesOf = ({ conf }) => [conf.voters, conf.votersOutgoing].filter((voters) => voters.length > 0);
+const isMember = ({ id, conf }) => [...conf.voters, ...conf.votersOutgoing, ...conf.learners].includes(id);
 const isMajority = (run, node, counts) =>
   halvesOf(node).every((voters) => 2 * voters.filter((id) => run.node(id) && counts(run.node(id))).length > voters.length);
 
@@ -188,7 +189,12 @@ export const STATE_CHECKS = [
   ],
   ['outcome.joint', 'the membership change waits in joint consensus', ({ leader }) => leader.conf.votersOutgoing.length > 0],
   ['outcome.jointStays', 'every decision needs both majorities, until a further change leaves the joint configuration', isRule],
-  ['outcome.healthy', `${NODE} leads, and nothing is left to commit`, (run, id) => run.leader.id === +id && openEntries(run).length === 0],
+  ['outcome.removed', `${NODE} was removed, but still acts as the leader`, (run, id) => run.leader.id === +id && !isMember(run.leader)],
+  [
+    'outcome.healthy',
+    `${NODE} leads, and nothing is left to commit`,
+    (run, id) => run.leader.id === +id && isMember(run.leader) && openEntries(run).length === 0,
+  ],
   [
     'steady.flowing',
     `${NODE} leads, and commits the steady writes`,

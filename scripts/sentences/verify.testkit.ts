@@ -48,6 +48,7 @@ export function problemsOfOutcome(run, outcome) {
   const { headline, lines } = describeOutcome(run, outcome, EN, { isWhole: true });
   const ofLines = lines.flatMap(({ key, label, text }) => {
     evidence.subjects = evidence.requests.filter(({ step }) => key === `request ${step}`);
+    evidence.lineKey = key;
     return problemsOfText(evidence, text.text).map((problem) => `${problem} (${label})`);
   });
   const isPremature =
@@ -77,11 +78,12 @@ export async function problemsOfComparison(first, change) {
   const end = Math.max(sides[0].last.time, sides[1].last.time - delay);
   const problems = sides.flatMap((evidence, side) => {
     evidence.end = end + side * delay;
-    const ofLines = lines.flatMap(({ label, cells }) => {
+    const ofLines = lines.flatMap(({ key, label, cells }) => {
       const [own, other] = [evidence, sides[1 - side]].map(({ requests }) => requests.filter((request) => request.label === label));
-      Object.assign(evidence, { subjects: own, linesWithLabel: other.length });
+      Object.assign(evidence, { subjects: own, linesWithLabel: other.length, lineKey: key });
       return cells[side] ? problemsOfText(evidence, cells[side].text.text).map((problem) => `${problem} (${label})`) : [];
     });
+    evidence.lineKey = undefined;
     const ofContrast = contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text);
     return [...problemsOfText(evidence, headlines[side].text), ...ofContrast, ...ofLines].map((problem) => `side ${side + 1}: ${problem}`);
   });

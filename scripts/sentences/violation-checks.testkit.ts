@@ -128,7 +128,7 @@ const EVENTS = {
   ],
   'one-vote': ['NODE voted twice in term TERM', ({ after, past, term }) => votesOf(past, after.id, term).size > 1],
   'write-ahead': ['NODE sent a term or a vote before saving it', hasUnsavedState],
-  'durable-quorum': ['NODE committed entry INDEX before a majority had it on disk', lacksDurableMajority],
+  'durable-quorum': ['NODE committed entry INDEX while no majority had it on disk', lacksDurableMajority],
   'committed-kept': [
     'NODE overwrote the committed entry INDEX',
     (event) => wasRemoved(event) && event.run.commits.some(({ entry }) => isSame(entryOn(event.before, event.index), entry)),

@@ -65,8 +65,8 @@ const EXPERIMENT = {
   details: (program) =>
     `FILE may be - for standard input, or a built-in experiment:\n${BUILT_IN.map(({ id }) => id).join(', ')}.\nAppend a printed link to the address of the page to open it.\nExample: ${program} figure-16-bottom --runs 200 --svg figure.svg`,
   exitCodes: {
-    0: 'no run violates safety',
-    1: 'a run violates safety, an expectation fails, a step is impossible in every run, or a file cannot be read or written',
+    0: 'no run violates a property',
+    1: 'a run violates a property, an expectation fails, a step is impossible in every run, or a file cannot be read or written',
   },
 } as const satisfies CommandSpec;
 

@@ -335,6 +335,14 @@ test('the address follows at a pause', async () => {
   expect(address.read()).toBe(`#calm-election?step=${session.store.getState().cursor}`);
 });
 
+test('a loss of availability stops play with a notice about liveness', async () => {
+  const { session, pass } = await openDesk({ fragment: '#deaf-leader?step=49' });
+  session.setSpeed(1_000_000);
+  session.play();
+  await pass(2_000);
+  expect(session.store.getState().notice).toEqual({ code: 'liveness-violation', detail: '' });
+});
+
 test('a broken property stops play at the frame that breaks it', async () => {
   const room = testRoom(undefined, (_id, output) => ({ ...output, node: { ...output.node, state: 'StateLeader' } }));
   const { session, pass } = await openDesk({ room });

@@ -61,6 +61,7 @@ export {
   speedAt,
   storeChanges,
 } from './moments/index.ts';
+export { isLivenessProperty } from './monitors/liveness-properties.ts';
 export { Monitors } from './monitors/monitors.ts';
 export { partAt } from './network/network.ts';
 export { lastAtMost } from './ordered.ts';

@@ -7,8 +7,8 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
-import type { FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
-import { Stops } from '#sim';
+import type { Frame, FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
+import { isLivenessProperty, Stops } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Animate } from '../state/scheduler.ts';
 import { notify, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
@@ -377,7 +377,7 @@ export class Player {
       this.#breakpoints.hit(hit.fired);
       stop(this.#store, 'breakpoint', writeBreakpoint(hit.fired.breakpoint));
     }
-    if (broken !== undefined && (hit === undefined || hit.frame === broken)) stop(this.#store, 'violation');
+    if (broken !== undefined && (hit === undefined || hit.frame === broken)) stop(this.#store, violationNotice(broken));
     return (hit?.frame ?? broken)?.number;
   }
 
@@ -466,4 +466,10 @@ export class Player {
   #isPlaying(): boolean {
     return this.#store.getState().playing;
   }
+}
+
+/** Returns the code of the notice for a frame in which a property is violated. */
+function violationNotice({ number, violations }: Frame): string {
+  const isOfSafety = violations.some(({ frame, property }) => frame === number && !isLivenessProperty(property));
+  return isOfSafety ? 'violation' : 'liveness-violation';
 }

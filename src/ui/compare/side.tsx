@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from 'react';
 import type { StageView } from '#scenario';
 import { type ClusterSetup, followsRaft, type Side } from '#sim';
-import { mainViolation } from '#view/step';
+import { mainViolation, propertyLabel } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
@@ -50,14 +50,15 @@ export function SideTitle({
 }
 
 export function Verdict({ isHarmed }: VerdictProps): ReactNode {
-  const { compare: words, screen } = useText();
+  const text = useText();
+  const { compare: words, screen } = text;
   const session = useSession();
   const property = useSessionState(({ cursor }) => mainViolation(session.frame(cursor).violations)?.property);
   const safe = isHarmed ? words.costly : words.safe;
   return (
     <span className={styles.verdict} data-violation={property !== undefined} data-harmed={isHarmed}>
       <Icon name={property === undefined && !isHarmed ? 'check' : 'alert'} size={16} />
-      {property === undefined ? safe : screen.top.violated(screen.property[property])}
+      {property === undefined ? safe : screen.top.violated(propertyLabel(text, property))}
     </span>
   );
 }

@@ -21,7 +21,7 @@ export interface ContrastedRun {
   readonly state: SettledState | undefined;
 }
 
-const WITHOUT_MAJORITY: readonly SettledState['type'][] = ['majority-down', 'majority-cut', 'leader-alone'];
+const WITHOUT_MAJORITY: readonly SettledState['type'][] = ['majority-down', 'majority-cut', 'leader-alone', 'leader-removed'];
 
 /**
  * Prefers the consequence of a violation, then a request whose fate differs, then the leaders, and then a majority that only one run has

@@ -27,6 +27,7 @@ test.each([
 
 test.each([
   ['calm-election', 7, ['3: election timeout']],
+  ['disruptive-returner-prevote', 123, ['2: election timeout']],
   ['log-replication', 49, ['2: saved to disk']],
   ['log-replication', 56, []],
 ])('in %s, the causes inside a node at step %i are %j', (id, step, labels) => {

@@ -63,10 +63,10 @@ function deliveryMark(flight: Flight): Mark {
 type Trigger = keyof Catalogue['ring']['triggers'];
 
 /** A node has other timers too, so an election timeout is recognised by the election that it starts. */
-function triggerOf({ frame: { event }, before, after }: RunEvent): Trigger | undefined {
+function triggerOf({ frame: { event, facts }, before, after }: RunEvent): Trigger | undefined {
   if (event.type === 'stored') return event.thread === 'append' ? 'diskWrite' : undefined;
   if (event.type !== 'timer' || before === undefined || after === undefined) return undefined;
-  const startsElection = after.term > before.term || (after.state === 'StatePreCandidate' && before.state !== after.state);
+  const startsElection = after.term > before.term || facts.some(({ type }) => type === 'BecamePreCandidate');
   return startsElection ? 'electionTimeout' : 'timer';
 }
 

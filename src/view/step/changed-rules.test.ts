@@ -18,7 +18,7 @@ const SAVED_VOTE = /vote and (?:its )?log|vote is persisted|had not voted|only o
 
 /** The phrases of Raft's narration that each change makes false. */
 const FALSE_PHRASES = {
-  'commit-any-term': /leader’s own term|only together with|only along with|cannot commit (?:before|yet)|older term/,
+  'commit-any-term': /leader’s own term|only together with|only along with|counts copies only|older term/,
   'retry-from-start': /it lowers nextIndex|has compacted the entries that/,
   'longer-log-wins': /up-to-date|are compared: term/,
   'unanimous-election':

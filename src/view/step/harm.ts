@@ -1,6 +1,16 @@
 /** Says what a violation has done: the node and the entry, in the past tense. The property's name follows elsewhere. */
 import type { Entry, Index } from '#raft';
-import { entryAt, type Frame, firstIndexOf, type NodeView, nodeOf, type PropertyName, staleReadsIn, type Violation } from '#sim';
+import {
+  entryAt,
+  type Frame,
+  firstIndexOf,
+  isLivenessProperty,
+  type NodeView,
+  nodeOf,
+  type PropertyName,
+  staleReadsIn,
+  type Violation,
+} from '#sim';
 import { entryName } from '../log/cell-text.ts';
 import { isVoter } from '../network/reach.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -20,9 +30,19 @@ export function isHarm({ property }: Violation): boolean {
   return HARMS.has(property);
 }
 
-/** Returns the first violation that is a harm in itself, or else the first. */
+/** Returns the first violation that is a harm in itself, or else the first of safety, or else the first. */
 export function mainViolation(violations: readonly Violation[]): Violation | undefined {
-  return violations.find(isHarm) ?? violations[0];
+  return violations.find(isHarm) ?? violations.find(violatesSafety) ?? violations[0];
+}
+
+export function violatesSafety({ property }: Violation): boolean {
+  return !isLivenessProperty(property);
+}
+
+/** Returns the property's name, which says so if it protects liveness. */
+export function propertyLabel({ screen }: Catalogue, property: PropertyName): string {
+  const name = screen.property[property];
+  return isLivenessProperty(property) ? screen.top.ofLiveness(name) : name;
 }
 
 /** `frame` is that of the violation. */

@@ -8,7 +8,7 @@ export { type Clauses, type Context, factOf, type RunEvent, say } from './contex
 export { factSentences } from './fact-sentences.ts';
 export { failureText, handlerName, problemText } from './faults/failure-text.ts';
 export { recoverySteps } from './faults/recovery-text.ts';
-export { isHarm, mainViolation } from './harm.ts';
+export { isHarm, mainViolation, propertyLabel, violatesSafety } from './harm.ts';
 export type { RequestState, Tone } from './mark.ts';
 export { type Mark, type MarkOf, marksOf, markTexts, note } from './mark.ts';
 export { isOldResponse, withHeldTallies } from './news.ts';

@@ -2,6 +2,7 @@
 import type { NodeId } from '#raft';
 import { type Frame, type NodeView, TICK_PER_MILLE, type Violation } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
+import { propertyLabel } from './harm.ts';
 
 /** Why Raft had not promised otherwise: whose disk did what, or why a lease read can be stale. Undefined: nothing excuses it. */
 export function expectedText({ faults, screen }: Catalogue, frame: Frame, violation: Violation): string | undefined {
@@ -21,11 +22,10 @@ function wrongClocks({ nodes }: Frame): readonly NodeId[] {
 export function violationText(text: Catalogue, frame: Frame, previous: Frame | undefined): string | undefined {
   const fresh = frame.violations.slice(previous?.violations.length ?? 0);
   if (fresh.length === 0) return undefined;
-  const { property } = text.screen;
   const told = [...new Set(fresh.map((violation) => violation.property))].flatMap((name) => {
     const same = fresh.filter((violation) => violation.property === name);
     const where = new Set(same.map((violation) => text.faults.where(violation.nodes, violation.term, violation.index)));
-    const broken = text.faults.broken(property[name], [...where], text.propertyMeans[name]);
+    const broken = text.faults.broken(propertyLabel(text, name), [...where], text.propertyMeans[name]);
     const expected = same.map((violation) => expectedText(text, frame, violation)).find((each) => each !== undefined);
     return expected === undefined ? [broken] : [broken, expected];
   });

@@ -12,6 +12,7 @@ import { messageSentence } from '../network/inbox.ts';
 import { type PartitionGroup, partitionGroups, sidesOf } from '../network/partition.ts';
 import { sideReason } from '../network/partition-text.ts';
 import { factSentences } from '../step/fact-sentences.ts';
+import { propertyLabel } from '../step/harm.ts';
 import { markTexts } from '../step/mark.ts';
 import { linesOf, type Step } from '../step/step.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -184,5 +185,5 @@ function calls({ frame, text }: TextScene): readonly TextLine[] {
 function safety({ frame, text }: TextScene): readonly TextLine[] {
   const words = text.textView;
   if (frame.violations.length === 0) return [line(words.safe)];
-  return frame.violations.map(({ property, frame: step, nodes: by }) => line(words.broken(text.screen.property[property], step, by)));
+  return frame.violations.map(({ property, frame: step, nodes: by }) => line(words.broken(propertyLabel(text, property), step, by)));
 }

@@ -10,6 +10,7 @@ import { features } from '#ui/installed-features.ts';
 import { inPieces } from '#ui/kit/files.ts';
 import { DrawingView } from '#ui/kit/shapes.ts';
 import { fileTroubleText } from '#view/export';
+import { propertyLabel } from '#view/step';
 import { excerptOf } from '../core/replay.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import { runDrawing } from '../view/diagram.ts';
@@ -55,7 +56,7 @@ export function SelectedRun({ report, id, run, reveals, onStep }: SelectedRunPro
   return (
     <section ref={section} className={styles.run}>
       <h2>{words.runTitle(id.seed, report.labels[id.variant] ?? '')}</h2>
-      {violation && <p className={styles.error}>{screen.top.violated(screen.property[violation.property])}</p>}
+      {violation && <p className={styles.error}>{screen.top.violated(propertyLabel(text, violation.property))}</p>}
       <p>{run === undefined ? '…' : report.runText(id.variant, { value, ...(outcome !== 'finished' && { outcome }) })}</p>
       {run?.trouble && value === null && <p>{fileTroubleText(text, run.trouble)}</p>}
       {run === undefined ? <div className={styles.diagram} /> : <Diagram key={name} run={run} measure={name} />}

@@ -1,6 +1,7 @@
 /** An experiment's result as text: the same titles, figures and sentences for the page, pictures and the command. */
 import { format } from 'd3';
 import { csvRow, fileTroubleText, fileWarningText } from '#view/export';
+import { propertyLabel } from '#view/step';
 import type { Language } from '#view/text';
 import { assumptionsOf } from '../core/assumptions.ts';
 import type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, OpenExperiment, Sample } from '../core/open.ts';
@@ -200,7 +201,7 @@ function splitShare({ samples }: Distribution): string {
 
 export function incidentText(text: ExperimentText, incident: IncidentSummary): string {
   const { experiments: words } = text;
-  if (incident.type === 'violation') return words.violated(text.screen.property[incident.property], incident.runs);
+  if (incident.type === 'violation') return words.violated(propertyLabel(text, incident.property), incident.runs);
   if (incident.type === 'expectation') return words.incident(incident.line, incident.runs, words.expectationFails(incident.text));
   return words.incident(
     incident.line,

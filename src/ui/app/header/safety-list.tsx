@@ -1,7 +1,7 @@
-/** What each safety property means, those that are broken first. */
+/** What each checked property means, those that are broken first. */
 
 import type { PropertyName, Violation } from '#sim';
-import { expectedText } from '#view/step';
+import { expectedText, propertyLabel } from '#view/step';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useCloseMenu } from '../../controls/menu.tsx';
@@ -46,14 +46,14 @@ interface PropertyProps {
 function Property({ property, violation, onShown }: PropertyProps) {
   const session = useSession();
   const text = useText();
-  const { screen, top } = text;
+  const { top } = text;
   const frame = useFrame();
   const expected = violation && expectedText(text, frame, violation);
   return (
     <li className={styles.property} data-broken={violation !== undefined}>
       <Icon name={violation === undefined ? 'check' : 'alert'} size={16} />
       <div>
-        <strong>{screen.property[property]}</strong>{' '}
+        <strong>{propertyLabel(text, property)}</strong>{' '}
         <span>
           {violation === undefined ? top.safety.holds : text.trouble.chip(top.safety.broken(violation.frame), violation.expected)}
         </span>{' '}

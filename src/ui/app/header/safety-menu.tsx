@@ -1,5 +1,6 @@
-/** The safety properties: a chip that says whether all hold, and the list of them. */
+/** The checked properties: a chip that says whether all hold, and the list of them. */
 
+import { propertyLabel, violatesSafety } from '#view/step';
 import { Icon } from '../../controls/icon.tsx';
 import { Menu } from '../../controls/menu.tsx';
 import { useSetup, useText } from '../../session-context.tsx';
@@ -17,14 +18,14 @@ export function SafetyMenu() {
   const isNarrow = useIsNarrow();
   const isDesktop = useIsDesktop();
   const isCompared = useComparison() !== undefined;
-  const first = violations[0];
+  const first = violations.find(violatesSafety) ?? violations[0];
   const broken = setup.change === undefined ? setup.brokenRules.length : 1;
   // In a comparison, each side has its own verdict.
   if (isCompared) return null;
   // A program can fail its check without violating a property. "No violation" beside that failure would mislead.
   if (first === undefined && setup.code?.verdict !== undefined) return null;
   const state =
-    first === undefined ? screen.top.safe : text.trouble.chip(screen.top.violated(screen.property[first.property]), first.expected);
+    first === undefined ? screen.top.safe : text.trouble.chip(screen.top.violated(propertyLabel(text, first.property)), first.expected);
   const chip = broken === 0 ? state : screen.top.rulesBroken(state, broken);
   const verdict = first === undefined ? screen.top.safe : screen.top.unsafe;
   return (

@@ -7,6 +7,7 @@ import { namedType } from '../../frame/looks.ts';
 import { groupsOf } from '../../network/partition.ts';
 import type { MessageNamer } from '../../text/message-names.ts';
 import { type Clauses, type Context, factOf, say } from '../context.ts';
+import { propertyLabel } from '../harm.ts';
 import { type Mark, note, tag } from '../mark.ts';
 import { restoreText } from '../snapshots/paper.ts';
 import type { MarkContext, StepGroup, Topic } from '../topic.ts';
@@ -33,7 +34,7 @@ export const FAULTS: Topic = {
   marks: (context) => [...restartMarks(context), ...reconnectionMarks(context)],
   summaries: {
     violation: ({ headline, text, first: { property } }) =>
-      property === undefined ? '' : headline.violation(property, text.screen.property[property]),
+      property === undefined ? '' : headline.violation(property, propertyLabel(text, property)),
     crash: ({ headline, ids, first }) => (first.other > 0 && ids.length === 1 ? headline.leaderCrash(first.node) : headline.crash(ids)),
     stop: ({ headline, first }) => headline.stop(first.node),
     restart: ({ run, headline, first: { frame, node } }) =>

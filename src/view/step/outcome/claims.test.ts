@@ -32,6 +32,7 @@ function holds(outcome, { nodes }) {
     case 'stale-leader':
       return leads(leader) && leader.term === outcome.leader.term;
     case 'leader-alone':
+    case 'leader-removed':
       return leader.commit === outcome.leader.commit;
     case 'behind':
       return outcome.all
@@ -54,7 +55,7 @@ function holds(outcome, { nodes }) {
 function lasts(run, state, text) {
   const { number, manual } = run.world.head;
   const isClaimed = state.type !== 'healthy' || text.now?.text.includes(EN.outcome.stays);
-  if (state.type === 'leader-alone') run.write('new', state.leader.id);
+  if (state.type === 'leader-alone' || state.type === 'leader-removed') run.write('new', state.leader.id);
   if (state.type === 'log-cannot-win') run.give({ type: 'timeout', node: state.candidate.id });
   if (manual !== undefined) run.give(/^majority|split/.test(state.type) ? TIMED : { type: 'deliver-all' });
   const frames = run.wait(1_000_000).world.frames.slice(number);

@@ -7,7 +7,16 @@ import { type Sentence, sentenceOf, withReferences } from '../../text/references
 import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
 import { headlineOf, MANY } from './headline.ts';
-import { electionsLine, faultsLine, leadersLine, RANKS, requestLines, returnsLine, safetyLine, type TaggedLine } from './history-lines.ts';
+import {
+  electionsLine,
+  faultsLine,
+  leadersLine,
+  RANKS,
+  requestLines,
+  returnsLine,
+  type TaggedLine,
+  violationLines,
+} from './history-lines.ts';
 import type { Outcome, SettledState } from './outcome.ts';
 import { type RemedyButton, remedyButton, remedyText } from './remedy.ts';
 import { keepsCommits } from './request-text.ts';
@@ -61,7 +70,7 @@ export function describeOutcome(
   const isNamed = headline.text === undefined || (state?.type === 'uncommitted' && headline.request?.entry?.index === state.index);
   const now = state && nowText(run, state, summary, isNamed, text);
   const lines = [
-    safetyLine(summary, text),
+    ...violationLines(summary, text),
     leadersLine(summary, text),
     electionsLine(run, summary, electionsFrom ?? (summary.commands[0] ?? from + 1) - 1, text),
     ...requestLines(summary, frame, headline.request, (fate) => state !== undefined && isDoomed(fate, frame, run.setup()), text),

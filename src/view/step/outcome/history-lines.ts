@@ -6,6 +6,7 @@ import { summarize } from '../../summary/summary.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { linkName } from '../command-label.ts';
 import { sentences } from '../context.ts';
+import { violatesSafety } from '../harm.ts';
 import type { NarratedRun } from '../run.ts';
 import { MANY } from './headline.ts';
 import { hasSucceeded, keepsCommits, requestLabel, requestText, statusOf, steadyCount } from './request-text.ts';
@@ -27,6 +28,7 @@ export const LINE_KINDS = [
   'faults',
   'now',
   'safety',
+  'liveness',
   'event',
 ] as const;
 export type LineKind = (typeof LINE_KINDS)[number];
@@ -46,13 +48,23 @@ const MAX_REQUESTS = 5;
 const MAX_LEADERS = 3;
 const MAX_LINKS = 4;
 
-export function safetyLine({ violations }: Summary, { summary: words, screen }: Catalogue): TaggedLine | undefined {
+/** Safety and liveness have a line each, if a property of that kind is violated. */
+export function violationLines({ violations }: Summary, text: Catalogue): readonly (TaggedLine | undefined)[] {
+  const ofLiveness = violations.filter((violation) => !violatesSafety(violation));
+  return [violationLine('safety', violations.filter(violatesSafety), text), violationLine('liveness', ofLiveness, text)];
+}
+
+function violationLine(
+  key: 'safety' | 'liveness',
+  violations: Summary['violations'],
+  { summary: words, screen }: Catalogue,
+): TaggedLine | undefined {
   const [first] = violations;
   if (first === undefined) return undefined;
   const names = [...new Set(violations.map(({ property }) => screen.property[property]))];
   return {
-    key: 'safety',
-    label: words.label.safety,
+    key,
+    label: words.label[key],
     text: words.violated(names.slice(0, MANY), first.expected),
     step: first.frame,
     rank: 'safety',

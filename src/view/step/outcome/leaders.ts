@@ -49,10 +49,11 @@ export type CommitTest = (entry: EntryId) => boolean;
 /** `leaders`: those that run, by descending term. */
 export function leaderOutcome(frame: Frame, setup: ClusterSetup, leaders: readonly NodeView[], isCommitted: CommitTest): SettledState {
   const cluster = clusterOf(frame, setup, leaders[0] as NodeView);
-  const { leader, reached } = cluster;
+  const { leader, members, reached } = cluster;
   const nodes = [leader.id];
   const problem = staleLeader(clusterOf(frame, setup, leaders.at(-1) as NodeView)) ?? uncommittedEntry(cluster, isCommitted);
   if (problem !== undefined) return problem;
+  if (!idsOf(members).includes(leader.id)) return { type: 'leader-removed', leader, nodes };
   if (!decides(reached)) return { type: 'leader-alone', leader, reached, nodes, remedy: majorityRepair(frame, setup, leader.conf) };
   if (leader.conf.votersOutgoing.length > 0 && !leader.conf.autoLeave) return { type: 'joint', leader, nodes };
   const stays = followsRaft(setup) && frame.manual === undefined && leaderForecast(frame, setup, leader) === 'can-commit';

@@ -20,6 +20,13 @@ import {
   timeout,
 } from './staging.testkit.ts';
 
+test('a removed leader that has not stepped down is not called healthy', () => {
+  const run = led({ voters: 3, stepDownOnRemoval: false }).give(remove(1));
+  expect(run.settle().state.type).toBe('leader-removed');
+  expect(textOf(run.write('1', 2))).toContain('Node 1 was removed, but still acts as the leader. It cannot commit a new write.');
+  expect(run.wait(1_000_000).world.head.nodes.map(({ pairs }) => pairs.get('x'))).toEqual([undefined, undefined, undefined]);
+});
+
 describe.each([{}, PAPER])('%o', (options) => {
   test('a healthy cluster names its latest write', () => {
     expect(linesAtOutcome(led(options).write('7')).slice(0, 3)).toEqual([

@@ -45,6 +45,8 @@ export type LeaderFinding = { readonly leader: NodeView } & (
       readonly lacksEntries: boolean;
     }
   | { readonly type: 'joint' }
+  /** It is no longer a member, but has not stepped down. */
+  | { readonly type: 'leader-removed' }
   | { readonly type: 'healthy'; readonly reached: readonly Half[]; readonly stays: boolean }
 );
 

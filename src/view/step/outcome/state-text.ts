@@ -80,6 +80,8 @@ function leaderParts(state: LeaderFinding & Evidence, frame: Frame, text: Catalo
       return { headline: words.behind(leader.id, state.all), facts: [words.lag(nodes, state.cause, state.lacksEntries, leader.commit)] };
     case 'joint':
       return { headline: words.joint, facts: [words.leads(leader.id, leader.term)], rule: words.jointStays };
+    case 'leader-removed':
+      return { headline: words.removed(leader.id), facts: [], rule: words.noCommit };
     case 'healthy': {
       const headline = hasFlowingWrites(frame) ? text.steady.flowing(leader.id) : words.healthy(leader.id);
       const isWhole = state.reached.every(({ have, voters }) => have.length === voters.length);

@@ -64,8 +64,12 @@ function lostEntriesText(context: Context): string | undefined {
 function newCommitText({ frame, id, text }: Context): string | undefined {
   const isNews = ({ to, commit }: Message): boolean =>
     frame.nodes.some((node) => node.id === to && node.health === 'up' && node.commit < commit);
-  const news = sentNow(frame, id).find(({ status, message }) => status !== 'lost' && message.entries.length === 0 && isNews(message));
-  return news && text.reasons.announcesCommit(news.message.commit);
+  const heartbeats = sentNow(frame, id).filter(({ message }) => message.entries.length === 0);
+  const news = heartbeats.find(({ status, message }) => status !== 'lost' && isNews(message))?.message;
+  if (news === undefined) return undefined;
+  // etcd sends a lower commit index to a follower that is behind.
+  const isInAll = heartbeats.every(({ message }) => message.commit === news.commit);
+  return isInAll ? text.reasons.announcesCommit(news.commit) : text.reasons.announcesCommitTo(news.to, news.commit);
 }
 
 /** CheckQuorum, when it passes, counts who was active and then takes all others for inactive; without it nobody ever becomes that. */

@@ -29,7 +29,7 @@ const NAMES: Record<string, (a: string, b: string, c: string, nameOf: MessageNam
   sent: (type, from, to, nameOf) => `${message(type, nameOf)}${way(from, to)} is sent`,
   delivered: (type, from, to, nameOf) => `${message(type, nameOf)}${way(from, to)} is delivered`,
   heal: () => 'a partition heals',
-  violation: () => 'a safety property is violated',
+  violation: () => 'a property is violated',
   'two-leaders': () => 'there are two leaders',
 };
 
@@ -93,7 +93,7 @@ export const BREAKPOINTS_EN = {
     sent: 'a message is sent',
     delivered: 'a message is delivered',
     heal: 'a partition heals',
-    violation: 'a safety property is violated',
+    violation: 'a property is violated',
     when: 'a custom condition',
   },
   fields: {

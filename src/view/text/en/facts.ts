@@ -190,7 +190,7 @@ const LOGS: Pick<
   StableEntryInSnapshot: ({ index }) => `The disk write of entry ${index} completed, but the entry is already in a snapshot.`,
   StableEntryMismatched: ({ reported, found }) => `The disk write of ${place(reported)} completed, but the log now has ${place(found)}.`,
   UnstableReplaced: ({ index }) => `It replaced the unstable entries from entry ${index}.`,
-  UnstableTruncated: ({ index }) => `It truncated the unstable entries before entry ${index}.`,
+  UnstableTruncated: ({ index }) => `It kept the unstable entries before entry ${index}, and replaced the rest.`,
 };
 
 const MACHINES: Pick<

@@ -1,4 +1,4 @@
-/** English: what each safety property means. */
+/** English: what each checked property means. */
 import type { PropertyName } from '#sim';
 
 export const PROPERTIES_EN = {

@@ -151,7 +151,8 @@ export const REASONS_EN = {
     return `${copies}, and the entry is from the leader’s own term ${term}.${count > 1 ? ' That commits all earlier entries too.' : ''}`;
   },
   commitsLater: () => 'The followers learn the commit index from the leader’s next message.',
-  announcesCommit: (index: Index) => `The heartbeats also carry its commit index, ${index}.`,
+  announcesCommit: (index: Index) => `The heartbeats also carry commit index ${index}.`,
+  announcesCommitTo: (node: NodeId, index: Index) => `The heartbeat to ${ref.node(node)} also carries commit index ${index}.`,
   stillLeads: (term: Term) => `It still acts as the leader of term ${term}.`,
   repeats: () => 'At each heartbeat, a leader resends the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,

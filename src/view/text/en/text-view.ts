@@ -11,7 +11,7 @@ export const TEXT_VIEW_EN = {
     messages: 'Messages in flight',
     network: 'Network',
     calls: 'Clients',
-    safety: 'Safety',
+    safety: 'Properties',
   },
   nobodyLeads: 'No leader.',
   leads: (id: NodeId, term: Term): string => `Node ${id} is the leader of term ${term}.`,
@@ -65,7 +65,7 @@ export const TEXT_VIEW_EN = {
   },
   noCalls: 'No requests yet.',
   call: (op: string, node: NodeId, answer: string): string => `${op}, sent to node ${node}: ${answer}`,
-  safe: 'All safety properties hold.',
+  safe: 'All checked properties hold.',
   broken: (property: string, step: number, nodes: readonly NodeId[]): string =>
     `${property}: violated since step ${step}, by ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
 };

@@ -34,7 +34,7 @@ export const TIME_EN = {
     'entry-commits': 'the selected entry, on its node',
     'entry-applies': 'the selected entry, on its node',
     rest: 'no message in flight, no disk write pending',
-    violation: 'a safety property is violated',
+    violation: 'a property is violated',
   } satisfies Record<StepKind, string>,
   needs: { node: 'Select a node first.', entry: 'Select a log entry first.' },
   nextOf: (kind: StepKind) => `Next ${KINDS[kind]}`,

@@ -4,7 +4,7 @@ import { EVERYDAY_EN } from './everyday.ts';
 
 export const TOP_EN = {
   safety: {
-    note: 'Every property is checked after each event.',
+    note: 'Every property is checked after each event. Those marked “liveness” protect availability, and the others protect safety.',
     holds: 'holds',
     broken: (frame: number) => `violated at step ${frame}`,
     showBroken: 'Go to this step',

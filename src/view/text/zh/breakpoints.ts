@@ -33,7 +33,7 @@ const NAMES: Record<string, (a: string, b: string, c: string, nameOf: MessageNam
   sent: (type, from, to, nameOf) => tight(`${way(from, to)}发出${message(type, nameOf)}`),
   delivered: (type, from, to, nameOf) => tight(`${way(from, to)}送达${message(type, nameOf)}`),
   heal: () => '分区恢复',
-  violation: () => '安全性质被违反',
+  violation: () => '某项性质被违反',
   'two-leaders': () => '同时存在两个领导者',
 };
 
@@ -99,7 +99,7 @@ export const BREAKPOINTS_ZH: Words<typeof BREAKPOINTS_EN> = {
     sent: '发出一条消息',
     delivered: '送达一条消息',
     heal: '分区恢复',
-    violation: '安全性质被违反',
+    violation: '某项性质被违反',
     when: '自定义条件',
   },
   fields: {

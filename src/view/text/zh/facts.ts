@@ -100,7 +100,7 @@ const REPLICATION = {
   StableEntryInSnapshot: ({ index }) => `条目 ${index} 已写盘，但它已包含在快照中。`,
   StableEntryMismatched: ({ reported, found }) => `${place(reported)} 已写盘，但日志中该位置现在是${place(found)}。`,
   UnstableReplaced: ({ index }) => `它从条目 ${index} 起替换了 unstable 条目。`,
-  UnstableTruncated: ({ index }) => `它在条目 ${index} 之前截断了 unstable 条目。`,
+  UnstableTruncated: ({ index }) => `它保留了条目 ${index} 之前的 unstable 条目，并替换了其余的条目。`,
 } satisfies Partial<Facts>;
 
 const MACHINES = {

@@ -1,4 +1,4 @@
-/** Chinese: what each safety property means. */
+/** Chinese: what each checked property means. */
 import type { Words } from '../catalogue.ts';
 import type { PROPERTIES_EN } from '../en/properties.ts';
 

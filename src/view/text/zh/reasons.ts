@@ -104,7 +104,8 @@ const APPENDS = {
     return `${copies}，且该条目属于领导者自己的任期 ${term}。${count > 1 ? '之前的所有条目也随之提交。' : ''}`;
   },
   commitsLater: () => '跟随者从领导者的下一条消息得知提交索引。',
-  announcesCommit: (index) => `这些心跳还带有它的提交索引 ${index}。`,
+  announcesCommit: (index) => `这些心跳还带有提交索引 ${index}。`,
+  announcesCommitTo: (node, index) => `发给${ref.node(node)} 的心跳还带有提交索引 ${index}。`,
   stillLeads: (term) => `它仍以任期 ${term} 的领导者身份行事。`,
   repeats: () => '每次心跳时，领导者都会重发跟随者尚未确认的条目。',
   fromClient: (what) => `该条目来自客户端的请求：${what}。`,

@@ -13,7 +13,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
     messages: '传输中的消息',
     network: '网络',
     calls: '客户端',
-    safety: '安全性',
+    safety: '性质',
   },
   nobodyLeads: '没有领导者。',
   leads: (id, term) => `节点 ${id} 是任期 ${term} 的领导者。`,
@@ -62,6 +62,6 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   },
   noCalls: '暂无请求。',
   call: (op, node, answer) => `${op}，发往节点 ${node}：${answer}`,
-  safe: '所有安全性质都成立。',
+  safe: '检查的所有性质都成立。',
   broken: (property, step, nodes) => `${property}自第 ${step} 步起被违反，涉及节点 ${list(nodes)}`,
 };

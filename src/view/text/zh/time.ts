@@ -16,7 +16,7 @@ const KINDS: Record<StepKind, string> = {
   'entry-commits': '该条目的提交',
   'entry-applies': '该条目的应用',
   rest: '空闲状态',
-  violation: '违反安全性质',
+  violation: '违规',
 };
 
 /** What a search by name was for; a name that is no kind of step is a step's number. */
@@ -36,7 +36,7 @@ export const TIME_ZH: Words<typeof TIME_EN> = {
     'entry-commits': '所选条目，在其节点上',
     'entry-applies': '所选条目，在其节点上',
     rest: '没有传输中的消息，也没有未完成的磁盘写入',
-    violation: '安全性质被违反',
+    violation: '某项性质被违反',
   },
   needs: { node: '请先选择一个节点。', entry: '请先选择日志中的一个条目。' },
   nextOf: (kind) => `下一个：${KINDS[kind]}`,

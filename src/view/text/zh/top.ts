@@ -4,7 +4,7 @@ import type { TOP_EN } from '../en/top.ts';
 
 export const TOP_ZH: Words<typeof TOP_EN> = {
   safety: {
-    note: '每个事件之后都会检查所有性质。',
+    note: '每个事件之后都会检查所有性质。标有“活性”的性质保护可用性，其余的保护安全性。',
     holds: '成立',
     broken: (frame) => `在第 ${frame} 步被违反`,
     showBroken: '转到这一步',

@@ -112,6 +112,7 @@ export const COMPARE_EN = {
   idle: (node: NodeId): string => `Here, node ${node} does nothing at this step.`,
   absent: {
     safety: 'No violation.',
+    liveness: 'No violation.',
     faults: 'None in effect.',
     request: 'Not given in this run.',
     steady: 'No steady writes.',
@@ -120,7 +121,7 @@ export const COMPARE_EN = {
     label: 'No leader',
     total: (micros: VirtualTime): string => `For ${duration(micros)} since the start. A leader that cannot commit still counts as one.`,
   },
-  stillLeads: (node: NodeId, term: Term): string => `${ref.Node(node)} still acts as the leader of term ${term}.`,
+  stillLeads: (node: NodeId, term: Term): string => `${ref.Node(node)} still leads term ${term}.`,
   sizeEffects: {
     joined: (ids: readonly NodeId[]): string => `The largest side of the partition also has ${some(ids)}.`,
     left: (ids: readonly NodeId[]): string => `The largest side of the partition lacks ${some(ids)}.`,

@@ -15,7 +15,7 @@ const OF_PROPERTY: Readonly<Record<PropertyName, (node: NodeId, index: Index, te
   'term-monotone': (node, _index, term) => `${ref.Node(node)} went back to term ${term}`,
   'one-vote': (node, _index, term) => `${ref.Node(node)} voted twice in term ${term}`,
   'write-ahead': (node) => `${ref.Node(node)} sent a term or a vote before saving it`,
-  'durable-quorum': (node, index) => `${ref.Node(node)} committed ${ref.entry(index)} before a majority had it on disk`,
+  'durable-quorum': (node, index) => `${ref.Node(node)} committed ${ref.entry(index)} while no majority had it on disk`,
   'committed-kept': (node, index) => `${ref.Node(node)} overwrote the committed ${ref.entry(index)}`,
   'apply-order': (node, index) => `${ref.Node(node)} applied ${ref.entry(index)} out of order`,
   'elected-by-quorum': (node, _index, term) => `${ref.Node(node)} won term ${term} without a majority`,

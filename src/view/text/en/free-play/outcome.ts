@@ -89,6 +89,7 @@ export const OUTCOME_EN = {
   },
   joint: 'The membership change waits in joint consensus.',
   jointStays: 'Every decision needs both majorities, until a further change leaves the joint configuration.',
+  removed: (node: NodeId): string => `${ref.Node(node)} was removed, but still acts as the leader.`,
   healthy: (node: NodeId): string => `${ref.Node(node)} leads, and nothing is left to commit.`,
   stays: 'It stays leader unless you intervene.',
   heartbeatHelps: 'To make progress, send and deliver more heartbeats.',

@@ -50,6 +50,7 @@ export const SUMMARY_EN = {
   since: (step: FrameNumber): string => (step === 0 ? 'Outcome since the start' : `Outcome since step ${step}`),
   label: {
     safety: 'Safety',
+    liveness: 'Liveness',
     leaders: 'Leaders',
     elections: 'Elections',
     write: 'Writes',

@@ -106,12 +106,13 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   idle: (node) => `在这里，节点 ${node} 在这一步没有动作。`,
   absent: {
     safety: '无违规。',
+    liveness: '无违规。',
     faults: '目前没有。',
     request: '此运行中未发出。',
     steady: '没有持续写入。',
   },
   leaderless: { label: '无领导者', total: (micros) => `从开始算起，共 ${duration(micros)}。无法提交的领导者也算领导者。` },
-  stillLeads: (node, term) => `${ref.node(node)} 仍在充当任期 ${term} 的领导者。`,
+  stillLeads: (node, term) => `${ref.node(node)} 仍是任期 ${term} 的领导者。`,
   sizeEffects: {
     joined: (ids) => `分区中最大的一侧加入了${some(ids)}。`,
     left: (ids) => `分区中最大的一侧少了${some(ids)}。`,

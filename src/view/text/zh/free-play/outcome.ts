@@ -77,6 +77,7 @@ export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
     tight(`${some(ids)} ${LAGS[cause]}${lacksEntries ? `缺少已提交的${ref.entry(commit)}` : `还不知道${ref.entry(commit)} 已提交`}。`),
   joint: '成员变更停留在联合共识阶段。',
   jointStays: '在下一次变更退出联合配置之前，每个决定都需要两个多数派。',
+  removed: (node) => `${ref.node(node)} 已被移除，却仍在充当领导者。`,
   healthy: (node) => `${ref.node(node)} 是领导者，没有待提交的条目。`,
   stays: '若不加干预，它会一直担任领导者。',
   heartbeatHelps: '要继续推进，请让领导者再发送心跳，并投递它们。',

@@ -44,6 +44,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
   since: (step) => (step === 0 ? '从开始到现在的结果' : `第 ${step} 步以来的结果`),
   label: {
     safety: '安全性',
+    liveness: '活性',
     leaders: '领导者',
     elections: '选举',
     write: '写入',
