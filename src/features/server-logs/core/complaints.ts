@@ -35,7 +35,7 @@ const TEXT_SLOW_REQUEST = ') to execute';
 const SIDE_EFFECTS: readonly (readonly [SideEffect, RegExp])[] = [
   [
     'closing',
-    /^(?:closed|stopped|lost) (?:the |an existing )?TCP streaming connection|^failed to find (?:remote peer|member \w+) in cluster|: raft: stopped$/,
+    /^(?:closed|stopped|lost) (?:the |an existing )?TCP streaming connection|^failed to find (?:remote peer|member \w+) in cluster|: raft: stopped$|^stopp(?:ing|ed) (?:in)?secure grpc server due to error: .*(?:use of closed network connection|server closed)$/,
   ],
   ['refused', /^(?:failed to get version|cannot get the version of member)/],
   ['bootstrapped', /^failed to (?:start etcd|resolve URL Host)/],

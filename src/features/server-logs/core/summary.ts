@@ -5,6 +5,7 @@ import type { TimeRange } from './lives.ts';
 import type { Member } from './members.ts';
 import type { ObservedRun } from './run.ts';
 import { DAY, isoTime, type Micros, SECOND } from './time.ts';
+import { isEndFoundOnReturn } from './witnesses.ts';
 
 /** The earliest and the latest possible time, where no line gives the exact one. */
 export type Bounds = readonly [string | null, string | null];
@@ -26,7 +27,7 @@ export interface Summary {
 
 export function summaryOf(run: ObservedRun, findings: readonly DatedFinding[]): Summary {
   const timeOf = (at: Micros | undefined) => (at === undefined ? null : isoTime(at));
-  const ends = run.members.all.flatMap((member, i) => endsOf(member, run.lives[i] ?? []));
+  const ends = run.members.all.flatMap((member, i) => endsOf(run, member, run.lives[i] ?? []));
   return {
     elections: run.elections.map(({ at, term, winner, votes }) => ({
       t: isoTime(at),
@@ -49,8 +50,11 @@ export function summaryOf(run: ObservedRun, findings: readonly DatedFinding[]): 
   };
 }
 
-function endsOf({ label }: Member, lives: ObservedRun['lives'][number]) {
-  return lives.flatMap(({ to, range, how }, i) =>
-    to === undefined || how === undefined ? [] : [{ member: label, gone: to, range, how, back: lives[i + 1]?.from }],
-  );
+function endsOf(run: ObservedRun, { label, files }: Member, lives: ObservedRun['lives'][number]) {
+  return lives.flatMap(({ to, range, how }, i) => {
+    if (to === undefined || how === undefined) return [];
+    const back = lives[i + 1]?.from;
+    const isBackUndated = files.length === 0 && isEndFoundOnReturn(run, to, back);
+    return [{ member: label, gone: to, range, how, back: isBackUndated ? undefined : back }];
+  });
 }

@@ -113,7 +113,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     at: onset === undefined ? timeText(text, clock, from, range) : time.notAfter(clock(onset)),
     until: to === undefined ? '' : clock(to),
     hasOnset: onset !== undefined,
-    lasted: durationText(text, from, onset === undefined ? range : { from: onset, to: onset }, to),
+    lasted: durationText(text, from, onset === undefined ? range : { from: onset, to: onset }, finding.isEndUndated ? undefined : to),
     span: lengthText(text, finding.span),
     timeout: lengthText(text, finding.timeout),
     outage: lengthText(text, outage && outage.to - outage.from),

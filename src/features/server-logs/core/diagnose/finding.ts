@@ -46,6 +46,8 @@ export interface Finding {
   readonly range?: TimeRange | undefined;
   /** Undefined: one moment, or to the end of the logs. */
   readonly to?: Micros | undefined;
+  /** `to` is only when a restarted member found that the fault had ended, so its duration is unknown. */
+  readonly isEndUndated?: boolean | undefined;
   /** Whom it is about; the first one has the trouble, or makes it. */
   readonly members: readonly Member[];
   /** How often, how many entries, or which term: as the code needs it. */

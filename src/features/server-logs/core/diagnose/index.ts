@@ -4,6 +4,7 @@ import { largest } from '../lists.ts';
 import { DATABASE_DAMAGE, DISK_FAILURE, WAL_DAMAGE } from '../read/values.ts';
 import type { ObservedRun } from '../run.ts';
 import { DAY, SECOND } from '../time.ts';
+import { isEndFoundOnReturn, isLeaderFoundOnReturn } from '../witnesses.ts';
 import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
 import { dataInconsistent } from './data-inconsistent.ts';
@@ -97,6 +98,8 @@ function completed(run: ObservedRun, code: Code, { isLikely, onset, leaderOnsets
   const isUntimed = proof[0]?.precision === UNTIMED && proof[0].at === from;
   const range = (ENDS.has(code) ? rangeAt(run, from) : undefined) ?? (isUntimed ? { from, to: undefined } : undefined);
   const isLast = ENDS.has(code) && isAtEnd(run, finding);
+  const isFoundOnReturn = code === 'member-died' ? isEndFoundOnReturn : isLeaderFoundOnReturn;
+  const isEndUndated = ENDS.has(code) && isFoundOnReturn(run, from, finding.to);
   return {
     code,
     certainty: isLikely ? 'likely' : 'shown',
@@ -105,6 +108,7 @@ function completed(run: ObservedRun, code: Code, { isLikely, onset, leaderOnsets
     ...(onset !== undefined && !isLab(run) && { onset }),
     ...(leaderOnsets.length > 0 && !isLab(run) && { leaderOnsets }),
     ...(range && { range }),
+    ...(isEndUndated && { isEndUndated }),
     ...(wouldTell.length > 0 && { wouldTell }),
     ...(isLast && { isHarmless: true }),
   };

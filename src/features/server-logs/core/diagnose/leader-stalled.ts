@@ -5,6 +5,7 @@ import { between, firstFrom, largest } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from '../time.ts';
+import { isUnwatched } from '../witnesses.ts';
 import {
   campaignedFor,
   covers,
@@ -142,9 +143,10 @@ function unheard(run: ObservedRun, span: Leaderless): readonly Diagnosed[] {
       fact.at > from - 2 * timeout && fact.at < to && member !== undefined && campaignedFor(member, fact.at) > longCampaign(run),
   );
   // A member that only voted cannot tell a silent leader from a transfer.
-  const hasTimedOut = [...written(run, 'campaign'), ...written(run, 'answered').filter(({ fact }) => fact.pre)].some(
+  const timeouts = [...written(run, 'campaign'), ...written(run, 'answered').filter(({ fact }) => fact.pre)].filter(
     ({ fact }) => isOn(fact) && fact.at <= to,
   );
+  const hasTimedOut = timeouts.length > 0;
   const isSilent = written(run, 'link-lost').some(
     ({ fact }) => isOn(fact) && fact.why === 'silence' && run.members.of(fact.peer) === leader,
   );
@@ -153,8 +155,11 @@ function unheard(run: ObservedRun, span: Leaderless): readonly Diagnosed[] {
     written(run, 'higher-term').some(({ fact }) => isOn(fact) && fact.term > (fact.ownTerm ?? fact.term) + 2) ||
     largest(terms) > (terms[0] ?? 0) + 2;
   if (hasAsked || isPlanned || isRemoved || isDeposed || isInflated || !(hasTimedOut || isSilent)) return [];
-  const onset = silenceBefore(run, leader, from);
-  return [{ from, onset, to, members: [leader, heir], isLikely: true, wouldTell: [leader], proof: span.proof }];
+  // The end of the only witness says nothing about the leader. The first timeout after its return does.
+  const later = timeouts.map(({ fact }) => fact.at).filter((at) => at > from);
+  const noticed = isUnwatched(run, from) ? later.reduce((first, at) => Math.min(first, at), to) : from;
+  const onset = silenceBefore(run, leader, noticed);
+  return [{ from: noticed, onset, to, members: [leader, heir], isLikely: true, wouldTell: [leader], proof: span.proof }];
 }
 
 /** A majority stood still with it, so nobody could take its place: the others asked in vain until it sent its heartbeats, much too late. */

@@ -267,7 +267,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: checkMount,
   },
   'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
-  'leadership-transferred': { says: ({ first, second, at }) => `Planned leadership transfer from ${first} to ${second} at ${at}.` },
+  'leadership-transferred': { says: ({ first, second, at }) => `${first} was asked to transfer its leadership to ${second} at ${at}.` },
   'membership-changed': {
     says: ({ who, first, second, at, until, how }) =>
       ({

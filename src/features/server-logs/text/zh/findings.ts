@@ -191,7 +191,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: checkMount,
   },
   'planned-restart': { says: ({ who, at }) => `计划内的重启，自 ${at} 起：${who}。` },
-  'leadership-transferred': { says: ({ first, second, at }) => `${at}，领导权按计划从 ${first} 转移给 ${second}。` },
+  'leadership-transferred': { says: ({ first, second, at }) => `${at}，${first} 被要求将领导权转移给 ${second}。` },
   'membership-changed': {
     says: ({ who, first, second, at, until, how }) =>
       ({
