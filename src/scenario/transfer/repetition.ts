@@ -8,14 +8,14 @@ import {
   LIMITS,
   LocalRun,
   lastAtMost,
-  nodeOf,
   regionFrame,
   type VirtualTime,
 } from '#sim';
 import { replayInSteps } from '../run.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { resizeCommand } from './cluster-size.ts';
-import type { NotRepeatedReason, PlayedRun, Transfer, TransferOptions, TransferredCommand } from './types.ts';
+import { type CommandFrames, leads, otherRoleOf, redirectionOf } from './leader-roles.ts';
+import type { NotRepeatedReason, OtherRole, PlayedRun, Transfer, TransferOptions, TransferredCommand } from './types.ts';
 
 /** The changed run's frames between two commands, and how much later than the original's they are. */
 interface Segment {
@@ -33,6 +33,7 @@ export class Repetition {
   readonly #source: PlayedRun;
   readonly #run: LocalRun;
   readonly #without: number | undefined;
+  readonly #redirectsRequests: boolean;
   readonly #acts: Act[] = [];
   readonly #commands: TransferredCommand[] = [];
   readonly #segments: Segment[] = [{ sourceFrame: 0, first: 0, delay: 0 }];
@@ -41,9 +42,10 @@ export class Repetition {
   /** The number of the original's first commands that are not repeated. */
   #skipped = 0;
 
-  constructor(source: PlayedRun, cluster: ClusterSetup, { program, without }: TransferOptions) {
+  constructor(source: PlayedRun, cluster: ClusterSetup, { program, without, redirectsRequests = false }: TransferOptions) {
     this.#source = source;
     this.#without = without;
+    this.#redirectsRequests = redirectsRequests;
     this.#run = new LocalRun(cluster, source.scenario.seed, { program });
   }
 
@@ -139,11 +141,11 @@ export class Repetition {
     const source = this.#sourceFrame(sourceFrame);
     const before = inRegionOf(command, this.#sourceFrame(sourceFrame - 1));
     const here = inRegionOf(command, this.#run.head);
-    const resized = resizeCommand(
-      command,
-      { setup: this.#source.scenario.cluster, frame: before },
-      { setup: this.#run.setup, frame: here },
-    );
+    const redirectedTo = this.#redirectsRequests && !isLeftOut ? redirectionOf(command, before, here) : undefined;
+    const resized =
+      redirectedTo === undefined
+        ? resizeCommand(command, { setup: this.#source.scenario.cluster, frame: before }, { setup: this.#run.setup, frame: here })
+        : { command: { ...command, node: redirectedTo }, effect: undefined };
     this.#hasParted ||= resized.command !== command;
     const bound = this.#hasParted ? withSameMessage(resized.command, before, here) : command;
     const given = this.#acts.length;
@@ -154,13 +156,19 @@ export class Repetition {
     else notRepeated = this.#give(act, bound, source);
     const frame = this.#run.head;
     this.#hasParted ||= frame.number !== sourceFrame;
-    const isLeaderHere = notRepeated === undefined ? leadershipChange(command, before, here) : undefined;
+    const otherRole = notRepeated === undefined && redirectedTo === undefined ? this.#otherRole(command, sourceFrame) : undefined;
     const sizeEffect = notRepeated === undefined ? resized.effect : undefined;
     const isGiven = this.#acts.length > given;
-    this.#commands.push({ command, sourceFrame, frame: frame.number, isGiven, notRepeated, isLeaderHere, sizeEffect });
+    this.#commands.push({ command, sourceFrame, frame: frame.number, isGiven, notRepeated, redirectedTo, otherRole, sizeEffect });
     // Time passes in manual mode too, and by different amounts in the two runs.
     const delay = before.manual === undefined ? this.#segment.delay : frame.time - source.time;
     this.#segments.push({ sourceFrame, first: frame.number, delay });
+  }
+
+  /** Call it right after the command has been given. */
+  #otherRole(command: Command, sourceFrame: FrameNumber): OtherRole | undefined {
+    const { frames, head } = this.#run;
+    return otherRoleOf(command, framesAround(command, this.#source.frames, sourceFrame), framesAround(command, frames, head.number));
   }
 
   /** Returns the note of a command that had an effect only in the original run. */
@@ -231,13 +239,13 @@ export function withSameMessage(command: Command, before: Frame, here: Frame): C
   return found && { ...command, message: found.id };
 }
 
-function leadershipChange(command: Command, before: Frame, here: Frame): boolean | undefined {
-  if (!('node' in command)) return undefined;
-  const leads = ({ nodes }: Frame): boolean => {
-    const node = nodeOf(nodes, command.node);
-    return node?.health === 'up' && node.state === 'StateLeader';
+function framesAround(command: Command, frames: readonly Frame[], number: FrameNumber): CommandFrames {
+  const frameAt = (each: FrameNumber): Frame => inRegionOf(command, frames[Math.min(each, frames.length - 1)] as Frame);
+  return {
+    before: frameAt(number - 1),
+    after: frameAt(number),
+    hasLed: (node) => frames.some((frame) => frame.number < number && leads(inRegionOf(command, frame), node)),
   };
-  return leads(before) === leads(here) ? undefined : leads(here);
 }
 
 function noteOf({ event }: Frame): NotRepeatedReason | undefined {

@@ -43,9 +43,7 @@ test('an unchanged cluster gives the same scenario and the same hashes', () => {
       const result = transfer(run, {});
       expect(result.scenario).toEqual(run.scenario);
       expect(hashes(result.frames)).toEqual(hashes(run.frames));
-      expect(result.commands.filter(({ notRepeated, isLeaderHere }) => notRepeated !== undefined || isLeaderHere !== undefined)).toEqual(
-        [],
-      );
+      expect(result.commands.filter(({ notRepeated, otherRole }) => notRepeated !== undefined || otherRole !== undefined)).toEqual([]);
       expect(result.counterpartOf(run.frames.length - 1)).toBe(run.frames.length - 1);
     }),
     { numRuns: 60 },
@@ -140,7 +138,7 @@ test('a change of timing never stages the first election, and a command that mee
   expect(results.map(({ keptLeader, scenario }) => [keptLeader, scenario.cluster.firstTimeouts])).toEqual(
     results.map(() => [undefined, []]),
   );
-  expect(results.some(({ commands }) => commands[0].isLeaderHere === false)).toBe(true);
+  expect(results.some(({ commands }) => commands[0].otherRole?.isLeaderHere === false)).toBe(true);
 });
 
 test('a run with regions keeps its hashes', () => {

@@ -7,6 +7,7 @@
  *   as a command at that time in a scenario file does.
  * - A message is found by its type, sender and receiver, and by its place among such messages.
  * - Nodes keep their numbers, so both runs have the same faults. Added nodes join the largest side of a partition.
+ * - With `redirectsRequests`, a client's request to the leader goes to the changed run's leader.
  */
 import type { NodeId } from '#raft';
 import { type ClusterSetup, type FrameNumber, leaderOf, type RunOptions, type VirtualTime } from '#sim';

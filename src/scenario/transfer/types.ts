@@ -26,6 +26,15 @@ export interface SizeEffect {
   readonly nodes: readonly NodeId[];
 }
 
+/** A node that a command names or cuts off, and that is the leader in only one of the runs. */
+export interface OtherRole {
+  readonly node: NodeId;
+  /** It leads in the changed run, and not in the original. */
+  readonly isLeaderHere: boolean;
+  /** The run in which it does not lead has no leader with a majority at that moment. */
+  readonly isOtherLeaderless: boolean;
+}
+
 export interface TransferredCommand {
   /** The command as the original run has it. */
   readonly command: Command;
@@ -36,8 +45,10 @@ export interface TransferredCommand {
   readonly isGiven: boolean;
   /** Undefined if the command was repeated. One whose node cannot take it stays in the scenario, without effect. */
   readonly notRepeated: NotRepeatedReason | undefined;
-  /** Set if the command's node is a leader in only one of the runs: whether it is one in the changed run. */
-  readonly isLeaderHere: boolean | undefined;
+  /** Set if a request to the leader went to this other node, which is the changed run's leader. */
+  readonly redirectedTo: NodeId | undefined;
+  /** Set only if the command was repeated, and not redirected. */
+  readonly otherRole: OtherRole | undefined;
   /** Set only if the command was repeated. */
   readonly sizeEffect: SizeEffect | undefined;
 }
@@ -55,4 +66,6 @@ export interface Transfer extends PlayedRun {
 export interface TransferOptions extends RunOptions {
   /** The position of a command to leave out, from 0. */
   readonly without?: number | undefined;
+  /** A client's request to the original's leader goes to the changed run's leader, whichever node that is. */
+  readonly redirectsRequests?: boolean | undefined;
 }

@@ -35,7 +35,7 @@ export function* secondRunInSteps(first: PlayedRun, versus: Versus, options: Run
     };
   }
   const without = versus.type === 'without' ? versus.position : undefined;
-  const transfer = yield* transferInSteps(first, secondCluster(first.scenario, versus), { ...options, without });
+  const transfer = yield* transferInSteps(first, secondCluster(first.scenario, versus), { ...options, without, redirectsRequests: true });
   const { scenario, frames, commands } = transfer;
   const anchors = commands.map(
     ({ sourceFrame, frame, isGiven }): Anchor =>

@@ -28,8 +28,9 @@ export function Captions({ open, position, sides, isSlide }: CaptionsProps): Rea
   // Stacked diagrams are not in line with the columns, so a column must name its run.
   const showsTitles = useView().name === 'space-time' && sides.length > 1;
   const { transfer, rule } = open;
-  const note =
-    transfer === undefined || rule !== undefined || !sides.includes(1) ? '' : text.screen.sentences(secondRunNotes(text, transfer));
+  // Without a conclusion, the headline gives the reason.
+  const hasNote = rule === undefined && sides.includes(1) && position.outcome?.remark?.type !== 'inconclusive';
+  const note = transfer === undefined || !hasNote ? '' : text.screen.sentences(secondRunNotes(text, transfer));
   const { open: lesson } = useLesson();
   // Present and lessons have their own places for the notice.
   const hasNotice = useHasReplacedCommands() && !isSlide && lesson === null;

@@ -68,9 +68,8 @@ export function compareOutcomes(compared: ComparedRuns, frames: Pair<FrameNumber
   const { runs, transfer } = compared;
   const { compare: words } = text;
   const summaries = compareSummaries(compared, frames, text);
-  const reason = transfer && obstacleToConclusion(text, transfer, frames[0]);
-  if (reason !== undefined)
-    return { ...summaries, contrast: undefined, remark: { type: 'inconclusive', text: words.noConclusion, reason } };
+  const obstacle = transfer && obstacleToConclusion(text, transfer, { ...compared, frames });
+  if (obstacle !== undefined) return { ...summaries, contrast: undefined, remark: { type: 'inconclusive', ...obstacle } };
   if (summaries.contrast !== undefined) return { ...summaries, remark: undefined };
   const hasSameSteps = runs[0].frame(frames[0]).hash === runs[1].frame(frames[1]).hash;
   if (hasSameSteps && !summaries.differs) return { ...summaries, remark: { type: 'same', text: words.noDifference } };

@@ -1,5 +1,6 @@
 /** Chooses the one difference that the headline of a comparison states. */
 import { type Frame, mapPair, type Pair, type Side } from '#sim';
+import { mainViolation } from '../step/harm.ts';
 import type { SettledState } from '../step/outcome/outcome.ts';
 import { requestClause } from '../step/outcome/request-text.ts';
 import type { Leadership, Summary } from '../summary/facts.ts';
@@ -40,7 +41,10 @@ function ofMajority([first, second]: Pair<ContrastedRun>): Contrast | undefined 
 }
 
 function ofViolation(runs: Pair<ContrastedRun>, { compare }: Catalogue): Contrast | undefined {
-  const isUnsafe = mapPair(runs, ({ summary }) => summary.violations.length > 0);
+  const violated = mapPair(runs, ({ summary }) => mainViolation(summary.violations)?.property);
+  // The same violation at another node is no difference.
+  if (violated[0] === violated[1]) return undefined;
+  const isUnsafe = mapPair(violated, (property) => property !== undefined);
   const sentences = mapPair(runs, ({ headline }, side) => (isUnsafe[side] ? headline : sentenceOf(compare.absent.safety)));
   return sentences[0].text === sentences[1].text ? undefined : { side: isUnsafe[1] ? 1 : 0, sentences };
 }
@@ -55,12 +59,12 @@ function ofRequests(runs: Pair<ContrastedRun>, requests: readonly RequestPair[],
   return undefined;
 }
 
-/** States the first leadership that began or ended differently. */
+/** States the first leadership that only one run has, or that ended differently. Which node wins, and in which term, is chance. */
 function ofLeaders(runs: Pair<ContrastedRun>, { summary: words, compare }: Catalogue): Contrast | undefined {
   const all = mapPair(runs, ({ summary }) => summary.leaders);
   for (let position = 0; position < Math.max(all[0].length, all[1].length); position += 1) {
     const [ours, theirs] = mapPair(all, (leaders) => leaders[position]);
-    if (ours === undefined || theirs === undefined || ours.node !== theirs.node || ours.term !== theirs.term) {
+    if (ours === undefined || theirs === undefined) {
       const winOf = (leaders: readonly Leadership[]): string => {
         const leader = leaders[position];
         return leader === undefined ? words.leaders.noneAfter(leaders.at(-1)?.term ?? 0) : words.leaders.won(leader.node, leader.term);

@@ -15,7 +15,8 @@ interface ReportedCommand {
   readonly command: Command;
   readonly sourceFrame: FrameNumber;
   readonly notRepeated: string | undefined;
-  readonly isLeaderHere: boolean | undefined;
+  readonly redirectedTo: NodeId | undefined;
+  readonly otherRole: { readonly node: NodeId; readonly isLeaderHere: boolean; readonly isOtherLeaderless: boolean } | undefined;
 }
 
 const MAX_NAMED = 4;
@@ -30,11 +31,12 @@ export function transferSentences(text: Catalogue, { source, commands, keptLeade
   const named = missing
     .slice(0, MAX_NAMED)
     .map((each) => words.notRepeated(label(each), reasons[each.notRepeated ?? ''] ?? words.reasons.other));
-  const moved = commands.find(({ isLeaderHere }) => isLeaderHere !== undefined);
+  const moved = commands.find(({ otherRole }) => otherRole !== undefined);
+  const redirected = commands.find(({ redirectedTo }) => redirectedTo !== undefined);
   const sentences: string[] = [];
   if (missing.length > 0) sentences.push(words.notRepeatedList(named, missing.length - named.length));
-  if (moved !== undefined && 'node' in moved.command)
-    sentences.push(words.otherRole(label(moved), moved.command.node, moved.isLeaderHere === true));
+  if (moved?.otherRole !== undefined) sentences.push(words.otherRole(label(moved), moved.otherRole.node, moved.otherRole.isLeaderHere));
+  if (redirected?.redirectedTo !== undefined) sentences.push(words.redirected(label(redirected), redirected.redirectedTo));
   if (keptLeader !== undefined) sentences.push(words.keptLeader(keptLeader));
   return sentences;
 }

@@ -41,5 +41,6 @@ export const COMMANDS_EN = {
   },
   otherRole: (command: string, node: NodeId, isLeader: boolean): string =>
     `At “${command}”, node ${node} is ${isLeader ? 'a' : 'not the'} leader here.`,
+  redirected: (command: string, node: NodeId): string => `In the second run, “${command}” goes to that run’s leader, node ${node}.`,
   keptLeader: (node: NodeId): string => `The first timeouts are set so that node ${node} wins the first election again.`,
 };

@@ -133,6 +133,12 @@ export const COMPARE_EN = {
       `“${command}” concerns ${some(ids)}, which the second cluster lacks or numbers differently.`,
   },
   noConclusion: 'No conclusion: a command cannot be carried over.',
+  otherRole: {
+    headline: (node: NodeId): string => `No conclusion: node ${node} is the leader in only one run.`,
+    leaderless: 'No conclusion: a command comes while only one run has a leader.',
+    reason: (command: string, isInSecond: boolean): string =>
+      `“${command}” affects the leader only in the ${isInSecond ? 'second' : 'first'} run, so a later difference may be due to chance.`,
+  },
   onlyDetails: 'The runs differ only in details.',
   onlyDetailsBesidesCommand: 'Apart from the omitted command, the runs differ only in details.',
   seeSummaries: 'The full summaries show what differs.',

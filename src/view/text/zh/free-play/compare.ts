@@ -121,6 +121,11 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
     'other-node': (ids, command) => `“${command}”涉及${some(ids)}，而第二个集群没有相应的节点，或其编号不同。`,
   },
   noConclusion: '无法得出结论：有一条命令不能沿用到第二次运行。',
+  otherRole: {
+    headline: (node) => `无法得出结论：节点 ${node} 只在其中一次运行中是领导者。`,
+    leaderless: '无法得出结论：执行某条命令时，只有一次运行有领导者。',
+    reason: (command, isInSecond) => `“${command}”只在第${isInSecond ? '二' : '一'}次运行中作用于领导者，因此之后的差异可能出于偶然。`,
+  },
   onlyDetails: '两次运行只在细节上不同。',
   onlyDetailsBesidesCommand: '除了去掉的那条命令，两次运行只在细节上不同。',
   seeSummaries: '不同之处见完整摘要。',
