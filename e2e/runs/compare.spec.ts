@@ -283,7 +283,7 @@ test('a challenge does not offer Compare', async ({ page }) => {
 });
 
 test('a violation under a rule that both runs have is not blamed on the compared option', async ({ page }) => {
-  await showOutcomes(await open(page, '#figure-8?versus=preVote+off'));
+  await showOutcomes(await open(page, '#deaf-leader?versus=checkQuorum+off'));
   await expect(words(page)).toContainText('Both runs have the changed rule.');
 });
 

@@ -47,6 +47,6 @@ export function outcomeHeadline(open: OpenComparison, outcome: ComparedOutcome, 
   const sharesRule =
     first.brokenRules.some((id) => second.brokenRules.includes(id)) || (first.change !== undefined && first.change === second.change);
   // A violation on one side must not be blamed on the compared option alone.
-  const isShared = sharesRule && outcome.hasViolation.includes(true);
+  const isShared = sharesRule && outcome.contrast !== undefined && outcome.hasViolation.includes(true);
   return isShared ? { ...headline, detail: screen.sentences([headline.detail, words.sameRule]) } : headline;
 }
