@@ -17,8 +17,8 @@ import { SCREENS } from './ui/app/screens/screen-list.ts';
 import { lazy } from './ui/controls/loading/lazy.ts';
 import { startTheme } from './ui/controls/theme.ts';
 import { features } from './ui/installed-features.ts';
+import { startCovers } from './ui/state/cover.ts';
 import { guardAgainstTranslation } from './ui/state/language/translation-guard.ts';
-import { startLevels } from './ui/state/levels.ts';
 import { followLessonRoute } from './ui/state/open-lesson.ts';
 
 /** Milliseconds after which a run that takes long to open is seen to open. */
@@ -32,7 +32,7 @@ async function screen(): Promise<ReactNode> {
     return <FeatureApp />;
   }
   const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
-  startLevels(session);
+  startCovers(session);
   followLessonRoute(session);
   restoreFormerScreen();
   await opened(session);

@@ -1,7 +1,9 @@
 /** A rule opens over a run, a slide or a chapter, tells its story, and returns to what was open. */
+import { readFileSync } from 'node:fs';
 import { presetWords, ruleById, scenesOfRule } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -73,7 +75,7 @@ test('a run keeps its branch under a rule and a reload', async ({ page }) => {
   await expect(page.getByRole('dialog').getByRole('button', { name: /branch/i })).toHaveCount(1);
 });
 
-test('work in a rule is kept under another rule, and in the browser’s history', async ({ page }) => {
+test('another rule takes the place of a changed one, which stays in the browser’s history', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   const ownRun = await cluster.hash();
@@ -83,13 +85,142 @@ test('work in a rule is kept under another rule, and in the browser’s history'
   await press(cluster, page, ['2', 'k']);
   const work = await cluster.hash();
   await openRule(page, ruleById('one-vote'));
+  await expect(page.getByText('Back button returns to that work')).toBeVisible();
   await page.reload();
-  for (const hash of [work, ownRun]) {
-    await cluster.button('Back to my run').click();
-    await expect(cluster.root).toHaveAttribute('data-hash', hash);
-  }
+  await cluster.button('Back to my run').click();
+  await expect(cluster.root).toHaveAttribute('data-hash', ownRun);
+  await page.goBack();
   await page.goBack();
   await expect(cluster.root).toHaveAttribute('data-hash', work);
+});
+
+test('a scenario closes a rule, gets its workers, and outlasts Teach', { tag: '@ci' }, async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  await openRule(page);
+  await page.keyboard.press('a');
+  await cluster.button(/^Leader crash/).click();
+  await expect(page).toHaveURL(/#leader-crash/);
+  await cluster.settled();
+  await press(cluster, page, ['2', 'k', 'u']);
+  expect(nodeWorkers(page), 'a worker for each running node').toHaveLength(4);
+  await expect(cluster.button('Learn')).toBeVisible();
+  await expect(cluster.button('Edit these logs')).toBeVisible();
+  const work = await cluster.hash();
+  await cluster.button('Teach').click();
+  await cluster.button('Back to Laboratory').click();
+  await expect(cluster.root).toHaveAttribute('data-hash', work);
+});
+
+test('given logs close a rule, and open in their editor', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  await openRule(page);
+  await page.keyboard.press('a');
+  await cluster.button('Given logs').click();
+  await expect(cluster.button('Start cluster')).toBeVisible();
+});
+
+test('a file closes a rule, and keeps its scenes', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  await openRule(page);
+  await page.keyboard.press('a');
+  const source = readFileSync(new URL('../../src/scenario/presets/leader-crash.raft', import.meta.url));
+  await page.locator('dialog input[type="file"]').first().setInputFiles({ name: 'mine.raft', mimeType: 'text/plain', buffer: source });
+  await expect(page).toHaveURL(/#leader-crash.*beats=/);
+  await expect(cluster.button('Learn')).toBeVisible();
+});
+
+test('an old entry of a rule does not replace later work', { tag: '@ci' }, async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  await openRule(page);
+  await cluster.button('Back to my run').click();
+  await expect(cluster.button('Learn')).toBeVisible();
+  await press(cluster, page, ['2', 'k', 'u', '3', 'k', 'u']);
+  const work = await cluster.hash();
+  await page.goBack();
+  await expect(headline(page)).toBeVisible();
+  await page.reload();
+  await cluster.button('Back to my run').click();
+  await expect(cluster.root).toHaveAttribute('data-hash', work);
+});
+
+test('a second rule returns to the run, also after an undone command in the first', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  await openRule(page);
+  await press(cluster, page, ['2', 'k', 'Control+z']);
+  await openRule(page, ruleById('one-vote'));
+  await cluster.button('Back to my run').click();
+  await expect(page).toHaveURL(/#calm-election/);
+});
+
+test('each story of a slide begins with nothing to undo', { tag: '@ci' }, async ({ page }) => {
+  await page.goto('./#?screen=present&from=lecture&unit=safety&item=4');
+  const slide = page.getByRole('heading', { name: 'The election restriction' });
+  await expect(slide).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  const first = await headline(page).textContent();
+  await page.keyboard.press('Escape');
+  await expect(slide).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  const second = await headline(page).textContent();
+  expect(second).not.toBe(first);
+  await expect(page.locator('[data-settled="true"]')).toHaveAttribute('data-can-undo', 'false');
+  await page.keyboard.press('Control+z');
+  await new ClusterPage(page).settled();
+  await expect(headline(page)).toHaveText(second);
+});
+
+test('a tab of release 1.5.0 opens each run of its stack', { tag: '@ci' }, async ({ page }) => {
+  const golden = new URL('../../src/session/keep/golden/stacked-rules-1.5.0.json', import.meta.url);
+  const { hashes, entries, storage } = JSON.parse(readFileSync(golden, 'utf8'));
+  await page.route('**/?stored', (route) => route.fulfill({ contentType: 'text/html', body: '<title>Empty</title>' }), { times: 1 });
+  await page.goto('./?stored');
+  await page.evaluate(
+    (tab) => {
+      Object.assign(sessionStorage, tab.storage);
+      for (const { state, fragment } of tab.entries) history.pushState(state, '', `./${fragment}`);
+    },
+    { entries, storage },
+  );
+  await page.reload();
+  const cluster = new ClusterPage(page);
+  for (const hash of hashes.toReversed()) {
+    await expect(cluster.root).toHaveAttribute('data-hash', hash);
+    if (hash !== hashes[0]) await cluster.button('Back to my run').click();
+  }
+  await expect(cluster.button('Learn')).toBeVisible();
+});
+
+test('keys do not change the run behind a text slide', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#calm-election?step=60&screen=present&from=lecture&unit=safety&item=4');
+  await expect(page.getByRole('heading', { name: 'The election restriction' })).toBeVisible();
+  await cluster.settled();
+  const hash = await cluster.hash();
+  for (const key of ['2', 'k', '}', '?']) await page.keyboard.press(key);
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await cluster.settled();
+  expect(await cluster.hash()).toBe(hash);
+});
+
+test('a scenario over a slide moves to the page’s own session when Present ends', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#?screen=present&from=lecture&unit=safety&item=4');
+  await expect(page.getByRole('heading', { name: 'The election restriction' })).toBeVisible();
+  await page.keyboard.press('a');
+  await cluster.button(/^Leader crash/).click();
+  await expect(cluster.button('Back to the slide')).toBeVisible();
+  await page.getByRole('button', { name: /^More/ }).click();
+  await cluster.button('Exit (Esc)').click();
+  await expect(cluster.button('Scenario: Leader crash')).toBeVisible();
+  await expect(cluster.button('Learn')).toBeVisible();
+  await cluster.settled();
+  await press(cluster, page, ['2', 'k']);
+  expect(nodeWorkers(page), 'a worker for each running node').toHaveLength(4);
 });
 
 test('a chapter’s link begins with the situation, and returns to its place after a reload', async ({ page }) => {

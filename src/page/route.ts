@@ -2,10 +2,10 @@
 import { create } from 'zustand';
 import { browserHistory, currentUrl } from './address.ts';
 import { LAB, type ScreenRoute } from './route-address.ts';
-import { type Destination, type NavigateOptions, type Route, Router, type RunAddress } from './router.ts';
+import { type Destination, type NavigateOptions, type PreparedCover, type Route, Router, type RunAddress } from './router.ts';
 
 export { LAB, type RouteParameters, type ScreenRoute } from './route-address.ts';
-export type { Destination, Route } from './router.ts';
+export type { Destination, Route, RunAddress } from './router.ts';
 
 const store = create<Route>(() => ({ ...LAB, isChosen: false }));
 let router: Router | undefined;
@@ -48,19 +48,14 @@ export function hrefOf(destination: Destination): string {
   return router?.fragmentOf(destination) ?? '';
 }
 
-/** Returns the number of screens that the route covers. */
-export function levelOf({ covered }: Route): number {
-  return covered?.length ?? 0;
+/** Returns the address of the run that covers the page; undefined if there is none. */
+export function coverAddress(): RunAddress | undefined {
+  return router?.coverAddress();
 }
 
-/** Returns the address for the session of a level; undefined on a page without a router. */
-export function runAddressAt(level: number): RunAddress | undefined {
-  return router?.runAddressAt(level);
-}
-
-/** Shows the run of the next level over the open screen. */
-export function coverScreen(): void {
-  router?.cover();
+/** Returns the address for a run that is to cover the page, and the function that shows it. Undefined on a page without a router. */
+export function prepareCover(fragment: string): PreparedCover | undefined {
+  return router?.prepareCover(fragment);
 }
 
 /** Returns to the covered screen, if there is one. */

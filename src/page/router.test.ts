@@ -138,19 +138,23 @@ test('screens and parameters of a later version stay in the address', () => {
 
 const SLIDE = { screen: 'present', parameters: { from: 'lecture', item: '4' }, data: 'deck' };
 
+function openRun(page, fragment) {
+  page.run.willPush();
+  page.run.push(fragment);
+}
+
 function coveredSlide() {
   const page = open('#leader-crash?step=3');
   page.router.navigate(SLIDE);
-  page.router.runAddressAt(1).push('#rule-one-vote');
-  page.router.cover();
+  page.router.prepareCover('#rule-one-vote').show();
   return page;
 }
 
-test('only the top level writes the address', () => {
+test('only the run that is shown writes the address', () => {
   const page = coveredSlide();
   page.run.write('#leader-crash?step=4');
   expect(page.fragments().slice(2)).toEqual(['#rule-one-vote?screen=present']);
-  expect(page.route.covered).toMatchObject([{ screen: 'present' }]);
+  expect(page.route.covered).toMatchObject({ screen: 'present' });
 });
 
 test.each([
@@ -162,9 +166,9 @@ test.each([
   expect(page.route).toEqual({ ...SLIDE, isChosen: true });
 });
 
-test('a reload keeps the address of each level', () => {
+test('a reload keeps the addresses of the rule and the covered screen', () => {
   const page = coveredSlide().reload();
-  expect([page.run.read(), page.router.runAddressAt(1).read()]).toEqual(['#leader-crash?step=3', '#rule-one-vote']);
+  expect([page.run.read(), page.router.coverAddress().read()]).toEqual(['#leader-crash?step=3', '#rule-one-vote']);
   page.router.uncover();
   expect(page.fragments().at(-1)).toBe('#leader-crash?step=3&screen=present&from=lecture&item=4');
 });
@@ -172,11 +176,20 @@ test('a reload keeps the address of each level', () => {
 test.each([
   ['another screen', (page) => page.router.navigate({ screen: 'learn' })],
   ['a pasted link', (page) => page.paste('#calm-election')],
-  ['the link of a lesson', (page) => page.router.runAddressAt(1).push('#lesson/abc')],
-])('%s opens on the lowest level, and Back returns to the covering run', (_what, leave) => {
+  ['a scenario', (page) => openRun(page, '#figure-8')],
+  ['the link of a lesson', (page) => openRun(page, '#lesson/abc')],
+])('%s closes the rule, and Back returns to it', (_what, leave) => {
   const page = coveredSlide();
   leave(page);
   expect(page.route.covered).toBeUndefined();
   page.back();
-  expect(page.route.covered).toHaveLength(1);
+  expect(page.router.coverAddress().read()).toBe('#rule-one-vote');
+});
+
+test('a slide that an old entry covers does not replace the run that was opened since', () => {
+  const page = coveredSlide();
+  openRun(page, '#figure-8');
+  page.back();
+  page.router.uncover();
+  expect(page.fragments().at(-1)).toBe('#figure-8');
 });

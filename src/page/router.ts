@@ -1,10 +1,10 @@
 /**
  * Keeps the route, the open run and the browser's history in step.
  *
- * A run can cover the open screen, as a rule does. The page then has several levels, each with a session of its own. The address describes
- * only the top level, and the history entry's state holds the addresses of the covered ones.
+ * One run can cover the open screen, as a rule does. The address then describes that run, and the entry's state names the covered screen.
  */
 import type { BrowserHistory, HistoryEntry } from './address.ts';
+import { type EntryState, newRunId, readEntryState } from './entry-state.ts';
 import {
   formatFragment,
   LAB,
@@ -23,8 +23,8 @@ export interface Route extends RouteTarget {
   readonly isChosen: boolean;
   /** The run's part of the address from which this route was read; empty if it named no run. Undefined after `navigate`. */
   readonly linkedRun?: string;
-  /** The screens that this one covers, from the lowest. Undefined if there are none. */
-  readonly covered?: readonly RouteTarget[];
+  /** The screen that a rule covers, if one does. */
+  readonly covered?: RouteTarget;
 }
 
 export interface Destination {
@@ -38,19 +38,22 @@ export interface NavigateOptions {
   readonly replace?: boolean;
 }
 
-/** What the router stores with each history entry. */
-interface EntryState {
-  readonly isChosen: boolean;
-  /** The fragments of the covered screens, from the lowest. */
-  readonly covered?: readonly string[];
+/** `isOfOpenRun`: the entry was made for the run that is open, and may describe an earlier state of it. */
+type RunListener = (fragment: string, isRevisit: boolean, isOfOpenRun: boolean) => void;
+
+/** The part of the address that belongs to one session. */
+interface RunPart {
+  /** Changes whenever the user opens another run. */
+  id: number;
+  /** Kept while a screen without a run, or a rule, hides the run. */
+  fragment: string;
+  readonly listeners: Set<RunListener>;
 }
 
-interface Level {
-  /** The fragment of the level's run, also while a screen without a run or a higher level hides it. */
-  run: string;
-  /** The screen that was last covered at this level. Unlike its fragment, the route has its data. */
-  lastCovered?: { readonly fragment: string; readonly route: Route };
-  readonly runListeners: Set<(fragment: string, isRevisit: boolean) => void>;
+interface Covered {
+  readonly route: Route;
+  /** The runs that release 1.5.0 stacked between the covered screen and the rule. Closing the rule shows the last of them. */
+  readonly stackedRuns: readonly string[];
 }
 
 const PRESENT = 'present';
@@ -61,38 +64,58 @@ export interface RunAddress {
   write(fragment: string): void;
   push(fragment: string): void;
   willPush(): void;
-  onChange(listener: (fragment: string, isRevisit: boolean) => void): () => void;
+  isCovered(): boolean;
+  onChange(listener: RunListener): () => void;
   onLeave(listener: () => void): () => void;
 }
 
+export interface PreparedCover {
+  readonly address: RunAddress;
+  readonly show: () => void;
+}
+
+/**
+ * Invariants:
+ * - At most one run covers the page, and only the laboratory and Present show it.
+ * - Only the run that is shown changes the browser's history.
+ * - An entry with a covering run never changes the page's own run.
+ */
 export class Router {
   readonly #screens: readonly ScreenRoute[];
   readonly #history: BrowserHistory;
   readonly #publish: (route: Route) => void;
-  readonly #levels: Level[] = [];
+  readonly #own: RunPart;
+  /** The latest covering run. It outlasts its closing, so that Back finds the same session. */
+  #cover: RunPart | undefined;
+  readonly #addresses = new WeakMap<RunPart, RunAddress>();
   readonly #leaveListeners = new Set<() => void>();
   #route: Route;
-  /** The fragments of the covered screens. Their number is the index of the top level. */
-  #covered: readonly string[];
+  /** Defined while `#cover` is shown. */
+  #covered: Covered | undefined;
+  /** The route that was covered last. Unlike a fragment, it has its data. */
+  #lastCovered: Route | undefined;
   /** True from `navigate` to the end of the same task. A run that is opened meanwhile belongs to that entry. */
   #isEntryNew = false;
   /** True while the run that is being opened belongs to the current entry. */
   #isEntryReserved = false;
 
+  /** The address of the page's own session. */
+  readonly runAddress: RunAddress;
+
   /** `search` holds the page parameters with which the page was loaded. `publish` is called with the first route and every later one. */
   constructor(screens: readonly ScreenRoute[], history: BrowserHistory, search: URLSearchParams, publish: (route: Route) => void) {
     this.#screens = screens;
     this.#history = history;
-    this.#publish = (route) => {
-      const covered = this.#covered.map((fragment) => parseFragment(screens, fragment));
-      publish(covered.length === 0 ? route : { ...route, covered });
-    };
+    this.#publish = (route) => publish(this.#covered === undefined ? route : { ...route, covered: this.#covered.route });
     const entry = history.current();
+    const state = readEntryState(entry);
     const { run = '', ...target } = parseFragment(screens, entry.fragment);
-    this.#covered = coveredBy(entry);
-    for (const [level, fragment] of this.#covered.entries()) this.#level(level).run = parseFragment(screens, fragment).run ?? '';
-    this.#level().run = run;
-    this.#route = { ...target, isChosen: wasChosen(entry), linkedRun: run };
+    const [below] = state.covered;
+    this.#own = runPart(below === undefined ? run : (parseFragment(screens, below).run ?? ''), state.runId);
+    this.runAddress = this.#addressOf(this.#own);
+    this.#covered = this.#coveredIn(state);
+    if (below !== undefined) this.#cover = runPart(run, state.coverId);
+    this.#route = { ...target, isChosen: state.isChosen, linkedRun: run };
     const { used, ...asked } = parsePageParameters(screens, search) ?? { ...target, used: [] };
     history.removeParameters(used);
     if (used.length > 0 && (target.screen === LAB.screen || target.screen === asked.screen)) {
@@ -103,13 +126,18 @@ export class Router {
     history.onChange((changed) => this.#follow(changed));
   }
 
-  navigate({ screen, parameters = {}, data }: Destination, { replace = false }: NavigateOptions = {}): void {
-    for (const listener of this.#leaveListeners) listener();
+  navigate(destination: Destination, { replace = false }: NavigateOptions = {}): void {
+    this.#navigate(destination, replace, canCover({ parameters: {}, ...destination }));
+  }
+
+  #navigate({ screen, parameters = {}, data }: Destination, replace: boolean, keepsCover: boolean): void {
+    this.#announceLeaving();
     const before = this.#entry().fragment;
+    const closesCover = !keepsCover && this.#covered !== undefined;
     this.#route = { screen, parameters, data, isChosen: true };
-    if (!canCover(this.#route)) this.#covered = [];
+    if (closesCover) this.#covered = undefined;
     const entry = this.#entry();
-    const isNew = !replace && entry.fragment !== before;
+    const isNew = !replace && (closesCover || entry.fragment !== before);
     if (isNew) this.#history.push(entry);
     else this.#history.replace(entry);
     this.#isEntryReserved = false;
@@ -137,67 +165,95 @@ export class Router {
     return formatFragment(this.#screens, { screen, parameters }, '');
   }
 
-  /** Shows the run of the next level over the open screen. A presentation continues with it. */
-  cover(): void {
-    for (const listener of this.#leaveListeners) listener();
-    const { fragment } = this.#entry();
-    this.#level().lastCovered = { fragment, route: this.#route };
-    this.#covered = [...this.#covered, fragment];
-    this.#enter({ screen: this.#route.screen === PRESENT ? PRESENT : LAB.screen, parameters: {}, isChosen: true });
+  /** Returns the address of the covering run; undefined if there is none. A different address needs a different session. */
+  coverAddress(): RunAddress | undefined {
+    return this.#covered && this.#cover && this.#addressOf(this.#cover);
+  }
+
+  /** Returns the address for a run that is to cover the page. `show` puts it over the open screen, or in place of the covering run. */
+  prepareCover(fragment: string): PreparedCover {
+    const part = runPart(fragment);
+    const show = (): void => {
+      this.#announceLeaving();
+      if (this.#covered === undefined) this.#lastCovered = this.#route;
+      this.#covered ??= { route: this.#route, stackedRuns: [] };
+      this.#cover = part;
+      this.#enter({ ...this.#stageScreen(), isChosen: true });
+    };
+    return { address: this.#addressOf(part), show };
   }
 
   /** Returns to the covered screen. The run that covered it stays in the browser's history. */
   uncover(): void {
-    const fragment = this.#covered.at(-1);
-    if (fragment === undefined) return;
+    if (this.#covered === undefined) return;
+    this.#announceLeaving();
+    const { route, stackedRuns } = this.#covered;
+    const stacked = stackedRuns.at(-1);
+    if (stacked === undefined) {
+      this.#covered = undefined;
+      return this.#enter(route);
+    }
+    const { run = '', ...target } = parseFragment(this.#screens, stacked);
+    this.#covered = { route, stackedRuns: stackedRuns.slice(0, -1) };
+    this.#cover = runPart(run);
+    this.#enter({ ...target, isChosen: true });
+  }
+
+  #announceLeaving(): void {
     for (const listener of this.#leaveListeners) listener();
-    this.#covered = this.#covered.slice(0, -1);
-    const { run = '', ...target } = parseFragment(this.#screens, fragment);
-    this.#enter(this.#coveredRoute(fragment) ?? { ...target, isChosen: true, linkedRun: run });
   }
 
   #enter(route: Route): void {
     this.#route = route;
+    this.#isEntryNew = false;
     this.#isEntryReserved = false;
     this.#history.push(this.#entry());
     this.#publish(route);
   }
 
-  #coveredRoute(fragment: string): Route | undefined {
-    const { lastCovered } = this.#level();
-    return lastCovered?.fragment === fragment ? lastCovered.route : undefined;
+  /** The screen that shows a rule, or the run that closes one. A presentation continues. */
+  #stageScreen(): RouteTarget {
+    return this.#route.screen === PRESENT ? { screen: PRESENT, parameters: {} } : LAB;
   }
 
-  #level(index: number = this.#covered.length): Level {
-    this.#levels[index] ??= { run: '', runListeners: new Set() };
-    return this.#levels[index];
+  #shownPart(): RunPart {
+    return (this.#covered && this.#cover) ?? this.#own;
   }
 
-  readonly runAddress: RunAddress = this.runAddressAt(0);
-
-  /** Returns the address for the session of a level. Only that of the top level changes the browser's history. */
-  runAddressAt(index: number): RunAddress {
-    const level = this.#level(index);
-    const isTop = (): boolean => index === this.#covered.length;
-    return {
-      read: () => level.run,
+  #addressOf(part: RunPart): RunAddress {
+    const isShown = (): boolean => part === this.#shownPart();
+    const address = this.#addresses.get(part) ?? {
+      read: () => part.fragment,
       write: (fragment) => {
-        level.run = fragment;
-        if (isTop() && this.#screen()?.showsRun === true) this.#history.replace(this.#entry());
+        part.fragment = fragment;
+        if (isShown() && this.#screen()?.showsRun === true) this.#history.replace(this.#entry());
       },
       push: (fragment) => {
-        level.run = fragment;
-        if (isTop()) this.#pushRun(fragment);
+        part.fragment = fragment;
+        part.id = newRunId();
+        if (isShown()) this.#pushRun(fragment);
       },
       willPush: () => {
-        if (!isTop()) return;
-        const leaves = !this.#isEntryNew && this.#route.screen !== LAB.screen && this.#screen()?.acceptsNewRun !== true;
-        if (leaves) this.navigate(LAB);
-        this.#isEntryReserved = this.#isEntryNew;
+        if (isShown()) this.#reserveEntry();
+        else if (part === this.#own) this.#closeCoverForRun();
       },
-      onChange: (listener) => subscribe(level.runListeners, listener),
+      isCovered: () => part === this.#own && !isShown(),
+      onChange: (listener) => subscribe(part.listeners, listener),
       onLeave: (listener) => subscribe(this.#leaveListeners, listener),
     };
+    this.#addresses.set(part, address);
+    return address;
+  }
+
+  #reserveEntry(): void {
+    const leaves = !this.#isEntryNew && this.#route.screen !== LAB.screen && this.#screen()?.acceptsNewRun !== true;
+    if (leaves) this.navigate(LAB);
+    this.#isEntryReserved = this.#isEntryNew;
+  }
+
+  #closeCoverForRun(): void {
+    this.#navigate(this.#stageScreen(), this.#isEntryNew, false);
+    this.#isEntryReserved = true;
   }
 
   #pushRun(fragment: string): void {
@@ -206,11 +262,6 @@ export class Router {
     const before = this.#route;
     // The link of a user's lesson opens its own screen.
     const { screen } = parseFragment(this.#screens, fragment);
-    if (this.#covered.length > 0 && screen !== LAB.screen) {
-      // Lessons run on the lowest level.
-      this.#history.push({ fragment, state: null });
-      return this.#follow({ fragment, state: null });
-    }
     if (before.screen === LAB.screen || (screen !== LAB.screen && screen !== before.screen))
       this.#route = { screen, parameters: {}, isChosen: false };
     if (this.#isEntryReserved) this.#history.replace(this.#entry());
@@ -221,20 +272,42 @@ export class Router {
 
   /** Follows Back, Forward or an edited fragment. */
   #follow(entry: HistoryEntry): void {
+    const state = readEntryState(entry);
+    const isRevisit = entry.state !== null;
     const { run, ...target } = parseFragment(this.#screens, entry.fragment);
-    const isReturn = entry.state !== null && coveredBy(entry).length < this.#covered.length;
-    this.#covered = coveredBy(entry);
-    const level = this.#level();
-    const resumed = isReturn ? this.#coveredRoute(entry.fragment) : undefined;
-    this.#route = resumed ?? { ...target, isChosen: wasChosen(entry), linkedRun: run ?? '' };
+    const wasCovered = this.#covered !== undefined;
+    this.#covered = this.#coveredIn(state);
+    const isReturn = isRevisit && wasCovered && this.#covered === undefined && state.runId === this.#own.id;
+    this.#route = (isReturn ? this.#lastCoveredAt(target) : undefined) ?? { ...target, isChosen: state.isChosen, linkedRun: run ?? '' };
     this.#isEntryReserved = false;
+    if (this.#covered !== undefined && this.#cover?.id !== state.coverId) this.#cover = runPart(run ?? '', state.coverId);
+    const part = this.#shownPart();
     // An address without a run, such as `#?screen=code`, keeps the open one.
-    if (run === '' && level.run !== '') this.#history.replace(this.#entry());
+    if (run === '' && part.fragment !== '') this.#history.replace(this.#entry());
     else if (run !== undefined) {
-      level.run = run;
-      for (const listener of level.runListeners) listener(run, entry.state !== null);
+      const id = part === this.#own ? state.runId : state.coverId;
+      // On other screens, such as a lesson, the entry's run is part of what the screen shows.
+      const isOfOpenRun = id === part.id && canCover(target);
+      part.id = id;
+      part.fragment = run;
+      for (const listener of part.listeners) listener(run, isRevisit, isOfOpenRun);
     }
+    // A reload of this entry must find the run that the page has now.
+    if (isRevisit) this.#history.replace({ ...this.#history.current(), state: this.#entry().state });
     this.#publish(this.#route);
+  }
+
+  #coveredIn({ covered: [below, ...stackedRuns], runId }: Required<EntryState>): Covered | undefined {
+    if (below === undefined) return undefined;
+    const { run, ...target } = parseFragment(this.#screens, below);
+    // A lesson or a slide would replace the run that the user has opened since.
+    if (run !== undefined && runId !== this.#own.id) return { route: { ...LAB, isChosen: true }, stackedRuns };
+    return { route: this.#lastCoveredAt(target) ?? { ...target, isChosen: true, linkedRun: run ?? '' }, stackedRuns };
+  }
+
+  #lastCoveredAt(target: RouteTarget): Route | undefined {
+    const route = this.#lastCovered;
+    return route !== undefined && this.fragmentOf(route) === this.fragmentOf(target) ? route : undefined;
   }
 
   #screen(): ScreenRoute | undefined {
@@ -242,22 +315,20 @@ export class Router {
   }
 
   #entry(): HistoryEntry {
-    const state: EntryState = { isChosen: this.#route.isChosen, ...(this.#covered.length > 0 && { covered: this.#covered }) };
-    return { fragment: formatFragment(this.#screens, this.#route, this.#level().run), state };
+    const shown = this.#shownPart();
+    const covered = this.#covered && [formatFragment(this.#screens, this.#covered.route, this.#own.fragment), ...this.#covered.stackedRuns];
+    const state: EntryState = { isChosen: this.#route.isChosen, runId: this.#own.id, ...(covered && { coverId: shown.id, covered }) };
+    return { fragment: formatFragment(this.#screens, this.#route, shown.fragment), state };
   }
 }
 
-/** Only the laboratory and its presentation show the run of a higher level. Any other screen returns to the lowest. */
+function runPart(fragment: string, id: number = newRunId()): RunPart {
+  return { id, fragment, listeners: new Set() };
+}
+
+/** Only the laboratory and its presentation show a covering run. Any other screen closes it. */
 function canCover({ screen, parameters }: RouteTarget): boolean {
   return screen === LAB.screen || (screen === PRESENT && parameters.from === undefined);
-}
-
-function coveredBy({ state }: HistoryEntry): readonly string[] {
-  return (state as EntryState | null)?.covered ?? [];
-}
-
-function wasChosen({ state }: HistoryEntry): boolean {
-  return (state as EntryState | null)?.isChosen === true;
 }
 
 function subscribe<Listener>(listeners: Set<Listener>, listener: Listener): () => void {

@@ -1,16 +1,16 @@
 /** The session of this page: every edge to the browser, put together. */
 import type { ProgramLoader } from '#node';
 import { browserStorage } from '#page/storage.ts';
-import type { SessionEdges } from './edges.ts';
+import { CoveringSession } from './covering-session.ts';
 import { holdBackgroundWork } from './idle.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
-import { saveSlot } from './keep/saved.ts';
+import { ruleSlot, saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
 import { sweepDatabases } from './machines/databases.ts';
 import { laterRoom } from './machines/later-room.ts';
 import { webLease } from './machines/lease.ts';
 import { onRefusal } from './refusals.ts';
-import { Session } from './session.ts';
+import { type AnySession, Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
 import { notify } from './state/store.ts';
 
@@ -38,10 +38,13 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
   return session;
 }
 
-/** Opens a session that covers the page's own. It has its own save, and its nodes run in the page, so the disks below stay as they are. */
-export function openCoveringSession(level: number, edges: Pick<SessionEdges, 'address' | 'isNewVisit' | 'loadProgram'>): Session {
-  const slot = saveSlot(browserStorage('tab'), level);
-  return new Session({ ...edges, slot, room: undefined, animate: animationFrames, onHide: pageHides, breath: browserScheduler });
+/**
+ * Opens a session that covers the page's own. It has its own save, and its nodes run in the page, so the disks below stay as they are.
+ * `isRevisit`: the address comes from the browser's history, so the session continues from its save.
+ */
+export function openCoveringSession(own: AnySession, address: AddressBar, isRevisit: boolean): Session {
+  const slot = ruleSlot(browserStorage('tab'), isRevisit ? address.read() : undefined);
+  return new CoveringSession(own, { address, slot, animate: animationFrames, onHide: pageHides, breath: browserScheduler });
 }
 
 function isNewVisit(): boolean {

@@ -24,7 +24,7 @@ import type { StopCondition } from './playback/stop-condition.ts';
 import { Frames } from './run/frames.ts';
 import { type Mark, marksOf } from './run/marks.ts';
 import type { Run } from './run/run.ts';
-import type { Session } from './session.ts';
+import type { AnySession } from './session.ts';
 import { Bookmarks } from './state/bookmarks.ts';
 import { createSessionStore, type Selection, type SessionStore, stop, update } from './state/store.ts';
 import { TaskQueue } from './state/task-queue.ts';
@@ -39,7 +39,7 @@ export interface Recording {
 /** Hours without an event pass in some seconds: play is only slow where something happens. Microseconds. */
 const QUIET: Pick<Pace, 'election' | 'heartbeat'> = { election: 1e12, heartbeat: 2e7 };
 
-export class RecordedSession implements Pick<Session, keyof Session> {
+export class RecordedSession implements AnySession {
   readonly store: SessionStore = createSessionStore();
   readonly breakpoints: Breakpoints = new Breakpoints(this.store, () => {});
   readonly bookmarks: Bookmarks = new Bookmarks(this.store, () => {});
@@ -226,6 +226,8 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   switchTo = this.#refuse;
   framesOf = this.#refuse;
   reseed = this.#refuse;
+  forNewRun = (): AnySession => this;
+  lastChangedRun = (): undefined => undefined;
   openPreset = this.#refuse;
   openLink = this.#refuse;
   openScenario = this.#refuse;

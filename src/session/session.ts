@@ -41,11 +41,14 @@ import {
 } from './state/store.ts';
 import { TaskQueue } from './state/task-queue.ts';
 
+/** The public members, which a recorded session and the second run of a comparison also have. */
+export type AnySession = Pick<Session, keyof Session>;
+
 export class Session extends RunQueries {
   readonly store: SessionStore = createSessionStore();
   readonly breakpoints: Breakpoints = new Breakpoints(this.store, () => this.#publish());
   readonly bookmarks: Bookmarks = new Bookmarks(this.store, () => this.#publish());
-  /** For `Comparison`, and for the sessions that cover this one. A recorded session has none. */
+  /** For `Comparison`, and for the session that covers this one. A recorded session has none. */
   readonly parts: SessionParts | undefined;
   readonly #edges: SessionEdges;
   readonly #links: Links;
@@ -101,7 +104,7 @@ export class Session extends RunQueries {
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
-      edges.address.onChange((fragment, isRevisit) => void this.#opener.followAddress(fragment, isRevisit)),
+      edges.address.onChange((...change) => void this.#opener.followAddress(...change)),
       edges.address.onLeave?.(() => this.#keeper.flush()) ?? (() => {}),
     ];
     edges.lease?.onTaken(() => void this.#queue.enqueue(() => this.#opener.takeOver()));
@@ -290,6 +293,16 @@ export class Session extends RunQueries {
     return this.#opener.reseed(seed >>> 0);
   }
 
+  /** Returns the session in which a scenario, file or cluster opens. It differs from this one only in a `CoveringSession`. */
+  forNewRun(): AnySession {
+    return this;
+  }
+
+  /** Returns the address of the run that the user changed last in this tab, unless that run is open. */
+  lastChangedRun(): string | undefined {
+    return this.#keeper.lastChangedRun();
+  }
+
   /** Opens a scenario of the library. Undo goes back. Unknown id: notice `unknown-preset`. */
   openPreset(id: string): Promise<void> {
     return this.#opener.openPreset(id);
@@ -451,6 +464,7 @@ export class Session extends RunQueries {
       now: this.now(),
       live: this.run.isHandedOver(),
       branches: this.branches(),
+      isChanged: this.#history.isChanged(),
     });
   }
 

@@ -3,8 +3,8 @@ import { branchVersus, type Scenario, type Transfer, transferToBranch, type Vers
 import type { FrameNumber, Pair, VirtualTime } from '#sim';
 import type { SessionParts } from '../playback/session-parts.ts';
 import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
+import type { AnySession } from '../session.ts';
 import { update } from '../state/store.ts';
-import type { AnySession } from './second-session.ts';
 
 /** The comparison before the first run changed. */
 interface Previous {

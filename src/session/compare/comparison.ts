@@ -43,10 +43,11 @@ import type { SessionParts } from '../playback/session-parts.ts';
 import { lastBoot } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
 import type { SimulatedRun } from '../run/simulated-run.ts';
+import type { AnySession } from '../session.ts';
 import { enterRun, notify, update } from '../state/store.ts';
 import { addCommandsToBranch } from './branch-follower.ts';
 import { makeSecondRun } from './make-second-run.ts';
-import { type AnySession, createSecondSession } from './second-session.ts';
+import { createSecondSession } from './second-session.ts';
 import { SharedPlayhead } from './shared-playhead.ts';
 
 /** Returns the frames at which both runs have reached their outcomes, or else the run that must grow first. */

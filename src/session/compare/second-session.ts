@@ -6,11 +6,9 @@ import type { Command, FrameNumber, KeyEvents, VirtualTime } from '#sim';
 import type { SessionParts } from '../playback/session-parts.ts';
 import { RegionRun } from '../run/region-run.ts';
 import { RunQueries } from '../run/run-queries.ts';
-import type { Session } from '../session.ts';
+import type { AnySession, Session } from '../session.ts';
 import type { Scheduler } from '../state/scheduler.ts';
 import { createSessionStore, type Selection, type SessionStore, update } from '../state/store.ts';
-
-export type AnySession = Pick<Session, keyof Session>;
 
 /** The operations whose arguments or results must be translated between the two runs. */
 export interface Translation {
@@ -25,6 +23,7 @@ const SHARED = [
   ...(['runUntil', 'runBack', 'undo', 'redo', 'fork', 'switchTo', 'framesOf', 'backToSlide', 'changeCluster', 'reseed'] as const),
   ...(['openPreset', 'openLink', 'openScenario', 'openAsChange', 'openProgram', 'takeCopy', 'share', 'setVersus'] as const),
   ...(['chooseView', 'setLesson', 'setSlidePlace', 'setOriginal', 'amendVersus', 'idle', 'settled'] as const),
+  ...(['forNewRun', 'lastChangedRun'] as const),
 ] satisfies readonly (keyof Session)[];
 
 type Shared = Pick<Session, (typeof SHARED)[number]>;

@@ -20,6 +20,8 @@ export class History {
   readonly #store: StoreApi<SessionState>;
   #revisions: Revisions = NO_REVISIONS;
   #restored: Revision | undefined;
+  /** The id of the run that the user changed last. */
+  #changedRunId: number | undefined;
   /** The cached result of `branches()`, with its inputs. */
   #branches: { readonly of: Revisions; readonly scenario: Scenario; readonly list: readonly Branch[] } | undefined;
 
@@ -58,6 +60,16 @@ export class History {
   recordChange(before: Revision): void {
     this.record(before);
     this.#keepOriginal(before);
+    this.markChanged();
+  }
+
+  /** Marks the open run as the one that the user changed last. */
+  markChanged(): void {
+    this.#changedRunId = this.#store.getState().runId;
+  }
+
+  isChanged(): boolean {
+    return this.#changedRunId === this.#store.getState().runId;
   }
 
   /** Starts, changes or ends a comparison, as one undo step. */

@@ -10,8 +10,13 @@ export interface AddressBar {
   push(fragment: string): void;
   /** Announces that the user has asked for another run, whose fragment `push` will bring. */
   willPush?(): void;
-  /** Reports a fragment that the user has put there. `isRevisit`: by Back or Forward. Returns a function that unsubscribes. */
-  onChange(listener: (fragment: string, isRevisit?: boolean) => void): () => void;
+  /** True while a rule covers the run. The fragment is then a copy from a history entry, which the save may have outdated. */
+  isCovered?(): boolean;
+  /**
+   * Reports a fragment that the user has put there, and returns a function that unsubscribes. `isRevisit`: by Back or Forward.
+   * `isOfOpenRun`: the entry was made for the run that is open, and may describe an earlier state of it.
+   */
+  onChange(listener: (fragment: string, isRevisit?: boolean, isOfOpenRun?: boolean) => void): () => void;
   /** Reports that the page is about to leave the history entry: the last chance to `write` to it. Returns a function that unsubscribes. */
   onLeave?(listener: () => void): () => void;
 }

@@ -1,6 +1,7 @@
 /** Keeps the address bar and the save in step with what the session shows, without spamming either. */
 import type { Bookmark, LinkedLesson, Scenario, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
+import { attemptNow } from '../attempt.ts';
 import type { Branch } from '../history/branches.ts';
 import type { OriginalSlide } from '../state/store.ts';
 import type { AddressBar } from './address.ts';
@@ -28,6 +29,8 @@ export interface Place {
   readonly lesson?: LinkedLesson | undefined;
   readonly branches: readonly Branch[];
   readonly original?: OriginalSlide | null;
+  /** The user has changed this run, and no other one since. */
+  readonly isChanged?: boolean;
 }
 
 /** The address may be written once more between the moment at which a reload is asked for and the end of the page. */
@@ -35,6 +38,9 @@ const ADDRESSES_KEPT = 2;
 
 /** A tab's storage has room for a few megabytes; a branch mostly needs less than one kB, and long ones are fewer (kept-runs.ts). */
 const BRANCHES_KEPT = 10;
+
+/** The browser discards the entries ahead of a new one, so its history alone cannot keep the user's latest work. */
+const LAST_CHANGED_KEY = 'flotilla/last-changed';
 
 /** Browsers refuse an address that changes more than about three times a second. Milliseconds. */
 const WRITE_EVERY = 1_000;
@@ -148,6 +154,16 @@ export class Keeper {
     this.#slot.write({ version: 2, addresses: this.#addresses, link, cursor, head, now, speed, live, ...history });
   }
 
+  #keepIfChanged(fragment: string, place: Place): void {
+    if (place.isChanged) attemptNow(() => this.#slot.runs?.setItem(LAST_CHANGED_KEY, withStep(fragment, place)));
+  }
+
+  /** Returns the address of the run that the user changed last in this tab, unless that run is open. */
+  lastChangedRun(): string | undefined {
+    const address = attemptNow(() => this.#slot.runs?.getItem(LAST_CHANGED_KEY)) ?? undefined;
+    return address?.replace(/[?&]step=.*$/, '') === this.#link?.fragment ? undefined : address;
+  }
+
   /** Returns whether `fragment` is the address of the present place. */
   async describes(fragment: string): Promise<boolean> {
     await this.#encoding;
@@ -183,6 +199,7 @@ export class Keeper {
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
     this.#link = { of: place, fragment, original };
+    this.#keepIfChanged(fragment, this.#place);
     if (followed === this.#followed) this.#followed = undefined;
     // The timer may have fired during the encoding, when there was nothing to write.
     if (this.#turns(this.#place)) this.flush();

@@ -1,5 +1,6 @@
 /** What a reload needs to come back: a few hundred bytes in the tab's own storage. */
 import type { FrameNumber, VirtualTime } from '#sim';
+import { attemptNow } from '../attempt.ts';
 import type { RunStore } from './kept-runs.ts';
 
 export interface Saved {
@@ -27,29 +28,41 @@ export interface SaveSlot {
 }
 
 const KEY = 'flotilla/session';
-/** Followed by the level of a session that covers the page's own. */
-const LEVEL_KEY = 'flotilla/session/';
+const RULE_KEY = 'flotilla/session/rule';
+/** Release 1.5.0 stacked rules, and saved each under this prefix and its position, from 1. */
+const STACKED_RULE_KEY = 'flotilla/session/';
 
 /** `storage` may refuse anything (private mode, full, switched off): then nothing is kept, and nothing else happens. */
-export function saveSlot(storage: RunStore | undefined, level: number = 0): SaveSlot {
-  const key = level === 0 ? KEY : LEVEL_KEY + level;
-  return {
-    runs: storage,
-    read: () => {
-      try {
-        return parse(storage?.getItem(key) ?? null);
-      } catch {
-        return undefined;
-      }
-    },
-    write: (saved) => {
-      try {
-        storage?.setItem(key, JSON.stringify(saved));
-      } catch {
-        return;
-      }
-    },
-  };
+export function saveSlot(storage: RunStore | undefined): SaveSlot {
+  return { runs: storage, read: () => readSave(storage, KEY), write: (saved) => writeSave(storage, KEY, saved) };
+}
+
+/** The slot of the run that covers the page. It reads only a save that was made at `address`; with undefined, it reads none. */
+export function ruleSlot(storage: RunStore | undefined, address: string | undefined): SaveSlot {
+  const read = (): Saved | undefined =>
+    [readSave(storage, RULE_KEY), ...stackedSaves(storage)].find((saved) => address !== undefined && saved?.addresses.includes(address));
+  return { runs: storage, read, write: (saved) => writeSave(storage, RULE_KEY, saved) };
+}
+
+function* stackedSaves(storage: RunStore | undefined): Generator<Saved> {
+  for (let position = 1; ; position += 1) {
+    const saved = readSave(storage, STACKED_RULE_KEY + position);
+    if (saved === undefined) return;
+    yield saved;
+  }
+}
+
+function readSave(storage: RunStore | undefined, key: string): Saved | undefined {
+  return attemptNow(() => parse(storage?.getItem(key) ?? null));
+}
+
+function writeSave(storage: RunStore | undefined, key: string, saved: Saved): void {
+  try {
+    storage?.setItem(key, JSON.stringify(saved));
+  } catch {
+    // An outdated save would win over the newer address of a covered run.
+    attemptNow(() => storage?.removeItem(key));
+  }
 }
 
 /** Throws on text that is no JSON. */

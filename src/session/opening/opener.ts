@@ -9,7 +9,7 @@ import type { Saved } from '../keep/saved.ts';
 import type { Player } from '../playback/player.ts';
 import { clampSpeed } from '../playback/playhead.ts';
 import { isRecorded } from '../run/act-limits.ts';
-import { lastBoot, lastCommonFrame } from '../run/acts.ts';
+import { isEarlierState, lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
 import type { SimulatedRun } from '../run/simulated-run.ts';
 import { enterRun, notify, type OriginalSlide, SPEED, stop, update } from '../state/store.ts';
@@ -183,7 +183,7 @@ export class Opener {
   }
 
   /** Opens the link that the address bar now shows, after an edit or the browser's Back button. */
-  followAddress(fragment: string, isRevisit = false): Promise<void> {
+  followAddress(fragment: string, isRevisit = false, isOfOpenRun = false): Promise<void> {
     return this.#request(async () => {
       const { keeper, publish } = this.#context;
       keeper.release(fragment);
@@ -191,7 +191,7 @@ export class Opener {
       if (isRevisit && (await keeper.describes(fragment))) return;
       let isOpen = false;
       try {
-        isOpen = await this.#openLink(fragment, false);
+        isOpen = (isOfOpenRun && (await this.#keepNewerWork(fragment))) || (await this.#openLink(fragment, false));
       } finally {
         if (!isOpen && fragment !== '') keeper.hold(fragment);
       }
@@ -199,6 +199,17 @@ export class Opener {
       await keeper.ready();
       keeper.flush();
     });
+  }
+
+  /** Returns true if the open run has commands that `fragment` lacks. It then stays open, and any other commands become a branch. */
+  async #keepNewerWork(fragment: string): Promise<boolean> {
+    const { edges, links, run, history } = this.#context;
+    const link = await links.decodeAddress(fragment, edges.slot.runs);
+    if (!link.ok) return false;
+    const [linked, open] = [link.value.scenario, run.scenario()];
+    if (linked.name !== open.name || lastCommonFrame(linked, open) < 0 || isEarlierState(open, linked)) return false;
+    if (!isEarlierState(linked, open)) history.keepBranch(linked);
+    return true;
   }
 
   /** Returns true while the playhead rests where the run opened by default. Once it has moved or played, false until the next open. */
@@ -229,7 +240,7 @@ export class Opener {
     const address = edges.address.read();
     // A reload may bring the address before the last. On a new visit, the user has asked for that earlier run.
     const savedAddresses = edges.isNewVisit ? saved?.addresses.slice(-1) : saved?.addresses;
-    const isSavedAddress = address === '' || savedAddresses?.includes(address) === true;
+    const isSavedAddress = address === '' || edges.address.isCovered?.() === true || savedAddresses?.includes(address) === true;
     const other = saved === undefined || isSavedAddress ? undefined : await links.decodeAddress(address, edges.slot.runs);
     // A link that cannot be read does not cost the tab its run.
     if (saved !== undefined && other?.ok !== true && (await this.#restore(saved))) {
@@ -340,7 +351,11 @@ export class Opener {
         if (isChange) history.recordChange(before);
         else history.record(before);
       },
-      onOpen,
+      onOpen: () => {
+        // The changed run has a new id by now.
+        if (isChange) history.markChanged();
+        onOpen?.();
+      },
     });
     // Otherwise a lesson's address would name the previous run for a moment, and Forward or a copy would open that.
     if (!addsBrowserEntry && isOtherScenario) void keeper.ready().then(() => keeper.flush());

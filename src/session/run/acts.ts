@@ -31,6 +31,11 @@ export function isSameRun(a: Scenario, b: Scenario): boolean {
   return lastCommonFrame(a, b) === Number.MAX_SAFE_INTEGER;
 }
 
+/** Returns true if `later` is `earlier` with any number of further commands, including none. */
+export function isEarlierState(earlier: Scenario, later: Scenario): boolean {
+  return isSameRun(earlier, { ...later, acts: later.acts.slice(0, earlier.acts.length) });
+}
+
 /** Compares plain data. The order of keys does not matter: a link gives them back in the order of its schema. */
 function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;

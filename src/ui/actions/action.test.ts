@@ -50,6 +50,18 @@ test('an action applies by the state of its node', async () => {
   expect(SHORTCUTS.crash.command(contextOf(session, follower))).toEqual({ type: 'restart', node: follower });
 });
 
+test('while a slide hides the run, only the keys that open a dialog work', async () => {
+  const { session, follower } = await electedCluster();
+  await session.act({ type: 'pause', node: follower });
+  const context = { ...contextOf(session, follower), isRunHidden: true };
+  expect(ACTION_IDS.filter((id) => actionStatus(SHORTCUTS[id], context) === 'enabled')).toEqual([
+    'compare',
+    'scenarios',
+    'palette',
+    'help',
+  ]);
+});
+
 test('no action gives a command that is forbidden', async () => {
   const { session, follower } = await electedCluster();
   const context = contextOf(session, follower, ({ type }) => type === 'pause');

@@ -17,6 +17,8 @@ export interface ActionContext {
   readonly node: NodeId | undefined;
   /** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
   readonly allows: (command: Command) => boolean;
+  /** A slide without a run hides the stage. */
+  readonly isRunHidden?: boolean;
   /** Passed in rather than imported, so that the list of actions loads without a browser. */
   readonly page: typeof pageControls;
 }
@@ -35,6 +37,8 @@ interface ActionProperties {
    * the notice for an action that changes the run, and nothing for any other.
    */
   readonly inRecording?: 'works' | 'refused';
+  /** While a slide hides the run, a shortcut or an action that changes the run applies only if this is set. */
+  readonly worksWithoutRun?: true;
 }
 
 /** Gives a command to the cluster. */
@@ -63,6 +67,8 @@ export type Shortcut = Action & {
 export type ActionStatus = 'enabled' | 'read-only' | 'not-applicable' | 'forbidden';
 
 export function actionStatus(action: Action, context: ActionContext): ActionStatus {
+  const concernsRun = 'command' in action || action.changesRun || 'key' in action;
+  if (context.isRunHidden && concernsRun && !action.worksWithoutRun) return 'not-applicable';
   if (context.state.access !== 'write' && ('command' in action || action.changesRun)) return 'read-only';
   if (!('command' in action)) return action.applies?.(context) === false ? 'not-applicable' : 'enabled';
   const command = action.command(context);

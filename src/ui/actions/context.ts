@@ -18,6 +18,7 @@ export function actionContext(session: Session, node?: NodeId): ActionContext {
     frame: session.frame(cursor),
     node: node ?? (selection?.type === 'node' ? selection.node : undefined),
     allows: (command) => isAllowed(command, session.setup(), stageScene.get(session).challengeRule),
+    isRunHidden: stageScene.get(session).isHidden,
     page,
   };
 }

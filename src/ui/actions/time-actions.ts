@@ -79,6 +79,7 @@ export const TIME_ACTIONS = {
   bookmark: { label: ({ actions }) => actions.bookmark, key: 'F2', run: ({ session }) => toggleBookmark(session) },
   fork: { label: ({ actions }) => actions.fork, key: 'f', changesRun: true, run: ({ session }) => session.fork() },
   compare: {
+    worksWithoutRun: true,
     inRecording: 'refused',
     label: ({ actions }) => actions.compare,
     key: 'Shift f',

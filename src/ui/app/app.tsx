@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { currentRoute, LAB, levelOf, useRoute } from '#page/route.ts';
+import { currentRoute, LAB, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import { ShortcutListener } from '../actions/keys/shortcut-listener.ts';
 import { useRuleLinks } from '../compare/rule-links.ts';
@@ -10,8 +10,8 @@ import { loadRestSoon } from '../controls/loading/lazy.ts';
 import { reloadWhenStuck } from '../controls/loading/reload-when-stuck.ts';
 import type { FeatureScreen } from '../feature.ts';
 import { useSession, useText } from '../session-context.tsx';
+import { coveringSession } from '../state/cover.ts';
 import { useMoreDetail } from '../state/layout.ts';
-import { sessionAt } from '../state/levels.ts';
 import { useIsOwnRun } from '../state/open-lesson.ts';
 import styles from './app.module.css';
 import { Workspace } from './layout/workspace.tsx';
@@ -25,15 +25,23 @@ import { Transport } from '../playback/timeline/transport.tsx';
 import { TopBar } from './header/top-bar.tsx';
 
 export function App({ session }: { readonly session: Session }): ReactNode {
-  const level = levelOf(useRoute());
-  const shown = level === 0 ? session : sessionAt(level);
+  const shown = coveringSession(useRoute()) ?? session;
   useEffect(() => () => shown.pause(), [shown]);
   return (
     <Shell session={shown}>
-      <OpenScreen key={level} />
+      <OpenScreen key={keyOf(shown)} />
       <Overlays />
     </Shell>
   );
+}
+
+const sessionKeys = new WeakMap<Session, number>();
+let lastSessionKey = 0;
+
+/** A screen's state belongs to one session, so React must mount the screen again for another. */
+function keyOf(session: Session): number | undefined {
+  if (!sessionKeys.has(session)) sessionKeys.set(session, ++lastSessionKey);
+  return sessionKeys.get(session);
 }
 
 function OpenScreen(): ReactNode {

@@ -9,8 +9,8 @@ import { features } from '../installed-features.ts';
 import { KeepButton, OutcomeLink } from '../playback/narration/outcome/outcome-actions.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
+import { canCoverPage } from '../state/cover.ts';
 import { useIsFreePlay } from '../state/free-play.ts';
-import { hasLevels } from '../state/levels.ts';
 import { usePresenting } from '../state/presenting.ts';
 import { switchOfRule } from './choices.ts';
 import type { Headline } from './headline.ts';
@@ -87,7 +87,7 @@ function WayBack({ rule }: { readonly rule: CatalogueRule | undefined }): ReactN
     <>
       {versus !== undefined && <OutcomeLink onClick={() => void tryOnRun(versus)}>{text.compare.tryOnRun}</OutcomeLink>}
       {!isPresenting && <UncoverButton />}
-      {!hasLevels() && before !== undefined && !isFreePlay && (
+      {!canCoverPage() && before !== undefined && !isFreePlay && (
         <Button kind="strong" data-needs-page="" onClick={() => void closeRule(session)}>
           {text.screen.top.backFromRule.run}
         </Button>

@@ -1,11 +1,12 @@
 /** Opens a rule over whatever is open, and closes it. */
-import { coverScreen, currentRoute, LAB, levelOf, uncoverScreen } from '#page/route.ts';
+import { currentRoute, LAB, uncoverScreen } from '#page/route.ts';
 import { type CatalogueRule, isRuleName, ruleAddress, ruleById, ruleName, type Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
 import { storyOf } from '../state/comparison.ts';
-import { hasLevels, openAtLevel, sessionAt } from '../state/levels.ts';
+import { canCoverPage, coveringSession, coverPage } from '../state/cover.ts';
 import { sessionState } from '../state/run-state.ts';
+import { noteClosedWork } from './closed-work.ts';
 import { comparisonFor } from './controller.ts';
 
 /** The messages of an embed's host address one session, so a rule takes the place of its run. This is the run that it has replaced. */
@@ -15,16 +16,15 @@ const replacedInEmbed = sessionState<{ readonly run?: { readonly scenario: Scena
 export async function openRule(session: Session, text: Catalogue, rule: CatalogueRule, at: 'situation' | 'harm' = 'harm'): Promise<void> {
   session.pause();
   await session.idle();
-  if (!hasLevels()) return openInEmbed(session, rule);
-  const route = currentRoute();
-  // An unchanged rule holds no work, so the next one takes its place.
-  const replacesRule = levelOf(route) > 0 && storyOf(session) !== undefined && session.branches().length === 0;
-  const opened = await openAtLevel(levelOf(route) + (replacesRule ? 0 : 1), ruleAddress(rule));
-  const comparison = await comparisonFor(opened, text).catch(() => undefined);
-  if (at === 'situation') await comparison?.showStart();
-  await opened.idle();
-  if (comparison?.store.getState().runs?.rule !== rule) session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
-  else if (!replacesRule && route === currentRoute()) coverScreen();
+  if (!canCoverPage()) return openInEmbed(session, rule);
+  const isOpen = await coverPage(ruleAddress(rule), async (opened) => {
+    const comparison = await comparisonFor(opened, text).catch(() => undefined);
+    if (at === 'situation') await comparison?.showStart();
+    await opened.idle();
+    return comparison?.store.getState().runs?.rule === rule;
+  });
+  if (isOpen) await noteClosedWork(session);
+  else session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
 }
 
 /** An unknown id gets the notice of any link that cannot be read. */
@@ -40,11 +40,10 @@ async function openInEmbed(session: Session, rule: CatalogueRule): Promise<void>
 
 /** Returns the run that closing the rule shows; undefined if there is none, as on a text slide or in a chapter. */
 export function runUnderRule(session: Session): Scenario | undefined {
-  if (!hasLevels()) return isRuleName(session.scenario().name) ? replacedInEmbed.get(session).run?.scenario : undefined;
-  const route = currentRoute();
-  const below = route.covered?.at(-1);
+  if (!canCoverPage()) return isRuleName(session.scenario().name) ? replacedInEmbed.get(session).run?.scenario : undefined;
+  const below = currentRoute().covered;
   const showsRun = below !== undefined && [LAB.screen, 'present', 'lesson', 'create'].includes(below.parameters.from ?? below.screen);
-  return showsRun ? sessionAt(levelOf(route) - 1).scenario() : undefined;
+  return showsRun ? session.forNewRun().scenario() : undefined;
 }
 
 /** Resolves to the session that is shown afterwards. */
@@ -53,5 +52,5 @@ export async function closeRule(session: Session): Promise<Session> {
   replacedInEmbed.set(session, { run: undefined });
   if (run !== undefined) await session.openLink(run.link);
   uncoverScreen();
-  return hasLevels() ? sessionAt(levelOf(currentRoute())) : session;
+  return coveringSession(currentRoute()) ?? session.forNewRun();
 }

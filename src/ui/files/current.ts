@@ -18,7 +18,7 @@ export async function openRun(
   versus?: string,
 ): Promise<void> {
   await session.openScenario(scenario, step, { versus });
-  session.bookmarks.replace(bookmarksOf(beats));
+  session.forNewRun().bookmarks.replace(bookmarksOf(beats));
 }
 
 export function framesOf(session: Session): readonly Frame[] {

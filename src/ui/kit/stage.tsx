@@ -20,3 +20,4 @@ export function Stage(props: StageProps): ReactNode {
 }
 
 export { StepAnnouncer } from '../playback/narration/step-announcer.tsx';
+export { useShowScene } from '../state/stage-scene.ts';

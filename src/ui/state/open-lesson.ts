@@ -171,7 +171,7 @@ export function followLessonRoute(session: Session): void {
   onRouteChange(followRoute);
   followRoute(currentRoute());
   // An address without a run restores the tab's last one, which may bring a lesson that is no longer open.
-  void session.idle().then(() => showsLesson(currentRoute().covered?.[0] ?? currentRoute()) || link(null));
+  void session.idle().then(() => showsLesson(currentRoute().covered ?? currentRoute()) || link(null));
 }
 
 /** Returns the fields of the stage's scene that follow from the route. */

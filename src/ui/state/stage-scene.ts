@@ -38,6 +38,8 @@ export interface StageScene {
   readonly isAsking: boolean;
   /** The open question is a node's decision, whose board replaces the stage and the panels. */
   readonly isDeciding: boolean;
+  /** A slide without a run hides the stage, so the user cannot act on the run. */
+  readonly isHidden: boolean;
   /** The density. With a slide's layout, the stage shows only what an audience needs. */
   readonly slide: SlideLayout | undefined;
   /** Some scene of the lesson is about the logs, so they take the larger share in all of them. */
@@ -62,6 +64,7 @@ const PLAIN_SCENE: StageScene = {
   hidden: [],
   isAsking: false,
   isDeciding: false,
+  isHidden: false,
   slide: undefined,
   hasLargeLogs: false,
   isLesson: false,

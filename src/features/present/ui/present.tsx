@@ -5,7 +5,7 @@ import { navigate, useRoute } from '#page/route.ts';
 import { ShowLogsButton, useIsFreePlay, useSlide } from '#ui/kit/free-play.ts';
 import { focusContent } from '#ui/kit/screens.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, SlideAnnouncer, TextSlide } from '#ui/kit/slides.ts';
-import { useComparison } from '#ui/kit/stage.tsx';
+import { useComparison, useShowScene } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
 import { ComparedOr } from './compared-or.tsx';
@@ -42,6 +42,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   const hasVotes = useMemo(() => lesson !== null && asksQuestions(lesson), [lesson]);
   const part = place?.deck.parts[place.position];
   const hasRun = part === undefined || part.type === 'lesson';
+  useShowScene({ isHidden: !hasRun });
   const failure = useHall();
   useSlide(lesson === null && place === undefined ? 'playhead' : undefined);
   const isFreePlay = useIsFreePlay();

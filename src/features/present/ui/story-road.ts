@@ -7,7 +7,7 @@ import { storyOf } from '#ui/kit/stage.tsx';
 import { BEATS, type Road } from './show.ts';
 
 export function coversSlide(): boolean {
-  return currentRoute().covered?.at(-1)?.screen === 'present';
+  return currentRoute().covered?.screen === 'present';
 }
 
 async function turn(session: Session, direction: 1 | -1): Promise<void> {

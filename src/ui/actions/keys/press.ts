@@ -4,6 +4,7 @@ import type { Session } from '#session';
 import { consume } from '../../controls/screen-keys.ts';
 import { reportForbidden } from '../../state/allowed-commands.ts';
 import { secondSessionOf } from '../../state/comparison.ts';
+import { stageScene } from '../../state/stage-scene.ts';
 import { actionStatus, runAction, type Shortcut } from '../action.ts';
 import { actionContext } from '../context.ts';
 import { NODE_ACTIONS } from '../node-actions.ts';
@@ -16,7 +17,7 @@ export function press(event: KeyboardEvent, session: Session): void {
   consume(event);
   const digit = digitOf(event);
   if (digit === undefined) void runShortcut(SHORTCUTS[act], act in NODE_ACTIONS ? selectingSession(session) : session);
-  else session.select({ type: 'node', node: digit });
+  else if (!stageScene.get(session).isHidden) session.select({ type: 'node', node: digit });
 }
 
 /** In a comparison, the selected node may be one of the second run. */

@@ -1,11 +1,12 @@
 /** All scenarios in chapters, to be looked through or searched; and the way to a cluster of one's own. */
 
-import { type KeyboardEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { CHAPTERS } from '#scenario';
 import { Button } from '../../controls/button.tsx';
 import { Dialog } from '../../controls/dialog.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { everydayWords, findAnswers } from '../../controls/search.ts';
+import { openScenario } from '../../course/search/open-answer.ts';
 import { useWork } from '../../files/work.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { openExampleLogs } from '../../stage/given/open-logs.ts';
@@ -35,7 +36,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
   }, []);
   const open = ({ id }: Listed) => {
     onClose();
-    void session.openPreset(id);
+    void openScenario(session, id);
   };
   const press = (event: KeyboardEvent) => {
     const [first] = found;
@@ -87,6 +88,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
         onKeyDown={press}
       />
       <OpenOne onClose={onClose} />
+      <LastChangedRun onClose={onClose} />
       {typed.trim() === '' && <ChapterIndex list={list} />}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: arrows walk from card to card; each card is a button. */}
       <div ref={list} className={styles.list} onKeyDown={walk}>
@@ -165,6 +167,23 @@ function OpenOne({ onClose }: { readonly onClose: () => void }) {
         {gallery.present}
       </Button>
     </div>
+  );
+}
+
+/** Leads back to the user's latest work in this tab, which neither Undo nor the browser's history may have any more. */
+function LastChangedRun({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const session = useSession();
+  const { gallery } = useText().top;
+  const [address] = useState(() => session.lastChangedRun());
+  if (address === undefined) return null;
+  const open = (): void => {
+    onClose();
+    void session.openLink(address);
+  };
+  return (
+    <Button className={styles.lastChanged} onClick={open}>
+      {gallery.lastChanged}
+    </Button>
   );
 }
 

@@ -50,6 +50,7 @@ export function allActions(text: Catalogue, frame: Frame, entries: readonly Sear
           label: ({ palette }) => palette.scenario(title),
           keywords: () => more,
           changesRun: true,
+          worksWithoutRun: true,
           run: ({ session }) => openScenario(session, id),
         },
       }),

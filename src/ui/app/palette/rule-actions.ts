@@ -17,6 +17,7 @@ export function ruleActions(text: Catalogue): readonly ListedAction[] {
         label: () => words.whyRule(title),
         keywords: () => `${keywords} ${rule.en.keywords}`,
         changesRun: true,
+        worksWithoutRun: true,
         run: ({ session }) => openRule(session, text, rule),
       },
     };

@@ -1,9 +1,9 @@
-import { coverScreen, currentRoute, levelOf } from '#page/route.ts';
+import { currentRoute } from '#page/route.ts';
 import { ruleById } from '#scenario';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
 import { openRule } from '../../compare/open-rule.ts';
-import { hasLevels, openAtLevel } from '../../state/levels.ts';
+import { canCoverPage, coverPage } from '../../state/cover.ts';
 import { openLesson } from '../../state/open-lesson.ts';
 import { isPresenting } from '../../state/presenting.ts';
 import { ALL_CHAPTERS } from '../lesson/chapters.ts';
@@ -12,7 +12,7 @@ import type { Answer } from './answers.ts';
 
 /** An embed shows only runs. */
 export function canOpenAnswer({ kind }: Answer): boolean {
-  return hasLevels() || kind === 'rule' || kind === 'scenario';
+  return canCoverPage() || kind === 'rule' || kind === 'scenario';
 }
 
 export async function openAnswer(session: Session, text: Catalogue, { kind, id }: Answer): Promise<void> {
@@ -35,8 +35,9 @@ export async function openAnswer(session: Session, text: Catalogue, { kind, id }
 /** In a presented lecture, a scenario opens over the slide, as a rule does. */
 export async function openScenario(session: Session, id: string): Promise<void> {
   const route = currentRoute();
-  if (!isPresenting() || route.parameters.item === undefined) return session.openPreset(id);
-  const opened = await openAtLevel(levelOf(route) + 1, `#${id}`);
-  if (opened.scenario().name !== id) session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
-  else if (route === currentRoute()) coverScreen();
+  const slide = route.covered ?? route;
+  const isOverSlide = isPresenting() && slide.screen === route.screen && slide.parameters.item !== undefined;
+  if (!isOverSlide) return session.openPreset(id);
+  const isOpen = await coverPage(`#${id}`, (opened) => opened.scenario().name === id);
+  if (!isOpen) session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
 }

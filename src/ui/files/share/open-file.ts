@@ -21,12 +21,13 @@ const PROBLEMS_SHOWN = 3;
 
 /** Reports the progress and the outcome through `say`. */
 export function openSources(
-  session: Session,
+  shown: Session,
   text: Catalogue,
   pending: readonly Source[] | Promise<readonly Source[]>,
   say: Work['say'],
   stop: AbortSignal,
 ): Promise<void> {
+  const session = shown.forNewRun();
   const words = text.share.files;
   return reportingProblems(text, say, async () => {
     const sources = await pending;

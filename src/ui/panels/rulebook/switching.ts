@@ -18,7 +18,8 @@ export function setBrokenRules(session: Session, text: Catalogue, brokenRules: r
 }
 
 /** Opens a preset, and breaks the rule unless the preset already does. */
-export async function openBroken(session: Session, text: Catalogue, preset: string, rule: BreakId): Promise<void> {
+export async function openBroken(shown: Session, text: Catalogue, preset: string, rule: BreakId): Promise<void> {
+  const session = shown.forNewRun();
   await session.openPreset(preset);
   if (!session.scenario().cluster.brokenRules.includes(rule)) await setBrokenRules(session, text, [rule]);
 }

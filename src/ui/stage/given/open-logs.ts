@@ -45,7 +45,7 @@ export function scenarioWithLogs({ name, seed, cluster }: Scenario, given: Given
 
 export async function openEditor(session: Session, scenario: Scenario): Promise<void> {
   await session.openScenario(scenario, 0);
-  chooseView(session, { name: 'logs' });
+  chooseView(session.forNewRun(), { name: 'logs' });
 }
 
 export function openExampleLogs(session: Session): Promise<void> {

@@ -16,6 +16,7 @@ export const TOP_EN = {
     count: (count: number) => (count === 0 ? 'No matching scenario' : count === 1 ? '1 scenario' : `${count} scenarios`),
     open: 'Currently open:',
     present: 'Present',
+    lastChanged: 'Open the run that I changed last',
   },
 
   /** What each panel shows, in the list of all panels and to be searched. */

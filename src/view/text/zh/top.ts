@@ -16,6 +16,7 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
     count: (count) => (count === 0 ? '没有匹配的场景' : `${count} 个场景`),
     open: '当前打开：',
     present: '开始演示',
+    lastChanged: '打开我最近修改过的运行',
   },
   panels: {
     events: '按步骤列出所有事件',
