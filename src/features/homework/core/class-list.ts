@@ -1,6 +1,6 @@
 /** Recognises an export of Canvas, Moodle, Blackboard or Brightspace, or another class list, and finds its students. */
 import { studentKey } from './documents.ts';
-import { guessName, listOfNames, nameAt, nameColumnsOf, withIds } from './name-columns.ts';
+import { guessName, listOfNames, nameAt, nameColumnsOf, possibleNameColumns, withIds } from './name-columns.ts';
 import { isSameName } from './name-index.ts';
 import { type Cell, range, readTable, type Table, type TableProblem, textAt } from './table.ts';
 
@@ -285,10 +285,10 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
   if (counts[id] === 0) throw new ClassListError({ code: 'no-ids' });
   const names = nameColumnsOf(header);
   const hasGuessedNames = names.length === 0;
-  const nameOf = (row: Row): string => (hasGuessedNames ? guessName(row, header, id) : nameAt(row, names));
-  const students = rows
+  const body = rows
     .slice(header === undefined ? 0 : rows.indexOf(header) + 1)
-    .filter((row) => (textAt(row, id) === '' ? nameAt(row, names) !== '' : textAt(row, id) !== textAt(header, id)))
-    .map((row) => ({ row, id: textAt(row, id), name: nameOf(row) }));
+    .filter((row) => (textAt(row, id) === '' ? nameAt(row, names) !== '' : textAt(row, id) !== textAt(header, id)));
+  const guesses = hasGuessedNames ? possibleNameColumns(body, header, id) : [];
+  const students = body.map((row) => ({ row, id: textAt(row, id), name: hasGuessedNames ? guessName(row, guesses) : nameAt(row, names) }));
   return { system: 'other', table, header, students: withIds(students, header), hasGuessedNames, idColumns: [id], firstScoreColumn: 0 };
 }

@@ -29,11 +29,20 @@ export const nameAt = (row: Row, columns: readonly number[]): string =>
 
 /** These columns describe a student's class or grade. */
 const COURSE_HEADING = /^(?:section|group|class|course|team|lab|tutor(?:ial)?|marks?|grade|score|班级|小组|专业|成绩)$/i;
+const REMARK_HEADING = /\b(?:remarks?|comments?|notes?|feedback|status)\b|备注|评语|说明/i;
 
-/** For a list without a known heading for names: returns the first cell with letters that could be a name, or an empty string. */
-export function guessName(row: Row, header: Row | undefined, idColumn: number): string {
-  const candidates = row.filter((_, column) => column !== idColumn && !COURSE_HEADING.test(textAt(header, column)));
-  return candidates.find(({ text }) => /\p{L}/u.test(text))?.text ?? '';
+/** For a list without a known heading for names: returns the columns that could hold them. Most students have a name of their own. */
+export function possibleNameColumns(rows: readonly Row[], header: Row | undefined, idColumn: number): readonly number[] {
+  const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
+  const hasOtherHeading = (column: number): boolean =>
+    [COURSE_HEADING, REMARK_HEADING].some((heading) => heading.test(textAt(header, column)));
+  const distinctTexts = (column: number): number => new Set(rows.map((row) => textAt(row, column)).filter(Boolean)).size;
+  return range(0, width).filter((column) => column !== idColumn && !hasOtherHeading(column) && 2 * distinctTexts(column) >= rows.length);
+}
+
+/** Returns the first of these cells that has letters, or an empty string. */
+export function guessName(row: Row, columns: readonly number[]): string {
+  return columns.map((column) => textAt(row, column)).find((text) => /\p{L}/u.test(text)) ?? '';
 }
 
 /** Gives each student without an id one that the lecturer can tell apart: an email address or username, or else the name. */
