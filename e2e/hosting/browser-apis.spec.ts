@@ -157,6 +157,18 @@ test('with the browser’s setting that blocks all site data, the lab runs in me
   await context.close();
 });
 
+test('a chapter says that answers are not kept if the browser blocks site data', async ({ page }) => {
+  await page.addInitScript(() => {
+    const block = () => {
+      throw new DOMException('blocked', 'SecurityError');
+    };
+    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: block });
+  });
+  await page.goto(`${site.url}#learn?chapter=commit-rule`);
+  await page.locator('article [data-section]').last().scrollIntoViewIfNeeded();
+  await expect(page.getByRole('alert').filter({ hasText: 'course progress and your work are not kept' })).toBeInViewport();
+});
+
 test('where the script cannot run, the HTML says what to do; a sandbox with CORS runs the lab', async ({ page }) => {
   const advice = 'It needs a web server and cannot be opened as a file';
   await page.goto(pathToFileURL(join(DIST, 'index.html')).href);

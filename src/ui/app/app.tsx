@@ -21,6 +21,7 @@ import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
 import { Shell } from './shell.tsx';
 import '../styles/print.css';
 import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
+import { StorageNotice } from '../controls/notices/storage-notice.tsx';
 import { Transport } from '../playback/timeline/transport.tsx';
 import { TopBar } from './header/top-bar.tsx';
 
@@ -82,6 +83,7 @@ function PageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
     <div className={styles.frame}>
       <TopBar screen={screen} />
       <OfflineNotice />
+      <StorageNotice />
       <ScreenBody screen={screen} />
     </div>
   );

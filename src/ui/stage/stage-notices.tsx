@@ -17,7 +17,7 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
     <>
       <NoticeBar />
       <RejectedView />
-      {!isPresented && <StorageNotice />}
+      {!isPresented && <StorageNotice isBesideRun />}
       {!isPresented && <OfflineNotice />}
       <Status isPresented={isPresented} />
       <RandomFaults />

@@ -1,6 +1,6 @@
-/** Says that settings will not be kept. Unlike the session's notices, which playing clears, it stays until it is dismissed. */
+/** Says that settings and work will not be kept. Unlike the session's notices, which playing clears, it stays until it is dismissed. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { isWritable } from '#page/storage.ts';
 import { noticeText } from '#view/text';
@@ -16,13 +16,14 @@ function storageProblem(): string | null {
 /** Set once the user dismisses the notice. It cannot be stored, and must outlive the component. */
 let isDismissed = false;
 
-export function StorageNotice() {
+/** `isBesideRun`: the session's notices are shown too, and one of them may say the same. */
+export function StorageNotice({ isBesideRun = false }: { readonly isBesideRun?: boolean }): ReactNode {
   const [code, setCode] = useState(() => (isDismissed ? null : storageProblem()));
   const dismiss = () => {
     isDismissed = true;
     setCode(null);
   };
-  const isShownBySession = useSessionState(({ notice }) => notice?.code === code);
+  const isShownBySession = useSessionState(({ notice }) => isBesideRun && notice?.code === code);
   if (code === null || isShownBySession) return null;
   return <Row code={code} onDismiss={dismiss} />;
 }
