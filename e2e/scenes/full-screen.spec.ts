@@ -1,12 +1,24 @@
 /** Present in a real window with real key presses. In full screen the browser handles Esc itself, which synthetic key events do not show. */
 import { execFileSync } from 'node:child_process';
+import { firefox } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
 import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs';
+// biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
+import { findFirefox } from '../../scripts/testing/find-engines.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { chromium, expect, test, watch } from '../support/test.ts';
 import { startXServer, tied } from '../support/x-server.ts';
 
 const [XVFB, OPENBOX, XDOTOOL] = ['Xvfb', 'openbox', 'xdotool'].map((name) => onPath([name]));
+
+/** Imitates a browser that has no Keyboard Lock API, and rejects the option that replaces it. */
+function removeKeyboardLock(): void {
+  Object.defineProperty(navigator, 'keyboard', { value: undefined });
+  const { requestFullscreen } = Element.prototype;
+  Element.prototype.requestFullscreen = function (options) {
+    return options?.keyboardLock ? Promise.reject(new DOMException('No lock', 'NotSupportedError')) : requestFullscreen.call(this);
+  };
+}
 
 for (const hasKeyboardLock of [true, false]) {
   test(`a presentation outlasts full screen, ${hasKeyboardLock ? 'with' : 'without'} the keyboard lock`, async ({ baseURL }) => {
@@ -19,7 +31,7 @@ for (const hasKeyboardLock of [true, false]) {
     try {
       const context = await browser.newContext({ baseURL, viewport: null, serviceWorkers: 'block' });
       await watch(context);
-      if (!hasKeyboardLock) await context.addInitScript(() => Object.defineProperty(navigator, 'keyboard', { value: undefined }));
+      if (!hasKeyboardLock) await context.addInitScript(removeKeyboardLock);
       const page = await context.newPage();
       await new ClusterPage(page).open('#figure-7', 'learn');
       // A synchronous call that waits forever would also stop the test's own timeout.
@@ -79,3 +91,45 @@ for (const hasKeyboardLock of [true, false]) {
     }
   });
 }
+
+test('Firefox stays in full screen when progress is saved and when Esc closes a dialog', { tag: '@ci' }, async ({ baseURL }) => {
+  const executablePath = findFirefox();
+  // biome-ignore lint/suspicious/noSkippedTests: only where the programs are missing. CI installs them.
+  test.skip([XVFB, OPENBOX, XDOTOOL, executablePath].includes(undefined), 'Needs Firefox, Xvfb, openbox and xdotool on PATH.');
+  const server = await startXServer(XVFB);
+  const env = { ...process.env, DISPLAY: server.display, WAYLAND_DISPLAY: '' };
+  const windowManager = tied(OPENBOX, [], env);
+  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, headless: false, env });
+  try {
+    const page = await browser.newPage({ viewport: null });
+    await page.goto(`${baseURL}#?lesson=lessons/02-election`);
+    await expect(page.locator('[data-settled="true"]')).toBeVisible({ timeout: 60_000 });
+    await page.evaluate(() => {
+      const persist = navigator.storage.persist.bind(navigator.storage);
+      navigator.storage.persist = () => Object.assign(window, { hasAsked: true }) && persist();
+    });
+    const xdotool = (...args) => execFileSync(XDOTOOL, args, { env, timeout: 30_000 });
+    const state = () => page.evaluate(() => ({ isFullScreen: document.fullscreenElement !== null, hasAsked: 'hasAsked' in window }));
+    const progress = () => page.evaluate(() => localStorage.getItem('flotilla/course'));
+    const id = `${xdotool('search', '--sync', '--onlyvisible', '--name', 'Flotilla')}`.split('\n')[0];
+    xdotool('windowactivate', '--sync', id, 'mousemove', '--window', id, '8', '600', 'click', '1');
+
+    xdotool('key', 'p');
+    await expect.poll(state).toEqual({ isFullScreen: true, hasAsked: false });
+    const before = await progress();
+    xdotool('key', 'Next');
+    await expect.poll(progress).not.toBe(before);
+    xdotool('key', 'q');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    xdotool('key', 'Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    expect(await state()).toEqual({ isFullScreen: true, hasAsked: false });
+
+    xdotool('key', 'Escape');
+    await expect.poll(state).toEqual({ isFullScreen: false, hasAsked: true });
+  } finally {
+    await browser.close();
+    await windowManager.end();
+    await server.end();
+  }
+});

@@ -8,6 +8,7 @@
  */
 import { useSyncExternalStore } from 'react';
 import { browserStorage, type Codec, onOtherTabWrite, parseItem, readItem, storedKeys, writeItem } from '../storage.ts';
+import { requestPersistence } from './persistence.ts';
 
 /** Holds damaged values, as `flotilla/damaged/NUMBER/KEY`. */
 export const DAMAGED_PREFIX = 'flotilla/damaged/';
@@ -317,20 +318,8 @@ export class WorkStore {
   }
 }
 
-let hasAskedToPersist = false;
-
-/** Asks the browser not to evict this site's storage. It may refuse, and the page works the same either way. */
-async function askToPersist(): Promise<void> {
-  if (hasAskedToPersist) return;
-  hasAskedToPersist = true;
-  await navigator.storage.persist();
-}
-
 /** The work of this browser. */
-export const workStore = new WorkStore(
-  () => browserStorage('local'),
-  () => void askToPersist().catch(() => {}),
-);
+export const workStore = new WorkStore(() => browserStorage('local'), requestPersistence);
 onOtherTabWrite(() => workStore.refresh());
 globalThis.addEventListener?.('beforeunload', (event) => {
   if (workStore.warnsOnLeaving()) event.preventDefault();

@@ -47,15 +47,26 @@ export function toggleFullScreen(): void {
   else enterFullScreen();
 }
 
-/** The Keyboard Lock API, which only some browsers have. */
+/** Chromium's Keyboard Lock API. */
 function keyboard(): { lock(keys: readonly string[]): Promise<void>; unlock(): void } | undefined {
   return Reflect.get(navigator, 'keyboard');
+}
+
+/** Other browsers lock the keyboard through this option. One that knows the option but cannot lock rejects the request. */
+async function requestFullScreen(): Promise<void> {
+  const options: FullscreenOptions & { readonly keyboardLock: 'browser' } = { keyboardLock: 'browser' };
+  try {
+    await document.documentElement.requestFullscreen(options);
+  } catch (error) {
+    if (!(error instanceof DOMException && error.name === 'NotSupportedError')) throw error;
+    await document.documentElement.requestFullscreen();
+  }
 }
 
 function enterFullScreen(): void {
   // Browsers refuse full screen without a click or a key, as when a link opens a presentation. The next request may well succeed.
   const hasGesture = navigator.userActivation?.isActive !== false;
-  void attempt(() => document.documentElement.requestFullscreen().then(() => true), TIMEOUT).then((isGranted) =>
+  void attempt(() => requestFullScreen().then(() => true), TIMEOUT).then((isGranted) =>
     store.setState({ isFullScreenRefused: hasGesture && isGranted !== true && !document.fullscreenElement }),
   );
   // With the lock, Esc reaches the page and can close an overlay without ending full screen.
