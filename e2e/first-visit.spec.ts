@@ -133,3 +133,13 @@ test('the first picture waits for nothing but the page itself', async ({ page })
   await expect(cluster.node(3)).toBeVisible();
   await cluster.playToLeader();
 });
+
+test('every script of the page has a hashed name, so a cached script never meets a newer page', async ({ request }) => {
+  const html = await (await request.get('./')).text();
+  const scripts = [...html.matchAll(/<script[^>]* src="([^"]*)"/g)].map(([, address]) => address);
+  expect(scripts).toContainEqual(expect.stringContaining('first-visit'));
+  for (const address of scripts) {
+    expect(address).toMatch(/-[0-9a-f]{8}\.js$/);
+    expect((await request.get(address)).ok(), address).toBe(true);
+  }
+});

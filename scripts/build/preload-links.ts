@@ -1,10 +1,18 @@
 /** Vite plugin: lets the page request the scripts that the first picture of a link needs in one round trip. public/first-visit.js reads the lists. */
-import { basename } from 'node:path';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
 export function preloadLinks(): Plugin {
+  // The script must match the page's attributes, so the page loads a copy with a hashed name. Cached older pages still load the original.
+  const source = readFileSync(resolve(import.meta.dirname, '../../public/first-visit.js'), 'utf8');
+  const fileName = `first-visit-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`;
   return {
     name: 'preload-links',
+    generateBundle() {
+      this.emitFile({ type: 'asset', fileName, source });
+    },
     transformIndexHtml: {
       order: 'post',
       handler(html, { bundle = {} }) {
@@ -19,7 +27,9 @@ export function preloadLinks(): Plugin {
         const [first = ''] = /<script type="module".*?<\/script>(?:\s*<link rel="modulepreload".*?>)*/.exec(html) ?? [];
         const [, styles = ''] = /<link rel="stylesheet" crossorigin href="(.*?)"/.exec(html) ?? [];
         const early = `${first}\n    <link rel="preload" as="style" crossorigin href="${styles}">`;
-        return html.replace(first, '').replace('<script src="./first-visit.js"', `${early}\n    $& ${attributes.join(' ')}`);
+        return html
+          .replace(first, '')
+          .replace('<script src="./first-visit.js"', `${early}\n    <script src="./${fileName}" ${attributes.join(' ')}`);
       },
     },
   };
