@@ -67,7 +67,7 @@ export default defineConfig({
     versionTag(import.meta.dirname),
     // The manual embeds the page.
     manual(`${POLICY}; frame-src 'self'`),
-    ...[compiledAhead(), playedPresets(), preloadLinks(), previews(), notices.main, serviceWorker()].map((plugin) => ({
+    ...[compiledAhead(), playedPresets(), preloadLinks(), ...previews(), notices.main, serviceWorker()].map((plugin) => ({
       ...plugin,
       apply: productOnly,
     })),

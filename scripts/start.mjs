@@ -1,11 +1,12 @@
-/** `npm start`: builds the page, then serves it as the installed `flotilla` command does. */
+/** `npm start`: builds the page if it has changed, then serves it as the installed `flotilla` command does. */
 import { resolve } from 'node:path';
-import { build, runnerImport } from 'vite';
+import { runnerImport } from 'vite';
 
 const root = resolve(import.meta.dirname, '..');
 
 // Otherwise runnerImport sets it to "development", and the build would bundle React's development version.
 process.env.NODE_ENV ??= 'production';
-const { module } = await runnerImport(resolve(root, 'src/cli/start.ts'), { configFile: false, root });
+const load = async (path) => (await runnerImport(resolve(root, path), { configFile: false, root })).module;
+const [{ startCommand }, { PAGE_BUILDER }] = await Promise.all([load('src/cli/start.ts'), load('scripts/build/start-build.ts')]);
 
-process.exitCode = await module.startCommand(process.argv.slice(2), root, () => build({ root, logLevel: 'error' }));
+process.exitCode = await startCommand(process.argv.slice(2), root, PAGE_BUILDER);

@@ -5,18 +5,12 @@
 import { PRESETS, presetSketch, presetWords } from '#scenario';
 import { ringOf } from '#view/library';
 import { LANGUAGES } from '#view/text';
-import { PREVIEW, previewPicture } from './preview-picture.ts';
+import { previewPicture } from './preview-picture.ts';
+import { type Preview, tagsOf } from './preview-tags.ts';
 
 export interface Asset {
   readonly fileName: string;
   readonly source: string | Buffer;
-}
-
-export interface Preview {
-  readonly title: string;
-  readonly description: string;
-  /** Its address, whole wherever the site's is known. */
-  readonly image: string;
 }
 
 /** Chats want whole addresses; `site` is empty where the build does not know its own. */
@@ -37,20 +31,6 @@ export function previewPages(site: string): readonly Asset[] {
     pictures.set(key, picture);
     return [...pages, { fileName: `s/${id}.png`, source: picture }];
   });
-}
-
-/** As attributes of <meta>. */
-export function tagsOf({ title, description, image }: Preview): readonly Readonly<Record<string, string>>[] {
-  return [
-    { property: 'og:type', content: 'website' },
-    { property: 'og:site_name', content: 'Flotilla' },
-    { property: 'og:title', content: title },
-    { property: 'og:description', content: description },
-    { property: 'og:image', content: image },
-    { property: 'og:image:width', content: `${PREVIEW.width}` },
-    { property: 'og:image:height', content: `${PREVIEW.height}` },
-    { name: 'twitter:card', content: 'summary_large_image' },
-  ];
 }
 
 function pageOf(id: string, language: string, preview: Preview): string {

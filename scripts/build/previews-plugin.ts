@@ -1,37 +1,46 @@
 /**
  * What chats show of a link: tags on the page itself, and a page for each scenario (preview-pages.ts). `SITE=https://example.org/lab/ npm run build`
- * writes whole addresses of pictures, which most chats want.
+ * writes absolute addresses of pictures, which most chats need.
  */
 import { resolve } from 'node:path';
 import { type Plugin, runnerImport } from 'vite';
 import type * as Pages from './preview-pages.ts';
+import { tagsOf } from './preview-tags.ts';
 
-/** What the page itself is shown with. */
-const OPENING = 's/calm-election.png';
+/** The folder of the build that holds the scenarios' pages and pictures. */
+export const PREVIEW_FOLDER = 's';
+/** The name of the plugin that fills that folder. `npm start` leaves it out, and fills the folder later. */
+export const PREVIEW_FILES_PLUGIN = 'preview-files';
 
-export function previews(): Plugin {
+/** The picture for the page itself. */
+const OPENING = `${PREVIEW_FOLDER}/calm-election.png`;
+
+export function previews(): readonly Plugin[] {
   const site = siteOf(process.env.SITE);
-  let loaded: Promise<{ readonly module: typeof Pages }> | undefined;
-  const pages = async () => {
-    loaded ??= runnerImport<typeof Pages>(resolve(import.meta.dirname, 'preview-pages.ts'), { configFile: false });
-    return (await loaded).module;
-  };
-  return {
-    name: 'previews',
-    async transformIndexHtml(html) {
+  const tags: Plugin = {
+    name: 'preview-tags',
+    transformIndexHtml(html) {
       const [, title = ''] = /<title>([^<]*)/.exec(html) ?? [];
       const [, description = ''] = /name="description"\s+content="([^"]*)"/.exec(html) ?? [];
-      const { tagsOf } = await pages();
       return tagsOf({ title, description, image: site + OPENING }).map((attrs) => ({ tag: 'meta', attrs: { ...attrs }, injectTo: 'head' }));
     },
+  };
+  const files: Plugin = {
+    name: PREVIEW_FILES_PLUGIN,
     async generateBundle() {
-      const { previewPages } = await pages();
-      for (const asset of previewPages(site)) this.emitFile({ type: 'asset', ...asset });
+      for (const asset of await previewFiles()) this.emitFile({ type: 'asset', ...asset });
     },
   };
+  return [tags, files];
 }
 
-/** With a slash at its end. */
+/** Returns the page and the picture of every scenario. */
+export async function previewFiles(): Promise<readonly Pages.Asset[]> {
+  const { module } = await runnerImport<typeof Pages>(resolve(import.meta.dirname, 'preview-pages.ts'), { configFile: false });
+  return module.previewPages(siteOf(process.env.SITE));
+}
+
+/** Returns the address with a slash at its end. */
 function siteOf(address: string | undefined): string {
   if (address === undefined || address === '') return '';
   if (!URL.canParse(address)) throw new Error(`SITE is no address: ${address}`);

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'vite';
+import { PREVIEW_FOLDER } from './previews-plugin.ts';
 import { NOTICES } from './third-party.ts';
 
 const SOURCE = resolve(import.meta.dirname, '../../src/service-worker.ts');
@@ -50,7 +51,7 @@ function filesOf(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile() && !entry.name.endsWith('.map') && ![NAME, NOTICES].includes(entry.name))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
-    .filter((name) => !name.startsWith('s/'))
+    .filter((name) => !name.startsWith(`${PREVIEW_FOLDER}/`))
     .sort();
 }
 

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { get, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -64,4 +66,21 @@ test('a wildcard host is announced by the addresses that students can type', () 
   expect(pageAddresses('0.0.0.0', 8090, interfaces)).toEqual(['http://127.0.0.1:8090/', 'http://192.0.2.7:8090/']);
   expect(pageAddresses('127.0.0.1', 8090, interfaces)).toEqual(['http://127.0.0.1:8090/']);
   expect(pageAddresses('::1', 8090, interfaces)).toEqual(['http://[::1]:8090/']);
+});
+
+test('the page is served at once, while a request for a preview waits until the previews are added', async () => {
+  const folder = folderWith({ 'index.html': 'page' });
+  let finish = () => {};
+  const added = new Promise<void>((resolve) => (finish = resolve));
+  const server = pageServer(folder, () => added);
+  onTestFinished(() => void server.close().closeAllConnections());
+  await listen(server, { host, port: 0, strictPort: true });
+  const textAt = async (path) => (await fetch(`http://${host}:${(server.address() as AddressInfo).port}/${path}`)).text();
+  const preview = textAt('s/figure-8.html');
+  await once(server, 'request');
+  expect(await textAt('')).toBe('page');
+  mkdirSync(join(folder, 's'));
+  writeFileSync(join(folder, 's/figure-8.html'), 'preview');
+  finish();
+  expect(await preview).toBe('preview');
 });

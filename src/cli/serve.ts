@@ -49,9 +49,15 @@ export function serveSettings({ values, positionals }: Arguments<typeof SERVE.op
   return { host, port, strictPort: values['strict-port'], open: !values['no-open'] };
 }
 
-/** Starts the server and returns once it listens. The process then lives until it gets a signal. */
-export async function serve(root: string, settings: ServeSettings, terminal: Terminal): Promise<number> {
-  const port = await listen(pageServer(builtPage(root)), settings);
+/**
+ * Starts the server and returns once it listens. The process then lives until it gets a signal.
+ * `addPreviews` completes the build in the background, once the server listens.
+ */
+export async function serve(root: string, settings: ServeSettings, terminal: Terminal, addPreviews?: () => Promise<void>): Promise<number> {
+  let previewsAdded: Promise<void> | undefined;
+  const server = pageServer(builtPage(root), () => previewsAdded);
+  const port = await listen(server, settings);
+  previewsAdded = addPreviews?.();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(0));
   const [address = '', ...others] = pageAddresses(settings.host, port, networkInterfaces());
   terminal.say(`Flotilla runs at ${address} (Ctrl-C ends it)`);
@@ -60,8 +66,8 @@ export async function serve(root: string, settings: ServeSettings, terminal: Ter
   return 0;
 }
 
-/** Creates a read-only server for the files in `folder`. */
-export function pageServer(folder: string): Server {
+/** Creates a read-only server for the files in `folder`. Share links to the previews in s/, so a request for one waits until they exist. */
+export function pageServer(folder: string, previewsAdded?: () => Promise<void> | undefined): Server {
   const sendFile = sirv(folder, {
     // Looks at the disk for each request, so that a rebuild needs no restart.
     dev: true,
@@ -69,7 +75,8 @@ export function pageServer(folder: string): Server {
     // Files in assets/ have their hash in their name, so a browser may keep them and their compiled code.
     setHeaders: (response, path) => path.startsWith('/assets/') && response.setHeader('Cache-Control', 'max-age=31536000, immutable'),
   });
-  return createServer((request, response) => {
+  return createServer(async (request, response) => {
+    if (request.url?.startsWith('/s/')) await previewsAdded?.();
     // The page needs no ranges, and sirv throws on a reversed one.
     delete request.headers.range;
     if (request.method === 'GET' || request.method === 'HEAD') sendFile(request, response);

@@ -1,0 +1,15 @@
+/** Adds the previews for chats to dist/. `npm start` runs this in a process of its own, while it already serves the page. */
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { runnerImport } from 'vite';
+
+const { module } = await runnerImport(resolve(import.meta.dirname, 'previews-plugin.ts'), { configFile: false });
+const files = await module.previewFiles();
+
+// The folder appears whole or not at all, so that a later start can tell whether this one finished.
+const folder = resolve(import.meta.dirname, '../../dist', module.PREVIEW_FOLDER);
+const unfinished = `${folder}-${process.pid}`;
+mkdirSync(unfinished);
+for (const { fileName, source } of files) writeFileSync(join(unfinished, basename(fileName)), source);
+if (existsSync(folder)) rmSync(unfinished, { recursive: true });
+else renameSync(unfinished, folder);
