@@ -5,7 +5,7 @@ import { isClusterView, type ViewName } from '#scenario';
 import { entryAt, type Flight, lastIndexOf } from '#sim';
 import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
 import { cellText } from '#view/log';
-import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, isWaiting, TOKEN, tallyRow, tokenOf } from '#view/stage';
+import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, halfRow, isWaiting, TOKEN, tokenOf } from '#view/stage';
 import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSessionState, useText } from '../session-context.tsx';
@@ -16,7 +16,7 @@ import { Card, Cell, MessageSample } from '../stage/ring/flight/message-body.tsx
 import { TokenShape } from '../stage/ring/flight/token.tsx';
 import { useContents } from '../stage/ring/flight/use-content.ts';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
-import { Tally } from '../stage/ring/node/node-words.tsx';
+import { Tally } from '../stage/tally/tally.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import { useHidesLogs, useIsAsking } from '../state/stage-scene.ts';
 import { useMarks } from '../state/step.ts';
@@ -47,7 +47,7 @@ function StageRows({ view }: { readonly view: ViewName }): ReactNode {
 }
 
 const SAMPLE_ARROW = { ...arrowPaths({ from: { x: -30, y: 0 }, to: { x: 30, y: 0 } }, 5), thickness: 5 };
-const SAMPLE_DOTS = (['filled', 'empty', 'struck'] as const).map((state, position) => ({ id: position + 1, state }));
+const SAMPLE_TALLY = halfRow({ of: 'votes', index: 0, halves: [] }, { voters: [1, 2, 3], have: [1], needed: 2 }, '');
 
 /** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
 function useMessageRows(isWanted: boolean): readonly ReactNode[] {
@@ -142,15 +142,14 @@ function useStepRows(isInLogs: boolean): readonly ReactNode[] {
     ),
   );
   return [...rows].map(([name, mark]) => {
-    const row = mark.shape === 'tally' ? tallyRow('', SAMPLE_DOTS) : undefined;
     return (
       <LegendRow key={name} name={name} means={mark.legend?.(text)[1] ?? ''}>
         {mark.shape === 'cause' && <CauseMark arrow={SAMPLE_ARROW} />}
         {mark.shape === 'trigger' && <rect x={-16} y={-8} width={32} height={16} rx={4} fill="var(--subject)" />}
         {mark.shape === 'halo' && <circle className={styles.halo} r={13} />}
-        {mark.shape === 'tally' && row !== undefined && (
-          <g transform={`translate(${-row.width / 2} 0)`}>
-            <Tally row={row} counts={mark.majority.of} />
+        {mark.shape === 'tally' && (
+          <g transform={`translate(${-SAMPLE_TALLY.width / 2} 0)`}>
+            <Tally row={SAMPLE_TALLY} />
           </g>
         )}
       </LegendRow>

@@ -127,7 +127,7 @@ export function useMarks(): readonly Mark[] {
   return useMemo(() => {
     const all = [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)];
     const newsFrom = isAtResult || chooseMarks || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
-    const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom));
+    const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom, current.frame));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
     return (chooseMarks?.(marked) ?? marked).filter(isAllowed);
   }, [current, headline, ofMajority, headlineTime, node, chooseMarks, isAtResult, isAllowed]);

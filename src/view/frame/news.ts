@@ -55,7 +55,7 @@ export function voteLines(nodes: readonly NodeView[], term: Term, of: NodeId | u
   });
 }
 
-/** The votes that are drawn: of the selected term or vote message; otherwise the one just cast, until a reply shows it. */
+/** The votes that are drawn: those of the selected term or vote message. */
 export function votesShown(frame: Frame, selected: Selected | null): readonly VoteLine[] {
   switch (selected?.type) {
     case 'term':
@@ -67,11 +67,7 @@ export function votesShown(frame: Frame, selected: Selected | null): readonly Vo
       if (message?.type === 'MsgVoteResp') return voteLines(frame.nodes, message.term, message.from).filter(({ to }) => to === message.to);
       return [];
     }
-    default: {
-      const cast = frame.facts.find((fact) => fact.type === 'VoteCast' && fact.voteType === 'MsgVote');
-      return cast?.type === 'VoteCast'
-        ? voteLines(frame.nodes, cast.term, cast.node).filter(({ from, durable }) => from === cast.node && !durable)
-        : [];
-    }
+    default:
+      return [];
   }
 }

@@ -112,6 +112,8 @@ interface Size {
 /** The heights of the row of indexes and of a line of the tally, and the width of a column of numbers. */
 export const INDEX_ROW = 20;
 export const TALLY_LINE = 18;
+/** The magnification of a tally on a roomy stage. */
+export const TALLY_SCALE = 1.4;
 export const NUMBER_COLUMN = 44;
 const NUMBERS = ['commit', 'next', 'match'] as const;
 
@@ -170,9 +172,9 @@ function fitGrid(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   if (fitting !== undefined) return fitting;
   // In a grid that scrolls, the snapshots get room of their own, so that they stay in sight.
   const pinned = content.snapshotColumns === undefined ? content : { ...content, snapshotColumns: 0 };
-  // The scrollbar takes its room from a third line of tallies if there is one, so that the rows stay in place.
+  // The scrollbar takes its room from that of the tallies if they have enough, so that the rows stay in place.
   const scrolling = measure(place, box, pinned);
-  return scrolling.tallyLines === 3 ? scrolling : measure(place, { ...box, height: box.height - SCROLLBAR }, pinned);
+  return scrolling.tallyHeight >= 3 * TALLY_LINE ? scrolling : measure(place, { ...box, height: box.height - SCROLLBAR }, pinned);
 }
 
 /** The most entries of one step for which the columns of tags give way. */
@@ -260,10 +262,12 @@ function leastColumn(free: number, inlineTerm: number, { columns, commandLetters
 export function rowSizes(place: LogPlace, width: number, rowBeside: (tallyHeight: number) => number, mostLines = 3): RowSizes {
   const rowWith = (lines: number): number => rowBeside(Math.ceil(lines * TALLY_LINE));
   const isMain = place === 'main';
-  const tallyScale = isMain && width >= 560 && rowWith(4) >= FULL_ROW ? 1.25 : 1;
+  const largeLines = Math.min(mostLines, 2);
+  const tallyScale = isMain && width >= 480 && rowWith(largeLines * TALLY_SCALE) >= FULL_ROW ? TALLY_SCALE : 1;
   const mainLines = rowWith(3) >= FULL_ROW ? 3 : rowWith(2) >= LANE_FROM ? 2 : 1;
-  const tallyLines = Math.min(mostLines, isMain ? mainLines : 1);
-  const row = clamp(rowWith(tallyLines * tallyScale), MIN_ROW, isMain ? clamp(width / 6, 72, 150) : 60);
+  const tallyLines = tallyScale > 1 ? largeLines : Math.min(mostLines, isMain ? mainLines : 1);
+  const tallyHeight = Math.ceil(tallyLines * tallyScale * TALLY_LINE) + (tallyScale > 1 && tallyLines > 1 ? SCROLLBAR : 0);
+  const row = clamp(rowBeside(tallyHeight), MIN_ROW, isMain ? clamp(width / 6, 72, 150) : 60);
   const lane = row >= LANE_FROM ? clamp(row * 0.28, 14, 36) : 0;
   const cell = Math.max(MIN_ROW - 2, row - lane - (row >= 56 ? 7 : row >= FULL_ROW ? 5 : 4));
   return {
@@ -273,7 +277,7 @@ export function rowSizes(place: LogPlace, width: number, rowBeside: (tallyHeight
     isOneLine: cell < COMMAND_CELL,
     tallyLines,
     tallyScale,
-    tallyHeight: Math.ceil(tallyLines * tallyScale * TALLY_LINE),
+    tallyHeight,
   };
 }
 

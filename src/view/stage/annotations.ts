@@ -8,6 +8,8 @@ import { along, fractions, near } from './candidates.ts';
 import type { Box, LinkPair, Point, StageLayout } from './layout.ts';
 import { bandOf, curvePoint, linkCurve, placeOf, WORDS } from './layout.ts';
 import { aroundNode, isOnLink } from './node-labels.ts';
+import { hasFixedPlaces } from './places/label-sizes.ts';
+import { usualLabelAreas } from './places/node-places.ts';
 import { MOST_IN_BANDS } from './plan/plan-stage.ts';
 import type { Area, Space } from './space.ts';
 import { wallPart } from './walls.ts';
@@ -59,9 +61,22 @@ const REQUEST_HEIGHT = 36;
 
 /** Adds the labels to `space`, which holds the nodes. */
 export function placeAnnotations(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
+  if (!hasFixedPlaces(layout)) return placeInFreeSpace(layout, space, request);
+  const rest = space.fork();
+  for (const area of usualLabelAreas(layout)) rest.take(area);
+  const places = placeInFreeSpace(layout, rest, request);
+  for (const area of annotationAreas(places)) space.take(area);
+  return places;
+}
+
+export function annotationAreas({ sides, voters, sectors, links, refusal, counter }: Annotations): readonly Area[] {
+  return [...sides, ...voters, ...sectors, ...links.values(), refusal, counter].filter((area) => area !== undefined);
+}
+
+function placeInFreeSpace(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
   const counter = request.counter === undefined ? undefined : placeCounter(space, request.counter);
   const hasPlates = request.voters.length + request.sides.length + request.sectors.length > 0;
-  const roomy = hasPlates ? withWords(layout, space) : space;
+  const roomy = hasPlates && !hasFixedPlaces(layout) ? withWords(layout, space) : space;
   const place = ({ nodes, widths }: SetLabel, target: Point = targetOf(layout, nodes)): LabelPlace | undefined =>
     space.place(plateCandidates(layout, roomy, nodes[0] ?? 0, target, widths));
   const voters = request.voters.map(({ nodes, widths }, i) => {

@@ -1,21 +1,36 @@
-import { least } from 'd3';
 import { expect, test } from 'vitest';
 import { causeArrow } from './cause-arrow.ts';
 import { extentOf, placeOf } from './layout.ts';
 import { placeName } from './message-names.ts';
 import { nodeSpace } from './node-labels.ts';
+import { badgeArea } from './places/badge.ts';
+import { distanceTo } from './space.ts';
 import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
 
-test.each(STAGES)('on a stage of %i by %i, the arrow joins its two nodes, and its name covers none', (width, height) => {
+const pairsOf = (nodes) => nodes.flatMap((a) => nodes.filter((b) => b !== a).map((b) => [a, b]));
+
+test.each(STAGES)('on a stage of %i by %i, the arrow joins its two nodes, and ends at a rim or a badge', (width, height) => {
   for (const nodes of [range(1, 3), range(1, 5), range(1, 7)]) {
     const layout = layoutFor([nodes], width, height);
-    const gap = (node, { x, y }) => Math.hypot(placeOf(layout, node).x - x, placeOf(layout, node).y - y) - extentOf(layout, node);
-    for (const [from, to] of nodes.flatMap((a) => nodes.filter((b) => b !== a).map((b) => [a, b]))) {
-      const { line, name } = causeArrow(layout, { type: 'MsgVote', from, to }, ['RequestVote', 'vote?']);
-      expect([line.from, line.to].map((end) => least(nodes, (node) => gap(node, end)))).toEqual([from, to]);
+    const gap = (node, end) =>
+      Math.min(
+        Math.hypot(placeOf(layout, node).x - end.x, placeOf(layout, node).y - end.y) - extentOf(layout, node),
+        distanceTo(badgeArea(layout, node), end),
+      );
+    for (const [from, to] of pairsOf(nodes)) {
+      const { line } = causeArrow(layout, { type: 'MsgVote', from, to }, ['RequestVote', 'vote?']);
       expect(Math.max(gap(from, line.from), gap(to, line.to))).toBeLessThan(2);
-      expect(collisions(layout, [placeName(nodeSpace(layout), name, [])])).toEqual([]);
+      const [start, end] = [from, to].map((node) => placeOf(layout, node));
+      expect((line.to.x - line.from.x) * (end.x - start.x) + (line.to.y - line.from.y) * (end.y - start.y)).toBeGreaterThan(0);
     }
+  }
+});
+
+test.each(STAGES)('on a stage of %i by %i, the name of an arrow among ten nodes covers none', (width, height) => {
+  const layout = layoutFor([range(1, 10)], width, height);
+  for (const [from, to] of pairsOf(range(1, 10))) {
+    const { name } = causeArrow(layout, { type: 'MsgVote', from, to }, ['RequestVote', 'vote?']);
+    expect(collisions(layout, [placeName(nodeSpace(layout), name, [])])).toEqual([]);
   }
 });
 

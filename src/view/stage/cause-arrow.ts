@@ -6,13 +6,15 @@ import { along, near } from './candidates.ts';
 import { bandOf, type Point, type StageLayout } from './layout.ts';
 import { type MessageName, placeName, type WantedName } from './message-names.ts';
 import { aroundNode, isOnLink } from './node-labels.ts';
+import { hasFixedPlaces } from './places/label-sizes.ts';
 import { ringRoute, rowRoute } from './routes.ts';
 import { nameSlots, slotsInBand } from './row-labels.ts';
 import { type Area, crosses, distanceTo, type Segment, type Size, type Space } from './space.ts';
 import { TOKEN, tokenSide } from './token.ts';
 
 export interface DrawnCause {
-  readonly name: WantedName;
+  /** Undefined if the name stands in the note of the message's sender. */
+  readonly name: WantedName | undefined;
   /** The line that tokens and names keep clear of. */
   readonly line?: Segment;
 }
@@ -53,7 +55,7 @@ export function triggerLabel(layout: StageLayout, node: NodeId, wordings: readon
 
 /** Returns the space for messages. A label at a node has few possible places, so its shortest wording keeps one of them. */
 export function spaceBesideCause(space: Space, cause: DrawnCause | undefined): Space {
-  if (cause === undefined || cause.line !== undefined) return space;
+  if (cause?.name === undefined || cause.line !== undefined) return space;
   const rest = space.fork();
   placeName(rest, { ...cause.name, wordings: cause.name.wordings.slice(-1) }, []);
   return rest;
@@ -88,6 +90,8 @@ export function causeArrow(
 
   const { line } = ringRoute(layout, from, to);
   const thickness = Math.round(tokenSide(layout) * 0.3);
+  if (hasFixedPlaces(layout)) return { line, thickness, ...arrowPaths(line, thickness), name: undefined };
+
   const middle = { x: (line.from.x + line.to.x) / 2, y: (line.from.y + line.to.y) / 2 };
   const { box } = bandOf(layout, to);
   const isInBand = ({ y, height }: Area): boolean => y - height / 2 >= box.top && y + height / 2 <= box.bottom;

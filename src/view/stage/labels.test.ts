@@ -6,6 +6,7 @@ import type { StageLayout } from './layout.ts';
 import { linkPairs, placeOf } from './layout.ts';
 import type { NodeLines } from './node-labels.ts';
 import { nodeSpace, placeNodeWords } from './node-labels.ts';
+import { hasFixedPlaces } from './places/label-sizes.ts';
 import type { Area } from './space.ts';
 import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
 import { tallyRows } from './tally.ts';
@@ -16,7 +17,7 @@ const FOLLOWER: NodeLines = { title: 'follower', facts: ['commit 12/14', 'voted 
 const CANDIDATE: NodeLines = {
   title: 'candidate',
   facts: ['votes'],
-  tallies: ['long', 'short', 'narrow', 'dots'].map((length) => tallyRows(VOTES, length, EN)),
+  tallies: ['long', 'short', 'dots'].map((length) => tallyRows(VOTES, length, EN)),
   isNews: false,
   isImportant: true,
   cells: 0,
@@ -32,7 +33,7 @@ function placeAll(layout: StageLayout, request: AnnotationRequest) {
   const space = nodeSpace(layout);
   const places = placeAnnotations(layout, space, request);
   const lines = layout.places.map((_, i) => (i === 0 ? CANDIDATE : layout.sectors.length > 0 ? undefined : FOLLOWER));
-  const words = placeNodeWords(layout, space, lines).map(
+  const words = placeNodeWords(layout, space, hasFixedPlaces(layout) ? [] : lines).map(
     (place, i) => place && { ...place, x: place.x + placeOf(layout, i + 1).x, y: place.y + placeOf(layout, i + 1).y },
   );
   const { sides, voters, sectors, links } = places;
@@ -59,13 +60,6 @@ test.each(STAGES)('on a stage of %i by %i no label touches a node, another label
   }
 });
 
-test.each(STAGES)('on a stage of %i by %i each of five nodes has its role beside it, and a candidate its votes', (width, height) => {
-  const { words } = placeAll(layoutFor([range(1, 5)], width, height), NOTHING);
-  expect(words.map((place) => place?.title)).toEqual(['candidate', 'follower', 'follower', 'follower', 'follower']);
-  expect(words[0].tally.flatMap(({ dots }) => dots).filter(({ state }) => state === 'filled')).toHaveLength(2);
-  expect(words[0].tally.at(-1).text).toMatch(/majority.* 3$/);
-});
-
 test('where there is room, a badge has its whole sentence, on its own side of the wall', () => {
   const sides = [range(1, 5), range(6, 12)];
   const layout = layoutFor(sides, 1020, 620);
@@ -74,10 +68,4 @@ test('where there is room, a badge has its whole sentence, on its own side of th
   expect(places.sides.map((badge) => badge?.wording)).toEqual([0, 0]);
   for (const [i, badge] of places.sides.entries())
     expect(wallPart(layout.walls, badge as Area, placeOf(layout, sides[i]?.[1] ?? 0))).toBeUndefined();
-});
-
-test('on a wide slide, the votes of the top node stand beside it, clear of its requests', () => {
-  const layout = layoutFor([range(1, 5)], 790, 335);
-  const [words] = placeAll(layout, NOTHING).words;
-  expect(Math.abs(words.x - placeOf(layout, 1).x)).toBeGreaterThan(words.width / 2);
 });

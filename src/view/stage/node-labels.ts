@@ -1,20 +1,22 @@
-/** The space that nodes take, and the places of the words beside them. */
+/** The space that nodes take, and the search for a place for their words in a cluster of ten or more. */
 import { polygonContains } from 'd3';
 import type { NodeId } from '#raft';
 import { textWidth } from '../drawing/text-width.ts';
 import { beside, directions } from './candidates.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { bandOf, extentOf, placeOf, WORDS } from './layout.ts';
+import { badgeArea } from './places/badge.ts';
 import type { Area, Size } from './space.ts';
 import { crosses, Space } from './space.ts';
 import { STRIP } from './strip.ts';
 import type { TallyRow } from './tally.ts';
 import { wallPart } from './walls.ts';
 
-/** The space taken by the nodes, the headings and, in rows, the nodes' words and logs. `padding` is added around each node. */
+/** The space taken by the nodes, their badges, the headings and, in rows, the nodes' words and logs. `padding` is added around each node. */
 export function nodeSpace(layout: StageLayout, padding: number = 0): Space {
   const space = new Space(layout.bounds);
   for (const [i, place] of layout.places.entries()) space.takeDisc(place, extentOf(layout, i + 1) + padding);
+  for (const badge of layout.places.flatMap((_, i) => badgeArea(layout, i + 1) ?? [])) space.take(badge);
   for (const area of layout.reserved) space.take(area);
   // Labels keep off the walls. Between bands, a horizontal wall stays free for the messages that end there.
   if (layout.bands.length === 0) for (const wall of layout.walls) space.takeLine(wall);
@@ -78,12 +80,12 @@ function sizeOf({ title, fact, cells, tally = [] }: Wording): Size {
 /** The direction in which a node's words keep clear of its links. */
 export function outward(layout: StageLayout, node: NodeId): Point {
   const { x, y } = placeOf(layout, node);
-  const { sectors, places, bands } = layout;
+  const { sectors, bands } = layout;
   const { centre } = bandOf(layout, node);
   if (Math.hypot(x - centre.x, y - centre.y) < 1) return bands.length > 1 ? { x: 1, y: 0 } : { x: 0, y: 1 };
   // An arc fills the stage, so its free side is the inside.
   if (sectors.length > 0) return { x: centre.x - x, y: centre.y - y };
-  if ((layout.words === 'beside' && places.length <= 7) || bands.length > 1) return { x: x < centre.x - 1 ? -1 : 1, y: 0 };
+  if (bands.length > 1) return { x: x < centre.x - 1 ? -1 : 1, y: 0 };
   return { x: x - centre.x + 1, y: y - centre.y };
 }
 

@@ -5,6 +5,7 @@ import type { NodeId } from '#raft';
 import { directions, inside, near } from './candidates.ts';
 import { bandOf, extentOf, type Point, placeOf, radiusOf, type StageLayout } from './layout.ts';
 import type { MessageLook, Traveller } from './message-spots.ts';
+import { distancePastBadge } from './places/badge.ts';
 import { nameSlots, slotsBeside, TRUNK, waitingSlots } from './row-labels.ts';
 import type { Area, Segment, Size } from './space.ts';
 import { tokenSide } from './token.ts';
@@ -41,8 +42,11 @@ export function laneOf(layout: StageLayout, sender: NodeId, receiver: NodeId): S
   const [x, y] = [(end.x - start.x) / length, (end.y - start.y) / length];
   const aside = Math.min(tokenSide(layout), layout.radius) / 2;
   const at = (along: number): Point => ({ x: start.x + x * along - y * aside, y: start.y + y * along + x * aside });
-  const edgeOf = (node: NodeId): number => Math.min(length * 0.48, (radiusOf(layout, node) + extentOf(layout, node)) / 2);
-  return { from: at(edgeOf(sender)), to: at(length - edgeOf(receiver)) };
+  const rimOf = (node: NodeId): number => (radiusOf(layout, node) + extentOf(layout, node)) / 2;
+  const leaves = Math.max(rimOf(sender), distancePastBadge(layout, sender, at(0), { x, y }));
+  const arrives = Math.max(rimOf(receiver), distancePastBadge(layout, receiver, at(length), { x: -x, y: -y }));
+  const shrink = Math.min(1, (0.96 * length) / (leaves + arrives));
+  return { from: at(leaves * shrink), to: at(length - arrives * shrink) };
 }
 
 /** Returns the places around a token, those on the outer side of its lane first. */

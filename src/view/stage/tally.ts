@@ -1,33 +1,59 @@
-/** Lays out a tally: a numbered dot for each voter, or a bar for many, then the count and the majority in words. */
+/**
+ * Lays out a tally: a slot for each voter, or a bar for many, then the count and the majority in words. The slots fill from the left with
+ * the numbers of the nodes that count, inside an outline that holds a majority.
+ */
 import type { NodeId } from '#raft';
 import type { Half } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
 import type { Majority } from '../frame/majority.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
-/** Pixels from one dot to the next and of a bar, and the most voters that get dots. */
-export const TALLY = { pitch: 17, bar: 84, mostDots: 9 } as const;
+/** Pixels from one slot to the next, of a bar, and that the outline adds; and the most voters that get slots. */
+export const TALLY = { pitch: 17, bar: 84, mostDots: 9, outline: 6 } as const;
 
 export interface TallyDot {
-  readonly id: NodeId;
+  /** Undefined for a slot that no voter has filled yet. */
+  readonly id: NodeId | undefined;
   /** `pending`: the vote or the copy counts once it is on disk. */
   readonly state: 'filled' | 'pending' | 'empty' | 'struck';
 }
 
-/** One line beside a node: dots or a bar, followed by words. */
+/** The outline around the first slots, which make a majority. */
+export interface TallyGoal {
+  readonly slots: number;
+  /** `older-term`: the entry is from an earlier term than its leader's, so even a majority of copies commits nothing. */
+  readonly state: 'open' | 'reached' | 'older-term';
+}
+
+/** Slots or a bar, followed by words. */
 export interface TallyRow {
   readonly dots: readonly TallyDot[];
+  readonly goal?: TallyGoal | undefined;
   /** The filled fraction of a bar, and the place of its tick. */
   readonly bar?: { readonly filled: number; readonly tick?: number } | undefined;
   readonly text: string;
   readonly width: number;
 }
 
-/** `wide` and `brief` have one line for each configuration. The others stack their words; `narrow` also wraps the dots, `dots` has no words, and `words` has no dots. */
-export type TallyLength = 'wide' | 'brief' | 'long' | 'short' | 'narrow' | 'dots' | 'words';
+/** The rows on one line. A joint configuration can have two. */
+export type TallyLine = readonly TallyRow[];
 
-export function tallyRow(text: string, dots: readonly TallyDot[] = [], bar?: TallyRow['bar']): TallyRow {
-  return { dots, bar, text, width: dots.length * TALLY.pitch + (bar ? TALLY.bar : 0) + textWidth(text, 12) + 3 };
+/** `wide` and `brief` have one line for each configuration. The others stack their words; `dots` has no words, and `words` has no dots. */
+export type TallyLength = 'wide' | 'brief' | 'long' | 'short' | 'dots' | 'words';
+
+/** Returns the width of a row without its words. */
+export function meterWidth({ dots, bar }: Pick<TallyRow, 'dots' | 'bar'>): number {
+  if (bar !== undefined) return TALLY.bar;
+  return dots.length === 0 ? 0 : dots.length * TALLY.pitch + TALLY.outline;
+}
+
+export function tallyRow(text: string, meter: Pick<TallyRow, 'dots' | 'goal' | 'bar'> = { dots: [] }): TallyRow {
+  const { dots, goal, bar } = meter;
+  return { dots, goal, bar, text, width: meterWidth(meter) + (text === '' ? 0 : textWidth(text, 12) + 4) };
+}
+
+export function lineWidth(line: TallyLine): number {
+  return line.reduce((sum, { width }) => sum + width, 0);
 }
 
 /** Returns the halves of a tally in reading order, the old configuration first. */
@@ -69,18 +95,37 @@ export function tallyText(majority: Majority, text: Catalogue): string {
   ].join('; ');
 }
 
-/** Returns the dots or the bar of one configuration, followed by `words`. */
-export function halfRow({ against = [], pending }: Majority, { voters, have, needed }: Half, words: string): TallyRow {
-  if (voters.length > TALLY.mostDots) return tallyRow(words, [], { filled: have.length / voters.length, tick: needed / voters.length });
-  const stateOf = (id: NodeId): TallyDot['state'] => {
-    if (have.includes(id)) return 'filled';
-    if (against.includes(id)) return 'struck';
-    return id === pending ? 'pending' : 'empty';
-  };
-  return tallyRow(
-    words,
-    voters.map((id) => ({ id, state: stateOf(id) })),
+/** Returns the slots or the bar of one configuration, followed by `words`. */
+export function halfRow({ against = [], pending, olderTerm }: Majority, { voters, have, needed }: Half, words: string): TallyRow {
+  if (voters.length > TALLY.mostDots)
+    return tallyRow(words, { dots: [], bar: { filled: have.length / voters.length, tick: needed / voters.length } });
+  const uncounted = voters.filter((id) => !have.includes(id));
+  const dotsOf = (ids: readonly NodeId[], state: TallyDot['state']): readonly TallyDot[] => ids.map((id) => ({ id, state }));
+  const struck = uncounted.filter((id) => against.includes(id));
+  const saving = uncounted.filter((id) => id === pending && !struck.includes(id));
+  const empty = Array.from(
+    { length: uncounted.length - struck.length - saving.length },
+    (): TallyDot => ({ id: undefined, state: 'empty' }),
   );
+  const dots = [...dotsOf(have, 'filled'), ...dotsOf(saving, 'pending'), ...empty, ...dotsOf(struck, 'struck')];
+  const progress = have.length >= needed ? 'reached' : 'open';
+  return tallyRow(words, { dots, goal: { slots: needed, state: olderTerm === undefined ? progress : 'older-term' } });
+}
+
+/** Returns the slots of all configurations on one line. In a joint configuration, each follows its name. */
+export function namedMeters(majority: Majority, text: Catalogue): TallyLine {
+  return namedHalves(majority, text).flatMap((half) => [...(half.name === '' ? [] : [tallyRow(` ${half.name}`)]), halfRow(majority, half, '')]);
+}
+
+/** Returns a tally's wordings for one line of a node's note, from long to short. */
+export function tallyNotes(majority: Majority, text: Catalogue): readonly TallyLine[] {
+  const { of, index, term } = majority;
+  const halves = namedHalves(majority, text);
+  const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
+  const counts = halves.map(({ have, needed, name }) => `${name} ${text.marks.outOf(have.length, needed)}`.trim());
+  const meters = namedMeters(majority, text);
+  const titles = [...(term === undefined ? [] : [`${subject} ${text.marks.inTerm(term)}`]), subject];
+  return [...titles.map((title) => [tallyRow(title), ...meters]), meters, [tallyRow(counts.join(' · '))]];
 }
 
 /** Returns the lines without which the dots would mislead. No length omits them. */
@@ -99,20 +144,18 @@ function countRows(majority: Majority, length: TallyLength, text: Catalogue): re
   const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
   return namedHalves(majority, text).flatMap((half) => {
     const { have, name } = half;
-    const { dots, bar } = halfRow(majority, half, '');
+    const meter = halfRow(majority, half, '');
     if (length === 'words') {
       const share = text.marks.outOf(have.length, half.needed);
       return name === '' ? [tallyRow(subject), tallyRow(share)] : tallyRow(`${name} ${share}`);
     }
-    if (length === 'wide') return tallyRow(countText(majority, half, text), dots, bar);
+    if (length === 'wide') return tallyRow(countText(majority, half, text), meter);
     const count = isSavingVote(majority, half) ? text.marks.savingVote : text.marks.counted[of](have.length, index);
-    // Before a bare "votes", the number in the last dot would read as their count.
+    // Before a bare "votes", the number in the last slot would read as their count.
     const title = name || (of === 'votes' || of === 'pre-votes' ? count : subject);
-    if (length === 'brief' || (length === 'long' && name !== '')) return tallyRow(`${title} · ${neededText(half, text, true)}`, dots, bar);
-    const wrap = (length === 'narrow' || length === 'dots') && dots.length > 3 && name === '' ? Math.ceil(dots.length / 2) : dots.length;
+    if (length === 'brief' || (length === 'long' && name !== '')) return tallyRow(`${title} · ${neededText(half, text, true)}`, meter);
     return [
-      tallyRow(name, dots.slice(0, wrap), bar),
-      ...(wrap < dots.length ? [tallyRow('', dots.slice(wrap))] : []),
+      tallyRow(name, meter),
       ...(length === 'long' ? [tallyRow(count)] : []),
       ...(length === 'dots' ? [] : [tallyRow(neededText(half, text, length !== 'long'))]),
     ];

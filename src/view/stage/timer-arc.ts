@@ -17,27 +17,43 @@ export function timerArc(node: NodeView, now: VirtualTime, timing: Timing): numb
   return timerLeft(node, now, timing) * shareOf(node, timing);
 }
 
-/** SVG path of a timer with `fraction` (0..1) left. An election timer runs along the node's outline; a leader's heartbeat timer is a bar. */
-export function timerPath(role: Role, radius: number, fraction: number): string {
+/** The part of the outline, in turns clockwise from the top, that a timer follows. A badge covers the rest. */
+const BESIDE_BADGE = { from: -0.365, to: 0.365 };
+
+/**
+ * SVG path of a timer with `fraction` (0..1) left. An election timer runs along the node's outline; a leader's heartbeat timer is a bar.
+ * `hasBadge`: the timer leaves the bottom of the node free.
+ */
+export function timerPath(role: Role, radius: number, fraction: number, hasBadge: boolean = false): string {
   if (fraction <= 0) return '';
-  if (role === 'leader') return `M${-radius / 2} ${(radius * 0.78).toFixed(1)}h${(radius * fraction).toFixed(1)}`;
-  if (role !== 'candidate' && role !== 'pre-candidate') return arcPath(radius, fraction);
-  const point = (left: number): string => {
-    const [x, y] = pointRadial((1 - left) * 2 * Math.PI, 1);
+  if (role === 'leader') return `M${-radius / 2} ${(radius * (hasBadge ? -0.78 : 0.78)).toFixed(1)}h${(radius * fraction).toFixed(1)}`;
+  const { from, to } = BESIDE_BADGE;
+  const [start, end] = hasBadge ? [from, from + fraction * (to - from)] : [1 - fraction, 1];
+  return role === 'candidate' || role === 'pre-candidate' ? diamondPath(radius, start, end) : circlePath(radius, start, end);
+}
+
+/** `start` and `end` are turns, clockwise from the top. */
+function diamondPath(radius: number, start: number, end: number): string {
+  const point = (turn: number): string => {
+    const [x, y] = pointRadial(turn * 2 * Math.PI, 1);
     const scale = (radius * DIAMOND) / (Math.abs(x) + Math.abs(y));
     return `${Math.round(x * scale * 10) / 10} ${Math.round(y * scale * 10) / 10}`;
   };
-  return `M${[fraction, ...[0.75, 0.5, 0.25, 0].filter((corner) => corner < fraction)].map(point).join('L')}`;
+  const corners = [-0.25, 0, 0.25, 0.5, 0.75].filter((corner) => corner > start && corner < end);
+  return `M${[start, ...corners, end].map(point).join('L')}`;
 }
 
-/** SVG path of the last `fraction` (0..1) of a circle around (0, 0), clockwise up to the top. Empty for 0. */
-export function arcPath(radius: number, fraction: number): string {
-  if (fraction <= 0) return '';
-  const point = (left: number) =>
-    pointRadial((1 - left) * 2 * Math.PI, radius)
+function circlePath(radius: number, start: number, end: number): string {
+  const point = (turn: number): string =>
+    pointRadial(turn * 2 * Math.PI, radius)
       .map((value) => Math.round(value * 100) / 100)
       .join(' ');
   // Two halves, because one arc command cannot draw a full circle.
   const arc = `A${radius} ${radius} 0 0 1 `;
-  return `M${point(fraction)}${arc}${point(fraction / 2)}${arc}${point(0)}`;
+  return `M${point(start)}${arc}${point((start + end) / 2)}${arc}${point(end)}`;
+}
+
+/** SVG path of the last `fraction` (0..1) of a circle around (0, 0), clockwise up to the top. Empty for 0. */
+export function arcPath(radius: number, fraction: number): string {
+  return fraction <= 0 ? '' : circlePath(radius, 1 - fraction, 1);
 }

@@ -124,7 +124,7 @@ export class Traffic {
     named.sort((a, b) => b.traveller.priority - a.traveller.priority);
     const wanted = groups(named, ({ traveller }) => traveller.name?.key).flatMap(([, broadcast]) => wantedName(broadcast, tracks) ?? []);
     const lanes = named.map(({ traveller }) => traveller.line);
-    const ofCause = cause && placeName(free, cause.name, lanes);
+    const ofCause = cause?.name && placeName(free, cause.name, lanes);
     if (cause?.line !== undefined) free.takeLine(cause.line);
     const ofNews = wanted.filter(({ isRoutine }) => !isRoutine).map((name) => placeName(free, name, lanes));
     // Heartbeats are not named while something more important has no room for its name.
@@ -138,7 +138,7 @@ export class Traffic {
     const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
     const midway = named.map((track): Track => ({ ...track, spot: { part: 0.5, aside: 0, look: 'sign' } }));
     const broadcasts = groups(midway, ({ traveller }) => traveller.name?.key).flatMap(([, each]) => wantedName(each, []) ?? []);
-    const wanted = cause === undefined ? broadcasts : [cause.name, ...broadcasts];
+    const wanted = cause?.name === undefined ? broadcasts : [cause.name, ...broadcasts];
     const known = new Map([...this.#laneNames].filter(([key]) => wanted.some((name) => name.key === key)));
     for (const name of wanted.filter(({ key }) => !known.has(key))) {
       const free = space.fork();

@@ -1,8 +1,9 @@
-/** Marks the cause of a step: a delivered message, a timeout or a finished disk write. */
+/** Marks the cause of a step: a delivered message, a timeout, a finished disk write or a command. */
 
 import type { NodeId } from '#raft';
-import type { EventKind, Flight } from '#sim';
+import type { Command, EventKind, Flight } from '#sim';
 import { messageKind, namedType } from '../frame/index.ts';
+import { commandText, shorten } from '../log/cell-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
@@ -37,13 +38,15 @@ function isSubjectOf(scene: Scene, { id, message }: RunEvent, kind: EventKind | 
   return kind === 'append' ? pointsAt(scene, 'progress') : DECISIVE.some((each) => each === kind);
 }
 
-/** A command has marks of its own, such as a request or a wall. `kind` is that of the step's key event. */
+/** `kind` is that of the step's key event. */
 export function causeMarks({ event, scene, setup }: MarkContext, kind: EventKind | undefined): readonly Mark[] {
   if (event === undefined || (scene !== undefined && !isSubjectOf(scene, event, kind))) return [];
   const cause = event.frame.event;
   if (cause.type === 'deliver') return [deliveryMark(cause.flight)];
-  // Server logs record neither timers nor disk writes.
-  const trigger = setup.logs === undefined ? triggerOf(event) : undefined;
+  // Server logs record neither timers, disk writes nor commands.
+  if (setup.logs !== undefined) return [];
+  if (cause.type === 'command') return commandMarks(cause.command);
+  const trigger = triggerOf(event);
   return trigger === undefined ? [] : [triggerMark(event.id, trigger)];
 }
 
@@ -81,4 +84,46 @@ function triggerMark(node: NodeId, trigger: Trigger): Mark {
     isTransient: true,
     revealsAnswer: true,
   };
+}
+
+/** The letters of a key or an entry that a command's note has room for. */
+const COMMAND_LETTERS = 12;
+
+/** A command for the whole network has no node, and shows as a wall or a link's sign. */
+function commandMarks(command: Command): readonly Mark[] {
+  const node = command.type === 'cut' || command.type === 'heal' ? command.from : 'node' in command ? command.node : undefined;
+  if (node === undefined) return [];
+  return [
+    {
+      shape: 'trigger',
+      node,
+      wordings: (text) => commandWordings(command, text),
+      describe: (text) => text.marks.at(node, commandWordings(command, text)[0] ?? ''),
+      legend: ({ ring }) => [ring.legend.trigger, ring.legend.triggerMeans],
+      isTransient: true,
+      revealsAnswer: true,
+    },
+  ];
+}
+
+/** Returns the wordings from long to short. */
+function commandWordings(command: Command, text: Catalogue): readonly string[] {
+  const words = text.ring.commands;
+  switch (command.type) {
+    case 'request': {
+      const { op } = command;
+      if ('value' in op) return [words.write(commandText(text, { ...op, type: 'put' }, COMMAND_LETTERS)), words.request];
+      return [words[op.type === 'get' ? 'read' : 'delete'](shorten(op.key, COMMAND_LETTERS)), words.request];
+    }
+    case 'cut':
+    case 'heal':
+      return [words[command.type](command.to), words.other];
+    case 'transfer-leader':
+      return [words.transfer(command.to), words.other];
+    default: {
+      const byType: Partial<Record<Command['type'], string>> = words.byType;
+      const own = byType[command.type];
+      return own === undefined ? [words.other] : [own, words.other];
+    }
+  }
 }

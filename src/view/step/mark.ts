@@ -15,7 +15,7 @@ export type Shape =
   | { readonly shape: 'halo'; readonly node: NodeId }
   /** An arrow for the message that the node has just received. */
   | { readonly shape: 'cause'; readonly node: NodeId; readonly flight: Flight }
-  /** An amber label for a timeout or a finished disk write, which no message has caused. The wordings are ordered from long to short. */
+  /** An amber label for a timeout, a finished disk write or a command, which no message has caused. The wordings are ordered from long to short. */
   | { readonly shape: 'trigger'; readonly node: NodeId; readonly wordings: Lines }
   /** A few words beside a node. */
   | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: Catalogue) => string; readonly isProminent?: boolean }
@@ -29,7 +29,9 @@ export type Shape =
       /** Absent for a request to raftexample. */
       readonly call?: RegionCall;
       readonly state: RequestState;
-      readonly wordings: (text: Catalogue) => readonly RequestLines[];
+      /** The number of further requests that wait at the node, and have no mark. The wordings count them, unless `countsFurther` is false. */
+      readonly further?: number;
+      readonly wordings: (text: Catalogue, countsFurther?: boolean) => readonly RequestLines[];
       readonly arrow: 'request' | 'response' | undefined;
     }
   | LogShape;

@@ -70,8 +70,13 @@ test('a tally has a dot for each voter, filled for what its node has counted', (
         ? 'filled'
         : 'empty';
     };
-    const voters = [node.conf.votersOutgoing, node.conf.voters].filter(({ length }) => length <= 9).flat();
-    expect(tallyRows(majority, 'long', EN).flatMap(({ dots }) => dots)).toEqual(voters.map((id) => ({ id, state: stateOf(id) })));
+    const configurations = [node.conf.votersOutgoing, node.conf.voters].filter(({ length }) => length <= 9);
+    const slots = configurations.flatMap((voters) =>
+      ['filled', 'pending', 'empty', 'struck'].flatMap((state) =>
+        voters.filter((id) => stateOf(id) === state).map((id) => ({ id: state === 'empty' ? undefined : id, state })),
+      ),
+    );
+    expect(tallyRows(majority, 'long', EN).flatMap(({ dots }) => dots)).toEqual(slots);
   }
 });
 

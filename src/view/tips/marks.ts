@@ -123,7 +123,8 @@ const OF_NODE = {
     const newer = supersedingTerm(frame, node);
     const role = newer === undefined ? tips.role[roleOf(node)] : tips.stale(node.term, newer);
     const title = `${screen.node(node.id)}: ${screen.role[roleOf(node)]}`;
-    const around = seen.isFocused ? marksAround(node, seen) : [];
+    // A note has room for only some of the node's news.
+    const around = seen.isFocused ? marksAround(node, seen) : noteSentences(node, seen);
     return { title, text: screen.sentences([role, ...(node.paused ? [tips.paused] : []), ...around]) };
   },
   term: ({ term }, { text }) => ({ title: text.screen.term(term), text: text.tips.term }),

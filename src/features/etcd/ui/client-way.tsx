@@ -1,4 +1,4 @@
-/** Shows the client of the last command on the ring: the members that it has tried, in order, and its protocol and port. */
+/** Shows the client of the last command on the ring: the members that it has tried, in order, and its command. */
 
 import { useWords } from '#ui/feature-text.ts';
 import { useShowClientRoute } from '#ui/kit/ring.ts';
@@ -23,7 +23,7 @@ export function OnStage(): null {
     // The arrow of a response is green, and a timeout has no response at all.
     hasResponded: state === 'answered' && !typed?.hasError,
   }));
-  const name = `${speaks} :${port}`;
+  const name = typed?.name ?? speaks;
   useShowClientRoute(tries.length === 0 ? undefined : { name, description: words.way(tries, speaks, port), attempts });
   return null;
 }

@@ -4,6 +4,7 @@ import type { Frame } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
+import { commandName } from './client-way.ts';
 import { addressOf, clientWay, extendEtcdHistory, foundingCommands, SIZES } from './index.ts';
 
 /** Events until the preset's last command has ended, and until the same one, typed once more, has its answer. */
@@ -73,4 +74,13 @@ test('an even number of members survives no more failures than one fewer', () =>
     ...['1 1 0', '2 2 0', '3 2 1', '4 3 1', '5 3 2', '6 4 2', '7 4 3', '8 5 3', '9 5 4'],
   ]);
   expect(foundingCommands(3).join[0]).toBe('etcdctl member add n4 --peer-urls=http://n4:2380');
+});
+
+test.each([
+  ['etcdctl compact 6', 'compact'],
+  ['etcdctl -w table --endpoints n1:2379 endpoint status', 'endpoint'],
+  ['etcdctl put get 1', 'put'],
+  ['curl -L http://n1:2379/health', 'curl'],
+])('the client of “%s” is named %s', (line, name) => {
+  expect(commandName(line)).toBe(name);
 });

@@ -35,6 +35,13 @@ export function addressOf(line: string, own: NodeId): Address | undefined {
   return { node, port: Number(port), speaks: program === 'curl' ? 'HTTP' : 'gRPC' };
 }
 
+const SUBCOMMAND = /\betcdctl\b.*?\s(put|get|del|txn|watch|lease|compact|compaction|member|endpoint|alarm|defrag|snapshot|move-leader|lock|elect)(?:\s|$)/;
+
+/** Names a command line in one word: etcdctl's subcommand, or else the program. */
+export function commandName(line: string): string {
+  return SUBCOMMAND.exec(line)?.[1] ?? /\b(?:etcdctl|curl)\b/.exec(line)?.[0] ?? line.trim().split(/\s/)[0] ?? '';
+}
+
 /** The command that was typed last, as long as its way can be seen. */
 export function typedLast(told: readonly Told[], frame: Frame, frameAt: (number: FrameNumber) => Frame) {
   const until = told.findLastIndex((each) => each.frame <= frame.number);
@@ -48,6 +55,7 @@ export function typedLast(told: readonly Told[], frame: Frame, frameAt: (number:
   return (
     address && {
       address,
+      name: commandName(fact.line),
       hasEnded: end !== undefined,
       hasError: end?.fact?.type === 'JobEnded' && end.fact.exit !== 0,
       hasSeveral: isTold || /--endpoints[= ]\S*,/.test(fact.line),

@@ -1,6 +1,8 @@
 /** All of what is selected, and what can be done with it. */
-import { nodeOf } from '#sim';
+import type { ReactNode } from 'react';
+import { type Frame, type MessageId, nodeOf } from '#sim';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
+import { useStep } from '../../state/step.ts';
 import { EntryDetail } from './entry-detail.tsx';
 import { EventDetail } from './event-detail.tsx';
 import { LinkDetail } from './link-detail.tsx';
@@ -18,10 +20,8 @@ export function DetailsPanel() {
       const node = nodeOf(frame.nodes, selection.node);
       return node === undefined ? <Nothing text={screen.details.nothing} /> : <NodeDetail node={node} frame={frame} />;
     }
-    case 'message': {
-      const flight = frame.flights.find((each) => each.id === selection.message);
-      return flight === undefined ? <Nothing text={screen.details.nothing} /> : <MessageDetail flight={flight} frame={frame} />;
-    }
+    case 'message':
+      return <SelectedMessage id={selection.message} frame={frame} />;
     case 'link':
       return <LinkDetail key={`${selection.from}-${selection.to}`} a={selection.from} b={selection.to} frame={frame} />;
     case 'entry':
@@ -33,6 +33,16 @@ export function DetailsPanel() {
     default:
       return <Nothing text={screen.details.nothing} />;
   }
+}
+
+/** The message is in flight, or has caused the step. */
+function SelectedMessage({ id, frame }: { readonly id: MessageId; readonly frame: Frame }): ReactNode {
+  const { screen } = useText();
+  const { event, number } = useStep().decision.frame;
+  const flight = frame.flights.find((each) => each.id === id);
+  if (flight !== undefined) return <MessageDetail flight={flight} frame={frame} />;
+  if (event.type !== 'deliver' || event.flight.id !== id) return <Nothing text={screen.details.nothing} />;
+  return <MessageDetail flight={event.flight} frame={frame} deliveredIn={number} />;
 }
 
 function Nothing({ text }: { readonly text: string }) {

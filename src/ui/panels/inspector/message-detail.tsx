@@ -1,8 +1,8 @@
-/** One message in flight: its fields, and what a person may do to it. */
+/** One message: its fields, and while it is in flight, what the user can do to it. */
 
 import type { ReactNode } from 'react';
 import type { Entry } from '#raft';
-import type { Flight, Frame } from '#sim';
+import type { Flight, Frame, FrameNumber } from '#sim';
 import { namedType } from '#view/frame';
 import { type MessageField, messageFields } from '#view/inspector';
 import { entryLabel } from '#view/log';
@@ -21,9 +21,11 @@ import styles from './panels.module.css';
 interface MessageDetailProps {
   readonly flight: Flight;
   readonly frame: Frame;
+  /** Given if the message has already arrived. */
+  readonly deliveredIn?: FrameNumber;
 }
 
-export function MessageDetail({ flight, frame }: MessageDetailProps) {
+export function MessageDetail({ flight, frame, deliveredIn }: MessageDetailProps) {
   const { screen, network } = useText();
   const words = screen.details;
   const fields = network.message;
@@ -31,19 +33,23 @@ export function MessageDetail({ flight, frame }: MessageDetailProps) {
   const naming = useMessageNaming();
   const isEtcd = useSetup().algorithm === undefined;
   const showsRaw = useMoreDetail() && isEtcd;
+  const isInFlight = deliveredIn === undefined;
   return (
     <>
       <h3 className={styles.title}>
         <KindChip type={namedType(message)} />
         {words.direction(message.from, message.to)}
       </h3>
-      <MessageActions flight={flight} />
+      {isInFlight && <MessageActions flight={flight} />}
       <Fields fields={messageFields(message, naming, isEtcd)} />
-      <AskWhatIf flight={flight} />
+      {isInFlight && <AskWhatIf flight={flight} />}
       <dl className={styles.facts}>
         <Fact name={fields.sent}>{fields.at(screen.millis(flight.sentAt), flight.sentIn)}</Fact>
-        {flight.status === 'flying' && <Fact name={fields.due}>{fields.inTime(screen.millis(Math.max(0, flight.due - frame.time)))}</Fact>}
-        {flight.status !== 'flying' && (
+        {!isInFlight && <Fact name={fields.delivered}>{fields.inStep(deliveredIn)}</Fact>}
+        {isInFlight && flight.status === 'flying' && (
+          <Fact name={fields.due}>{fields.inTime(screen.millis(Math.max(0, flight.due - frame.time)))}</Fact>
+        )}
+        {isInFlight && flight.status !== 'flying' && (
           <Fact name={fields.status}>{flight.lostBy === undefined ? screen.status[flight.status] : words.lostBy[flight.lostBy]}</Fact>
         )}
       </dl>

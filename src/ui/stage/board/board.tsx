@@ -9,6 +9,7 @@ import { useSessionState } from '../../session-context.tsx';
 import { useStep } from '../../state/step.ts';
 import { Logs } from '../log/log-panel.tsx';
 import { ClusterView } from '../ring/cluster-view.tsx';
+import { TallyUnderRing } from '../tally/tally-under-ring.tsx';
 import { Tips } from '../tips/tips.tsx';
 import { BandLabels } from './band-labels.tsx';
 import styles from './board.module.css';
@@ -27,7 +28,7 @@ export interface BoardProps {
   readonly hasDivider?: boolean | undefined;
   /** The lesson has no logs, and keeps the room of the panel free. */
   readonly keepsPanelRoom?: boolean;
-  /** An open panel, which takes its room from the logs. */
+  /** An open panel: a column on a wide stage, and elsewhere under the logs. */
   readonly panel?: ReactNode;
   /** The space-time diagram, which stands under the ring. */
   readonly diagram?: ReactNode;
@@ -57,6 +58,13 @@ export function Board(props: BoardProps): ReactNode {
         <div className={styles.nodes} style={boxStyle({ ...plan.nodes, left: 0, top: 0 })} data-part="ring">
           <Lagging when>
             <ClusterView box={plan.nodes} planned={plan.layout} isInset={place === 'side'} />
+          </Lagging>
+        </div>
+      )}
+      {plan?.tally && (
+        <div className={styles.tally} style={boxStyle(plan.tally)}>
+          <Lagging when>
+            <TallyUnderRing box={plan.tally} />
           </Lagging>
         </div>
       )}

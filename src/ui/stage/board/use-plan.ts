@@ -9,8 +9,8 @@ import { useHasStatus } from '../status/status-row.tsx';
 import type { BoardProps } from './board.tsx';
 import { useChosenShare, useRingShare } from './proportion.ts';
 
-/** The narrowest logs that a ring may leave. Beside another view and in a comparison, the logs matter more than the ring. */
-const LEAST_LOGS_WIDTH = { usual: 250, compared: 460, side: 460 };
+/** The narrowest logs that a ring may leave. In a comparison, the logs matter more than the ring. */
+const LEAST_LOGS_WIDTH = { usual: 250, compared: 460 };
 /** On a narrower stage, a rule's story with logs is drawn in rows. */
 const STORY_RING_FROM = 700;
 /** The least size of an inset with logs, and its least height or width in a large cluster. */
@@ -40,7 +40,7 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
     hasDiagram: Boolean(props.diagram),
     ringShare: useRingShare(),
     chosenShare: useChosenShare(width),
-    leastLogsWidth: place === 'side' ? LEAST_LOGS_WIDTH.side : leastLogsWidth(compared, width),
+    leastLogsWidth: leastLogsWidth(compared, width),
     knownLogs: compared?.picture,
   };
   const key = JSON.stringify(content);

@@ -3,7 +3,7 @@
 import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
 import type { Index, NodeId } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
-import { shownRole, supersedingTerm } from '#view/frame';
+import { leadersOf, shownRole, supersedingTerm } from '#view/frame';
 import type { LogAxis, LogGeometry } from '#view/log';
 import {
   axisColumns,
@@ -17,21 +17,22 @@ import {
   REPLACING_WIDTH,
   scrollTarget,
 } from '#view/log';
-import { entryMarks, type Mark, type MarkOf, marksOf, playbackTallies, pointsAt, type Step, withHeldTallies } from '#view/step';
+import { entryMarks, type Mark, marksOf, pointsAt, type Step } from '#view/step';
 import { useThrottled } from '../../controls/use-throttled.ts';
 import { useView } from '../../current-view.ts';
 import { useSessionState, useText } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
-import { useMajorityMarks, useMarkFilter, useMarks, useStep } from '../../state/step.ts';
+import { useMarks, useStep } from '../../state/step.ts';
 import { useChosen } from '../ring/focus/focus.ts';
+import { useRankedTallies } from '../tally/large-tallies.tsx';
 import { arrangeRows } from './arrange-rows.ts';
 import { FOLD_FROM, FOLDED_UPDATE } from './columns.ts';
 import { useComparedSteps } from './compared-steps.ts';
-import { hasRivalLeaders, Tallies } from './copy-tallies.tsx';
 import { IndexRow } from './index-row.tsx';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
+import { Tallies } from './log-tallies.tsx';
 import { useNamedIndexes } from './named-indexes.ts';
 import { ComparisonLine, type GridPlace } from './row-marks.tsx';
 import { rowSignature } from './row-signature.ts';
@@ -67,7 +68,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
   const { frame, decision, history, scene, subject } = step;
   const id = useId();
   const { marks, pointed } = useLogMarks(allMarks, frame);
-  const tallies = useCopyTallies(step, marks, playing);
+  const tallies = useRankedTallies(step, marks);
   const steps = useComparedSteps(step);
   const axis = logAxis({ nodes: steps.flatMap((each) => each.frame.nodes) }, Math.max(...steps.map((each) => each.history.highestIndex)));
   const named = useNamedIndexes(steps, marks, playing).map((index) => columnOf(axis, index));
@@ -109,9 +110,9 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       >
         <IndexRow
           grid={grid}
-          pointed={pointed ?? tallies[0]?.majority.index}
+          pointed={pointed ?? tallies.find(({ majority }) => majority.of === 'copies')?.majority.index}
           hasMembers={marksOf(marks, 'tag').some(({ column }) => column === 'members')}
-          namedLeader={hasRivalLeaders(frame) ? leader?.id : undefined}
+          namedLeader={leadersOf(frame).length > 1 ? leader?.id : undefined}
           onFollow={resume}
           top={plan?.indexTop}
         />
@@ -139,7 +140,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
         <ComparisonLine key={mark.node} mark={mark} tops={[topOf(mark.node), topOf(mark.other.node)]} grid={grid} />
       ))}
       <Tallies {...{ tallies, frame, grid, playing, plan }} />
-      {axis.columns === 0 && <EmptyNote width={size.width} plan={plan} />}
+      {axis.columns === 0 && (plan === undefined || tallies.length === 0) && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
 }
@@ -161,13 +162,6 @@ function useProgressNews({ scene }: Step, marks: readonly Mark[], isWanted: bool
   const paused = marksOf(marks, 'tag').filter(({ tone }) => tone === 'paused');
   const replies = marksOf(marks, 'cause').filter(({ flight }) => flight.message.type === 'MsgAppResp');
   return [...paused.map(({ node }) => node), ...replies.map(({ flight }) => flight.message.from)];
-}
-
-function useCopyTallies(step: Step, marks: readonly Mark[], playing: boolean): readonly MarkOf<'tally'>[] {
-  const isAllowed = useMarkFilter();
-  const ofMajority = useMajorityMarks();
-  const counts = playing ? withHeldTallies(playbackTallies(step), ofMajority).filter(isAllowed) : marks;
-  return marksOf(counts, 'tally').filter(({ majority }) => majority.of === 'copies');
 }
 
 /** The narrowest grid with room for a sentence about empty logs. */

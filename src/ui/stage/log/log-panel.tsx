@@ -5,7 +5,7 @@ import { type LogPlace, STATUS_LINE } from '#view/log';
 import { type Box, heightOf, type RowPlan, widthOf } from '#view/stage';
 import { useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
-import { useReportLogsShown } from '../../state/shown-logs.ts';
+import { useReportTallyLine } from '../../state/tally-line.ts';
 import { StatusRow } from '../status/status-row.tsx';
 import { LogGrid } from './log-grid.tsx';
 import styles from './log-panel.module.css';
@@ -26,7 +26,7 @@ export function Logs({ place, box: area, rows, hasHeads }: LogsProps): ReactNode
   const [box, measured] = useScrollBox();
   // While the window shrinks, the heads of the rows can be wider than the whole stage.
   const size = (rows === undefined ? measured : undefined) ?? { width: Math.max(0, widthOf(area)), height: heightOf(area) };
-  useReportLogsShown();
+  useReportTallyLine();
   return (
     <section className={styles.panel} role={role} aria-label={screen.log.title} data-place={place} data-planned={rows !== undefined}>
       {place === 'main' && (

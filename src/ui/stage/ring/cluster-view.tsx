@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Box, StageLayout } from '#view/stage';
-import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, MOST_IN_BANDS, Traffic, waitingAreas, widthOf } from '#view/stage';
+import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, labelSizes, MOST_IN_BANDS, Traffic, waitingAreas, widthOf } from '#view/stage';
 import { magnified } from '../../controls/magnified.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
@@ -11,6 +11,7 @@ import { useShownFrame } from '../../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import { useSelectMessage } from './flight/choose-message.ts';
 import { RequestMark } from './flight/client-layer.tsx';
+import { ClientMark } from './flight/client-mark.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
 import { Above } from './focus/above.tsx';
@@ -99,7 +100,7 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
   const [traffic] = useState(() => new Traffic());
   const waiting = waitingAreas(traffic, frame, layout);
   const annotated = useAnnotations(frame, layout, waiting);
-  const labels = useFrameLabels(frame, layout, models, annotated.space, waiting);
+  const labels = useFrameLabels(frame, layout, models, annotated, waiting);
   const hasCanvas = layout.sectors.length > 0 || frame.flights.length > CANVAS_ABOVE;
   const { width, height } = layout;
   const overlay = useOverlay(layout, selectMessage);
@@ -195,6 +196,10 @@ function Layers({ layout, models, annotated, labels, traffic, inside, withMessag
         {sides.length > 0 && <SideBadges annotated={annotated} />}
         {places.refusal && <RefusalLabel place={places.refusal} />}
         {voterSets.length > 0 && <JointLabels annotated={annotated} />}
+        {labels.clients.map((each, position) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
+          <ClientMark key={position} {...each} sizes={labelSizes(layout.detail)} />
+        ))}
         {labels.requests.map((each, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
           <RequestMark key={position} {...each} />

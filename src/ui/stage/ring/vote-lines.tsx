@@ -1,6 +1,6 @@
 /**
- * Who has voted for whom: a dotted line from voter to candidate, with the mark of a disk once the vote is durable. Shown for the vote of
- * the event just happened, and for the votes of the message or the term that is selected.
+ * Who has voted for whom: a dotted line from voter to candidate, with the mark of a disk once the vote is durable. It is shown for the
+ * votes of the message or the term that is selected.
  */
 import type { VoteLine } from '#view/frame';
 import type { Point, StageLayout } from '#view/stage';

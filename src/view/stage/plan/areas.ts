@@ -2,6 +2,7 @@
 import type { NodeId } from '#raft';
 import { heightOfWholeLogs, type LogPlace } from '../../log/geometry.ts';
 import type { Box } from '../layout.ts';
+import { MOST_WITH_PLACES } from '../places/label-sizes.ts';
 import type { Size } from '../space.ts';
 
 /** Everything that the arrangement of the stage depends on. A step changes it only by changing the sides or the members. */
@@ -35,6 +36,8 @@ export interface Areas {
   readonly logs: Box | undefined;
   readonly panel: Box | undefined;
   readonly diagram: Box | undefined;
+  /** The line for the step's tally under a ring without logs. */
+  readonly tally?: Box | undefined;
   /** The logs are below the ring. */
   readonly isUpright: boolean;
   /** The percentage of the stage that the ring has. */
@@ -45,6 +48,12 @@ export interface Areas {
 const UPRIGHT_BONUS = 7;
 /** The height that a ring above the logs keeps even where a scenario asks for large logs. Rows would halve their width. */
 const LEAST_RING = 224;
+/** The widest ring of a small cluster: its width as a multiple of its height, and the pixels that it may always have. */
+const WIDEST_RING = { aspect: 1.3, least: 500 };
+/** The height of the line for the tally under a ring, and the lowest ring that gives up that room. */
+const TALLY_UNDER_RING = { height: 36, from: 290 };
+/** The narrowest stage whose panel is a column, the column's width, the gap before it, and the ring's percentage of the rest. */
+const PANEL_COLUMN = { from: 1_040, share: 0.26, least: 320, most: 460, gap: 8, ringShare: 50 };
 /** The fraction of the height above the diagram. */
 const ABOVE_DIAGRAM = 0.52;
 /** The room of a lesson's panel, and the width from which the ring is centred beside it. */
@@ -71,14 +80,50 @@ function leastLogsHeight(content: StageContent): number {
   return heightOfWholeLogs(count > MOST_ROWS ? SHARED_ROWS : count);
 }
 
-/** Returns the areas of a stage with a ring. A panel takes its room from the logs alone. */
+/** Returns the areas of a stage with a ring. Without logs, the step's tally stands under the ring. */
 export function ringAreas(content: StageContent): Areas {
+  const areas = areasWithoutTally(content);
+  const { ring } = areas;
+  const hasTallyLine = !content.hasLogs && content.place === 'main' && content.mostNodes <= MOST_WITH_PLACES;
+  if (!hasTallyLine || heightOf(ring) < TALLY_UNDER_RING.from) return areas;
+  const top = ring.bottom - TALLY_UNDER_RING.height;
+  return { ...areas, ring: { ...ring, bottom: top }, tally: { ...ring, top } };
+}
+
+/** A small ring gains nothing from being much wider than high, so the logs get the rest of its share. */
+function ringWidth({ height, chosenShare, ringShare, mostNodes }: StageContent, width: number): number {
+  const wanted = (width * (chosenShare ?? ringShare)) / 100;
+  const isCapped = chosenShare === undefined && mostNodes <= MOST_WITH_PLACES;
+  return Math.round(isCapped ? Math.min(wanted, Math.max(WIDEST_RING.least, WIDEST_RING.aspect * height)) : wanted);
+}
+
+function hasPanelColumn({ hasPanel, hasDiagram, width }: StageContent): boolean {
+  return hasPanel === true && !hasDiagram && width >= PANEL_COLUMN.from;
+}
+
+function panelColumn(content: StageContent): Box {
+  const { least, most, share } = PANEL_COLUMN;
+  return { ...wholeOf(content), left: content.width - clamp(share * content.width, least, most) };
+}
+
+/** The panel has the whole height, and the ring and the logs divide the rest of the width. */
+function areasBesidePanelColumn(content: StageContent): Areas {
+  const panel = panelColumn(content);
+  const rest = { ...wholeOf(content), right: panel.left - PANEL_COLUMN.gap };
+  const wanted = ringWidth({ ...content, ringShare: Math.min(content.ringShare, PANEL_COLUMN.ringShare) }, rest.right);
+  const split = content.hasLogs ? wanted : rest.right;
+  const logs = content.hasLogs ? { ...rest, left: split } : undefined;
+  return { ring: { ...rest, right: split }, logs, panel, diagram: undefined, isUpright: false, share: (100 * split) / rest.right };
+}
+
+function areasWithoutTally(content: StageContent): Areas {
   if (content.keepsPanelRoom) return areasBesideKeptPanel(content);
   const { hasLogs, hasPanel, hasDiagram } = content;
   if (isUprightStage(content) && !hasDiagram && (hasLogs || hasPanel)) return uprightAreas(content);
+  if (hasPanelColumn(content)) return areasBesidePanelColumn(content);
   const whole = wholeOf(content);
-  const share = content.chosenShare ?? content.ringShare;
-  const split = hasLogs || hasPanel ? Math.round((content.width * share) / 100) : content.width;
+  const split = hasLogs || hasPanel ? ringWidth(content, content.width) : content.width;
+  const share = (100 * split) / content.width;
   const ringEnd = hasDiagram ? Math.round(content.height * ABOVE_DIAGRAM) : content.height;
   const logsEnd = hasPanel ? clamp(leastLogsHeight(content), 0.43 * content.height, 0.55 * content.height) : content.height;
   return {
@@ -121,10 +166,14 @@ function areasBesideKeptPanel(content: StageContent): Areas {
 
 /** Returns the areas of a stage with rows. They take the ring's area, and that of the logs unless a panel needs it. */
 export function rowAreas(content: StageContent): Pick<Areas, 'panel' | 'diagram'> & { readonly rows: Box } {
-  const { ring, diagram, isUpright } = ringAreas({ ...content, chosenShare: undefined });
+  const { ring, diagram, isUpright } = areasWithoutTally({ ...content, chosenShare: undefined });
   const whole = wholeOf(content);
   if (!content.hasPanel) return { rows: { ...whole, bottom: diagram?.top ?? whole.bottom }, panel: undefined, diagram };
   if (isUpright) return { rows: { ...ring, left: 0 }, panel: { ...whole, top: ring.bottom }, diagram };
+  if (hasPanelColumn(content) && !content.keepsPanelRoom) {
+    const panel = panelColumn(content);
+    return { rows: { ...whole, right: panel.left - PANEL_COLUMN.gap }, panel, diagram };
+  }
   const keepsLogs = content.hasLogs && diagram === undefined;
   const right = keepsLogs ? clamp(ROWS_BESIDE_PANEL.width, ring.right, ROWS_BESIDE_PANEL.most * content.width) : ring.right;
   return { rows: { ...ring, left: 0, right }, panel: { ...whole, left: right }, diagram };

@@ -4,6 +4,7 @@ import type { NodeId } from '#raft';
 import { perimeterOf } from '../ellipse.ts';
 import { type Band, type Box, LANE, type Point } from '../layout.ts';
 import { type Detail, NODE_SIZE } from '../node-size.ts';
+import { EDGE, labelMargins, labelSizes, type Margins } from '../places/label-sizes.ts';
 import { distanceToSegment } from '../space.ts';
 import { heightOf, widthOf } from './areas.ts';
 
@@ -11,22 +12,28 @@ import { heightOf, widthOf } from './areas.ts';
 const SHORTEST_LINK = 24;
 /** A ring leaves room at its sides only while its links are this long, and have room for a label. */
 const LABELLED_LINK = 56;
-/** The margins that are tried, as fractions of the band's width, and the widest that is of use. */
-const MARGINS = [0.27, 0.22, 0.15];
-const WIDEST_MARGIN = 170;
-/** Pixels between a node and the edge of its band. */
-const PADDING = 4;
+/** The room that is tried at the sides of a ring, as multiples of a note's least width. */
+const SIDE_ROOM = [1.25, 1];
+/** Pixels by which a band may be lower than its nodes' margins. */
+const TOLERANCE = 2;
 /** Up to this many nodes are spaced by angle; more are spaced evenly along the outline. */
 const REGULAR = 5;
+/** The width of a flat ring, as a multiple of its nodes' extent. */
+const WIDEST_LINK = 10;
 /** The upper edge of four nodes, as a fraction of the lower. */
 const TRAPEZOID = 0.45;
 
-/** A ring is legible if each link has room for an arrow, and passes through no other node. */
-export function isLegible(places: readonly Point[], detail: Detail, shortestLink: number = SHORTEST_LINK): boolean {
-  const { radius, extent } = NODE_SIZE[detail];
+/** A ring is legible if each link has room for an arrow, and keeps `clearance` pixels from the centres of the other nodes. */
+export function isLegible(
+  places: readonly Point[],
+  detail: Detail,
+  shortestLink: number = SHORTEST_LINK,
+  clearance: number = NODE_SIZE[detail].radius + LANE,
+): boolean {
+  const { extent } = NODE_SIZE[detail];
   const isClear = (from: Point, to: Point): boolean =>
     Math.hypot(to.x - from.x, to.y - from.y) >= 2 * extent + shortestLink &&
-    places.every((other) => other === from || other === to || distanceToSegment({ from, to }, other) >= radius + LANE);
+    places.every((other) => other === from || other === to || distanceToSegment({ from, to }, other) >= clearance);
   return places.every((from, i) => places.slice(0, i).every((to) => isClear(from, to)));
 }
 
@@ -37,25 +44,39 @@ export interface Seats {
   readonly isLegible: boolean;
 }
 
-/** Returns the seats at the first of the sizes at which every band is legible, or else at the last. */
-export function seatBands(bands: readonly Band[], details: readonly [Detail, ...Detail[]]): Seats {
-  const [detail, next, ...others] = details;
+/** Returns the seats of all bands at one size of node. */
+export function seatBands(bands: readonly Band[], detail: Detail): Seats {
+  const count = sum(bands, (band) => band.nodes.length);
   const places: Point[] = [];
+  // A link may pass under the badge of a small node, because rows would be the only alternative.
+  const clearance = detail === 'small' ? undefined : labelSizes(detail).below + LANE;
   let areAllLegible = true;
   for (const { nodes, box } of bands) {
-    const { extent } = NODE_SIZE[detail];
-    const ringWith = (margin: number): readonly Point[] => ringIn(box, nodes.length, extent, margin);
-    const roomy = MARGINS.map((part) => ringWith(Math.min(WIDEST_MARGIN, part * widthOf(box))));
-    const ring = roomy.find((each) => isLegible(each, detail, LABELLED_LINK)) ?? ringWith(PADDING);
-    areAllLegible &&= heightOf(box) >= 2 * extent + PADDING && isLegible(ring, detail);
-    const order = nearestTurn(
-      nodes,
-      ring,
-      sum(bands, (band) => band.nodes.length),
-    );
+    const ring = roomiestRing(box, nodes.length, detail);
+    const { top, bottom } = labelMargins(detail, 'beside');
+    areAllLegible &&= heightOf(box) >= top + bottom - TOLERANCE && isLegible(ring, detail, SHORTEST_LINK, clearance);
+    const order = nearestTurn(nodes, ring, count);
     for (const [position, place] of ring.entries()) places[(order[position] ?? 0) - 1] = place;
   }
-  return areAllLegible || next === undefined ? { detail, places, isLegible: areAllLegible } : seatBands(bands, [next, ...others]);
+  return { detail, places, isLegible: areAllLegible };
+}
+
+/** A ring leaves room for notes above and below it while its links stay long and clear of the badges. Otherwise they stand at its sides. */
+function roomiestRing(box: Box, count: number, detail: Detail): readonly Point[] {
+  const { extent } = NODE_SIZE[detail];
+  const { below, beside, noteWidth } = labelSizes(detail);
+  const rooms = (['around', 'above', 'beside'] as const).map((room) => labelMargins(detail, room));
+  const fitting = rooms.filter(({ top, bottom }) => top + bottom <= heightOf(box));
+  const ringWith = (margins: Margins, side: number): readonly Point[] => ringIn(box, count, extent, { ...margins, side });
+  const sides = SIDE_ROOM.map((factor) => beside + factor * noteWidth + EDGE);
+  const roomy = fitting.flatMap((margins) => sides.map((side) => ringWith(margins, side)));
+  const flat = labelMargins(detail, 'beside');
+  const tight = [...sides, flat.side].map((side) => ringWith(flat, side));
+  return (
+    roomy.find((ring) => isLegible(ring, detail, LABELLED_LINK, below + LANE)) ??
+    tight.find((ring) => isLegible(ring, detail)) ??
+    ringWith(flat, flat.side)
+  );
 }
 
 /** Turns a band's nodes around their ring until they lie most as on the whole ring of `count` nodes. Few then cross as they glide. */
@@ -68,10 +89,10 @@ function nearestTurn(nodes: readonly NodeId[], ring: readonly Point[], count: nu
   return least(turns, (turn) => -Math.round(sum(turn.map(agreement)))) ?? nodes;
 }
 
-/** Stretches a ring over a box, clockwise from the top left. `margin` is left free on both sides, for words and requests. */
-function ringIn(box: Box, count: number, extent: number, margin: number): readonly Point[] {
-  const free = Math.max(0, heightOf(box) - 2 * (extent + PADDING));
-  const width = Math.min(widthOf(box) - 2 * (extent + margin), count === 2 ? 6.5 * extent : Math.max(7.5 * extent, 2 * free));
+/** Stretches a ring over a box, clockwise from the top left. */
+function ringIn(box: Box, count: number, extent: number, margins: Margins): readonly Point[] {
+  const free = Math.max(0, heightOf(box) - margins.top - margins.bottom);
+  const width = Math.min(widthOf(box) - 2 * margins.side, Math.max(WIDEST_LINK * extent, 2 * free));
   const height = Math.min(free, 0.8 * width);
   const perimeter = count > REGULAR ? perimeterOf(Math.max(1, width), Math.max(1, height)) : undefined;
   const points = Array.from({ length: count }, (_, i) => {
@@ -85,6 +106,6 @@ function ringIn(box: Box, count: number, extent: number, margin: number): readon
     const [low = 0, high = 0] = rangeOf(points, (point) => point[axis]);
     return points.map((point) => Math.round(centre + (high - low < 0.01 ? 0 : (point[axis] - low) / (high - low) - 0.5) * length));
   };
-  const heights = stretch(1, (box.top + box.bottom) / 2, height);
+  const heights = stretch(1, (box.top + margins.top + box.bottom - margins.bottom) / 2, height);
   return stretch(0, (box.left + box.right) / 2, width).map((x, i) => ({ x, y: heights[i] ?? 0 }));
 }

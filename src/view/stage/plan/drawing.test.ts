@@ -8,7 +8,11 @@ import { EN } from '../../text/index.ts';
 import { placeOf } from '../layout.ts';
 import { messageContent } from '../message-content.ts';
 import { lookSize } from '../message-spots.ts';
-import { nodeSpace, placeNodeWords } from '../node-labels.ts';
+import { nodeSpace } from '../node-labels.ts';
+import { placeClient } from '../places/client.ts';
+import { hasFixedPlaces, labelSizes } from '../places/label-sizes.ts';
+import { nodePlaces } from '../places/node-places.ts';
+import { placeNote } from '../places/note.ts';
 import { requestSize, requestWordings } from '../request-wordings.ts';
 import { placeRequests } from '../requests.ts';
 import { ringLayout } from '../ring.ts';
@@ -26,7 +30,7 @@ const REQUESTS = [
   ],
   [['put x=12', '→ unknown']],
 ];
-const WORDS = { title: 'follower', facts: ['voted for 3'], isNews: false, isImportant: false, cells: 0 };
+const NOTE = { type: 'words', tone: 'fact', wordings: ['voted for 3'] };
 
 /** Returns some frames of a run with a random partition, two writes, and in every other run messages that wait. */
 function framesOf(count, random) {
@@ -43,18 +47,26 @@ function framesOf(count, random) {
   return { asked, frames: frames.filter((_, position) => position % 6 === 1) };
 }
 
+function labelsInRows(layout, space, asked) {
+  const labels = asked.map((node, i) => ({ node, sizes: requestWordings(layout, REQUESTS[i], REQUESTS[i].at(-1)).map(requestSize) }));
+  return { requests: placeRequests(layout, space, labels), words: [] };
+}
+
+function fixedLabels(layout, space, asked) {
+  const sizes = labelSizes(layout.detail);
+  const places = nodePlaces(layout);
+  const words = places.flatMap(({ note }, i) => placeNote(note, [NOTE], sizes).map((item) => ({ ...item, node: i + 1 })));
+  const request = { requests: ['put x=12'], results: ['waits for a majority', 'waiting'], further: 0 };
+  const requests = [...new Set(asked)].map((node) => placeClient(places[node - 1].client, request, sizes));
+  for (const area of [...words, ...requests]) space.take(area);
+  return { requests, words };
+}
+
 function draw(size, frame, asked) {
   const plan = planStage(contentAt(size, sidesOf(frame.nodes.length, frame.links)));
   const layout = plan.layout ?? ringLayout(frame.nodes.length, plan.nodes.right, plan.nodes.bottom);
   const space = nodeSpace(layout);
-  const requests = placeRequests(
-    layout,
-    space,
-    asked.map((node, i) => ({ node, sizes: requestWordings(layout, REQUESTS[i], REQUESTS[i].at(-1)).map(requestSize) })),
-  );
-  const words = placeNodeWords(layout, space, layout.rows ? [] : frame.nodes.map(() => WORDS)).flatMap((place, i) =>
-    place ? { ...place, node: i + 1, x: place.x + layout.places[i].x, y: place.y + layout.places[i].y } : [],
-  );
+  const { requests, words } = hasFixedPlaces(layout) ? fixedLabels(layout, space, asked) : labelsInRows(layout, space, asked);
   const latest = frame.flights.at(-1)?.sentIn;
   const staged = frame.flights.map((flight) => ({
     flight,
@@ -104,7 +116,7 @@ function faultsOf({ plan, layout, requests, words, trips, messages, counted, cou
     check(sides.length === 1 || isInBand(node, { y: plan.rows.tops[node - 1] + row / 2, height: row }), `row ${node} is outside its band`);
   }
   for (const label of own) check(isInBand(label.node, label), `a label of node ${label.node} is outside its band`);
-  for (const { arrow } of requests.filter(Boolean))
+  for (const { arrow } of requests.filter((place) => place?.arrow))
     check(Math.hypot(arrow.to.x - arrow.from.x, arrow.to.y - arrow.from.y) < 130, 'a request is far away');
   for (const { flight, pose } of placed) check(!isWaiting(flight) || pose.look !== 'sign', 'a waiting message has no label');
   check(counted === 0 || counter !== undefined, 'the count has no place');

@@ -9,6 +9,7 @@ test.each([
   ['nine nodes on a laptop', SIZES.laptop, 9, 'ring'],
   ['five nodes on a phone', SIZES.phone, 5, 'ring'],
   ['five nodes on a phone, under a note', [378, 376], 5, 'ring'],
+  ['seven nodes on a phone', SIZES.phone, 7, 'ring'],
   ['nine nodes on a phone', SIZES.phone, 9, 'rows'],
   ['five nodes on either projector', SIZES.narrowProjector, 5, 'ring'],
   ['seven nodes on a wide projector', SIZES.wideProjector, 7, 'ring'],
@@ -18,31 +19,53 @@ test.each([
   expect(formOf(contentAt(size, [range(1, count)]))).toBe(form);
 });
 
-test('a comparison and an inset give up their rings before their logs', () => {
+test('a comparison gives up its rings before its logs', () => {
   expect(formOf({ ...contentAt([670, 440], [range(1, 3)]), leastLogsWidth: 460 })).toBe('rows');
-  expect(formOf({ ...contentAt([380, 510], [range(1, 5)]), place: 'side', leastLogsWidth: 460 })).toBe('rows');
 });
 
-test.each(Object.entries(SIZES))('on a %s, the form is the same for any two sides, fewer members, a panel and the divider', (_, size) => {
+test('beside another view, a ring stands above the logs', () => {
+  const { layout, nodes, logs } = planStage({ ...contentAt([380, 510], [range(1, 5)]), place: 'side' });
+  expect(layout?.rows).toBeUndefined();
+  expect(logs.top).toBe(nodes.bottom);
+});
+
+test.each(Object.entries(SIZES))('on a %s, fewer members, a panel and the divider do not change the form', (_, size) => {
   for (const count of range(3, 9)) {
     const ids = range(1, count);
     const whole = contentAt(size, [ids]);
-    const others = [
-      ...ids.slice(1).map((id) => ({ sides: [ids.slice(0, id - 1), ids.slice(id - 1)] })),
-      ...[{ sides: [ids.slice(0, 3)] }, { hasPanel: true }, { chosenShare: 30 }, { hasStatus: true }],
-    ];
-    expect(new Set(others.map((other) => formOf({ ...whole, ...other }))), `${count} nodes`).toEqual(new Set([formOf(whole)]));
+    expect(formOf({ ...whole, sides: [ids.slice(0, 3)] }), `${count} nodes`).toBe(formOf(whole));
+    for (const sides of [[ids], ...ids.slice(1).map((id) => [ids.slice(0, id - 1), ids.slice(id - 1)])]) {
+      const forms = [{}, { hasPanel: true }, { chosenShare: 30 }, { hasStatus: true }].map((other) =>
+        formOf({ ...whole, sides, ...other }),
+      );
+      expect(new Set(forms).size, sides.join(' | ')).toBe(1);
+    }
   }
 });
 
-test('opening a panel or the count of writes moves no node of a partition', () => {
+test.each(Object.entries(SIZES))('on a %s, three and two nodes have a ring each', (_, size) => {
+  expect(formOf(contentAt(size, [range(1, 3), range(4, 5)]))).toBe('ring');
+});
+
+test('the count of writes moves no node of a partition', () => {
   const divided = contentAt(SIZES.laptop, [
     [1, 4],
     [2, 3, 5],
   ]);
-  const { places } = planStage(divided).layout;
-  expect(planStage({ ...divided, hasPanel: true }).layout.places).toEqual(places);
-  expect(planStage({ ...divided, hasStatus: true }).layout.places).toEqual(places);
+  expect(planStage({ ...divided, hasStatus: true }).layout.places).toEqual(planStage(divided).layout.places);
+});
+
+test('on a laptop, a panel is a column of the whole height, and the logs keep theirs', () => {
+  const [width, height] = SIZES.laptop;
+  const { panel, logs, nodes } = planStage({ ...contentAt(SIZES.laptop, [range(1, 5)]), hasPanel: true });
+  expect(panel).toMatchObject({ top: 0, bottom: height, right: width });
+  expect(logs).toMatchObject({ top: 0, bottom: height, left: nodes.right });
+  expect(logs.right).toBeLessThan(panel.left);
+});
+
+test('without logs, the tally has a line under the ring', () => {
+  const { tally, nodes } = planStage({ ...contentAt(SIZES.laptop, [range(1, 5)]), hasLogs: false });
+  expect(tally).toMatchObject({ top: nodes.bottom, bottom: SIZES.laptop[1] });
 });
 
 test('rows that do not fit make the stage scroll, and keep their heads apart', () => {

@@ -1,6 +1,6 @@
 /** Chooses the form of the stage: a ring where that is legible, and rows elsewhere. */
 import { range } from 'd3';
-import { nodeCount, ringAreas, type StageContent, widthOf } from './areas.ts';
+import { nodeCount, ringAreas, type StageContent, wholeOf, widthOf } from './areas.ts';
 import type { StagePlan } from './plan.ts';
 import { bandsPlan, isRingLegible, wholeRingPlan } from './ring-plan.ts';
 import { insetRowsHeight, rowsPlan } from './rows-plan.ts';
@@ -23,26 +23,27 @@ export function planStage(content: StageContent): StagePlan {
   const areas = ringAreas(content);
   if (nodeCount(content) > MOST_IN_BANDS || nodeCount(content) === 0) {
     const plan = wholeRingPlan(content, areas);
-    return content.hasNodes ? plan : { ...plan, nodes: undefined, divider: undefined, logs: plan.grounds[0] };
+    if (content.hasNodes) return plan;
+    const logs = areas.panel === undefined && areas.diagram === undefined ? wholeOf(content) : { ...areas.ring, left: 0 };
+    return { ...plan, nodes: undefined, divider: undefined, tally: undefined, grounds: [logs], logs };
   }
   if (!content.hasNodes || !keepsRing(content)) return rowsPlan(content);
   if (content.sides.length === 1) return wholeRingPlan(content, areas);
-  const bands = bandsPlan(content, areas);
-  return bands.isLegible || content.sides.length === 2 ? bands : rowsPlan(content);
+  // Whether the bands are legible is decided without the panel and the divider, so that neither changes the form of the stage.
+  const usual = withoutAdjustments(content);
+  return bandsPlan(usual, ringAreas(usual)).isLegible ? bandsPlan(content, areas) : rowsPlan(content);
 }
 
-/**
- * Whether the run's largest cluster is legible as a ring, whole and in any two sides. The answer does not depend on the step, on the
- * divider or on an open panel, so the form of the stage does not flip.
- */
+function withoutAdjustments(content: StageContent): StageContent {
+  return { ...content, chosenShare: undefined, hasPanel: content.hasDiagram ?? false, hasStatus: false };
+}
+
+/** Whether the run's largest cluster is legible as one ring. The answer does not depend on the step, the divider or an open panel. */
 function keepsRing(content: StageContent): boolean {
   const count = content.mostNodes;
   if (count > MOST_IN_BANDS) return true;
-  const ids = range(1, count + 1);
-  const usual = { ...content, sides: [ids], chosenShare: undefined, hasPanel: content.hasDiagram ?? false, hasStatus: false };
-  const areas = ringAreas(usual);
+  const areas = ringAreas(withoutAdjustments({ ...content, sides: [range(1, count + 1)] }));
   const leastLogs = areas.isUpright ? Math.max(LEAST_UPRIGHT_WIDTH, content.leastLogsWidth) : content.leastLogsWidth;
   if (areas.logs !== undefined && widthOf(areas.logs) < leastLogs) return false;
-  const splits = range(1, count).map((size) => [ids.slice(0, size), ids.slice(size)]);
-  return isRingLegible(count, areas.ring) && splits.every((sides) => bandsPlan({ ...usual, sides }, areas).isLegible);
+  return isRingLegible(count, areas.ring);
 }

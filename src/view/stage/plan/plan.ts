@@ -5,7 +5,7 @@ import type { Area } from '../space.ts';
 import type { Areas } from './areas.ts';
 import { HEADING, type RowPlan, type Strip } from './stack.ts';
 
-export interface StagePlan extends Pick<Areas, 'logs' | 'panel' | 'diagram'> {
+export interface StagePlan extends Pick<Areas, 'logs' | 'panel' | 'diagram' | 'tally'> {
   /** More than the stage's height if the rows do not fit, and the stage scrolls. */
   readonly height: number;
   /** The tinted panels behind the picture. In a partition, each side has one. */

@@ -2,6 +2,8 @@
 import type { NodeId } from '#raft';
 import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
 import { type Band, type Box, plainLayout, type StageLayout } from '../layout.ts';
+import type { Detail } from '../node-size.ts';
+import { hasRoomForLabels } from '../places/node-places.ts';
 import { ringLayout } from '../ring.ts';
 import { type Areas, hasHeadings, heightOf, nodeCount, type StageContent, wholeOf, widthOf } from './areas.ts';
 import { isLegible, seatBands } from './band-seats.ts';
@@ -15,27 +17,41 @@ export interface RingPlan extends StagePlan {
 /** The least height of a row beside a ring, and the pixels under the last row of a band. */
 const ROW = 20;
 const FOOT = 2;
+/** Pixels between the ground of the ring and that of the logs. */
+const GROUND_GAP = 8;
+/** Rows replace a lower ring. */
+const LEAST_RING_HEIGHT = 200;
 
-function commonParts(content: StageContent, areas: Areas): Pick<StagePlan, 'height' | 'panel' | 'diagram' | 'divider'> {
-  const { panel, diagram, logs } = areas;
-  return { height: content.height, panel, diagram, divider: logs && areas };
+function commonParts(content: StageContent, areas: Areas): Pick<StagePlan, 'height' | 'panel' | 'diagram' | 'divider' | 'tally'> {
+  const { panel, diagram, logs, tally } = areas;
+  return { height: content.height, panel, diagram, tally, divider: logs && areas };
 }
 
-/** The logs stand apart from the ring's bands, and have a ground of their own, if something else shares their height. */
-function standApart({ panel, diagram }: Areas): boolean {
-  return panel !== undefined || diagram !== undefined;
+/** The logs stand apart from the ring's bands if a panel or the diagram shares the height of either. */
+function standApart({ panel, diagram, logs }: Areas): boolean {
+  const isColumn = panel?.top === 0 && logs !== undefined;
+  return (panel !== undefined && !isColumn) || diagram !== undefined;
+}
+
+/** Returns a ground for the ring with its tally, and one for the logs, with a gap between them. */
+function groundsOf({ ring, logs, tally, isUpright }: Areas): readonly Box[] {
+  const whole = { ...ring, left: 0, bottom: tally?.bottom ?? ring.bottom };
+  if (logs === undefined) return [whole];
+  if (isUpright) return logs.right === ring.right ? [{ ...whole, bottom: logs.bottom }] : [whole, logs];
+  return [{ ...whole, right: whole.right - GROUND_GAP }, logs];
 }
 
 /** One ring for all nodes. From ten nodes on, a partition keeps it too. */
 export function wholeRingPlan(content: StageContent, areas: Areas): StagePlan {
   const { ring, logs } = areas;
-  const grounds = standApart(areas) ? [{ ...ring, left: 0 }, ...(logs ? [logs] : [])] : [wholeOf(content)];
+  const grounds = logs === undefined && areas.panel === undefined && areas.diagram === undefined ? [wholeOf(content)] : groundsOf(areas);
   return { ...commonParts(content, areas), grounds, headings: [], walls: [], nodes: ring, layout: undefined, logs, rows: undefined };
 }
 
 export function isRingLegible(count: number, ring: Box): boolean {
-  const { detail, places } = ringLayout(count, widthOf(ring), heightOf(ring));
-  return widthOf(ring) >= 200 + 20 * count && (detail === 'full' || detail === 'medium') && isLegible(places, detail);
+  const layout = ringLayout(count, widthOf(ring), heightOf(ring));
+  const isLargeEnough = widthOf(ring) >= 200 + 20 * count && heightOf(ring) >= LEAST_RING_HEIGHT;
+  return isLargeEnough && isLegible(layout.places, layout.detail) && hasRoomForLabels(layout);
 }
 
 export function bandsPlan(content: StageContent, areas: Areas): RingPlan {
@@ -50,7 +66,7 @@ function bandsBesideLogs(content: StageContent, areas: Areas): RingPlan {
   const isJoined = logs !== undefined && !standApart(areas);
   const demands = content.sides.map((nodes) => ({ nodes, fixed: headingOf(nodes, content), weight: nodes.length + 0.9 }));
   const strips = stackBands(demands, heightOf(ring));
-  const right = standApart(areas) ? ring.right : content.width;
+  const right = standApart(areas) ? ring.right : (logs?.right ?? content.width);
   const parts = bandParts(strips, right, ring.right, ({ nodes }) => headingOf(nodes, content) > 0);
   const seats = strips.map((strip) => ({ ...strip, top: strip.top + headingOf(strip.nodes, content) }));
   const head = INDEX_ROW + (content.hasStatus ? STATUS_LINE : 0);
@@ -113,25 +129,24 @@ function uprightBands(content: StageContent, areas: Areas): RingPlan {
   };
 }
 
-function seatedLayout(
-  content: StageContent,
-  ring: Box,
-  seats: readonly Strip[],
-  parts: BandParts,
-): { readonly layout: StageLayout; readonly isLegible: boolean } {
+interface SeatedLayout {
+  readonly layout: StageLayout;
+  readonly isLegible: boolean;
+}
+
+function seatedLayout(content: StageContent, ring: Box, seats: readonly Strip[], parts: BandParts): SeatedLayout {
   const bands = seats.map(({ nodes, top, bottom }): Band => {
     const box = { ...ring, top, bottom };
     return { nodes, box, centre: areaOf(box) };
   });
-  // A partition never makes the nodes larger.
-  const isLarge = ringLayout(nodeCount(content), widthOf(ring), heightOf(ring)).detail === 'full';
-  const { detail, places, isLegible } = seatBands(bands, isLarge ? ['full', 'medium', 'small'] : ['medium', 'small']);
-  const layout = {
-    ...plainLayout(areaOf(ring), places, detail, ring.right, ring.bottom),
-    ...obstaclesOf(parts),
-    bounds: ring,
-    bands,
-    terse: detail !== 'full',
+  const seatedAt = (detail: Detail): SeatedLayout => {
+    const { places, isLegible } = seatBands(bands, detail);
+    const plain = plainLayout(areaOf(ring), places, detail, ring.right, ring.bottom);
+    const layout = { ...plain, ...obstaclesOf(parts), bounds: ring, bands, terse: detail !== 'full' };
+    return { layout, isLegible: isLegible && hasRoomForLabels(layout) };
   };
-  return { layout, isLegible };
+  // A partition never makes the nodes larger.
+  const whole = ringLayout(nodeCount(content), widthOf(ring), heightOf(ring)).detail;
+  const larger: readonly Detail[] = whole === 'full' ? ['full', 'medium'] : whole === 'medium' ? ['medium'] : [];
+  return larger.map(seatedAt).find(({ isLegible }) => isLegible) ?? seatedAt('small');
 }

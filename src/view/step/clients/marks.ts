@@ -55,15 +55,16 @@ export function requestMarks(context: MarkContext, lostCall?: number): readonly 
       subject.requests.includes(call.call) || pointsAt(scene, 'client') || frame.time - call.endedAt < paceOf(setup).flight / 2;
     const arrow =
       call.status === 'pending' && call.result === undefined ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
-    const wordings = (text: Catalogue, letters: number): readonly RequestLines[] =>
-      requestWordings(text, own, call, state, isRetry(call, calls), further, letters);
+    const wordings = (text: Catalogue, letters: number, countsFurther: boolean = true): readonly RequestLines[] =>
+      requestWordings(text, own, call, state, isRetry(call, calls), countsFurther ? further : 0, letters);
     return {
       shape: 'request',
       node: call.node,
       state,
       call,
       arrow: isShown ? arrow : undefined,
-      wordings: (text) => wordings(text, REQUEST_LETTERS),
+      further,
+      wordings: (text, countsFurther) => wordings(text, REQUEST_LETTERS, countsFurther),
       describe: (text) => text.marks.request.at(call.node, wordings(text, UNLIMITED)[0]?.join(' ') ?? ''),
     };
   });

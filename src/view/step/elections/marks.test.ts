@@ -9,7 +9,7 @@ const marksAt = (id, step) => stepAt(presetRun(id).run, step).marks;
 
 test('a candidate whose vote waits for its disk is not said to have no votes', () => {
   const [{ majority, describe }] = marksOf(marksAt('leader-crash', 96), 'tally', 4);
-  expect(tallyRows(majority, 'long', EN)[0].dots[3].state).toBe('pending');
+  expect(tallyRows(majority, 'long', EN)[0].dots[0]).toEqual({ id: 4, state: 'pending' });
   expect(describe(EN)).toMatch(/^Node 4: saving its vote;/);
 });
 
@@ -29,7 +29,7 @@ test('a node that has forgotten its vote says that it has none', () => {
   expect(markTexts(marksAt('vote-not-saved', 14), EN)).toContain('Node 3: no vote');
 });
 
-test.each(['long', 'short', 'narrow', 'dots'])('the %s tally of a quorum check says what its dots are', (length) => {
+test.each(['long', 'short', 'dots'])('the %s tally of a quorum check says what its dots are', (length) => {
   const [{ majority }] = marksOf(marksAt('lease-drift', 75), 'tally', 1);
   expect(
     tallyRows(majority, length, EN)

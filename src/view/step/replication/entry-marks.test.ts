@@ -1,6 +1,7 @@
 /** The outlines, tallies and lost entries of the logs. */
 import { expect, test } from 'vitest';
-import { copyTallyLines, lineWidth } from '../../stage/copy-tally.ts';
+import { largeTallyLines } from '../../stage/large-tally.ts';
+import { lineWidth } from '../../stage/tally.ts';
 import { EN } from '../../text/en.ts';
 import { marksOf, stepAt, stopsOf } from '../index.ts';
 import { presetRun } from '../presets.testkit.ts';
@@ -33,10 +34,10 @@ test('an older entry on a majority is counted also if the step marks no entry', 
 });
 
 test.each([1, 2, 3])('a tally of %i lines fits its width and names the older term', (most) => {
-  const count = { majority: copies(part('c'))[0], entry: 'x=2', leader: undefined };
+  const count = { node: 1, majority: copies(part('c'))[0], entry: 'x=2', hasRival: false };
   for (const width of [190, 270, 360, 600]) {
-    const lines = copyTallyLines(count, width, most, EN);
-    expect(lines).toHaveLength(most);
+    const lines = largeTallyLines(count, width, most, EN);
+    expect(lines).toHaveLength(Math.min(2, most));
     expect(Math.max(...lines.map(lineWidth))).toBeLessThanOrEqual(width);
     expect(lines.at(-1)[0].text).toMatch(/older term|from term 2/);
   }

@@ -1,6 +1,8 @@
 /** English: the words in the marks of a step, and each mark as a sentence. */
 import type { Index, NodeId } from '#raft';
 
+const counted = (count: number, one: string, many: string = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
+
 export const MARKS_EN = {
   title: 'Marks in the picture',
   at: (node: NodeId, what: string) => `Node ${node}: ${what}`,
@@ -16,14 +18,36 @@ export const MARKS_EN = {
   entry: (index: Index) => `entry ${index}`,
   subjects: { votes: 'votes', 'pre-votes': 'pre-votes', confirmations: 'read', contacts: 'active' },
   knownCopies: (count: number, index: Index) => `entry ${index}: ${count} known ${count === 1 ? 'copy' : 'copies'}`,
+  /** The tally under the logs. Its `counts` replace the `sentences` where those have no room. */
+  largeTally: {
+    sentences: {
+      votes: (node: NodeId, count: number, _entry: string) => `Node ${node} has ${counted(count, 'vote')}`,
+      'pre-votes': (node: NodeId, count: number, _entry: string) => `Node ${node} has ${counted(count, 'pre-vote')}`,
+      copies: (node: NodeId, count: number, entry: string) => `Node ${node} knows of ${counted(count, 'copy', 'copies')} of ${entry}`,
+      confirmations: (node: NodeId, count: number, _entry: string) =>
+        `Node ${node} has ${counted(count, 'confirmation')} that it still leads`,
+      contacts: (node: NodeId, count: number, _entry: string) =>
+        `Node ${node} counts ${counted(count, 'active node')} since its last check`,
+    },
+    counts: {
+      votes: (count: number, _entry: string) => counted(count, 'vote'),
+      'pre-votes': (count: number, _entry: string) => counted(count, 'pre-vote'),
+      copies: (count: number, entry: string) => `${counted(count, 'known copy', 'known copies')} of ${entry}`,
+      confirmations: (count: number, _entry: string) => counted(count, 'confirmation'),
+      contacts: (count: number, _entry: string) => counted(count, 'active node'),
+    },
+    saving: {
+      votes: (node: NodeId, _entry: string) => `Node ${node} is saving its own vote`,
+      copies: (node: NodeId, entry: string) => `Node ${node} is saving its copy of ${entry}`,
+      brief: 'saving to disk',
+    },
+    reached: (count: string) => `${count}: a majority`,
+    open: (count: string, needed: number) => `${count}; ${needed} needed`,
+    ofHalf: (name: string, count: string) => `${name} voters, ${count}`,
+  },
   copies: {
-    leader: (node: NodeId | undefined): string => (node === undefined ? 'the leader' : `leader ${node}`),
     about: (entry: string, what: string) => `${entry}: ${what}`,
-    knows: (leader: string, count: number) => `${leader} knows of ${count} ${count === 1 ? 'copy' : 'copies'}`,
     known: (count: number) => `${count} known ${count === 1 ? 'copy' : 'copies'}`,
-    counted: (leader: string, count: number) => `${leader} counts ${count}`,
-    knownTo: (leader: string) => `copies known to ${leader}`,
-    writing: (leader: string) => `${leader} is saving its copy`,
     older: (entry: number, leader: number) => `it is from term ${entry}, but this leader counts copies only for term ${leader}`,
     olderBrief: (entry: number) => `from older term ${entry}, so copies do not count`,
     olderShort: 'older term: not counted',
@@ -121,7 +145,8 @@ export const MARKS_EN = {
     rival: 'broken outline',
     rivalMeans: 'a different entry at the same index: its term differs',
     tally: 'tally',
-    tallyMeans: 'one dot for each voter: filled if it counts, dotted while it waits for the disk, struck out if it counts against',
+    tallyMeans:
+      'one slot for each voter. The nodes that count fill it from the left, and the outline holds a majority. A dotted slot waits for the disk, and a struck one counts against',
     valuesMean: 'the state machine: the result of the entries that the node has applied',
     progress: 'under a row',
     progressMeans: 'the bar ends at matchIndex, dashes are entries in flight, and the triangle is nextIndex',

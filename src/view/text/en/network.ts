@@ -21,6 +21,8 @@ export const NETWORK_EN = {
     raw: 'All fields of etcd’s message',
     sent: 'Sent',
     due: 'Arrives',
+    delivered: 'Arrived',
+    inStep: (step: number) => `in step ${step}`,
     status: 'Status',
     at: (time: string, step: number) => `at ${time}, step ${step}`,
     inTime: (time: string) => `in ${time}`,

@@ -24,6 +24,29 @@ export const RING_EN = {
     timer: { long: 'timer fires', short: 'timer' },
     diskWrite: { long: 'saved to disk', short: 'saved' },
   },
+  /** The amber note of a command at its node. */
+  commands: {
+    write: (entry: string) => `write ${entry}`,
+    read: (key: string) => `read ${key}`,
+    delete: (key: string) => `delete ${key}`,
+    request: 'request',
+    cut: (to: NodeId) => `cut link to ${to}`,
+    heal: (to: NodeId) => `heal link to ${to}`,
+    transfer: (to: NodeId) => `transfer to ${to}`,
+    byType: {
+      crash: 'crash',
+      restart: 'restart',
+      pause: 'pause',
+      resume: 'resume',
+      timeout: 'time out',
+      campaign: 'start election',
+      snapshot: 'take snapshot',
+      'conf-change': 'change members',
+      'forget-leader': 'forget leader',
+      split: 'split region',
+    },
+    other: 'command',
+  },
   /** The names beside a token or an arrow. */
   names: {
     vote: (isGranted: boolean) => (isGranted ? 'vote granted' : 'vote denied'),
@@ -58,7 +81,7 @@ export const RING_EN = {
     cause: 'amber arrow',
     causeMeans: 'the message that has just arrived and caused this step',
     trigger: 'amber label',
-    triggerMeans: 'the timer or the finished disk write that has caused this step',
+    triggerMeans: 'the timer, the finished disk write or the command that has caused this step',
     halo: 'halo',
     haloMeans: 'the node that this step is about',
   },

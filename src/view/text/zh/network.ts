@@ -66,6 +66,8 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
     raw: 'etcd 消息的全部字段',
     sent: '发出',
     due: '到达',
+    delivered: '已到达',
+    inStep: (step) => `第 ${step} 步`,
     status: '状态',
     at: (time, step) => `${time}，第 ${step} 步`,
     inTime: (time) => `${time} 后`,

@@ -1,4 +1,4 @@
-/** The client's requests: each has a label beside its node, and a short arrow to the node or back from it. */
+/** The client's requests in rows and in large clusters: each has a label near its node, and a short arrow to the node or back from it. */
 
 import type { ReactNode } from 'react';
 import { REQUEST, type RequestPlace, type Segment } from '#view/stage';
@@ -7,7 +7,7 @@ import type { ClientRequest } from '../labels/use-client.ts';
 import styles from './client-layer.module.css';
 
 /** A head and shoulders. */
-const FIGURE = 'M0-9a4.2 4.2 0 1 1 0 8.4 4.2 4.2 0 0 1 0-8.4ZM-8 9a8 8 0 0 1 16 0Z';
+export const FIGURE = 'M0-9a4.2 4.2 0 1 1 0 8.4 4.2 4.2 0 0 1 0-8.4ZM-8 9a8 8 0 0 1 16 0Z';
 
 export interface PlacedRequest {
   readonly request: ClientRequest;

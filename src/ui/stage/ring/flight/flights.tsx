@@ -9,25 +9,25 @@ import {
   departedFlights,
   flightQueues,
   flightTrip,
+  hasFixedPlaces,
   isWaiting,
   pipelineOf,
   queuePlace,
   triggerLabel,
   wallLabels,
 } from '#view/stage';
-import { type MarkOf, marksOf } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { arrival } from '../../../state/arrival.ts';
 import { SideContext } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
 import { useIsAsking } from '../../../state/stage-scene.ts';
-import { useMarks } from '../../../state/step.ts';
 import { CauseMark, MessageNames } from './cause-mark.tsx';
 import { useCauses } from './causes.ts';
 import { canChooseMessage } from './choose-message.ts';
 import { FlightMark, Trail } from './flight-mark.tsx';
 import { degreesOf } from './flight-shape.ts';
 import { MessageCount } from './message-count.tsx';
+import { useSelectCause, useStepCause } from './step-cause.ts';
 import { useContents } from './use-content.ts';
 import { useTraffic } from './use-traffic.ts';
 
@@ -75,10 +75,13 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
     const trip = flightTrip(layout, flight, { ...options, hidesVerdict, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
     return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight };
   });
-  const { cause, trigger } = useCause();
+  const { cause, trigger } = useStepCause();
+  const selectCause = useSelectCause();
   const arrow = cause && causeArrow(layout, cause.message, contentOf(cause).names);
-  const causeMark = cause && arrow && <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} />;
-  const label = trigger && triggerLabel(layout, trigger.node, trigger.wordings(text));
+  const causeMark = cause && arrow && (
+    <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} onSelect={selectCause} />
+  );
+  const label = trigger === undefined || hasFixedPlaces(layout) ? undefined : triggerLabel(layout, trigger.node, trigger.wordings(text));
   const { register, overflow, names } = useTraffic(traffic, space, trips, counter, arrow ?? label);
   const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
   const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
@@ -93,7 +96,7 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
       {children}
       {/* In rows, the receiver's halo would cover the arrowhead. */}
       {layout.rows !== undefined && causeMark}
-      <MessageNames store={names} />
+      <MessageNames store={names} onSelectCause={cause && selectCause} />
       <g>
         {trips.map(({ key, flight, line, cards, arrowhead, token, isFaint, isSelected, hasArrived, drawnBy }) => (
           <FlightMark
@@ -130,11 +133,4 @@ function useDeparted(frame: Frame, drawn: readonly Flight[], isWanted: boolean):
   // A step can skip the event that sent its message.
   if (arriving !== undefined) return drawn.some(({ id }) => id === arriving.id) ? [] : [arriving];
   return playing || (before && !isStoryScene) ? departedFlights(frame, before).slice(-CANVAS_ABOVE) : [];
-}
-
-/** The previous step's cause leaves as soon as the next message begins to arrive. */
-function useCause(): { readonly cause: Flight | undefined; readonly trigger: MarkOf<'trigger'> | undefined } {
-  const marks = useMarks();
-  const shown = arrival.useValue().flight === undefined ? marks : [];
-  return { cause: marksOf(shown, 'cause')[0]?.flight, trigger: marksOf(shown, 'trigger')[0] };
 }

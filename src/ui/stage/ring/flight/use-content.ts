@@ -73,7 +73,7 @@ function acknowledgesNothingNew(session: Session, { message, sentIn }: Flight): 
   return event.type === 'deliver' && event.flight.message.type === 'MsgApp' && event.flight.message.entries.length === 0;
 }
 
-function useContentOf(): Contents['contentOf'] {
+export function useContentOf(): Contents['contentOf'] {
   const session = useSession();
   const text = useText();
   const { hidden } = useStageScene();

@@ -1,7 +1,7 @@
 /** The client's requests as the stage draws them: a label beside the node that each has asked. */
 
 import type { NodeId } from '#raft';
-import { type RequestWording, requestWordings, type StageLayout } from '#view/stage';
+import { type RequestWording, type RequestWords, requestWordings, type StageLayout } from '#view/stage';
 import { type MarkOf, marksOf, type RequestState } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../../session-context.tsx';
@@ -17,6 +17,8 @@ export interface ClientRequest {
   readonly arrow: MarkOf<'request'>['arrow'];
   /** Largest first. */
   readonly wordings: readonly RequestWording[];
+  /** The words for a client in a fixed place. */
+  readonly words: RequestWords;
   readonly description: string;
 }
 
@@ -29,13 +31,15 @@ export function useRequests(layout: StageLayout): readonly ClientRequest[] {
   if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
   // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
   const isBrief = hidesAnswer || hidden.includes('logs') || hidden.includes('commits');
-  return requests.map(({ node, state, arrow, wordings }) => {
+  return requests.map(({ node, state, arrow, wordings, further = 0 }) => {
     const texts = wordings(text).slice(isBrief ? -1 : 0);
     const [request = '', outcome = ''] = texts.at(-1) ?? [];
     // A stale or lost result gives up its value before it gives up the word.
     const smallest = [request, state === 'stale' || state === 'lost' ? `→ ${text.marks.request[`${state}Alone`]}` : outcome];
     const description = text.marks.request.at(node, texts[0]?.join(' ') ?? '');
-    return { node, state, arrow, wordings: requestWordings(layout, texts, smallest), description };
+    const uncounted = wordings(text, false).slice(isBrief ? -1 : 0);
+    const words = { requests: [uncounted[0]?.[0].replace(/:$/, '') ?? ''], results: uncounted.map(([, result]) => result), further };
+    return { node, state, arrow, wordings: requestWordings(layout, texts, smallest), words, description };
   });
 }
 
@@ -48,6 +52,7 @@ function routeRequests(layout: StageLayout, { name, description, attempts }: Cli
       state: hasFailed ? 'failed' : hasResponded ? 'done' : 'waiting',
       arrow: hasResponded ? 'response' : 'request',
       wordings: requestWordings(layout, [lines], lines),
+      words: { requests: lines.slice(0, 1), results: hasResponded ? [`→ ${marks.request.ok}`] : lines.slice(1), further: 0 },
       description,
     };
   });

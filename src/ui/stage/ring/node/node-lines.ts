@@ -1,5 +1,5 @@
 /**
- * The words beside a node: its role, and the facts that matter now. It omits what the logs show.
+ * The words beside a node in a row or a large cluster: its role, and the facts that matter now. It omits what the logs show.
  * A presentation omits whatever is the same on every node.
  */
 
@@ -108,9 +108,9 @@ function talliesOf({ text }: Wording, { majority, countdown }: NodeModel): NodeL
   const timer =
     countdown === undefined
       ? []
-      : [tallyRow('', [], { filled: countdown.fraction }), ...countdown.lines(text).map((line) => tallyRow(line))];
+      : [tallyRow('', { dots: [], bar: { filled: countdown.fraction } }), ...countdown.lines(text).map((line) => tallyRow(line))];
   if (majority === undefined) return [timer];
-  const tallies = (['long', 'short', 'narrow', 'brief', 'words', 'dots'] as const).map((length) => tallyRows(majority, length, text));
+  const tallies = (['long', 'short', 'brief', 'words', 'dots'] as const).map((length) => tallyRows(majority, length, text));
   if (timer.length === 0) return tallies;
   return [...tallies.slice(0, 2).map((rows) => [...rows, ...timer]), ...(majority.of === 'contacts' ? [timer] : []), ...tallies];
 }

@@ -1,20 +1,22 @@
 /** One node on the stage: shape, id, term, timer, and the words beside it. A button: arrows walk, Enter selects. */
 
-import type { KeyboardEvent, RefObject } from 'react';
+import type { KeyboardEvent, ReactNode, RefObject } from 'react';
 import { memo, useRef } from 'react';
 import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
-import { NODE_SIZE, tallyText } from '#view/stage';
+import { labelSizes, NODE_SIZE, tallyText } from '#view/stage';
 import { wasPointedAt } from '../../../controls/pointed-mark.ts';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
+import type { FixedLabels } from '../labels/fill-places.ts';
 import { usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
 import { NodeFace } from './node-face.tsx';
 import type { NodeModel } from './node-lines.ts';
 import { roleWords } from './node-lines.ts';
 import styles from './node-mark.module.css';
+import { Badge, NodeNote } from './node-note.tsx';
 import { NodeShape } from './node-shape.tsx';
 import { NodeTimer, TimerFigure } from './node-timer.tsx';
 import { NodeWords } from './node-words.tsx';
@@ -23,6 +25,10 @@ import { termStyle } from './term-style.ts';
 interface NodeMarkProps extends NodeModel {
   readonly place: Point;
   readonly detail: Detail;
+  /** The badge and the note of a node whose labels have fixed places. Other nodes have `words`. */
+  readonly fixed: FixedLabels | undefined;
+  /** Given if the note names the message that has caused the step. */
+  readonly onSelectCause: (() => void) | undefined;
   readonly words: NodeWordsPlace | undefined;
   /** In rows, the tally stands apart from the words. */
   readonly tally: NodeWordsPlace | undefined;
@@ -44,7 +50,7 @@ interface NodeMarkProps extends NodeModel {
 const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
-  const { node, role, place, detail, words, tally, figure, majority, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
+  const { node, role, place, detail, fixed, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
   const press = (event: KeyboardEvent) => {
     const step = wasPointedAt(event.currentTarget) ? undefined : WALK[event.key];
     if (step !== undefined && !event.shiftKey && !event.ctrlKey) onWalk(node.id, step);
@@ -55,6 +61,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
   };
   const { outlined, guess } = useStageScene();
   const size = NODE_SIZE[detail];
+  const hasBadge = fixed !== undefined && labelSizes(detail).badge !== undefined;
   const halo = useRef<SVGCircleElement>(null);
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
@@ -82,17 +89,28 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
     >
       <circle ref={halo} className={styles.halo} r={size.halo} data-mark={props.acting ? 'halo' : undefined} />
       {props.acting && <Breath halo={halo} place={place} />}
-      <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} />
-      {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} />}
+      <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} hasBadge={hasBadge} />
+      {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} hasBadge={hasBadge} />}
       {detail !== 'dot' && (
         <NodeFace node={node} detail={detail} role={role} termBefore={news.termBefore} onTerm={selected ? onSelectTerm : undefined} />
       )}
-      {words !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={words} />}
-      {tally !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={tally} />}
-      {figure !== undefined && <TimerFigure node={node} at={figure} />}
+      <NodeLabels {...props} />
     </g>
   );
 });
+
+function NodeLabels({ node, role, detail, standing, majority, fixed, words, tally, figure, onSelectCause }: NodeMarkProps): ReactNode {
+  const sizes = labelSizes(detail);
+  return (
+    <>
+      {fixed !== undefined && <Badge text={fixed.badge} role={role} isStale={standing === 'stale'} sizes={sizes} />}
+      {fixed !== undefined && <NodeNote node={node} items={fixed.note} sizes={sizes} onSelectCause={onSelectCause} />}
+      {words !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={words} />}
+      {tally !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={tally} />}
+      {figure !== undefined && <TimerFigure node={node} at={figure} />}
+    </>
+  );
+}
 
 /** Real milliseconds of one breath. */
 const BREATH = 3_200;

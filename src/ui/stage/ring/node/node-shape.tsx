@@ -14,22 +14,25 @@ interface NodeShapeProps {
   readonly paused?: boolean;
   /** It leads a term that is over. */
   readonly stale?: boolean;
+  /** A badge names the role, so a crashed node needs neither hatching nor a cross. */
+  readonly hasBadge?: boolean;
 }
 
 /** Up to this radius, a shape has thinner lines, which leaves room for a number inside. */
 const SMALL = 14;
 
-export const NodeShape = memo(function NodeShape({ role, radius, term, paused = false, stale = false }: NodeShapeProps) {
+export const NodeShape = memo(function NodeShape({ role, radius, term, paused = false, stale = false, hasBadge = false }: NodeShapeProps) {
   return (
     <g
       className={styles.shape}
       style={term === undefined ? undefined : termStyle(term)}
       data-role={role}
       data-stale={stale}
+      data-plain={hasBadge}
       data-small={radius <= SMALL}
     >
       <Outline role={role} r={radius} />
-      {role === 'down' && <path className={styles.cross} d={cross(radius * 0.78)} />}
+      {role === 'down' && !hasBadge && <path className={styles.cross} d={cross(radius * 0.78)} />}
       {role === 'stopped' && (
         <rect className={styles.stop} x={-radius * 0.2} y={-radius * 1.28} width={radius * 0.4} height={radius * 0.4} rx={2} />
       )}

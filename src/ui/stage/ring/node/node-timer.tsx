@@ -1,5 +1,5 @@
 /**
- * A node's timer: a thick part of its outline that empties clockwise. A leader's bar shows the time to its next
+ * A node's timer: a thick part of its outline that empties. A leader's bar shows the time to its next
  * heartbeat.
  */
 
@@ -20,20 +20,23 @@ interface NodeTimerProps {
   readonly role: Role;
   /** The node's centre in the picture. */
   readonly place: Point;
+  /** The timer is open at the bottom, where the badge stands, and runs on a pale track. */
+  readonly hasBadge: boolean;
 }
 
-export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
+export function NodeTimer({ node, detail, role, place, hasBadge }: NodeTimerProps) {
   const arc = useRef<SVGPathElement>(null);
   const setup = useSetup();
   const { radius } = NODE_SIZE[detail];
   useArc(arc, { place, look: `timer ${role} ${detail} ${node.paused} ${termLook(node.term).slot}` }, ({ now, rushing, latest }) =>
-    timerPath(role, radius, rushing && role === 'leader' ? 1 : timerArc(latestOf(node, latest), now, setup)),
+    timerPath(role, radius, rushing && role === 'leader' ? 1 : timerArc(latestOf(node, latest), now, setup), hasBadge),
   );
   // Server logs say nothing about timers, and a learner never starts an election.
   if (node.health !== 'up' || setup.logs || role === 'learner' || (role === 'leader' && detail !== 'full' && detail !== 'medium'))
     return null;
   return (
     <g className={styles.clocks} data-size={detail} data-topic="timers">
+      {hasBadge && role !== 'leader' && <path className={styles.track} d={timerPath(role, radius, 1, true)} data-track="" />}
       <path ref={arc} className={styles.timer} data-role={role} data-paused={node.paused} />
       <circle className={styles.target} r={radius} data-mark="timer" />
     </g>
@@ -85,7 +88,7 @@ function useArc(arc: RefObject<SVGPathElement | null>, { place, look }: ArcPlace
     if (!isOnOverlay) return;
 
     overlay.paint(
-      sprites.get(look, () => readSprite(group, ':scope > path')),
+      sprites.get(look, () => readSprite(group, ':scope > path:not([data-track])')),
       { x: place.x, y: place.y, d: pathAt(moment) },
     );
   });

@@ -8,15 +8,17 @@ import { nodeNews, shownRole } from '#view/frame';
 import { hasCutWithinSide, machineIn, rivalLeaders } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { detailOf } from '#view/stage';
-import { marksOf } from '#view/step';
+import { type MarkOf, marksOf } from '#view/step';
 import { useIsPicking } from '../../../actions/drawing-tool.ts';
 import { useSession, useSessionState, useSetup } from '../../../session-context.tsx';
 import { stageOf, useHidesAnswer } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
 import { togglePick, usePicks } from '../../../state/picks.ts';
-import { useAreLogsShown } from '../../../state/shown-logs.ts';
 import { useIsAsking } from '../../../state/stage-scene.ts';
 import { useMarks, useStep } from '../../../state/step.ts';
+import { useHasTallyLine } from '../../../state/tally-line.ts';
+import { useRankedTallies } from '../../tally/large-tallies.tsx';
+import { useSelectCause } from '../flight/step-cause.ts';
 import type { FrameLabels } from '../labels/use-frame-labels.ts';
 import type { NodeModel } from './node-lines.ts';
 import { NodeMark } from './node-mark.tsx';
@@ -34,7 +36,8 @@ interface NodesProps {
 
 export function useNodeModels(frame: Frame): readonly NodeModel[] {
   // A step may be the disk write that completes a decision.
-  const { previous } = useStep().decision;
+  const step = useStep();
+  const { previous } = step.decision;
   const setup = useSetup();
   const marks = useMarks();
   // Which leader can commit may be the answer to the question of a lesson or a story.
@@ -47,20 +50,23 @@ export function useNodeModels(frame: Frame): readonly NodeModel[] {
     marksOf(marks, 'countdown'),
     marksOf(marks, 'halo'),
   ];
-  // The logs draw the tally of copies at its entry's column.
-  const hasLogs = useAreLogsShown();
+  const hasTallyLine = useHasTallyLine();
+  const [large] = useRankedTallies(step, marks);
+  // A candidate keeps its tally as a note. Copies are always counted under the logs, and another tally is not repeated at its node.
+  const isAtNode = ({ node, majority: { of } }: MarkOf<'tally'>): boolean =>
+    !hasTallyLine || of === 'votes' || of === 'pre-votes' || (of !== 'copies' && (large?.node !== node || large.majority.of !== of));
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
     const news = nodeNews(frame, previous, node.id, setup);
-    const counts = marksOf(tallies, 'tally', node.id).map(({ majority }) => majority);
+    const counts = marksOf(tallies, 'tally', node.id);
     return {
       node,
       role: crashed ? 'down' : shownRole(node, leader),
       crashed,
       standing: rivals?.get(node.id),
       isAmidCuts,
-      majority: counts.find(({ of }) => of !== 'copies' || !hasLogs),
+      majority: counts.find(isAtNode)?.majority,
       isCounting: counts.length > 0,
       notes: marksOf(notes, 'note', node.id),
       countdown: marksOf(countdowns, 'countdown', node.id)[0],
@@ -75,7 +81,7 @@ export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
   const lit = useHighlight();
   const picks = usePicks();
   const violating = useIsAsking() ? [] : violatingNodes(frame);
-
+  const selectCause = useSelectCause();
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
 
   return models.map(({ node, notes: _notes, isCounting: _isCounting, ...model }, i) => (
@@ -85,6 +91,8 @@ export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
       {...model}
       place={layout.places[i] ?? layout.centre}
       detail={detailOf(layout, node.id)}
+      fixed={labels.fixed[i]}
+      onSelectCause={labels.fixed[i]?.note.some((item) => item.type === 'words' && item.tone === 'message') ? selectCause : undefined}
       words={labels.words[i]}
       tally={labels.tallies[i]}
       figure={labels.figures[i]}

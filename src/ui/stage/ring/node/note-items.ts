@@ -1,0 +1,85 @@
+/** Chooses what a node's badge and note say. Whatever the note leaves out is in the node's tooltip and in the Text view. */
+
+import { isThere } from '#sim';
+import type { Majority } from '#view/frame';
+import { troubleWord } from '#view/inspector';
+import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow } from '#view/stage';
+import type { MarkOf } from '#view/step';
+import type { NodeModel, Wording } from './node-lines.ts';
+
+/** The step's cause, if it is written at this node. */
+export type NodeCause = Extract<NoteItem, { readonly type: 'words' }>;
+
+export interface NoteContext extends Wording {
+  readonly cause: NodeCause | undefined;
+  /** The scene points at the votes, so they stay beside the cause. */
+  readonly isAboutVotes: boolean;
+  /** The width of the time that is left on the node's timer, if that is shown. */
+  readonly timerWidth: number | undefined;
+}
+
+export function badgeText({ text, setup }: Wording, { node, role, crashed, standing }: NodeModel): string {
+  if (!crashed && !isThere(node, setup)) return text.screen.outside;
+  return standing === 'stale' ? text.ring.staleLeader : text.screen.role[role];
+}
+
+const words = (tone: NodeCause['tone'], ...wordings: readonly string[]): NoteItem => ({ type: 'words', tone, wordings });
+
+/** The name by which the tooltip explains a tally. */
+export function tallyMark(counts: Majority['of'] | undefined): string {
+  if (counts === undefined || counts === 'contacts') return 'quorum';
+  return counts === 'pre-votes' ? 'votes' : counts;
+}
+
+function countdownItem({ fraction, lines }: MarkOf<'countdown'>, { text }: Wording): NoteItem {
+  const bar = { dots: [], bar: { filled: fraction } };
+  const whole = lines(text).join(' ');
+  const wordings = [[tallyRow(whole, bar)], [tallyRow(whole)], ...lines(text).map((line) => [tallyRow(line)])];
+  return { type: 'tally', mark: 'quorum', wordings };
+}
+
+/** Returns the facts that hold throughout a run or a lesson: a member's name, its zone, its values and the end of its log. */
+function lastingItems({ text, setup, withValues, few }: Wording, { node }: NodeModel): readonly NoteItem[] {
+  const member = setup.logs?.members[node.id - 1];
+  const zone = setup.zones[node.id - 1];
+  const pairs = withValues && node.health === 'up' ? [...node.pairs].slice(0, 2).map(([key, value]) => `${key} = ${value}`) : [];
+  // A recorded run has no logs beside its ring.
+  const cells = setup.logs !== undefined && !few ? stripLength(node) : 0;
+  return [
+    // The nodes of a trace are named by their numbers.
+    ...(member === undefined || member === `${node.id}` ? [] : [words('news', member)]),
+    ...(pairs.length > 0 ? [words('news', pairs.join(' · '), ...pairs.slice(0, 1))] : []),
+    ...(zone ? [words('fact', text.screen.zone(zone))] : []),
+    ...(cells > 0 ? [{ type: 'strip', width: cells * STRIP.pitch } as const] : []),
+  ];
+}
+
+/** The note shows the step's cause, or else a tally, or else other news. Faults and the subject of a scene are added to it. */
+export function noteItems(context: NoteContext, model: NodeModel): readonly NoteItem[] {
+  const { text, setup, cause, isAboutVotes, timerWidth, few } = context;
+  const { node, standing, isCounting, isAmidCuts, majority, countdown, notes = [] } = model;
+  const tally: NoteItem | undefined = majority && { type: 'tally', mark: tallyMark(majority.of), wordings: tallyNotes(majority, text) };
+  const isPointedAt = ({ isProminent, concepts }: MarkOf<'note'>): boolean =>
+    isProminent === true || (isAboutVotes && concepts?.includes('votes') === true);
+  const pointedAt = notes.filter(isPointedAt).map((note) => words('news', note.words(text)));
+  // Beside an incomplete tally, "can commit" would read as a contradiction.
+  const showsStanding = standing !== undefined && standing !== 'stale' && (!few || isAmidCuts) && !isCounting;
+  const standings = showsStanding ? [words('news', text.stage.leader[standing])] : [];
+  const lesser = notes.filter((note) => !isPointedAt(note)).map((note) => words('fact', note.words(text)));
+  const faults = [node.paused ? text.screen.frozen : undefined, troubleWord(text, node, setup)].filter((fault) => fault !== undefined);
+  const keepsTally = tally !== undefined && (cause === undefined || isAboutVotes);
+  const important = [
+    ...(cause === undefined ? [] : [cause]),
+    ...(keepsTally ? [tally] : []),
+    ...pointedAt,
+    ...faults.map((fault) => words('fault', fault)),
+    ...(countdown === undefined ? [] : [countdownItem(countdown, context)]),
+    ...standings,
+  ];
+  return [
+    ...important,
+    ...(cause === undefined && tally === undefined && pointedAt.length === 0 ? lesser.slice(0, 1) : []),
+    ...lastingItems(context, model),
+    ...(timerWidth === undefined ? [] : [{ type: 'timer', width: timerWidth } as const]),
+  ];
+}

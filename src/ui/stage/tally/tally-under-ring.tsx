@@ -1,0 +1,27 @@
+/** The step's tally where the stage has no logs. */
+import type { ReactNode } from 'react';
+import { TALLY_LINE, TALLY_SCALE } from '#view/log';
+import { type Box, widthOf } from '#view/stage';
+import { useText } from '../../session-context.tsx';
+import { useMarks, useStep } from '../../state/step.ts';
+import { useReportTallyLine } from '../../state/tally-line.ts';
+import { LargeTallies, useRankedTallies, wordTallies } from './large-tallies.tsx';
+
+const MARGIN = 12;
+/** The narrowest stage whose tally is magnified, and the width that a tally with its sentence usually has. */
+const MAGNIFIED_FROM = 600;
+const USUAL_WIDTH = 340;
+
+export function TallyUnderRing({ box }: { readonly box: Box }): ReactNode {
+  const text = useText();
+  const step = useStep();
+  const tallies = useRankedTallies(step, useMarks());
+  useReportTallyLine();
+  const width = widthOf(box);
+  const scale = width >= MAGNIFIED_FROM ? TALLY_SCALE : 1;
+  // The slots keep their place while the sentence changes.
+  const left = Math.max(MARGIN, (width - USUAL_WIDTH * scale) / 2);
+  const room = { width: (width - left - MARGIN) / scale, lines: scale > 1 ? 1 : 2 };
+  const lines = wordTallies(tallies, step.frame, room, text);
+  return <LargeTallies {...{ lines, width, left, scale }} frame={step.frame} height={Math.ceil(room.lines * scale * TALLY_LINE)} />;
+}

@@ -1,0 +1,71 @@
+/** Fills the place beside a node with its client: a figure, and under it the request and the result. */
+import { fitText, textWidth } from '../../drawing/text-width.ts';
+import type { Point } from '../layout.ts';
+import type { Area } from '../space.ts';
+import type { LabelSizes } from './label-sizes.ts';
+import { leftIn, type Slot } from './slot.ts';
+import { wrapText } from './wrap-text.ts';
+
+export interface RequestWords {
+  /** The wordings of the request and of its result, from long to short. */
+  readonly requests: readonly string[];
+  readonly results: readonly string[];
+  /** The number of further requests that wait at the node, and are not drawn. */
+  readonly further: number;
+}
+
+export interface PlacedClient extends Area {
+  /** The centre of the figure, if it has room. */
+  readonly figure: Point | undefined;
+  /** The count of further requests, unless the request's line includes it. It stands right of the figure. */
+  readonly count: string | undefined;
+  /** The request comes first, and then the result. `y` is the middle of a line. */
+  readonly lines: readonly { readonly text: string; readonly y: number }[];
+}
+
+/** The widest that a client gets, as a multiple of its usual width. */
+const WIDEST = 2.2;
+
+/** "x=1" still reads as a write, so a request leaves out "put" before it shortens its key. */
+function fitRequest(wordings: readonly string[], width: number, fontSize: number): string {
+  const shortest = (wordings.at(-1) ?? '').replace(/\bput (?=\S+=)/, '');
+  const whole = [...wordings, shortest].find((wording) => textWidth(wording, fontSize) <= width);
+  if (whole !== undefined) return whole;
+  const [, key = shortest, value = ''] = /^(.+?)(=.{1,3})$/.exec(shortest) ?? [];
+  return fitText(key, width - textWidth(value, fontSize), fontSize) + value;
+}
+
+/** A result is never shortened. If no wording fits a line, it takes several. */
+function fitResult(wordings: readonly string[], width: number, fontSize: number): readonly string[] {
+  const shortest = wordings.at(-1)?.replace(/^→ /, '');
+  if (shortest === undefined) return [];
+  const whole = [...wordings, shortest].find((wording) => textWidth(wording, fontSize) <= width);
+  return whole === undefined ? wrapText(shortest, width, fontSize) : [whole];
+}
+
+export function placeClient(slot: Slot, words: RequestWords, sizes: LabelSizes): PlacedClient {
+  const { font, clientLine, clientWidth } = sizes;
+  const room = Math.min(slot.right - slot.left, WIDEST * clientWidth);
+  const result = fitResult(words.results, room, font);
+  // A result of several lines takes the figure's room.
+  const textHeight = Math.max(2, 1 + result.length) * clientLine;
+  const hasFigure = textHeight + sizes.figure <= slot.bottom - slot.top;
+  const count = words.further === 0 ? undefined : `+${words.further}`;
+  const suffix = count === undefined || hasFigure ? '' : ` ${count}`;
+  const request = fitRequest(words.requests, room - textWidth(suffix, font), font) + suffix;
+  const textTop = Math.max(slot.top, slot.bottom - textHeight);
+  const lines = [request, ...result].map((text, line) => ({ text, y: textTop + (line + 0.5) * clientLine }));
+  const width = Math.max(Math.min(room, clientWidth), ...lines.map(({ text }) => textWidth(text, font)));
+  const top = hasFigure ? textTop - sizes.figure : textTop;
+  const bottom = textTop + textHeight;
+  const x = leftIn(slot, width) + width / 2;
+  return {
+    x,
+    y: (top + bottom) / 2,
+    width,
+    height: bottom - top,
+    figure: hasFigure ? { x, y: top + sizes.figure / 2 } : undefined,
+    count: hasFigure ? count : undefined,
+    lines,
+  };
+}

@@ -1,0 +1,111 @@
+/** Fills a node's note with its items, the most important first. An item takes a line of its own if there is one, and else shares one. */
+import { fitText, textWidth } from '../../drawing/text-width.ts';
+import type { Area } from '../space.ts';
+import { lineWidth, type TallyLine } from '../tally.ts';
+import { APART } from './free-span.ts';
+import type { LabelSizes } from './label-sizes.ts';
+import { leftIn, type Slot } from './slot.ts';
+import { wrapText } from './wrap-text.ts';
+
+/**
+ * `message` is the speech bubble of the amber arrow, and `trigger` any other cause. `fault` is a pause or a fault of the node, `news` is
+ * what the step has changed, and `fact` is everything else.
+ */
+export type NoteTone = 'message' | 'trigger' | 'fault' | 'news' | 'fact';
+
+export type NoteItem =
+  /** The wordings are ordered from long to short. */
+  | { readonly type: 'words'; readonly tone: NoteTone; readonly wordings: readonly string[] }
+  | { readonly type: 'tally'; readonly mark: string; readonly wordings: readonly TallyLine[] }
+  /** The node draws these itself: the time left on its timer, and the end of its log. */
+  | { readonly type: 'timer' | 'strip'; readonly width: number };
+
+type Form =
+  | { readonly type: 'words'; readonly tone: NoteTone; readonly lines: readonly string[] }
+  | { readonly type: 'tally'; readonly mark: string; readonly rows: TallyLine; readonly scale: number }
+  | { readonly type: 'timer' | 'strip' };
+
+export type PlacedNoteItem = Area & Form;
+
+type SizedForm = Form & { readonly width: number };
+
+export function isAmber(tone: NoteTone): boolean {
+  return tone === 'message' || tone === 'trigger';
+}
+
+/** The pixels that an item adds to the width of its words. */
+function paddingOf(tone: NoteTone, { font }: LabelSizes): number {
+  return isAmber(tone) ? font - 4 : 0;
+}
+
+function wordsForm(tone: NoteTone, lines: readonly string[], sizes: LabelSizes): SizedForm {
+  return { type: 'words', tone, lines, width: Math.max(...lines.map((line) => textWidth(line, sizes.font))) + paddingOf(tone, sizes) };
+}
+
+function formsOf(item: NoteItem, sizes: LabelSizes): readonly SizedForm[] {
+  if (item.type === 'words') return item.wordings.map((wording) => wordsForm(item.tone, [wording], sizes));
+  if (item.type !== 'tally') return [item];
+  const scale = sizes.font / 12;
+  return item.wordings.map((rows) => ({ type: 'tally', mark: item.mark, rows, scale, width: scale * lineWidth(rows) }));
+}
+
+function placeIn(slot: Slot, form: SizedForm): PlacedNoteItem {
+  const { width } = form;
+  return { ...form, x: leftIn(slot, width) + width / 2, y: (slot.top + slot.bottom) / 2, height: slot.bottom - slot.top };
+}
+
+function firstFitting(slots: readonly Slot[], forms: readonly SizedForm[]): PlacedNoteItem | undefined {
+  for (const slot of slots) {
+    const form = forms.find(({ width }) => width <= slot.right - slot.left);
+    if (form !== undefined) return placeIn(slot, form);
+  }
+  return undefined;
+}
+
+/** Words that fit no line take both lines, or are cut. */
+function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: LabelSizes): PlacedNoteItem | undefined {
+  if (first === undefined || item.type !== 'words') return undefined;
+  const { tone } = item;
+  const words = item.wordings.at(-1) ?? '';
+  const roomIn = ({ left, right }: Slot): number => right - left - paddingOf(tone, sizes);
+  const both = second && joined(first, second);
+  const lines = both && wrapText(words, roomIn(both), sizes.font);
+  if (both !== undefined && lines?.length === 2) return placeIn(both, wordsForm(tone, lines, sizes));
+  if (roomIn(first) < 3 * sizes.font) return undefined;
+  return placeIn(first, wordsForm(tone, [fitText(words, roomIn(first), sizes.font)], sizes));
+}
+
+function joined(first: Slot, second: Slot): Slot {
+  return {
+    x: first.x,
+    left: Math.max(first.left, second.left),
+    right: Math.min(first.right, second.right),
+    top: Math.min(first.top, second.top),
+    bottom: Math.max(first.bottom, second.bottom),
+  };
+}
+
+/** Returns the parts of a line on both sides of its items, the right one first. A label there stands next to those items. */
+function restOf(line: Slot, items: readonly Area[]): readonly Slot[] {
+  const left = Math.min(...items.map(({ x, width }) => x - width / 2)) - 2 * APART;
+  const right = Math.max(...items.map(({ x, width }) => x + width / 2)) + 2 * APART;
+  return [
+    { ...line, left: right, x: right },
+    { ...line, right: left, x: left },
+  ];
+}
+
+/** Returns the items that have room. An item's place never depends on the items after it. */
+export function placeNote(lines: readonly Slot[], items: readonly NoteItem[], sizes: LabelSizes): readonly PlacedNoteItem[] {
+  const placed: PlacedNoteItem[] = [];
+  const itemsOn = ({ top, bottom }: Slot): readonly Area[] =>
+    placed.filter(({ y, height }) => y - height / 2 < bottom && y + height / 2 > top);
+  for (const item of items) {
+    const empty = lines.filter((line) => itemsOn(line).length === 0);
+    const shared = lines.filter((line) => !empty.includes(line)).flatMap((line) => restOf(line, itemsOn(line)));
+    const slots = placed.length === 0 ? empty.slice(0, 1) : [...empty, ...shared];
+    const next = firstFitting(slots, formsOf(item, sizes)) ?? squeezed(empty, item, sizes);
+    if (next !== undefined) placed.push(next);
+  }
+  return placed;
+}
