@@ -257,7 +257,6 @@ test('the inspector follows the selection, and a message shows the fields of Fig
 });
 
 for (const [width, height, address] of [
-  [1280, 720, '#leader-crash?step=60'],
   [820, 1180, '#leader-crash?step=60'],
   [1280, 720, '#leader-crash?step=60&screen=code'],
   [1280, 720, '#?lesson=lessons/unit-election'],
@@ -278,6 +277,25 @@ for (const [width, height, address] of [
     for (const [side, value] of Object.entries(await ring.boundingBox())) expect(value, side).toBeCloseTo(before[side], 0);
   });
 }
+
+test('on a laptop, a panel is a column beside the ring and the logs, which keep their height', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=60', 'learn');
+  const boxOf = (part: string) => page.locator(`[data-part="${part}"]`).boundingBox();
+  const before = await boxOf('logs');
+  await cluster.choose('details', 'Nodes and options');
+  await expect(page.getByRole('checkbox', { name: 'Select node 1' })).toBeVisible();
+  const [logs, panel] = [await boxOf('logs'), await boxOf('side')];
+  for (const box of [logs, panel]) expect(box.height).toBeCloseTo(before.height, 0);
+  expect(panel.x).toBeGreaterThanOrEqual(logs.x + logs.width);
+});
+
+test('a click on the name of the amber arrow shows the fields of its message', async ({ page }) => {
+  await new ClusterPage(page).open('#log-repair?step=169', 'learn');
+  await page.locator('[data-names="cause"]').click();
+  await expect(page.getByRole('tabpanel')).toContainText('prevLogIndex');
+  await expect(page.getByRole('tabpanel').getByRole('button', { name: 'Drop' })).toHaveCount(0);
+});
 
 test('the divider changes the proportion by keyboard and by dragging, and does not step', async ({ page }) => {
   const cluster = new ClusterPage(page);
