@@ -110,6 +110,23 @@ test('Figure 8 is staged from a new cluster', async ({ page }) => {
   expect(user.inputs).toBeLessThanOrEqual(45);
 });
 
+test('a double click delivers one message, although the next one takes its place', async ({ page }) => {
+  const user = userOf(page);
+  const [leader, follower] = await openManual(user);
+  await user.press('Deliver all');
+  for (let writes = 0; writes < 3; writes += 1) await user.press('Write');
+  const waiting = page.locator('[data-status="offered"]').and(page.getByLabel(new RegExp(`from node ${leader} to node ${follower}`)));
+  await expect(waiting).toHaveText([/x=7/, /x=8/, /x=9/]);
+  await waiting.first().locator('> g:visible').first().click();
+  await expect(waiting).toHaveCount(2);
+  await user.cluster.settled();
+  const hash = await user.cluster.hash();
+  await waiting.first().dispatchEvent('click', { detail: 2 });
+  await user.cluster.settled();
+  await expect(user.cluster.root).toHaveAttribute('data-hash', hash);
+  await expect(waiting).toHaveText([/x=8/, /x=9/]);
+});
+
 test('by keyboard, the arrow delivers the oldest message', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');

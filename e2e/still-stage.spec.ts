@@ -42,7 +42,7 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       await expect(cluster.root).not.toHaveAttribute('data-frame', '60');
     });
 
-    test('a waiting message keeps its place until it is delivered or dropped', async ({ page }) => {
+    test('delivering and dropping messages moves no node, row or command', async ({ page }) => {
       const cluster = new ClusterPage(page);
       await cluster.open(`#calm-election?step=60${parameters}`, 'learn');
       for (const each of ['Shift+M', '3', 'k', '2', 't', '5', 't', 'Escape']) {
@@ -54,7 +54,7 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       const deliverOldest = () => waiting.first().press('Enter');
       const write = () => cluster.button('Write a value').click();
       const inputs = [deliverOldest, deliverOldest, 'j', 'd', '1', 't', deliverOldest, write, deliverOldest, deliverOldest, 'Control+z'];
-      expect(await movesDuring(page, inputs, new RegExp(`^(message|node|row|${COMMANDS})`))).toEqual([]);
+      expect(await movesDuring(page, inputs, new RegExp(`^(node|row|${COMMANDS})`))).toEqual([]);
       expect(await waiting.count()).toBeGreaterThan(4);
     });
 

@@ -5,14 +5,14 @@ import { isClusterView, type ViewName } from '#scenario';
 import { entryAt, type Flight, lastIndexOf } from '#sim';
 import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
 import { cellText } from '#view/log';
-import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, halfRow, isWaiting, TOKEN, tokenOf } from '#view/stage';
+import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, halfRow, TOKEN, tokenOf } from '#view/stage';
 import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSessionState, useText } from '../session-context.tsx';
 import { LegendRow } from '../stage/legend-row.tsx';
 import { LogLegend } from '../stage/log/log-legend.tsx';
 import { CauseMark } from '../stage/ring/flight/cause-mark.tsx';
-import { Card, Cell, MessageSample } from '../stage/ring/flight/message-body.tsx';
+import { Cell, MessageSample } from '../stage/ring/flight/message-body.tsx';
 import { TokenShape } from '../stage/ring/flight/token.tsx';
 import { useContents } from '../stage/ring/flight/use-content.ts';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
@@ -73,15 +73,12 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
     const [name, means] = wordsOf(flight);
     if (rows.has(means)) continue;
     const { message, status } = flight;
-    const { label, short } = contentOf(flight);
-    const card = isWaiting(flight) ? (short ?? label) : undefined;
     const token = tokenOf(message, contentOf(flight), TOKEN.medium, isAsking);
-    const body = { shape: messageShape(message.type), degrees: 0, isLost: status === 'lost' };
     rows.set(
       means,
-      <LegendRow key={means} name={name} means={means} size={card ?? token}>
-        <MessageSample term={message.term} shape={body.shape} status={status}>
-          {card ? <Card {...body} card={card} /> : <TokenShape token={token} degrees={0} isLost={body.isLost} />}
+      <LegendRow key={means} name={name} means={means} size={token}>
+        <MessageSample term={message.term} shape={messageShape(message.type)} status={status}>
+          <TokenShape token={token} degrees={0} isLost={status === 'lost'} />
         </MessageSample>
       </LegendRow>,
     );

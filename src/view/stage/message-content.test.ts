@@ -31,3 +31,12 @@ test('a rejection names its term only if that deposes the receiver', () => {
   expect(nameAt(2)).toBe('rejected');
   expect(nameAt(1, { hidden: ['terms'] })).toBe('rejected');
 });
+
+test('an acknowledgement has one name, which its card and its short form share', () => {
+  const { names, label, addressed } = messageContent(
+    { ...message, type: 'MsgAppResp', from: 3, to: 1, entries: [], index: 2 },
+    undefined,
+    EN,
+  );
+  expect([names, label.lines, addressed.lines]).toEqual([['has entry 2', 'has 2'], ['has entry 2'], ['3→1 has 2']]);
+});

@@ -40,7 +40,7 @@ export interface MessageContent {
   readonly label: MessageCard;
   /** The payload without the name, for where the label has no room. */
   readonly short: MessageCard | undefined;
-  /** One word or command. The user chooses among waiting messages by their labels, so these need one even on a small ring. */
+  /** One word or command. In rows, the user chooses among waiting messages by these labels. */
   readonly brief: MessageCard;
   /** The same after the sender and the receiver, for a label that cannot stand on its link. */
   readonly addressed: MessageCard;
@@ -74,6 +74,9 @@ export function card(lines: readonly string[], items: readonly Omit<MessageCell,
   };
 }
 
+/** The replies that are named by their answer. Their shorter names only leave words out, so that a reply has one name on the stage. */
+const ANSWERS: readonly Message['type'][] = ['MsgVoteResp', 'MsgPreVoteResp', 'MsgAppResp'];
+
 interface ContentOptions {
   readonly history?: History;
   /** The concepts that a lesson has not introduced yet. */
@@ -92,15 +95,16 @@ export function messageContent(
   options: ContentOptions = {},
 ): MessageContent {
   const content = fullContent(message, receiver, text, options);
-  const brief = briefText(message, content.short ?? content.label, text);
+  const ownNames = namesOf(message, content, text, options);
+  const isAnswer = ANSWERS.includes(message.type);
+  const brief = (isAnswer ? ownNames.at(-1) : undefined) ?? briefText(message, content.short ?? content.label, text);
   // Without the colon, a list of members would continue the receiver's number.
   const link = `${message.from}→${message.to}${/^\d/.test(brief) ? ':' : ''}`;
-  // Beside a heartbeat's reply, "ok" would read as if an entry were acknowledged.
-  const lastResort = content.carries === 'heartbeat' && brief === text.ring.brief.ok ? text.ring.legend.reply : brief;
   const stacked = (): MessageCard => card([`${message.from}→${message.to}`, brief]);
   return {
     ...content,
-    names: [...new Set([...higherTermNames(message, receiver, text, options), ...namesOf(message, content, text, options), lastResort])],
+    ...(isAnswer && { label: card(ownNames.slice(0, 1)) }),
+    names: [...new Set([...higherTermNames(message, receiver, text, options), ...ownNames, brief])],
     brief: card([brief]),
     addressed: card([`${link} ${brief}`]),
     stacked,
@@ -122,7 +126,7 @@ function namesOf(message: Message, { label, lastEntry }: FullContent, { ring }: 
   if (options.isFromLogs) return [name];
   // In the paper's algorithm, a reply carries no index.
   const confirmsIndex = type === 'MsgAppResp' && !reject && index > 0 && !isFigure2Message(message);
-  if (confirmsIndex && !options.hidden?.includes('logs')) return [ring.names.hasEntry(index), name];
+  if (confirmsIndex && !options.hidden?.includes('logs')) return [ring.names.hasEntry(index), ring.names.has(index)];
   const indexes = lastEntry && ring.names.entries(entries[0]?.index ?? 0, entries.at(-1)?.index ?? 0);
   const payload = line ?? ((entries.length === 1 && lastEntry?.label) || indexes);
   return payload === undefined ? [name] : [ring.names.carrying(name, payload), ...(lastEntry ? [name, payload] : [payload])];
@@ -131,14 +135,12 @@ function namesOf(message: Message, { label, lastEntry }: FullContent, { ring }: 
 /** `smallest` is the message's smallest other card. */
 function briefText(message: Message, smallest: MessageCard, text: Catalogue): string {
   const { brief } = text.ring;
-  const { type, reject, entries } = message;
+  const { type, entries } = message;
   if (type === 'MsgVote') return brief.vote;
   if (type === 'MsgPreVote') return brief.preVote;
   if (type === 'MsgSnap') return brief.snapshot;
   if (type === 'MsgHeartbeat' && smallest.lines[0] === messageLabel(message, text)) return text.ring.heartbeat;
-  if (type === 'MsgVoteResp' || type === 'MsgPreVoteResp') return reject ? brief.no : brief.yes;
-  if (carriesOnlyTerm(message)) return smallest.lines.join(' ');
-  if (type === 'MsgAppResp' || type === 'MsgHeartbeatResp') return reject ? brief.no : brief.ok;
+  if (type === 'MsgHeartbeatResp' && message.context === undefined) return text.ring.legend.reply;
   const last = smallest.cells.at(-1);
   if (last === undefined) return smallest.lines.join(' ');
   // Given logs have entries without commands.

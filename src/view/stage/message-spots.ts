@@ -48,8 +48,8 @@ export interface Traveller {
   readonly endsAtWall?: boolean | undefined;
   /** The number of messages that share its label. Absent: it stands only for itself. */
   readonly standsFor?: number | undefined;
-  /** Set if it waits for the user. It keeps its spot for as long as this value stays the same. */
-  readonly waitsIn?: string | undefined;
+  /** Set if it waits for the user. Of the waiting messages in a lane, the one with the lowest value is nearest to the receiver. */
+  readonly waitingOrder?: number | undefined;
 }
 
 export interface Spot {
@@ -67,6 +67,8 @@ export interface PlacedMessage {
 }
 
 export const isLabelled = ({ cards }: Traveller): boolean => Object.keys(cards).length > 0;
+
+export const isWaitingTraveller = ({ waitingOrder }: Traveller): boolean => waitingOrder !== undefined;
 
 function lengthOf({ from, to }: Segment): number {
   return Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
@@ -105,24 +107,10 @@ export function arrowheadOffset({ width, height }: Size, dx: number, dy: number)
   return { x: dx * scale, y: dy * scale };
 }
 
-/** Pixels from the end of a link to about the middle of its receiver. */
-const TO_RECEIVER = 34;
-
-/** Returns the direction from a label to its receiver. It differs from the link's if the label has moved aside. */
-export function headingOf(line: Segment, label: Point): Point {
-  const { from, to } = line;
-  const scale = TO_RECEIVER / lengthOf(line);
-  return { x: to.x + (to.x - from.x) * scale - label.x, y: to.y + (to.y - from.y) * scale - label.y };
-}
-
-/** Returns the area of a label's arrowhead or cross. A label in the slot of a row has neither. */
+/** Returns the area of a token's arrowhead, or of the cross before a label on a wall. A label in the slot of a row has neither. */
 function tipArea({ line, endsAtWall }: Traveller, spot: Spot, label: Area): Area | undefined {
   if (spot.look === 'sign') return tokenTip(line, label);
-  if (endsAtWall) return { x: label.x - label.width / 2 - ARROWHEAD, y: label.y, width: ARROWHEAD, height: ARROWHEAD };
-  if (spot.isFixed) return undefined;
-  const heading = headingOf(line, label);
-  const { x, y } = arrowheadOffset(label, heading.x, heading.y);
-  return { x: label.x + x, y: label.y + y, width: ARROWHEAD - 4, height: ARROWHEAD - 4 };
+  return endsAtWall ? { x: label.x - label.width / 2 - ARROWHEAD, y: label.y, width: ARROWHEAD, height: ARROWHEAD } : undefined;
 }
 
 /** A token's arrowhead is smaller, and always points along its lane. */
@@ -143,10 +131,7 @@ export function spanOn({ from, to }: Segment, { width, height }: Size): number {
 }
 
 /** The sideways offsets that are tried, in pixels. A message stays close enough to be read as part of its link. */
-const ASIDE = {
-  label: [0, 9, -9, 18, -18, 27, -27],
-  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63],
-} as const;
+const ASIDE = [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35, 42, -42, 49, -49, 56, -56, 63, -63] as const;
 /** In rows, no arrow follows a sign aside, so it tries only this many offsets. */
 const OFFSETS_IN_ROWS = 7;
 /** Pixels between a token and the middle of the cause's arrow. */
@@ -219,12 +204,15 @@ function* spotsOf(traveller: Traveller, look: MessageLook): Generator<Spot> {
     for (const point of slots) yield { ...spotAt(line, point), look, isFixed: true };
     return;
   }
-  const offsets = ASIDE[look === 'sign' ? 'sign' : 'label'].slice(0, traveller.trailTo ? undefined : OFFSETS_IN_ROWS);
-  // Beside a short link, a waiting label would seem to belong to the next link.
-  const reach = traveller.waitsIn === undefined ? Number.POSITIVE_INFINITY : lengthOf(line) / 3;
-  for (const aside of offsets.filter((each) => Math.abs(each) <= reach)) {
+  for (const aside of ASIDE.slice(0, traveller.trailTo ? undefined : OFFSETS_IN_ROWS)) {
     for (const part of fractions(wanted, lengthOf(line), least, most)) yield { part, aside, look };
   }
+}
+
+/** Lets the waiting messages of a lane exchange their places, so that they stand in the order in which they were sent. */
+function withOldestFirst(lane: readonly Traveller[]): readonly Traveller[] {
+  const waiting = lane.filter(isWaitingTraveller).sort((a, b) => (a.waitingOrder ?? 0) - (b.waitingOrder ?? 0));
+  return lane.map((place) => (isWaitingTraveller(place) ? { ...(waiting.shift() ?? place), wanted: place.wanted } : place));
 }
 
 /** Orders each lane from its head to its tail. Each message leaves room behind itself for those that follow. */
@@ -232,9 +220,12 @@ function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller
   const lanes = new Map<string, Traveller[]>();
   for (const traveller of travellers) lanes.set(traveller.lane, [...(lanes.get(traveller.lane) ?? []), traveller]);
   return [...lanes.values()].map((lane) => {
-    const ordered = lane.sort((a, b) => b.progress - a.progress);
+    const ordered = withOldestFirst(lane.sort((a, b) => b.progress - a.progress));
     const spans = ordered.map(({ line, cards, token }) => spanOn(line, cards.label ?? cards.short ?? token));
     return ordered.map((each, i) => {
+      // Waiting tokens spread over their lane, because all lanes of a node crowd together at its rim.
+      if (isWaitingTraveller(each) && !isLabelled(each))
+        return { ...each, wanted: Math.max(each.wanted, (ordered.length - i) / (ordered.length + 1)) };
       const behind = sum(spans.slice(i + 1));
       return behind === 0 ? each : { ...each, wanted: Math.max(each.wanted, Math.min(behind + (spans[i] ?? 0), each.end)) };
     });
@@ -265,7 +256,7 @@ function packedAtWalls(travellers: readonly Traveller[]): readonly Traveller[] {
 
 /**
  * Places labels first, then signs, around the `kept` messages. Messages in one lane keep their order where there is room.
- * A message that waits or ends at a wall never becomes a sign. A message without room gets no spot.
+ * A message that ends at a wall, or waits in rows, never becomes a sign. A message without room gets no spot.
  */
 export function placeMessages(
   space: Space,
@@ -297,8 +288,9 @@ export function placeMessages(
     const shorter = inOrder(new Placement(space, kept), (each) => lookFrom(each, level));
     if (shorter.spots.size > placement.spots.size) placement = shorter;
   }
-  const mayBeSign = ({ waitsIn, endsAtWall }: Traveller): boolean => waitsIn === undefined && !endsAtWall;
-  const signs = travellers.filter(mayBeSign);
+  const mayBeSign = (each: Traveller): boolean => !each.endsAtWall && !(isWaitingTraveller(each) && isLabelled(each));
+  // A waiting message is counted if it has no place in its lane's order.
+  const signs = travellers.filter((each) => mayBeSign(each) && !isWaitingTraveller(each));
   const mayCoverCause = ({ trailTo, name }: Traveller): boolean => trailTo !== undefined || name !== undefined || signs.length <= CROWD;
   const withRest = (labels: Placement): Placement => {
     for (const look of ['short', 'brief', 'addressed'] as const) for (const { traveller } of queue) labels.place(traveller, look);
@@ -310,7 +302,7 @@ export function placeMessages(
   withRest(placement);
   // A full wall is packed, and an own message without room gets at least a sign. The other labels get another try around them.
   const unplacedIn = ({ spots }: Placement): readonly Traveller[] =>
-    travellers.filter((each) => !spots.has(each.key) && each.waitsIn === undefined && isLabelled(each));
+    travellers.filter((each) => !spots.has(each.key) && !isWaitingTraveller(each) && isLabelled(each));
   for (const look of ['short', 'addressed'] as const) {
     const unplaced = unplacedIn(placement);
     if (unplaced.length === 0 || (look === 'addressed' && !travellers.some(({ endsAtWall }) => endsAtWall))) break;

@@ -2,7 +2,7 @@
 
 import { range } from 'd3';
 import type { NodeId } from '#raft';
-import { directions, inside, near } from './candidates.ts';
+import { directions, inside } from './candidates.ts';
 import { bandOf, extentOf, type Point, placeOf, radiusOf, type StageLayout } from './layout.ts';
 import type { MessageLook, Traveller } from './message-spots.ts';
 import { distancePastBadge } from './places/badge.ts';
@@ -14,13 +14,11 @@ export interface Route extends Pick<Traveller, 'line' | 'slots' | 'trailTo' | 'e
   /** Returns the SVG path of the arrow for a message that stands at a point. */
   readonly pathTo: (point: Point, look: MessageLook) => string;
   /** Returns the path of the rest of its way. Absent if `pathTo` already reaches its end. */
-  readonly pathFrom?: (point: Point, look: MessageLook) => string;
-  /** The direction of a label's arrowhead or cross, in degrees. `receiver`: it points there. `none`: the path has the arrowhead. */
-  readonly arrowhead: (look: MessageLook) => number | 'receiver' | 'none';
+  readonly pathFrom?: (point: Point) => string;
+  /** The direction of the cross before a label, in degrees. `none`: the label has no tip. */
+  readonly arrowhead: number | 'none';
 }
 
-/** Pixels from its link within which a label that names the link looks for room. */
-const ADDRESSED_REACH = 150;
 /** Pixels between two places on a wall, and the room for the cross before a label. */
 const WALL_STEP = 10;
 const CROSS = 16;
@@ -61,14 +59,12 @@ function aroundToken({ from, to }: Segment, token: Area, size: Size): readonly A
 /** `line` replaces the link, for a message that has a connection of its own. */
 export function ringRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, line?: Segment): Route {
   const { from, to } = line ?? laneOf(layout, sender, receiver);
-  const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   return {
     line: { from, to },
     namePlaces: (token, size) => aroundToken({ from, to }, token, size),
-    slots: (look, size) => (look === 'addressed' ? near(bandOf(layout, receiver).box, middle, ADDRESSED_REACH, size) : undefined),
     ...withStraightTrail((label) => ({ from, to: label })),
-    pathFrom: (point, look) => (look === 'addressed' ? '' : straight({ from: point, to })),
-    arrowhead: (look) => (look === 'addressed' ? 'none' : 'receiver'),
+    pathFrom: (point) => straight({ from: point, to }),
+    arrowhead: 'none',
   };
 }
 
@@ -86,7 +82,7 @@ export function wallRoute(layout: StageLayout, sender: NodeId, receiver: NodeId,
     const facing = inside(bandOf(layout, receiver).box, centre, size);
     return wallSlots(layout, { x: inside(bandOf(layout, sender).box, facing, size).x, y }, size);
   };
-  const arrowhead = (): number => 180;
+  const arrowhead = 180;
   if (layout.rows !== undefined) {
     // Upward arrows also take the line nearest to the heads, because waiting labels cover the other.
     const { line, path } = bracket(layout, sender, y, TRUNK.down);
@@ -136,6 +132,6 @@ export function rowRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, 
       // A short line ties the label to its arrow.
       return look === 'sign' ? arrow : `${arrow}M${round(point.x)} ${round(point.y)}H${line.from.x + CORNER}`;
     },
-    arrowhead: () => 'none',
+    arrowhead: 'none',
   };
 }

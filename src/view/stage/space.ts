@@ -1,5 +1,5 @@
 /**
- * The one method by which labels get their places: each label lists its candidates, best first, and takes the first that is free.
+ * How labels without a fixed place find one: each label lists its candidates, best first, and takes the first that is free.
  * A label with no free candidate is left out.
  */
 import type { Box, Point } from './layout.ts';
@@ -75,15 +75,6 @@ export class Space {
 
   fork(): Space {
     return new Space(this.bounds, this);
-  }
-
-  /** Returns a copy in which these areas, which were taken here and not in the base, are free again. */
-  without(areas: readonly Area[]): Space {
-    const copy = new Space(this.bounds, this.#base);
-    copy.#areas.push(...this.#areas.filter((area) => !areas.includes(area)));
-    copy.#discs.push(...this.#discs);
-    copy.#lines.push(...this.#lines);
-    return copy;
   }
 
   take(area: Area): void {

@@ -98,13 +98,13 @@ function waitingTravellers(layout: StageLayout, count: number) {
   });
 }
 
-test.each(STAGES)('on a stage of %i by %i, eight waiting messages all have labels', (width, height) => {
+test.each(STAGES)('on a stage of %i by %i, eight waiting messages are all drawn as tokens', (width, height) => {
   const layout = layoutFor([range(1, 5)], width, height);
   const travellers = waitingTravellers(layout, 8);
   const traffic = new Traffic();
   const overflow = traffic.update(nodeSpace(layout), travellers, 'paused');
   const poses = travellers.map(({ key }) => traffic.poseOf(key) as MessagePose);
-  expect([overflow, poses.length]).toEqual([undefined, 8]);
+  expect([overflow, poses.map((pose) => pose?.look)]).toEqual([undefined, Array(8).fill('sign')]);
   expect(
     collisions(
       layout,
@@ -113,23 +113,36 @@ test.each(STAGES)('on a stage of %i by %i, eight waiting messages all have label
   ).toEqual([]);
 });
 
-test('waiting messages without room are counted, and get labels when others leave, which keep their places', () => {
+test('waiting messages without room are counted, and are drawn when others leave', () => {
   const layout = layoutFor([range(1, 5)], 240, 150);
-  const travellers = waitingTravellers(layout, 12);
+  const travellers = waitingTravellers(layout, 24);
   const traffic = new Traffic();
   const { count: counted } = traffic.update(nodeSpace(layout), travellers, 'paused');
   const placed = travellers.filter(({ key }) => traffic.poseOf(key) !== undefined);
-  expect(counted).toBe(12 - placed.length);
+  expect(counted).toBe(travellers.length - placed.length);
   expect(counted).toBeGreaterThan(0);
-  const [staying, ...leaving] = placed;
-  const pose = traffic.poseOf(staying.key);
   const overflow = traffic.update(
     nodeSpace(layout),
-    travellers.filter((each) => !leaving.includes(each)),
+    travellers.filter((each) => !placed.includes(each)),
     'paused',
   );
   expect(overflow?.count ?? 0).toBeLessThan(counted);
-  expect(traffic.poseOf(staying.key)).toEqual(pose);
+});
+
+test.each([STAGES[1], [378, 282]])('on %i by %i, waiting messages stand in order, and as they do after a reload', (width, height) => {
+  const layout = layoutFor([range(1, 5)], width, height);
+  const travellers = waitingTravellers(layout, 12);
+  const posesIn = (traffic) => travellers.map(({ key }) => traffic.poseOf(key));
+  const [stepped, reloaded] = [new Traffic(), new Traffic()];
+  for (const count of [4, 8, 12]) stepped.update(nodeSpace(layout), travellers.slice(0, count), 'paused');
+  reloaded.update(nodeSpace(layout), travellers, 'paused');
+  stepped.glide(1);
+  expect(posesIn(stepped)).toEqual(posesIn(reloaded));
+  for (const lane of group(travellers, ({ lane }) => lane).values()) {
+    const distances = lane.map((each) => progress(each, reloaded.poseOf(each.key)));
+    expect(distances.length).toBeGreaterThan(1);
+    expect(distances).toEqual(distances.toSorted((a, b) => b - a));
+  }
 });
 
 test('messages on one link keep the order in which they were sent', () => {

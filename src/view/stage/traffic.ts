@@ -1,7 +1,7 @@
 /**
  * Moves the messages from one animation frame to the next. Whenever time stands still, all of them are placed again and glide there.
  * While time runs, nothing searches for a place: each token travels along its lane to its receiver, always forwards.
- * A message that waits for the user is placed once, and stays there.
+ * The messages that wait for the user stay in their places during playback, until one of them leaves or another joins them.
  */
 
 import { groups, sum } from 'd3';
@@ -10,7 +10,7 @@ import type { DrawnCause } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
 import { type PlacedName, placeName, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
-import { coveredAreas, isLabelled, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
+import { coveredAreas, isLabelled, isWaitingTraveller, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
 import type { Area, Size, Space } from './space.ts';
 import { overlaps } from './space.ts';
 
@@ -48,14 +48,10 @@ const SETTLED = 0.3;
 /** Invariant: each message of the last update has a track, unless it waits and has no room. */
 export class Traffic {
   #tracks = new Map<string, Track>();
+  /** The waiting messages of the last update, with their lines. */
+  #queue = '';
   /** The names of playback by key; undefined for one that found no room. */
   #laneNames = new Map<string, PlacedName | undefined>();
-
-  /** Returns the area of a message that already waits. */
-  waitingArea(key: string, waitsIn: string): Area | undefined {
-    const track = this.#tracks.get(key);
-    return track?.traveller.waitsIn === waitsIn ? spotArea(track.traveller, track.spot) : undefined;
-  }
 
   /** Takes the travellers at the current time. `space` holds the nodes and their labels, and `counter` if its place is reserved. */
   update(space: Space, travellers: readonly Traveller[], pace: Pace, counter?: Area): Overflow | undefined {
@@ -84,25 +80,34 @@ export class Traffic {
 
   #place(space: Space, travellers: readonly Traveller[], pace: Pace): void {
     const previous = this.#tracks;
-    const kept = travellers.flatMap(
-      (traveller) =>
-        (travels(traveller, pace)
-          ? travelled(previous.get(traveller.key), traveller)
-          : keptTrack(previous.get(traveller.key), traveller, pace)) ?? [],
-    );
+    const queue = JSON.stringify(travellers.filter(isWaitingTraveller).map(({ key, line }) => [key, line]));
+    const keepsWaiting = pace !== 'paused' && queue === this.#queue;
+    this.#queue = queue;
+    const kept = travellers
+      .filter((each) => keepsWaiting || !isWaitingTraveller(each))
+      .flatMap(
+        (traveller) =>
+          (travels(traveller, pace)
+            ? travelled(previous.get(traveller.key), traveller)
+            : keptTrack(previous.get(traveller.key), traveller, pace)) ?? [],
+      );
     this.#tracks = new Map(kept.map((track) => [track.traveller.key, track]));
     const unplaced = travellers
       .filter(({ key }) => !this.#tracks.has(key))
       .map((each) => {
         const track = previous.get(each.key);
-        const staysAhead = pace !== 'paused' && track?.spot.isFixed === undefined && each.progress >= (track?.traveller.progress ?? 2);
+        const staysAhead =
+          pace !== 'paused' &&
+          !isWaitingTraveller(each) &&
+          track?.spot.isFixed === undefined &&
+          each.progress >= (track?.traveller.progress ?? 2);
         const least = staysAhead && track ? Math.min(each.most, track.spot.part) : each.least;
         return { ...each, least, willTravelOn: pace !== 'paused' };
       });
     const spots = placeMessages(space, unplaced, [...this.#tracks.values()]);
     for (const traveller of unplaced) {
       const found = spots.get(traveller.key);
-      if (found === undefined && traveller.waitsIn !== undefined) continue;
+      if (found === undefined && isWaitingTraveller(traveller)) continue;
       const part = traveller.endsAtWall ? 1 : Math.max(traveller.wanted, traveller.least);
       const spot: Spot = found ?? { part, aside: 0, look: 'sign' };
       // During playback, a new token leaves from its sender, and stays in sight even where it has no room.
@@ -173,11 +178,11 @@ export class Traffic {
 
 /** Returns the track of a message that stays where it is, or undefined if it must be placed again. */
 function keptTrack(track: Track | undefined, traveller: Traveller, pace: Pace): Track | undefined {
-  if (track === undefined || track.traveller.waitsIn !== traveller.waitsIn) return undefined;
+  if (track === undefined || track.traveller.waitingOrder !== traveller.waitingOrder) return undefined;
   const { look } = track.spot;
   const hasSameLook = look === 'sign' ? isLabelled(traveller) === isLabelled(track.traveller) : traveller.cards[look] !== undefined;
   if (!hasSameLook) return undefined;
-  if (traveller.waitsIn !== undefined) return { ...track, traveller };
+  if (isWaitingTraveller(traveller)) return { ...track, traveller };
   // A label on a wall is placed again if it had no room, or if more receivers have made it wider.
   if (traveller.endsAtWall && (track.isCrowded || lookSize(traveller, look).width > lookSize(track.traveller, look).width))
     return undefined;
@@ -200,8 +205,8 @@ function wantedName(broadcast: readonly Track[], all: readonly Track[]): WantedN
   return name && { ...name, places: [apart, beside] };
 }
 
-function travels({ waitsIn, endsAtWall }: Traveller, pace: Pace): boolean {
-  return pace === 'running' && waitsIn === undefined && !endsAtWall;
+function travels(traveller: Traveller, pace: Pace): boolean {
+  return pace === 'running' && !isWaitingTraveller(traveller) && !traveller.endsAtWall;
 }
 
 /** A token that has rested elsewhere covers the same share of its remaining way as the message does, so that it arrives on time. */

@@ -4,7 +4,7 @@ import type { Flight, Frame, MessageId, VirtualTime } from '#sim';
 import { messageShape } from '../frame/looks.ts';
 import type { FlightPose } from './flight.ts';
 import { flightPose } from './flight.ts';
-import { bandOf, placeOf, type StageLayout } from './layout.ts';
+import { bandOf, type StageLayout } from './layout.ts';
 import type { MessageCards, MessageContent } from './message-content.ts';
 import type { MessageName } from './message-names.ts';
 import type { Traveller } from './message-spots.ts';
@@ -12,13 +12,12 @@ import { spanOn } from './message-spots.ts';
 import type { Pipeline } from './pipeline.ts';
 import { type Route, ringRoute, rowRoute, wallRoute } from './routes.ts';
 import { TRUNK, widestWaitingLabel } from './row-labels.ts';
-import type { Area, Segment } from './space.ts';
+import type { Segment } from './space.ts';
 import { TOKEN, type Token, tokenOf, tokenSide } from './token.ts';
-import type { Traffic } from './traffic.ts';
 import type { WallLabel } from './wall-labels.ts';
 import { wallBetween } from './walls.ts';
 
-export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitsIn' | 'name' | 'standsFor'> {
+export interface Trip extends Route, Pick<Traveller, 'key' | 'lane' | 'box' | 'priority' | 'waitingOrder' | 'name' | 'standsFor'> {
   readonly token: Token;
   readonly cards: MessageCards;
   /** Set if the label of another message stands for this one. */
@@ -44,9 +43,6 @@ interface TripOptions {
   readonly wallLabel?: WallLabel | undefined;
 }
 
-/** On a narrower stage, a payload goes without the message's name. */
-const NAMED_FROM = 500;
-
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
 /** The message waits until the user delivers, releases or drops it, or resumes its receiver. */
@@ -58,26 +54,15 @@ function keyOf({ id }: Flight): string {
   return `message ${id}`;
 }
 
-/** Another run can have another message with the same id, and another layout moves the link. */
-function placeKey(layout: StageLayout, { message: { type, from, to, entries } }: Flight): string {
-  return JSON.stringify([type, entries.length, placeOf(layout, from), placeOf(layout, to)]);
-}
-
-/** Returns the areas of the frame's waiting messages that already have a place. */
-export function waitingAreas(traffic: Traffic, { flights }: Frame, layout: StageLayout): readonly Area[] {
-  return flights.filter(isWaiting).flatMap((flight) => traffic.waitingArea(keyOf(flight), placeKey(layout, flight)) ?? []);
-}
-
-/** A waiting message has small labels, which leave room for the others. In rows, it names its link, since arrows would overlap. */
-function cardsOf(
-  layout: StageLayout,
-  { label, short, brief, addressed, stacked }: MessageContent,
-  waits: boolean,
-  isSelected: boolean,
-): MessageCards {
-  if (waits && layout.rows !== undefined) return { addressed: addressed.width <= widestWaitingLabel(layout.rows) ? addressed : stacked() };
-  const hasName = layout.width >= NAMED_FROM || (!waits && (isSelected || short === undefined));
-  return { ...(hasName && { label }), ...(short && { short }), brief, ...(waits && { addressed }) };
+/**
+ * On a ring, every message is a token. In rows, all arrows share two lines, so a waiting message has a card that names its link, and a
+ * selected one a card with its name.
+ */
+function cardsOf({ rows }: StageLayout, content: MessageContent, waits: boolean, isSelected: boolean): MessageCards {
+  const { label, short, brief, addressed, stacked } = content;
+  if (rows === undefined) return {};
+  if (waits) return { addressed: addressed.width <= widestWaitingLabel(rows) ? addressed : stacked() };
+  return isSelected ? { label, ...(short && { short }), brief } : {};
 }
 
 function nameOf(layout: StageLayout, { message }: Flight, { names, lastEntry, carries }: MessageContent): MessageName {
@@ -87,6 +72,15 @@ function nameOf(layout: StageLayout, { message }: Flight, { names, lastEntry, ca
   // The replies to one node share a name, as the requests of one node do.
   const node = messageShape(message.type) === 'reply' ? message.to : message.from;
   return { key: `${node} ${message.term} ${names[0]}`, wordings, fontSize, term: message.term, isRoutine: carries === 'heartbeat' };
+}
+
+/** Waiting messages are placed first, in an order that no selection changes. */
+const WAITING_PRIORITY = 5;
+
+function priorityOf({ message, status }: Flight, { carries }: MessageContent, isSelected: boolean, isFaint: boolean): number {
+  if (isSelected) return 4;
+  if (message.type === 'MsgSnap') return 3;
+  return 2 * Number(!isFaint) - Number(status === 'lost' || carries === 'heartbeat');
 }
 
 export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptions): Trip {
@@ -102,7 +96,7 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
   const open = (): Route =>
     layout.rows ? rowRoute(layout, from, to, messageShape(type) === 'reply') : ringRoute(layout, from, to, connection);
   const route = wall === undefined ? open() : wallRoute(layout, from, to, wall);
-  const plain = (waits || isSelected) && !layout.isInset ? cardsOf(layout, content, waits, isSelected) : {};
+  const plain = cardsOf(layout, content, waits, isSelected);
   const token = tokenOf(flight.message, content, tokenSide(layout), options.hidesVerdict);
   const band = bandOf(layout, from);
   const stopsEarly = isLost && flight.waypoint === undefined && wall === undefined;
@@ -113,13 +107,13 @@ export function flightTrip(ring: StageLayout, flight: Flight, options: TripOptio
     name: isFaint || hasArrived || layout.isInset ? undefined : nameOf(layout, flight, content),
     box: band.nodes.includes(to) ? band.box : undefined,
     lane: `${from}-${to}${pipeline ? ' pipeline' : ''}`,
-    waitsIn: waits && !layout.isInset ? placeKey(ring, flight) : undefined,
+    waitingOrder: waits ? flight.id : undefined,
     cards: wallLabel?.cards ?? plain,
     standsFor: wallLabel?.count,
     drawnBy: wallLabel?.owner === flight.id ? undefined : wallLabel?.owner,
     isSelected,
     isFaint,
-    priority: isSelected ? 4 : type === 'MsgSnap' ? 3 : 2 * Number(!isFaint) - Number(isLost || content.carries === 'heartbeat'),
+    priority: waits ? WAITING_PRIORITY : priorityOf(flight, content, isSelected, isFaint),
     reaches: stopsEarly ? flightPose(flight, flight.due, { still: true }).part : 1,
     poseAt: (now, still) => {
       const pose = hasArrived ? ARRIVED : flightPose(flight, now, { still });
@@ -155,7 +149,7 @@ function avoidedParts({ trailTo, isFaint }: Trip, cause: Segment): readonly Segm
 
 /** The trip at `part` (0..1). At rest it keeps a distance from both nodes, so that its trail shows where it comes from. */
 export function travellerOf(trip: Trip, part: number, cause?: Segment): Traveller {
-  const { key, lane, line, box, token, name, namePlaces, cards, slots, trailTo, endsAtWall, priority, waitsIn, reaches } = trip;
+  const { key, lane, line, box, token, name, namePlaces, cards, slots, trailTo, endsAtWall, priority, waitingOrder, reaches } = trip;
   const margin = Math.min(MARGIN, spanOn(line, cards.label ?? cards.short ?? token) / 2 + CLEARANCE);
   const inside = (value: number): number => margin + value * (1 - 2 * margin);
   const end = reaches < 1 ? Math.max(margin, Math.min(reaches, 1 - margin)) : inside(1);
@@ -174,7 +168,7 @@ export function travellerOf(trip: Trip, part: number, cause?: Segment): Travelle
     trailTo,
     endsAtWall,
     priority,
-    waitsIn,
+    waitingOrder,
     standsFor: trip.standsFor,
     progress: part,
     wanted,

@@ -27,10 +27,6 @@ export async function readPlaces(): Promise<Places> {
       const { x, width } = column.getBoundingClientRect();
       places[`column ${column.ariaLabel}`] = [x, width];
     }
-    for (const message of all('[data-message][data-status="offered"]:not([data-look="none"])')) {
-      const { e: x, f: y } = (message as unknown as SVGGElement).getScreenCTM();
-      places[`message ${message.dataset.message}`] = [x, y];
-    }
     // Links within sentences move with their words.
     for (const button of all('button:not(p *, h2 *, [data-low], [data-type])')) {
       const { x, y } = button.getBoundingClientRect();

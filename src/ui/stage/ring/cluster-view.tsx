@@ -1,15 +1,15 @@
 /** The nodes of the cluster, the links between them, and the messages on the links. */
 
-import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Box, StageLayout } from '#view/stage';
-import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, labelSizes, MOST_IN_BANDS, Traffic, waitingAreas, widthOf } from '#view/stage';
+import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, labelSizes, MOST_IN_BANDS, widthOf } from '#view/stage';
 import { magnified } from '../../controls/magnified.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
 import { useShownFrame } from '../../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
-import { useSelectMessage } from './flight/choose-message.ts';
+import { type SelectMessage, useSelectMessage } from './flight/choose-message.ts';
 import { RequestMark } from './flight/client-layer.tsx';
 import { ClientMark } from './flight/client-mark.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
@@ -97,10 +97,8 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
   const playing = useSessionState((state) => state.playing);
   const drawing = useDrawing(layout, frame, () => session.select(null));
   const models = useNodeModels(frame);
-  const [traffic] = useState(() => new Traffic());
-  const waiting = waitingAreas(traffic, frame, layout);
-  const annotated = useAnnotations(frame, layout, waiting);
-  const labels = useFrameLabels(frame, layout, models, annotated, waiting);
+  const annotated = useAnnotations(frame, layout);
+  const labels = useFrameLabels(frame, layout, models, annotated);
   const hasCanvas = layout.sectors.length > 0 || frame.flights.length > CANVAS_ABOVE;
   const { width, height } = layout;
   const overlay = useOverlay(layout, selectMessage);
@@ -138,7 +136,7 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
           {...drawing.handlers}
         />
         <Layers
-          {...{ layout, models, annotated, labels, traffic }}
+          {...{ layout, models, annotated, labels }}
           inside={drawing.inside}
           withMessages={!hasCanvas}
           onSelectMessage={selectMessage}
@@ -154,16 +152,15 @@ interface LayersProps {
   readonly models: readonly NodeModel[];
   readonly annotated: Annotated;
   readonly labels: FrameLabels;
-  readonly traffic: Traffic;
   /** The nodes inside the loop that is being drawn. */
   readonly inside: readonly NodeId[];
   /** False if the messages are drawn on a canvas. */
   readonly withMessages: boolean;
-  readonly onSelectMessage: (id: number) => void;
+  readonly onSelectMessage: SelectMessage;
 }
 
 /** From back to front: areas and lines, nodes, labels, messages. Each label is placed in the space that the earlier ones leave. */
-function Layers({ layout, models, annotated, labels, traffic, inside, withMessages, onSelectMessage }: LayersProps) {
+function Layers({ layout, models, annotated, labels, inside, withMessages, onSelectMessage }: LayersProps) {
   const session = useSession();
   const [frame] = useShownFrame();
   const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
@@ -190,7 +187,7 @@ function Layers({ layout, models, annotated, labels, traffic, inside, withMessag
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
       {withMessages && <Pipelines frame={frame} layout={layout} />}
       <VoteLines votes={labels.votes} layout={layout} />
-      <Flights {...{ frame, withMessages, layout, traffic }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
+      <Flights {...{ frame, withMessages, layout }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
         {isCrowd && <ManyLabels layout={layout} annotated={annotated} />}
         {sides.length > 0 && <SideBadges annotated={annotated} />}

@@ -118,7 +118,8 @@ function faultsOf({ plan, layout, requests, words, trips, messages, counted, cou
   for (const label of own) check(isInBand(label.node, label), `a label of node ${label.node} is outside its band`);
   for (const { arrow } of requests.filter((place) => place?.arrow))
     check(Math.hypot(arrow.to.x - arrow.from.x, arrow.to.y - arrow.from.y) < 130, 'a request is far away');
-  for (const { flight, pose } of placed) check(!isWaiting(flight) || pose.look !== 'sign', 'a waiting message has no label');
+  for (const { flight, pose } of placed)
+    check(!isWaiting(flight) || (pose.look === 'sign') === !layout.rows, 'a waiting message has the wrong look');
   check(counted === 0 || counter !== undefined, 'the count has no place');
   for (const { flight, trip } of trips.filter((each) => each.trip.endsAtWall)) {
     const owner = labelled.find((each) => each.flight.id === (trip.drawnBy ?? flight.id));

@@ -52,6 +52,7 @@ export const RING_EN = {
     vote: (isGranted: boolean) => (isGranted ? 'vote granted' : 'vote denied'),
     preVote: (isGranted: boolean) => (isGranted ? 'pre-vote granted' : 'pre-vote denied'),
     hasEntry: (index: Index) => `has entry ${index}`,
+    has: (index: Index) => `has ${index}`,
     entries: (first: Index, last: Index) => (first === last ? `entry ${first}` : `entries ${first}–${last}`),
     carrying: (name: string, payload: string) => `${name}: ${payload}`,
   },
@@ -70,8 +71,8 @@ export const RING_EN = {
   writing: 'writing…',
   empty: 'empty',
   heartbeat: 'heartbeat',
-  /** The labels of waiting messages on a small ring. */
-  brief: { vote: 'vote?', preVote: 'pre-vote?', snapshot: 'snapshot', yes: 'yes', no: 'no', ok: 'ok', term: (term: number) => `t${term}` },
+  /** The shortest names of messages. */
+  brief: { vote: 'vote?', preVote: 'pre-vote?', snapshot: 'snapshot', term: (term: number) => `t${term}` },
   legend: {
     reply: 'reply',
     replyMeans: 'is outlined; a tick means yes, and a cross no',

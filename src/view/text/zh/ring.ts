@@ -48,6 +48,7 @@ export const RING_ZH: Catalogue['ring'] = {
     vote: (isGranted) => (isGranted ? '同意投票' : '拒绝投票'),
     preVote: (isGranted) => (isGranted ? '同意预投票' : '拒绝预投票'),
     hasEntry: (index) => `已有条目 ${index}`,
+    has: (index) => `已有 ${index}`,
     entries: (first, last) => (first === last ? `条目 ${first}` : `条目 ${first}–${last}`),
     carrying: (name, payload) => `${name}：${payload}`,
   },
@@ -63,7 +64,7 @@ export const RING_ZH: Catalogue['ring'] = {
   writing: '写盘中…',
   empty: '无条目',
   heartbeat: '心跳',
-  brief: { vote: '投票？', preVote: '预投票？', snapshot: '快照', yes: '是', no: '否', ok: '成功', term: (term) => `t${term}` },
+  brief: { vote: '投票？', preVote: '预投票？', snapshot: '快照', term: (term) => `t${term}` },
   legend: {
     reply: '响应',
     replyMeans: '为空心；对勾表示同意，叉号表示拒绝',

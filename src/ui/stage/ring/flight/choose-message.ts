@@ -27,8 +27,11 @@ export function chooseMessage(session: Session, type: Choice, message: MessageId
   return canChoose;
 }
 
+/** `isRepeated`: it is the second click of a double click, or a key that is held down. */
+export type SelectMessage = (message: MessageId, isRepeated?: boolean) => void;
+
 /** Returns the handler for a click, a tap or Enter on a message. */
-export function useSelectMessage(): (message: MessageId) => void {
+export function useSelectMessage(): SelectMessage {
   const session = useSession();
   const isTouch = useRef(false);
   // Not every browser says in a click what has caused it.
@@ -42,7 +45,9 @@ export function useSelectMessage(): (message: MessageId) => void {
     return () => listening.abort();
   }, []);
   return useCallback(
-    (message) => {
+    (message, isRepeated = false) => {
+      // After a delivery, another message may have moved under the pointer.
+      if (isRepeated && !isTouch.current && canChooseMessage(session, 'deliver', message)) return;
       session.pause();
       if (isTouch.current || !chooseMessage(session, 'deliver', message)) session.select({ type: 'message', message });
     },

@@ -1,7 +1,7 @@
 /** The cross at the corner of a waiting message, which drops it. The keyboard uses the message's menu or D. */
 import type { CSSProperties, ReactNode } from 'react';
 import type { MessageId } from '#sim';
-import { CARD_LOOKS, type MessageCards, type Size } from '#view/stage';
+import type { MessageCards, Size } from '#view/stage';
 import { useSession } from '../../../session-context.tsx';
 import { chooseMessage } from './choose-message.ts';
 import styles from './drop-cross.module.css';
@@ -11,20 +11,22 @@ const cornerOf = (size: Size | undefined): string | undefined => size && `${size
 interface DropCrossProps {
   readonly id: MessageId;
   readonly cards: MessageCards;
+  readonly token: Size;
 }
 
-export function DropCross({ id, cards }: DropCrossProps): ReactNode {
+export function DropCross({ id, cards, token }: DropCrossProps): ReactNode {
   const session = useSession();
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a button cannot hold another one.
     <g
       className={styles.cross}
-      style={Object.fromEntries(CARD_LOOKS.map((look) => [`--${look}-corner`, cornerOf(cards[look])])) as CSSProperties}
+      style={{ '--token-corner': cornerOf(token), '--card-corner': cornerOf(cards.addressed) } as CSSProperties}
       data-drops={id}
       data-paper="no"
       onClick={(event) => {
         event.stopPropagation();
-        chooseMessage(session, 'drop', id);
+        // After the first click of two, another message may have moved under the pointer.
+        if (event.detail <= 1) chooseMessage(session, 'drop', id);
       }}
     >
       <circle r={8} />

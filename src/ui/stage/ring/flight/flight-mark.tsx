@@ -6,6 +6,7 @@ import { messageKind, messageLabel, messageShape, namedType } from '#view/frame'
 import { CARD_LOOKS, type MessageCards, type QueuePlace, type Token } from '#view/stage';
 import { useText } from '../../../session-context.tsx';
 import { termStyle } from '../node/term-style.ts';
+import type { SelectMessage } from './choose-message.ts';
 import { DropCross } from './drop-cross.tsx';
 import styles from './flight-mark.module.css';
 import { type Arrowhead, Card } from './message-body.tsx';
@@ -40,7 +41,6 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards {
   /** The message whose label stands for this one, if they share it. */
   readonly drawnBy: number | undefined;
   readonly arrowhead: Arrowhead;
-  readonly addressedArrowhead: Arrowhead;
   readonly selected: boolean;
   /** The message that a click selects. A shared label goes through its messages. */
   readonly selects: number;
@@ -50,17 +50,20 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards {
   readonly arrived: boolean;
   /** It waits in manual mode, and the user may drop it. */
   readonly canDrop: boolean;
-  readonly onSelect: (id: number) => void;
+  readonly onSelect: SelectMessage;
 }
+
+/** The radius, in pixels, within which a click hits a token. */
+const TARGET = { flying: 11, waiting: 14 };
 
 export const FlightMark = memo(function FlightMark(props: FlightMarkProps): ReactNode {
   const { tripKey, flight, token, degrees, selected, selects, arrived, register, onSelect } = props;
   const { message, status } = flight;
-  const select = ({ parentElement }: Element): void => {
+  const select = ({ parentElement }: Element, isRepeated: boolean): void => {
     if (selects !== flight.id) parentElement?.querySelector<SVGElement>(`[data-message="${selects}"]`)?.focus({ preventScroll: true });
-    onSelect(selects);
+    onSelect(selects, isRepeated);
   };
-  const body = { shape: messageShape(message.type), degrees, isLost: status === 'lost' };
+  const body = { shape: messageShape(message.type), isLost: status === 'lost' };
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
@@ -87,25 +90,25 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       data-mark={`message ${flight.id}`}
       onClick={(event) => {
         event.stopPropagation();
-        select(event.currentTarget);
+        select(event.currentTarget, event.detail > 1);
       }}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') select(event.currentTarget);
+        if (event.key === 'Enter') select(event.currentTarget, event.repeat);
       }}
     >
       <g data-face="sign">
-        <circle className={styles.target} r={11} />
+        <circle className={styles.target} r={props.canDrop ? TARGET.waiting : TARGET.flying} />
         <TokenShape token={token} degrees={degrees} isLost={body.isLost} />
       </g>
       {CARD_LOOKS.map(
         (look) =>
           props[look] && (
             <g key={look} data-face={look}>
-              <Card {...body} card={props[look]} arrowhead={look === 'addressed' ? props.addressedArrowhead : props.arrowhead} />
+              <Card shape={body.shape} isLost={body.isLost} card={props[look]} arrowhead={props.arrowhead} />
             </g>
           ),
       )}
-      {props.canDrop && <DropCross id={flight.id} cards={props} />}
+      {props.canDrop && <DropCross id={flight.id} cards={props} token={token} />}
     </g>
   );
 });

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useContext, useMemo } from 'react';
 import type { Flight, Frame } from '#sim';
-import type { Area, Space, StageLayout, Traffic } from '#view/stage';
+import type { Area, Space, StageLayout } from '#view/stage';
 import {
   CANVAS_ABOVE,
   causeArrow,
@@ -23,7 +23,7 @@ import { useHighlight } from '../../../state/highlight.ts';
 import { useIsAsking } from '../../../state/stage-scene.ts';
 import { CauseMark, MessageNames } from './cause-mark.tsx';
 import { useCauses } from './causes.ts';
-import { canChooseMessage } from './choose-message.ts';
+import { canChooseMessage, type SelectMessage } from './choose-message.ts';
 import { FlightMark, Trail } from './flight-mark.tsx';
 import { degreesOf } from './flight-shape.ts';
 import { MessageCount } from './message-count.tsx';
@@ -40,15 +40,14 @@ interface FlightsProps {
   readonly space: Space;
   /** The place that is reserved for the count of the messages without room, while messages can wait. */
   readonly counter: Area | undefined;
-  readonly traffic: Traffic;
-  readonly onSelect: (id: number) => void;
+  readonly onSelect: SelectMessage;
   /** The nodes and labels, which lie above the trails and under the messages. */
   readonly children: ReactNode;
 }
 
 const showsAll = (): boolean => true;
 
-export function Flights({ frame, withMessages, layout, space, counter, traffic, onSelect, children }: FlightsProps): ReactNode {
+export function Flights({ frame, withMessages, layout, space, counter, onSelect, children }: FlightsProps): ReactNode {
   const session = useSession();
   const text = useText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
@@ -82,7 +81,7 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
     <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} onSelect={selectCause} />
   );
   const label = trigger === undefined || hasFixedPlaces(layout) ? undefined : triggerLabel(layout, trigger.node, trigger.wordings(text));
-  const { register, overflow, names } = useTraffic(traffic, space, trips, counter, arrow ?? label);
+  const { register, overflow, names } = useTraffic(space, trips, counter, arrow ?? label);
   const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
   const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
   return (
@@ -106,8 +105,7 @@ export function Flights({ frame, withMessages, layout, space, counter, traffic, 
             {...cards}
             {...queuePlace(queues, flight.id)}
             degrees={degreesOf(line)}
-            arrowhead={arrowhead('label')}
-            addressedArrowhead={arrowhead('addressed')}
+            arrowhead={arrowhead}
             selected={isSelected}
             selects={isSelected ? nextSharing : flight.id}
             lit={!hasArrived && lit.messages.has(flight.id)}

@@ -1,4 +1,4 @@
-/** The card of a message that waits, is selected or ends at a wall, with its name and payload. The legend draws the same. */
+/** The card of a message that ends at a wall, or that waits or is selected in rows, with its name and payload. */
 
 import { memo, type ReactNode } from 'react';
 import type { Term } from '#raft';
@@ -11,23 +11,18 @@ import { rectPath } from '../overlay/paint.ts';
 import styles from './flight-mark.module.css';
 import { arrowheadTransform } from './flight-shape.ts';
 
-interface BodyProps {
-  readonly shape: MessageShape;
-  /** The direction of travel, clockwise from the right. */
-  readonly degrees: number;
-  readonly isLost: boolean;
-}
+export type Arrowhead = Trip['arrowhead'];
 
-export type Arrowhead = ReturnType<Trip['arrowhead']>;
-
-interface CardProps extends BodyProps {
+interface CardProps {
   readonly card: MessageCard;
-  readonly arrowhead?: Arrowhead;
+  readonly shape: MessageShape;
+  readonly isLost: boolean;
+  readonly arrowhead: Arrowhead;
 }
 
-export const Card = memo(function Card({ card, shape, degrees, isLost, arrowhead = 'receiver' }: CardProps): ReactNode {
+export const Card = memo(function Card({ card, shape, isLost, arrowhead }: CardProps): ReactNode {
   const { width, height, lines, cells } = card;
-  const radians = ((arrowhead === 'receiver' ? degrees : arrowhead === 'none' ? 180 : arrowhead) * Math.PI) / 180;
+  const radians = ((arrowhead === 'none' ? 180 : arrowhead) * Math.PI) / 180;
   const direction = { x: Math.cos(radians), y: Math.sin(radians) };
   const top = CARD.padding - height / 2;
   const corner = shape === 'box' ? 1 : cells.length > 0 ? 6 : 10;
@@ -90,7 +85,7 @@ interface MessageSampleProps {
   readonly children: ReactNode;
 }
 
-/** Gives a card or a token its colours outside the ring. */
+/** Gives a token its colours outside the ring. */
 export function MessageSample({ term, shape, status, children }: MessageSampleProps): ReactNode {
   return (
     <g

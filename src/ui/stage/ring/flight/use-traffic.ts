@@ -3,13 +3,12 @@
 import { useCallback, useRef, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { Flight } from '#sim';
-import type { Area, MessageLook, Overflow, Point, Space, Traffic, Trip } from '#view/stage';
-import { type DrawnCause, headingOf, lookSize, type PlacedName, spaceBesideCause, stepPose, travellerOf } from '#view/stage';
+import type { Area, MessageLook, Overflow, Point, Space, Trip } from '#view/stage';
+import { type DrawnCause, lookSize, type PlacedName, spaceBesideCause, stepPose, Traffic, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
 import { readShape } from '../overlay/sprites.ts';
-import { arrowheadTransform } from './flight-shape.ts';
 import { paintNames } from './paint-names.ts';
 
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
@@ -59,12 +58,12 @@ interface TrafficView {
 
 /** `space` holds everything that messages must keep clear of. */
 export function useTraffic(
-  traffic: Traffic,
   space: Space,
   trips: readonly DrawnTrip[],
   counter: Area | undefined,
   cause: DrawnCause | undefined,
 ): TrafficView {
+  const [traffic] = useState(() => new Traffic());
   const [names] = useState(() => createStore<readonly PlacedName[]>(() => []));
   const placedNames = useRef<readonly PlacedName[]>([]);
   const [overflow, setOverflow] = useState<Overflow>();
@@ -84,7 +83,7 @@ export function useTraffic(
       });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
       // The user chooses among waiting messages, so they come before the label of the cause.
-      const reservesLabel = isPaused && travellers.every(({ waitsIn }) => waitsIn === undefined);
+      const reservesLabel = isPaused && travellers.every(({ waitingOrder }) => waitingOrder === undefined);
       const next = traffic.update(reservesLabel ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
@@ -153,14 +152,12 @@ function drawMark(mark: Mark, trip: DrawnTrip, pose: Pose | undefined, arrow: Po
   if (element === undefined || trail === undefined || (isHidden && mark.isHidden)) return;
   mark.isHidden = isHidden;
   draw(trail, arrow ? { ...appearance(arrow), d: trip.pathTo(arrow, arrow.look) } : { opacity: '0' });
-  draw(ahead ?? null, { d: pose === undefined || trip.flight.status === 'lost' ? '' : (trip.pathFrom?.(pose, pose.look) ?? '') });
+  draw(ahead ?? null, { d: pose === undefined || trip.flight.status === 'lost' ? '' : (trip.pathFrom?.(pose) ?? '') });
   if (pose === undefined) {
     draw(element, HIDDEN);
     return;
   }
   draw(element, { ...appearance(pose), transform: `translate(${pose.x.toFixed(1)} ${pose.y.toFixed(1)})`, 'data-look': pose.look });
-  const arrowhead = partOf(element, pose.look)?.querySelector('[data-arrowhead="receiver"]');
-  if (arrowhead) draw(arrowhead, { transform: arrowheadTransform(lookSize(trip, pose.look), headingOf(trip.line, pose)) });
 }
 
 function partOf(element: Element, look: MessageLook): Element | undefined {

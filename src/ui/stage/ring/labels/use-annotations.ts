@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { Frame } from '#sim';
 import { configurationOf, isAcrossPartition, linkSigns } from '#view/network';
-import type { AnnotationRequest, Annotations, Area, Space, StageLayout, VoterSet } from '#view/stage';
+import type { AnnotationRequest, Annotations, Space, StageLayout, VoterSet } from '#view/stage';
 import {
   codeWidth,
   isWaiting,
@@ -40,8 +40,7 @@ const PADDING = 16;
 /** Pixels between a voter's outline and the labels around it, where the stage has room. */
 const OUTLINE_GAP = 2;
 
-/** `waiting`: the places of the waiting messages, which a new label avoids. */
-export function useAnnotations(frame: Frame, layout: StageLayout, waiting: readonly Area[]): Annotated {
+export function useAnnotations(frame: Frame, layout: StageLayout): Annotated {
   const text = useText();
   const { ring } = text;
   const sides = useSideBadges(frame.nodes.length > MOST_IN_BANDS && !layout.isInset);
@@ -69,13 +68,12 @@ export function useAnnotations(frame: Frame, layout: StageLayout, waiting: reado
     counter: mayWait ? textWidth(ring.moreWaiting(10), 12) + PADDING / 2 : undefined,
   };
   const key = JSON.stringify(request);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request, and the labels stay when a message leaves.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request.
   const { space, places } = useMemo(() => {
     const hasOutlines = voterSets.length > 0 && !layout.isInset && !layout.rows;
     const space = nodeSpace(layout, hasOutlines ? OUTLINE_PADDING.new + (layout.terse ? 0 : OUTLINE_GAP) : 0);
-    for (const area of waiting) space.take(area);
     const places = placeAnnotations(layout, space, { ...request, links });
-    return { space: space.without(waiting), places };
+    return { space, places };
   }, [key, layout, links]);
   return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDateCounts(frame, layout.sectors)) };
 }

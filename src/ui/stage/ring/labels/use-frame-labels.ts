@@ -61,14 +61,7 @@ const DISK = { width: 14, height: 18 };
 
 const NO_LABELS = { fixed: [], clients: [], requests: [], words: [], tallies: [], figures: [] } as const;
 
-/** `waiting`: the places of the waiting messages, which every label that searches for room avoids. */
-export function useFrameLabels(
-  frame: Frame,
-  layout: StageLayout,
-  models: readonly NodeModel[],
-  annotated: Annotated,
-  waiting: readonly Area[],
-): FrameLabels {
+export function useFrameLabels(frame: Frame, layout: StageLayout, models: readonly NodeModel[], annotated: Annotated): FrameLabels {
   const { hidden, slide } = useStageScene();
   const wording: Wording = {
     text: useText(),
@@ -82,7 +75,6 @@ export function useFrameLabels(
   const timerWidthOf = useTimerWidths(frame, layout, wording);
   const content: PlaceContent = { models, wording, requests, cause, isAboutVotes, timerWidthOf };
   const space = annotated.space.fork();
-  for (const area of waiting) space.take(area);
   const labels = hasFixedPlaces(layout)
     ? labelsInPlaces(layout, space, annotationAreas(annotated.places), content)
     : searchedLabels(layout, space, content, !hidden.includes('terms'));
@@ -93,7 +85,7 @@ export function useFrameLabels(
     tallies: useSameItems(labels.tallies),
     figures: useSameItems(labels.figures),
     votes: useVoteLines(frame, layout, space),
-    space: space.without(waiting),
+    space,
   };
 }
 
