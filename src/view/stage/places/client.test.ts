@@ -30,3 +30,7 @@ test('further requests are counted beside the figure, or else after the request'
   expect(place(57, words).count).toBe('+3');
   expect(textsOf(place(57, words, 28))[0]).toBe('x=2 +3');
 });
+
+test('a retry takes the figure’s room before it loses its key', () => {
+  expect(textsOf(place(57, { requests: ['retry cas x=1'], results: ['→ ok'] }))).toEqual(['retry cas', 'x=1', '→ ok']);
+});

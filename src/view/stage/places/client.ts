@@ -20,19 +20,22 @@ export interface PlacedClient extends Area {
   /** The count of further requests, unless the request's line includes it. It stands right of the figure. */
   readonly count: string | undefined;
   /** The request comes first, and then the result. `y` is the middle of a line. */
-  readonly lines: readonly { readonly text: string; readonly y: number }[];
+  readonly lines: readonly { readonly text: string; readonly y: number; readonly isResult: boolean }[];
 }
 
 /** The widest that a client gets, as a multiple of its usual width. */
 const WIDEST = 2.2;
 
-/** "x=1" still reads as a write, so a request leaves out "put" before it shortens its key. */
-function fitRequest(wordings: readonly string[], width: number, fontSize: number): string {
+/** "x=1" still reads as a write, so a request leaves out "put". It then takes a second line if it may, before it shortens its key. */
+function fitRequest(wordings: readonly string[], width: number, fontSize: number, mostLines: number): readonly string[] {
+  const fits = (words: string): boolean => textWidth(words, fontSize) <= width;
   const shortest = (wordings.at(-1) ?? '').replace(/\bput (?=\S+=)/, '');
-  const whole = [...wordings, shortest].find((wording) => textWidth(wording, fontSize) <= width);
-  if (whole !== undefined) return whole;
+  const whole = [...wordings, shortest].find(fits);
+  if (whole !== undefined) return [whole];
+  const wrapped = wrapText(shortest, width, fontSize);
+  if (wrapped.length <= mostLines && shortest.split(' ').every(fits)) return wrapped;
   const [, key = shortest, value = ''] = /^(.+?)(=.{1,3})$/.exec(shortest) ?? [];
-  return fitText(key, width - textWidth(value, fontSize), fontSize) + value;
+  return [fitText(key, width - textWidth(value, fontSize), fontSize) + value];
 }
 
 /** A result is never shortened. If no wording fits a line, it takes several. */
@@ -47,14 +50,19 @@ export function placeClient(slot: Slot, words: RequestWords, sizes: LabelSizes):
   const { font, clientLine, clientWidth } = sizes;
   const room = Math.min(slot.right - slot.left, WIDEST * clientWidth);
   const result = fitResult(words.results, room, font);
-  // A result of several lines takes the figure's room.
-  const textHeight = Math.max(2, 1 + result.length) * clientLine;
-  const hasFigure = textHeight + sizes.figure <= slot.bottom - slot.top;
   const count = words.further === 0 ? undefined : `+${words.further}`;
-  const suffix = count === undefined || hasFigure ? '' : ` ${count}`;
-  const request = fitRequest(words.requests, room - textWidth(suffix, font), font) + suffix;
+  // A third line takes the figure's room.
+  const hasFigureRoom = result.length <= 1 && 2 * clientLine + sizes.figure <= slot.bottom - slot.top;
+  const suffix = count === undefined || hasFigureRoom ? '' : ` ${count}`;
+  const request = fitRequest(words.requests, room - textWidth(suffix, font), font, hasFigureRoom && count === undefined ? 2 : 1);
+  const hasFigure = hasFigureRoom && request.length === 1;
+  const textHeight = (request.length + Math.max(1, result.length)) * clientLine;
   const textTop = Math.max(slot.top, slot.bottom - textHeight);
-  const lines = [request, ...result].map((text, line) => ({ text, y: textTop + (line + 0.5) * clientLine }));
+  const lines = [...request.map((text) => text + suffix), ...result].map((text, line) => ({
+    text,
+    y: textTop + (line + 0.5) * clientLine,
+    isResult: line >= request.length,
+  }));
   const width = Math.max(Math.min(room, clientWidth), ...lines.map(({ text }) => textWidth(text, font)));
   const top = hasFigure ? textTop - sizes.figure : textTop;
   const bottom = textTop + textHeight;

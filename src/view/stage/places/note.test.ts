@@ -28,3 +28,9 @@ test('long words take both lines before they are cut', () => {
   expect(placeNote(linesOf(90, 2), [long], SIZES)[0].lines).toEqual(['transfer to 3', 'aborted']);
   expect(placeNote(linesOf(90, 1), [long], SIZES)[0].lines).toEqual([expect.stringMatching(/^transfer.*…$/)]);
 });
+
+test('a cause makes way along its line for a fault, but not for a lesser fact', () => {
+  const cause = words('message', 'vote granted');
+  expect(placeNote(linesOf(185, 1), [cause, FAULT], SIZES).map(({ lines }) => lines[0])).toEqual(['vote granted', 'slow disk']);
+  expect(placeNote(linesOf(185, 1), [cause, words('fact', 'slow disk')], SIZES)).toEqual(placeNote(linesOf(185, 1), [cause], SIZES));
+});

@@ -4,7 +4,7 @@ import type { Area } from '../space.ts';
 import { lineWidth, type TallyLine } from '../tally.ts';
 import { APART } from './free-span.ts';
 import type { LabelSizes } from './label-sizes.ts';
-import { leftIn, type Slot } from './slot.ts';
+import { leftIn, type Slot, slotWidth } from './slot.ts';
 import { wrapText } from './wrap-text.ts';
 
 /**
@@ -95,17 +95,36 @@ function restOf(line: Slot, items: readonly Area[]): readonly Slot[] {
   ];
 }
 
-/** Returns the items that have room. An item's place never depends on the items after it. */
+function isImportant(item: NoteItem): boolean {
+  return item.type === 'tally' || (item.type === 'words' && item.tone !== 'fact');
+}
+
+/** Moves a line's only item to the end that is nearer to its node, so that the rest of the line is in one piece. */
+function pushedAside(item: PlacedNoteItem, line: Slot): PlacedNoteItem {
+  const isNearerToLeft = line.x - line.left < line.right - line.x;
+  return { ...item, x: isNearerToLeft ? line.left + item.width / 2 : line.right - item.width / 2 };
+}
+
+/** Returns the items that have room. An item makes way along its line only if an important one would otherwise be left out. */
 export function placeNote(lines: readonly Slot[], items: readonly NoteItem[], sizes: LabelSizes): readonly PlacedNoteItem[] {
-  const placed: PlacedNoteItem[] = [];
-  const itemsOn = ({ top, bottom }: Slot): readonly Area[] =>
+  let placed: readonly PlacedNoteItem[] = [];
+  const itemsOn = ({ top, bottom }: Slot): readonly PlacedNoteItem[] =>
     placed.filter(({ y, height }) => y - height / 2 < bottom && y + height / 2 > top);
   for (const item of items) {
+    const forms = formsOf(item, sizes);
     const empty = lines.filter((line) => itemsOn(line).length === 0);
     const shared = lines.filter((line) => !empty.includes(line)).flatMap((line) => restOf(line, itemsOn(line)));
     const slots = placed.length === 0 ? empty.slice(0, 1) : [...empty, ...shared];
-    const next = firstFitting(slots, formsOf(item, sizes)) ?? squeezed(empty, item, sizes);
-    if (next !== undefined) placed.push(next);
+    const next = firstFitting(slots, forms) ?? squeezed(empty, item, sizes);
+    const [line] = lines;
+    const [only] = placed;
+    if (next !== undefined) placed = [...placed, next];
+    else if (isImportant(item) && line !== undefined && only !== undefined && placed.length === 1) {
+      const moved = pushedAside(only, line);
+      const rest = restOf(line, [moved]).toSorted((a, b) => slotWidth(b) - slotWidth(a));
+      const beside = firstFitting(rest, forms) ?? squeezed(rest.slice(0, 1), item, sizes);
+      if (beside !== undefined) placed = [moved, beside];
+    }
   }
   return placed;
 }

@@ -23,8 +23,8 @@ export function ClientMark({
       <g className={styles.client} fontSize={sizes.font} data-mark="client" data-state={state} onClick={() => openTab('client')}>
         <rect x={x - width / 2} y={y - height / 2} width={width} height={height} />
         {figure !== undefined && <path d={FIGURE} transform={`translate(${figure.x} ${figure.y}) scale(${scale})`} />}
-        {lines.map((line, position) => (
-          <text key={line.y} className={position === 0 ? styles.asked : styles.result} x={x} y={line.y} dy="0.36em">
+        {lines.map((line) => (
+          <text key={line.y} className={line.isResult ? styles.result : styles.asked} x={x} y={line.y} dy="0.36em">
             {line.text}
           </text>
         ))}

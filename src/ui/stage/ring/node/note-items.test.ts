@@ -24,8 +24,8 @@ test('a note shows the cause, or else a tally, or else other news', () => {
 test('the votes stay beside the cause in a scene that points at them', () => {
   expect(noteOf({ cause: CAUSE, isAboutVotes: true }, { majority: VOTES, notes: [VOTED] })).toEqual([
     'RequestVote',
-    'tally',
     'voted for 3',
+    'tally',
   ]);
 });
 

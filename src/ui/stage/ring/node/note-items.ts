@@ -70,8 +70,9 @@ export function noteItems(context: NoteContext, model: NodeModel): readonly Note
   const keepsTally = tally !== undefined && (cause === undefined || isAboutVotes);
   const important = [
     ...(cause === undefined ? [] : [cause]),
-    ...(keepsTally ? [tally] : []),
+    // The tally also stands under the logs, so it is the one to go if only one of them has room.
     ...pointedAt,
+    ...(keepsTally ? [tally] : []),
     ...faults.map((fault) => words('fault', fault)),
     ...(countdown === undefined ? [] : [countdownItem(countdown, context)]),
     ...standings,
