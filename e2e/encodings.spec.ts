@@ -12,7 +12,7 @@ test('a candidate says how many votes it has; a node says that it has just learn
   await page.keyboard.press('ArrowRight');
   await expect(cluster.node(4)).toHaveAccessibleName(/voted for 2, just updated its term from 0 to 1, timer \d+ ms$/);
   await expect(cluster.node(4)).toContainText('t0→1');
-  await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, in memory only' })).toBeVisible();
+  await expect(cluster.node(4).locator('[data-mark="note"]')).toHaveText('writing…');
   await page.keyboard.press('ArrowRight');
   await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term|timer/);
 

@@ -72,7 +72,7 @@ test('a message has one label in the ring and in the diagram, and the legend fol
   await cluster.choose('details', 'Legend');
   const legend = page.getByRole('region', { name: 'Legend' });
   await expect(page.locator('[data-names] text').getByText('AppendEntries').first()).toBeVisible();
-  await expect(legend).toContainText(/AppendEntries carries entries.*tally one dot for each voter/);
+  await expect(legend).toContainText(/AppendEntries carries entries.*tally one slot for each voter/);
   await expect(legend).not.toContainText(/RequestVote|learner/);
   await expect(legend).toContainText(/in memory.*matchIndex/);
   await expect(legend).not.toContainText('learns of a commit');

@@ -140,7 +140,7 @@ test('while a run plays, the stage stays where it is, whatever is said, opened o
   await page.setViewportSize({ width: 1280, height: 720 });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  const stage = page.getByRole('region', { name: 'Cluster', exact: true });
+  const stage = page.locator('[data-part="board"]');
   const before = await stage.boundingBox();
   await page.evaluate(() => {
     const box = document.querySelector('[data-part="stage"]');

@@ -246,12 +246,12 @@ test('a slide shows what its scene is about, and the ring keeps its place', asyn
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
   await expect(page.getByRole('grid').getByText('probe')).toBeVisible();
   expect(await ring()).toEqual(first);
-  await expect(page.getByText(/it cannot commit/)).toHaveCount(0);
+  await expect(page.getByText(/older term|from term 2/)).toHaveCount(0);
 
   await page.goto('about:blank');
   await new ClusterPage(page).open('#paper-figure-8', 'learn');
   await page.keyboard.press('p');
   await scene(page, 'Scene 1/4', '\\(a\\)');
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
-  await expect(page.locator('[data-copies-of="2"]').getByText(/it cannot commit/)).toBeVisible();
+  await expect(page.locator('[data-copies-of="2"]').getByText(/older term|from term 2/)).toBeVisible();
 });

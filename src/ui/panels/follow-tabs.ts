@@ -1,4 +1,5 @@
 /** Keeps the side panel and the run in step: the inspector follows the selection, and some places select something or change the view. */
+
 import { useEffect, useLayoutEffect } from 'react';
 import { pageParameter } from '#page/address.ts';
 import { isViewAvailable, type ViewName } from '#scenario';
@@ -10,6 +11,7 @@ import { barTargetOf } from '../stage/ring/bar-target.ts';
 import { hasMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { isPresenting } from '../state/presenting.ts';
+import { describeStep } from '../state/step.ts';
 import { changeSidePanel, closeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
 
 const LINKED_TAB = TAB_NAMES.find((tab) => tab === pageParameter('tab'));
@@ -47,9 +49,17 @@ export function useFollowSelection(session: Session | undefined): void {
 }
 
 /** Returns true if the selection is a message that is not in flight at the step shown. */
-export function isMessageGone(session: Session): boolean {
+function isMessageGone(session: Session): boolean {
   const { selection, cursor } = session.store.getState();
   return selection?.type === 'message' && !session.frame(cursor).flights.some(({ id }) => id === selection.message);
+}
+
+/** Returns true if the inspector has something to describe. A message must be in flight, or have caused the step. */
+export function hasInspectedSelection(session: Session): boolean {
+  const { selection, cursor } = session.store.getState();
+  if (selection?.type !== 'message' || !isMessageGone(session)) return selection !== null;
+  const { event } = describeStep(session, cursor).decision.frame;
+  return event.type === 'deliver' && event.flight.id === selection.message;
 }
 
 /** A lesson begins with the panel closed, unless its link opens it. This runs before the effect with which a step opens a panel. */

@@ -12,7 +12,7 @@ import { useIsLargeCluster } from '../stage/ring/with-ring.tsx';
 import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
-import { isMessageGone } from './follow-tabs.ts';
+import { hasInspectedSelection } from './follow-tabs.ts';
 import styles from './side.module.css';
 import { Tool } from './tools.tsx';
 
@@ -117,7 +117,7 @@ function Inspector(): ReactNode {
   const text = useText();
   const tool = useSidePanel((state) => state.tool);
   const session = useSession();
-  const hasSelection = useSessionState(({ selection }) => selection !== null && !isMessageGone(session));
+  const hasSelection = useSessionState(() => hasInspectedSelection(session));
   const box = useRef<HTMLDivElement>(null);
   const request = useSidePanel((state) => state.request);
   // The control that opened a tool is often gone, and the focus with it.

@@ -1,7 +1,7 @@
 /** Collects what the arrangement of the stage depends on, and keeps the plan until one of those changes. */
 import { useContext, useMemo, useRef } from 'react';
 import { TALLY_LINE } from '#view/log';
-import { insetHeight, MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
+import { hasPanelColumn, insetHeight, MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
 import { SideContext, type SideMarks } from '../../state/comparison.ts';
 import { useSides } from '../../state/sides.ts';
@@ -29,15 +29,14 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   const mostNodes = useMostNodes();
   const compared = useContext(SideContext);
   const hadRows = useRef(false);
+  const [hasPanel, hasDiagram] = [Boolean(props.panel), Boolean(props.diagram)];
   const hasLogs =
     props.hasLogs &&
-    (!props.hasSheet || hadRows.current) &&
+    (!props.hasSheet || hadRows.current || hasPanelColumn({ hasPanel, hasDiagram, width })) &&
     (place === 'main' || !hasNodes || hasRoomForLogs({ width, height }, mostNodes, sides));
   const hasStatus = useHasStatus() && place === 'main';
   const content: Omit<StageContent, 'sides' | 'mostNodes'> = {
-    ...{ width, height, place, hasNodes, hasLogs, hasStatus, keepsPanelRoom },
-    hasPanel: Boolean(props.panel),
-    hasDiagram: Boolean(props.diagram),
+    ...{ width, height, place, hasNodes, hasLogs, hasStatus, keepsPanelRoom, hasPanel, hasDiagram },
     ringShare: useRingShare(),
     chosenShare: useChosenShare(width),
     leastLogsWidth: leastLogsWidth(compared, width),

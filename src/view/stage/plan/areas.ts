@@ -97,7 +97,8 @@ function ringWidth({ height, chosenShare, ringShare, mostNodes }: StageContent, 
   return Math.round(isCapped ? Math.min(wanted, Math.max(WIDEST_RING.least, WIDEST_RING.aspect * height)) : wanted);
 }
 
-function hasPanelColumn({ hasPanel, hasDiagram, width }: StageContent): boolean {
+/** On a wide stage, a panel stands beside the ring and the logs. */
+export function hasPanelColumn({ hasPanel, hasDiagram, width }: Pick<StageContent, 'hasPanel' | 'hasDiagram' | 'width'>): boolean {
   return hasPanel === true && !hasDiagram && width >= PANEL_COLUMN.from;
 }
 
