@@ -125,12 +125,12 @@ test('elect, propose, partition, heal, share: by keyboard alone', { tag: '@ci' }
 });
 
 /** How far a colour of an element stands out from the one it stands on, as WCAG counts it; what is transparent does not at all. */
-function standsOut(element: Locator, of: string, ground: string, pseudo?: string): Promise<number> {
+function standsOut(element: Locator, of: string, ground: string): Promise<number> {
   return element.first().evaluate(
-    (at, [property, standsOn, part]) => {
+    (at, [property, standsOn]) => {
       const brush = document.createElement('canvas').getContext('2d');
       if (brush === null) throw new Error('no canvas');
-      const look = getComputedStyle(at, part);
+      const look = getComputedStyle(at);
       const luminance = (...colours: readonly string[]) => {
         for (const colour of colours) {
           brush.fillStyle = colour;
@@ -145,7 +145,7 @@ function standsOut(element: Locator, of: string, ground: string, pseudo?: string
       const [low = 0, high = 0] = [luminance(below), luminance(below, look.getPropertyValue(property))].sort((a, b) => a - b);
       return (high + 0.05) / (low + 0.05);
     },
-    [of, ground, pseudo ?? null] as const,
+    [of, ground] as const,
   );
 }
 
@@ -169,7 +169,9 @@ test('in colours forced by a dark system all can be told, though light was chose
   expect(await standsOut(halo(2), 'stroke', 'Canvas'), 'in focus').toBeGreaterThan(3);
 
   const cell = (state: string) => page.getByRole('grid').locator(`[data-state="${state}"]`);
-  expect(await standsOut(cell('applied'), 'background-color', 'background-color', '::before'), 'committed').toBeGreaterThan(3);
+  const tick = cell('applied').first().locator('svg');
+  await expect(tick, 'committed').toBeVisible();
+  expect(await standsOut(tick, 'stroke', 'fill'), 'committed').toBeGreaterThan(3);
   expect(await standsOut(cell('applied'), 'color', 'background-color'), 'a term').toBeGreaterThan(4.5);
   expect(
     await standsOut(page.locator('[data-node][data-acting="true"] > circle'), 'stroke', 'Canvas'),

@@ -196,7 +196,7 @@ test('the default screen shows each follower’s progress', async ({ page }) => 
 
 test('with two leaders, the progress column names its leader', async ({ page }) => {
   await new ClusterPage(page).open('#minority-partition?step=72', 'remembered');
-  await expect(page.locator('[data-part="logs"]').getByText(/^leader 5( knows)?$/)).toBeVisible();
+  await expect(page.locator('[data-part="logs"]').getByText(/^(leader 5|Leader 5’s view)$/)).toBeVisible();
 });
 
 const heading = (name: string | RegExp) => (page: Page) => page.getByRole('tabpanel').getByRole('heading', { name }).first();

@@ -47,9 +47,12 @@ async function screenshot(page: Page, hidden: string): Promise<Buffer> {
         for (const element of elements) element.style.opacity = value;
       }, opacity);
   await setOpacity('0');
+  // An image adds ticks to committed entries.
+  await pictureArea(page).evaluate((area) => area.toggleAttribute('data-exporting', true));
   const clip = await pictureArea(page).boundingBox();
   const png = await page.screenshot({ animations: 'disabled', ...(clip && { clip }) });
   await setOpacity('');
+  await pictureArea(page).evaluate((area) => area.removeAttribute('data-exporting'));
   return png;
 }
 

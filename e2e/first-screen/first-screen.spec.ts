@@ -36,7 +36,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     await new ClusterPage(page).open('', 'remembered');
     await expect(page.locator('header small:not(.hidden-text *):visible')).toHaveText('Raft, step by step');
     await expect(page.locator('[data-part="logs"]').getByText('Logs', { exact: true }).filter({ visible: true })).toBeInViewport();
-    await expect(page.locator('[data-part="logs"]').getByText(/progress$/)).toBeInViewport();
+    await expect(page.locator('[data-part="logs"]').getByText(/^(progress|Leader \d’s view)$/)).toBeInViewport();
   });
 
   test(`at ${viewport.width} pixels, stepping through the first election ends with two invitations`, async ({ page }) => {
@@ -203,7 +203,7 @@ test.describe('on a phone', () => {
   test('the messages of a challenge have labels, and every log is in sight', async ({ page }) => {
     const cluster = new ClusterPage(page);
     await cluster.open('#?lesson=challenges/28-commit-a-joint-entry', 'learn');
-    await expect(waiting(page).locator('text:visible')).toHaveText([2, 3, 4, 5].flatMap((id) => [`1→${id}`, '123+345']));
+    await expect(waiting(page).locator('text:visible')).toHaveText([2, 3, 4, 5].flatMap((id) => [`1→${id}`, 'joint']));
     await expectWholeLogs(page);
     await page.goto('about:blank');
     await cluster.open('#?lesson=challenges/22-commit-by-hand', 'learn');
@@ -275,7 +275,15 @@ test('a leader’s details open on its followers’ progress', async ({ page }) 
   await cluster.open('#calm-election?step=60', 'learn');
   await page.keyboard.press('3');
   await cluster.button(/^Details: /).click();
-  await expect(page.getByRole('region', { name: /^Follower progress/ }).getByRole('table')).toBeInViewport({ ratio: 0.9 });
+  await expect(page.locator('[data-part="progress-states"]')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a change of progress is marked with its cause, and a click on it opens the diagram', async ({ page }) => {
+  await new ClusterPage(page).open('#flow-control?step=56', 'learn');
+  const state = page.locator('[data-of="3"] [data-column="state"]');
+  await expect(state).toHaveText(/replicate → probe.*unreachable/);
+  await state.click();
+  await expect(page.getByRole('img', { name: 'Node 3 from Replicate to Probe: unreachable.' })).toBeInViewport({ ratio: 0.99 });
 });
 
 test('a leader that steps down shows its former role and term', async ({ page }) => {

@@ -90,7 +90,7 @@ export function progressTable(
     rows,
     stale,
     cutOff: leaderForecast(frame, setup, node) === 'cannot-commit',
-    edges: edgesOf(frame, node, rows),
+    edges: progressEdges(frame, node, previous),
   };
 }
 
@@ -138,21 +138,26 @@ function rejectedOf(frame: Frame, leader: NodeId, peer: NodeId): ProgressRow['re
   return undefined;
 }
 
-function edgesOf(frame: Frame, leader: NodeView, rows: readonly ProgressRow[]): readonly ProgressEdge[] {
+/** Returns all edges of the state machine, each with the followers that have taken it since `previous`. */
+export function progressEdges(frame: Frame, leader: NodeView, previous: Frame | undefined): readonly ProgressEdge[] {
+  const before = nodeOf(previous?.nodes, leader.id);
+  const hasLed = before?.state === 'StateLeader' && before.term === leader.term;
+  const earlier = hasLed && before.progress !== leader.progress ? before.progress : [];
+  const changes = earlier.flatMap(({ id, state: from }) => {
+    const to = leader.progress.find((each) => each.id === id)?.state ?? from;
+    return to === from || id === leader.id ? [] : [{ id, from, to, reason: reasonOf(frame, leader.id, id, from, to) }];
+  });
   return EDGES.map((edge) => ({
     ...edge,
-    peers: rows
-      .filter((row) => row.from === edge.from && row.state === edge.to && reasonOf(frame, leader.id, row) === edge.reason)
-      .map((row) => row.id),
+    peers: changes.filter(({ from, to, reason }) => from === edge.from && to === edge.to && reason === edge.reason).map(({ id }) => id),
   }));
 }
 
 /** From what the leader itself noticed in this event. */
-function reasonOf(frame: Frame, leader: NodeId, row: ProgressRow): EdgeReason {
-  if (row.state === 'StateSnapshot') return 'compacted';
-  const has = (type: Frame['facts'][number]['type']) =>
-    frame.facts.some((fact) => fact.type === type && 'node' in fact && fact.node === leader);
-  if (row.from === 'StateSnapshot' && row.state === 'StateProbe') return has('SnapshotFailed') ? 'snapshot-failed' : 'snapshot-arrived';
-  if (row.state === 'StateReplicate') return 'ack';
-  return row.rejected !== undefined ? 'reject' : 'unreachable';
+function reasonOf(frame: Frame, leader: NodeId, peer: NodeId, from: ProgressState, to: ProgressState): EdgeReason {
+  if (to === 'StateSnapshot') return 'compacted';
+  if (to === 'StateReplicate') return 'ack';
+  if (from === 'StateReplicate') return rejectedOf(frame, leader, peer) === undefined ? 'unreachable' : 'reject';
+  const hasFailed = frame.facts.some((fact) => fact.type === 'SnapshotFailed' && fact.node === leader);
+  return hasFailed ? 'snapshot-failed' : 'snapshot-arrived';
 }

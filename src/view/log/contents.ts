@@ -1,5 +1,5 @@
 /** The contents of cells and snapshots that depend on the run's history: members, serial numbers and values. */
-import type { ConfState, Entry, EntryId } from '#raft';
+import { type ConfState, decodeConfChange, type Entry, type EntryId } from '#raft';
 import type { History } from '#sim';
 import { type Frame, lastIdOf, lastIndexOf } from '#sim';
 import { lettersOf } from '../drawing/text-width.ts';
@@ -30,10 +30,30 @@ export function memberWordings({ marks }: Catalogue, { voters, votersOutgoing, l
   ];
 }
 
-/** Returns the text of an entry's cell: its command with the serial number of a repeated request, or its members. */
+/** Names a configuration entry by its change, such as "add 6" or "joint", or else by its members. `conf` is the entry's result. */
+function changeWordings(text: Catalogue, { type, data }: Entry, conf: ConfState): readonly string[] {
+  const words = text.marks.change;
+  const members = memberWordings(text, conf);
+  if (conf.votersOutgoing.length > 0) return [...members.map(words.jointOf), words.joint];
+  const [change, ...others] = decodeConfChange({ type, data })?.changes ?? [];
+  if (change === undefined || others.length > 0) return members;
+  const id = change.nodeId;
+  switch (change.type) {
+    case 'ConfChangeAddNode':
+      return [words.add(id)];
+    case 'ConfChangeAddLearnerNode':
+      return [words.addLearner(id), words.addLearnerBrief(id)];
+    case 'ConfChangeRemoveNode':
+      return [words.remove(id), words.removeBrief(id)];
+    case 'ConfChangeUpdateNode':
+      return members;
+  }
+}
+
+/** Returns the text of an entry's cell: its command with the serial number of a repeated request, or its change of members. */
 export function entryLabel(text: Catalogue, entry: Entry, history: History | undefined, room: number = 6): string {
   const conf = entry.type === 'EntryNormal' ? undefined : history?.configurationOf(entry);
-  if (conf !== undefined) return fitting(memberWordings(text, conf), room);
+  if (conf !== undefined) return fitting(changeWordings(text, entry, conf), room);
   const serial = history?.serialOf(entry);
   return serial === undefined ? cellText(text, entry, room) : `#${serial} ${cellText(text, entry, Math.max(5, room - 3))}`;
 }
@@ -41,6 +61,8 @@ export function entryLabel(text: Catalogue, entry: Entry, history: History | und
 /** The longest command that a cell is widened for, and how many of a log's last entries are looked at. */
 const MAX_LETTERS = 14;
 const RECENT = 3;
+/** The longest change of members that a cell is widened for, such as "remove 3". */
+const CHANGE_LETTERS = 8;
 
 /** Returns the length of the longest label among the last entries of the logs. */
 export function recentCommandLetters(text: Catalogue, { nodes }: Frame, history?: History): number {
@@ -48,7 +70,10 @@ export function recentCommandLetters(text: Catalogue, { nodes }: Frame, history?
   // Logs that end in the same entry have the same last entries.
   const logs = new Map(nodes.filter(({ log }) => lastIndexOf(log) === end).map(({ log }) => [lastIdOf(log).term, log]));
   const recent = [...logs.values()].flatMap(({ buffer, length }) => buffer.slice(Math.max(0, length - RECENT), length));
-  return Math.max(0, ...recent.map((entry) => lettersOf(entryLabel(text, entry, history, entry.type === 'EntryNormal' ? MAX_LETTERS : 0))));
+  return Math.max(
+    0,
+    ...recent.map((entry) => lettersOf(entryLabel(text, entry, history, entry.type === 'EntryNormal' ? MAX_LETTERS : CHANGE_LETTERS))),
+  );
 }
 
 /** Returns at most `most` lines: one for each value, or some values, beginning with that of `key`, and the number of the others. */

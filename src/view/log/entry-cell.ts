@@ -3,7 +3,7 @@
  * A cell has the term above the command, or in a low cell before it. `entryLabel` gives the command.
  */
 import type { Term } from '#raft';
-import { type Box, rectangle, roundedRectangle } from '../drawing/drawing.ts';
+import { type Box, roundedRectangle } from '../drawing/drawing.ts';
 import { filled, round, type Shape, stroke, word } from '../drawing/shapes.ts';
 import { codeWidth } from '../drawing/text-width.ts';
 import { termLook } from '../frame/looks.ts';
@@ -24,7 +24,7 @@ export function cellState(isOnDisk: boolean, isCommitted: boolean): Pick<EntryCe
 }
 
 /** Pixels. A cell of the height `twoLines` has room for the term above the command. */
-export const CELL = { twoLines: 28, font: 12, padding: 3, rule: 2, bar: 3, minWidth: 20 } as const;
+export const CELL = { twoLines: 28, font: 12, padding: 3, rule: 2, tick: 9, minWidth: 20 } as const;
 
 const TINT = { 'in-memory': 0.08, stored: 0.3, committed: 1, lost: 0.12 } as const;
 const BORDERS = {
@@ -54,10 +54,17 @@ export function cellShapes(cell: EntryCell, box: Box, { omitsTerm = false }: { r
   const tint = filled(outline, colour, { opacity: TINT[state] });
   const ground = state === 'committed' ? [{ ...tint, ...border }] : [filled(outline, 'surface', border), tint];
   const strike = `M${round(x + 1)} ${round(y + height - 2)}L${round(x + width - 1)} ${round(y + 2)}`;
-  const bar = state === 'committed' ? [filled(rectangle({ x, y: y - 1, width, height: CELL.bar }), 'ink')] : [];
+  const tick = state === 'committed' ? tickShapes(x + width - 2, y + 1, colour) : [];
   const loss = state === 'lost' ? [stroke(strike, 'violation', 1.2)] : [];
   const ink = state === 'committed' ? `${colour}-ink` : 'ink';
-  return [...ground, ...bar, ...loss, ...cellWords(omitsTerm ? { ...cell, term: undefined } : cell, box, ink)];
+  return [...ground, ...tick, ...loss, ...cellWords(omitsTerm ? { ...cell, term: undefined } : cell, box, ink)];
+}
+
+/** The badge on the corner of a committed entry, around the given centre. */
+function tickShapes(x: number, y: number, colour: string): readonly Shape[] {
+  const radius = CELL.tick / 2;
+  const disc = roundedRectangle({ x: x - radius, y: y - radius, width: CELL.tick, height: CELL.tick }, radius);
+  return [filled(disc, 'surface', { stroke: colour, width: 1 }), stroke(`M${round(x - 2.2)} ${round(y)}l1.6 1.8 2.8-3.4`, 'ink', 1.3)];
 }
 
 function cellWords({ term, label }: EntryCell, { x, y, width, height }: Box, ink: string): readonly Shape[] {

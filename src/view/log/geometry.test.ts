@@ -3,6 +3,7 @@ import {
   columnFrom,
   columnOffset,
   fitsUnderLost,
+  hasFoot,
   heightOfWholeLogs,
   isFolded,
   logGeometry,
@@ -92,7 +93,7 @@ test('the progress state has a column on a phone, but not under the inset', () =
 
 test('columns keep their width while the log grows into its empty slots', () => {
   const sizes = [0, 1, 2, 3, 4].map((columns) => logGeometry('main', { width: 610, height: 480 }, content(columns, 5)));
-  expect(sizes.map(({ emptySlots }) => emptySlots)).toEqual([4, 3, 2, 1, 0]);
+  expect(sizes.map(({ emptySlots }) => emptySlots)).toEqual([5, 4, 3, 2, 1]);
   expect(new Set(sizes.map(({ column, row }) => `${column} ${row}`)).size).toBe(1);
 });
 
@@ -209,4 +210,19 @@ test('logs whose final length is known keep no room for further entries', () => 
   const sizes = [0, 1, 2].map((columns) => logGeometry('main', { width: 610, height: 480 }, content(columns, 3, { finalColumns: 2 })));
   expect(sizes.map(({ emptySlots }) => emptySlots)).toEqual([2, 1, 0]);
   expect(new Set(sizes.map(({ column }) => column)).size).toBe(1);
+});
+
+test('cells stop growing at about the size of a node, except on a slide', () => {
+  const box = { width: 1000, height: 700 };
+  expect(logGeometry('main', box, content(3, 3))).toMatchObject({ column: 66, cell: 50, spellsTerms: true });
+  expect(logGeometry('main', box, content(3, 3, { isSlide: true })).cell).toBeGreaterThan(90);
+});
+
+test.each([
+  ['a laptop', { width: 670, height: 510 }, true],
+  ['a phone', { width: 370, height: 160 }, false],
+])('the key and the labels of match and next have room on %s: %j, %s', (_where, box, hasRoom) => {
+  const geometry = logGeometry('main', box, content(3, 5));
+  expect([geometry.keyHeight > 0, hasFoot(geometry)]).toEqual([hasRoom, hasRoom]);
+  expect(20 + 5 * geometry.row + geometry.tallyHeight + geometry.keyHeight).toBeLessThanOrEqual(box.height);
 });

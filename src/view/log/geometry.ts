@@ -39,6 +39,8 @@ export interface LogContent {
   readonly prefersProgress?: boolean;
   /** The progress states may leave the entries as little room as the values may. */
   readonly isStateRequired?: boolean;
+  /** The logs are on a slide, whose cells grow as far as the room allows. */
+  readonly isSlide?: boolean;
   /** The run began with given logs. */
   readonly isGiven?: boolean;
   /** The columns that the step names, the most important first. */
@@ -63,6 +65,8 @@ export interface RowSizes {
   readonly tallyLines: number;
   readonly tallyScale: number;
   readonly tallyHeight: number;
+  /** The height of the key's own line under the last tally; 0 if it has none. */
+  readonly keyHeight: number;
 }
 
 interface FixedColumns {
@@ -100,6 +104,11 @@ export interface LogGeometry extends RowSizes, FixedColumns, EntryColumns {
   /** How many letters of a command fit into a cell. */
   readonly letters: number;
   readonly fontSize: number;
+  readonly termFont: number;
+  /** A cell has room for "term 2" instead of "t2". */
+  readonly spellsTerms: boolean;
+  /** The distance between two cells that are not folded. */
+  readonly gap: number;
   /** From index 10 on, every n-th index of the narrowest columns has a label. */
   readonly labelEvery: number;
 }
@@ -144,7 +153,17 @@ const LANE_FROM = 34;
 const FULL_ROW = 47;
 /** The numbers of slots. A growing log changes the width of its columns only when it passes one of them. */
 const SLOTS = [4, 6, 8, 12, 18];
-const WIDEST_COLUMN = 150;
+/** Cells stop growing at about the size of a node, unless their commands are long or they are on a slide. */
+const WIDEST_COLUMN = { usual: 66, slide: 150 };
+const HIGHEST_CELL = 50;
+/** The height under a cell for the labels of match and next, the lowest row that has it, and the lane that such a row keeps. */
+const FOOT = { height: 16, fromRow: 70, leastLane: 18 };
+/** The height of the key's line, and the least width and row height of logs that have one. */
+export const KEY = { height: 22, fromWidth: 400, fromRow: 54 };
+/** Logs of this height keep some distance from the top and the bottom of their ground. */
+const PADDED = { from: 420, padding: 12 };
+/** The width of "term " and of a digit, in ems. */
+const TERM_EMS = { word: 2.5, digit: 0.62 };
 /** Given logs of this length, such as Figure 7's, are compared by their terms. */
 const LONG_GIVEN_LOG = 8;
 
@@ -217,7 +236,7 @@ export function heightOfWholeLogs(rows: number): number {
 }
 
 function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
-  const rows = content.rowSizes ?? rowSizes(place, box.width, (tallyHeight) => (box.height - INDEX_ROW - tallyHeight - 2) / content.rows);
+  const rows = withLimitedCells(content.rowSizes ?? sharedRowSizes(place, box, content), content);
   const fixed = fixedColumns(box.width, rows, content);
   const free = box.width - fixed.names - fixed.snapshots - fixed.stats - END_GAP;
   const inlineTerm = rows.isOneLine ? INLINE_TERM : 0;
@@ -233,6 +252,9 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const emptySlots = clamp((spare - borrowed.length * NUMBER_COLUMN) / column, 0, finalColumns - content.columns);
   const textWidth = column - 4 - inlineTerm;
   const fontSize = clamp(Math.min(rows.cell * 0.34, (12 * textWidth) / (LETTER * Math.max(6, content.commandLetters))), 12, 32);
+  const termFont = Math.max(12, fontSize * (content.isSlide ? 0.8 : 0.72));
+  const gap = !rows.isOneLine && column >= commandColumn + 8 ? 4 : 2;
+  const termWidth = termFont * (TERM_EMS.word + digitsOf(content.highestTerm) * TERM_EMS.digit);
   const narrowest = foldedColumns > 0 ? foldedColumn : column;
   return {
     ...rows,
@@ -247,8 +269,42 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
     showsCommands: column >= least + inlineTerm,
     letters: Math.max(6, Math.floor((12 * textWidth) / (LETTER * fontSize))),
     fontSize,
+    termFont,
+    spellsTerms: !rows.isOneLine && termWidth <= column - gap - 4,
+    gap,
     labelEvery: [1, 2, 5, 10].find((every) => every * narrowest >= digitsOf(content.lastIndex) * DIGIT + 3) ?? 10,
   };
+}
+
+/** Divides the height of the box among the rows. The key gets a line if the rows stay roomy, but never takes room from a slide. */
+function sharedRowSizes(place: LogPlace, { width, height }: Size, { rows, isSlide }: LogContent): RowSizes {
+  const padding = height >= PADDED.from && !isSlide ? PADDED.padding : 2;
+  const beside = (keyHeight: number): RowSizes =>
+    rowSizes(place, width, (tallyHeight) => (height - INDEX_ROW - tallyHeight - keyHeight - padding) / rows);
+  const keyed = beside(KEY.height);
+  return !isSlide && hasRoomForKey(place, width, keyed) ? { ...keyed, keyHeight: KEY.height } : beside(0);
+}
+
+/** `sizes`: those that the rows would have above the key. */
+export function hasRoomForKey(place: LogPlace, width: number, sizes: RowSizes): boolean {
+  return place === 'main' && width >= KEY.fromWidth && sizes.row >= KEY.fromRow;
+}
+
+/** Gives the height that a cell does not need to the room above and below it. A cell beside a head stays level with that head. */
+function withLimitedCells(sizes: RowSizes, { isSlide, hasHeads }: LogContent): RowSizes {
+  const { row, lane, cell } = sizes;
+  if (isSlide || row < FOOT.fromRow) return sizes;
+  if (hasHeads) {
+    const excess = Math.max(0, Math.floor((cell - HIGHEST_CELL) / 2));
+    return { ...sizes, lane: lane + excess, cell: cell - 2 * excess };
+  }
+  const limited = Math.min(HIGHEST_CELL, row - FOOT.height - FOOT.leastLane);
+  return { ...sizes, cell: limited, lane: Math.min(lane, row - FOOT.height - limited) };
+}
+
+/** Returns whether a row has room under its cells for the labels of match and next. */
+export function hasFoot({ row, lane, cell }: RowSizes): boolean {
+  return row - lane - cell >= FOOT.height;
 }
 
 /** Returns the narrowest column that shows commands, without the room for a term on the same line. */
@@ -278,6 +334,7 @@ export function rowSizes(place: LogPlace, width: number, rowBeside: (tallyHeight
     tallyLines,
     tallyScale,
     tallyHeight,
+    keyHeight: 0,
   };
 }
 
@@ -318,8 +375,12 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
   const paddings = free < 240 ? [3] : [5, 2];
   const padding = paddings.find((each) => (columns - 2) * (termColumn + each) + 2 * commandColumn <= free) ?? paddings[0] ?? 0;
   const foldedColumn = Math.max(termColumn + padding, blockColumn);
+  const widest = Math.max(
+    commandColumn,
+    content.isSlide ? WIDEST_COLUMN.slide : WIDEST_COLUMN.usual + Math.max(0, commandColumn - COMMAND_COLUMN),
+  );
   const uniform = (slots: number): EntryColumns => ({
-    column: clamp(free / slots, termColumn, WIDEST_COLUMN),
+    column: clamp(free / slots, termColumn, widest),
     foldedColumns: 0,
     keptWhole: [],
     foldedColumn,
@@ -345,7 +406,7 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
   const whole = new Set([...new Set(wanted)].slice(0, fitting >= required ? unfolded : undefined));
   let foldedColumns = columns;
   while (whole.delete(foldedColumns - 1)) foldedColumns -= 1;
-  const column = clamp((free - (columns - unfolded) * foldedColumn) / unfolded, commandColumn, WIDEST_COLUMN);
+  const column = clamp((free - (columns - unfolded) * foldedColumn) / unfolded, commandColumn, widest);
   return { column, foldedColumns, keptWhole: [...whole].sort((a, b) => a - b), foldedColumn };
 }
 

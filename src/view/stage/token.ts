@@ -15,7 +15,7 @@ import type { Size } from './space.ts';
 
 export interface Token extends Size {
   readonly outline: 'round' | 'square' | 'diamond';
-  /** `commit` is the bar of a committed entry. */
+  /** `commit` is a tick before the commit index. */
   readonly sign?: 'tick' | 'cross' | 'commit' | 'snapshot' | undefined;
   readonly text?: string | undefined;
   /** The last entry that it carries, around the origin. */
@@ -31,6 +31,9 @@ export const TOKEN = { large: 24, medium: 19, small: 15 } as const;
 const HEARTBEAT = 0.62;
 /** Pixels by which the token shows around an entry, in the colour of the message's own term. */
 const RIM = 1.5;
+
+/** The width of the tick before a commit index. */
+const COMMIT_TICK = 9;
 
 const TEXTS: Partial<Record<MessageType, string>> = {
   MsgVote: '?',
@@ -83,7 +86,7 @@ function newToken(message: Message, content: MessageContent, side: number, hides
   if (content.carries === 'heartbeat' && verdict !== 'cross') return { ...square, ...sized(Math.round(side * HEARTBEAT)) };
   if (content.carries !== 'commit') return { ...square, sign: verdict, text: TEXTS[type] };
   const text = side > TOKEN.small ? `${message.commit}` : undefined;
-  return { ...square, width: Math.max(side, textWidth(text ?? '', 12) + 4), sign: 'commit', text };
+  return { ...square, width: Math.max(side, textWidth(text ?? '', 12) + COMMIT_TICK + 4), sign: 'commit', text };
 }
 
 /** The cell has the colour of its term, and shows its command. A small token, or an entry without a command, shows the term. */

@@ -59,6 +59,12 @@ export type LogShape =
       readonly column: TagColumn | 'status';
       readonly lines: Lines;
       readonly tone?: Tone | undefined;
+      /** Replacements for the first line where room is short, from long to short. */
+      readonly brief?: Lines;
+      /** The leader holds entries back from this follower. */
+      readonly isPaused?: boolean;
+      /** The follower's window of messages in flight, if it is full. */
+      readonly window?: { readonly used: number; readonly size: number };
     }
   /** An AppendEntries request above the row, with its consistency check. */
   | { readonly shape: 'check'; readonly node: NodeId; readonly check: AppendCheck }
@@ -77,6 +83,8 @@ export type LogShape =
       readonly next: Index;
       readonly inFlight: IndexRange | undefined;
       readonly lags: boolean;
+      /** The leader does not know yet where the two logs match, or sends a snapshot. */
+      readonly isProbed: boolean;
     }
   /** A block in place of the entries up to `compacted`. */
   | { readonly shape: 'snapshot'; readonly node: NodeId; readonly snapshot: SnapshotContent; readonly compacted: Index };

@@ -158,6 +158,30 @@ function sceneStep(id, name) {
   return stepAt(run, scenes.find((scene) => scene.name === name).frame);
 }
 
+test.each([
+  ['joint-consensus', 6, 'joint'],
+  ['learner', 6, 'add L4'],
+  ['learner', 14, 'add learner 4'],
+  ['learner', 6, 'add 4'],
+])('in %s, a cell of %i letters names a change of members as “%s”', (id, room, label) => {
+  const { run, scenes } = presetRun(id);
+  const { frame, history } = stepAt(run, scenes.at(-1).frame);
+  expect(frame.nodes.flatMap(({ log }) => log.buffer.slice(0, log.length).map((entry) => entryLabel(EN, entry, history, room)))).toContain(
+    label,
+  );
+});
+
+test('a change of progress is marked with its cause, also without a scene', () => {
+  const { run } = presetRun('flow-control');
+  const state = marksOf(stepAt({ ...run, scenes: [] }, 56).marks, 'tag', 3).find(({ column }) => column === 'state');
+  expect([state.tone, ...state.lines(EN).slice(0, 2)]).toEqual(['subject', 'replicate → probe', 'unreachable']);
+});
+
+test('a full window has its slots', () => {
+  const state = marksOf(sceneStep('flow-control', 'The window is full').marks, 'tag', 3).find(({ column }) => column === 'state');
+  expect(state.window).toEqual({ used: 2, size: 2 });
+});
+
 test('the cell of a direct switch lists only the new members', () => {
   const { frame, history } = sceneStep('figure-10', 'Two configurations');
   expect(entryLabel(EN, entryAt(nodeOf(frame.nodes, 3).log, 2), history, 20)).toBe('1 2 3 4 5');

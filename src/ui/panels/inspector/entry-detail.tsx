@@ -30,7 +30,6 @@ export function EntryDetail({ node, index, term, frame }: EntryDetailProps) {
       <h3 className={styles.title}>
         {words.entry} {words.entryId(index, term)}
       </h3>
-      <CanBeLost node={node} entry={entry} frame={frame} />
       <dl className={styles.facts}>
         <Fact name={words.term}>
           <TermChip term={term} />
@@ -39,6 +38,7 @@ export function EntryDetail({ node, index, term, frame }: EntryDetailProps) {
         <Fact name={words.holders}>{names(holders)}</Fact>
         <Fact name={words.committedBy}>{names(committed)}</Fact>
       </dl>
+      <CanBeLost node={node} entry={entry} frame={frame} />
       {!committed.some((each) => each.id === node) && <WhyNotButton question={{ type: 'not-committed', node, index, term }} />}
     </>
   );

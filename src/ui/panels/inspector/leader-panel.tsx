@@ -33,6 +33,9 @@ function LeaderTable({ table }: { readonly table: ProgressTable }) {
       <h4 className={styles.subtitle}>{title}</h4>
       {table.stale && <p className={styles.hint}>{words.stale}</p>}
       {table.cutOff && <p className={styles.hint}>{stage.progress.cutOff}</p>}
+      <EtcdOnly>
+        <ProgressMachine table={table} />
+      </EtcdOnly>
       <table className={styles.table}>
         <thead>
           <tr>
@@ -54,9 +57,6 @@ function LeaderTable({ table }: { readonly table: ProgressTable }) {
           ))}
         </tbody>
       </table>
-      <EtcdOnly>
-        <ProgressMachine table={table} />
-      </EtcdOnly>
     </section>
   );
 }

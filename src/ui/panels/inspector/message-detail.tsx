@@ -40,8 +40,8 @@ export function MessageDetail({ flight, frame, deliveredIn }: MessageDetailProps
         <KindChip type={namedType(message)} />
         {words.direction(message.from, message.to)}
       </h3>
-      {isInFlight && <MessageActions flight={flight} />}
       <Fields fields={messageFields(message, naming, isEtcd)} />
+      {isInFlight && <MessageActions flight={flight} />}
       {isInFlight && <AskWhatIf flight={flight} />}
       <dl className={styles.facts}>
         <Fact name={fields.sent}>{fields.at(screen.millis(flight.sentAt), flight.sentIn)}</Fact>

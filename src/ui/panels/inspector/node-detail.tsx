@@ -51,6 +51,7 @@ export function NodeDetail({ node, frame }: NodeDetailProps) {
       </h3>
       <Stopped node={node} />
       <InForce node={node} frame={frame} />
+      <LogFigures node={node} />
       <FollowerProgress node={node.id} />
       <NodeState node={node} frame={frame} />
       {roleOf(node) !== 'leader' && <CanWin node={node.id} frame={frame} />}
@@ -96,12 +97,24 @@ function DiskSection({ node }: Pick<NodeDetailProps, 'node'>): ReactNode {
   );
 }
 
+/** How far the node's log reaches, is committed and is applied. */
+function LogFigures({ node }: Pick<NodeDetailProps, 'node'>): ReactNode {
+  const words = useText().screen.details;
+  const last = lastIdOf(node.log);
+  return (
+    <dl className={styles.figures}>
+      <Fact name={words.last}>{words.entryId(last.index, last.term)}</Fact>
+      <Fact name={words.commit}>{node.commit}</Fact>
+      <Fact name={words.applied}>{node.applied}</Fact>
+    </dl>
+  );
+}
+
 function NodeState({ node, frame }: NodeDetailProps) {
   const now = useShownTime(frame);
   const { screen } = useText();
   const setup = useSetup();
   const words = screen.details;
-  const last = lastIdOf(node.log);
   const whole = timeoutMillis(node, setup);
   const left = timerMillis(node, now, setup) ?? 0;
   return (
@@ -111,9 +124,6 @@ function NodeState({ node, frame }: NodeDetailProps) {
       </Fact>
       <Fact name={words.vote}>{node.vote === 0 ? screen.nobody : screen.node(node.vote)}</Fact>
       <Fact name={words.lead}>{node.lead === 0 ? screen.nobody : screen.node(node.lead)}</Fact>
-      <Fact name={words.last}>{words.entryId(last.index, last.term)}</Fact>
-      <Fact name={words.commit}>{node.commit}</Fact>
-      <Fact name={words.applied}>{node.applied}</Fact>
       {node.health === 'up' && node.state !== 'StateLeader' && <Fact name={words.timer}>{words.timerLeft(left, whole)}</Fact>}
     </dl>
   );

@@ -1,97 +1,111 @@
-/** The states of a follower in its leader's eyes, who is in each, and the edges between them; the edge that this event took is lit. */
-import type { ProgressEdge, ProgressState, ProgressTable } from '#view/inspector';
+/** The diagram of etcd's progress states, with the followers in each. The transition that this event took is amber. */
+import type { ReactNode } from 'react';
+import type { ProgressEdge, ProgressRow, ProgressState, ProgressTable } from '#view/inspector';
 import { useText } from '../../session-context.tsx';
 import styles from './progress-machine.module.css';
 
-interface Box {
-  readonly state: ProgressState;
-  readonly x: number;
-  readonly y: number;
+const SIZE = { width: 272, height: 250 };
+const BOX = { left: 30, width: 212, height: 52 };
+const TOPS: Readonly<Record<ProgressState, number>> = { StateReplicate: 1, StateProbe: 99, StateSnapshot: 197 };
+const STATES = ['StateReplicate', 'StateProbe', 'StateSnapshot'] as const;
+
+/** All transitions between two states share an arrow. `label` is the transform of their causes. */
+interface Arrow {
+  readonly from: ProgressState;
+  readonly to: ProgressState;
+  readonly path: string;
+  readonly label: string;
+  readonly isUpright?: boolean;
 }
 
-const BOXES: readonly Box[] = [
-  { state: 'StateProbe', x: 62, y: 26 },
-  { state: 'StateReplicate', x: 306, y: 26 },
-  { state: 'StateSnapshot', x: 184, y: 116 },
+const ARROWS: readonly Arrow[] = [
+  { from: 'StateProbe', to: 'StateReplicate', path: 'M48 95V57m-5 7 5-7 5 7', label: 'translate(58 76)' },
+  { from: 'StateReplicate', to: 'StateProbe', path: 'M148 57V95m-5-7 5 7 5-7', label: 'translate(158 76)' },
+  { from: 'StateSnapshot', to: 'StateProbe', path: 'M48 193V155m-5 7 5-7 5 7', label: 'translate(58 174)' },
+  { from: 'StateProbe', to: 'StateSnapshot', path: 'M148 155V193m-5-7 5 7 5-7', label: 'translate(158 174)' },
+  {
+    from: 'StateSnapshot',
+    to: 'StateReplicate',
+    path: 'M28 223H17V27H28m-6-5 6 5-6 5',
+    label: 'translate(7 125) rotate(-90)',
+    isUpright: true,
+  },
+  {
+    from: 'StateReplicate',
+    to: 'StateSnapshot',
+    path: 'M244 27H255V223H244m6-5-6 5 6 5',
+    label: 'translate(265 125) rotate(90)',
+    isUpright: true,
+  },
 ];
 
-/** Each edge's path, and where its word stands. */
-const WAYS: Record<string, { readonly d: string; readonly x: number; readonly y: number }> = {
-  'StateProbe StateReplicate ack': { d: 'M118 10H246', x: 182, y: 6 },
-  'StateReplicate StateProbe reject': { d: 'M248 27H120', x: 182, y: 23 },
-  'StateReplicate StateProbe unreachable': { d: 'M248 44H120', x: 182, y: 40 },
-  'StateProbe StateSnapshot compacted': { d: 'M58 50C62 90 90 108 124 112', x: 40, y: 86 },
-  'StateReplicate StateSnapshot compacted': { d: 'M310 50C306 90 278 108 246 112', x: 326, y: 86 },
-  'StateSnapshot StateProbe snapshot-arrived': { d: 'M140 94C120 86 100 70 92 52', x: 134, y: 66 },
-  'StateSnapshot StateProbe snapshot-failed': { d: 'M152 94C130 84 112 68 104 52', x: 152, y: 82 },
-  'StateSnapshot StateReplicate ack': { d: 'M226 94C248 84 266 68 272 52', x: 232, y: 78 },
-};
+const LINE = 15;
+/** The followers in a box: the most that are drawn, the centre of the first, and their distance. More are counted. */
+const FOLLOWERS = { most: 5, first: 100, pitch: 23 };
 
-/** Most names in a box; more are counted. */
-const NAMED = 5;
-
-export function ProgressMachine({ table }: { readonly table: ProgressTable }) {
+export function ProgressMachine({ table }: { readonly table: ProgressTable }): ReactNode {
   const { screen, stage } = useText();
   const { progress } = stage;
   const lit = table.edges.filter((edge) => edge.peers.length > 0);
   const name =
     lit.length === 0 ? progress.machine : screen.sentences(lit.map((edge) => progress.took(edge.peers, edge.from, edge.to, edge.reason)));
   return (
-    <figure className={styles.machine}>
-      <figcaption className={styles.caption}>{progress.machine}</figcaption>
-      <svg viewBox="0 -6 368 148" role="img" aria-label={name}>
-        <defs>
-          <marker
-            id="edge-end"
-            viewBox="0 0 8 8"
-            refX="7"
-            refY="4"
-            markerWidth="8"
-            markerHeight="8"
-            orient="auto-start-reverse"
-            markerUnits="userSpaceOnUse"
-          >
-            <path className={styles.end} d="M0 0 8 4 0 8Z" />
-          </marker>
-        </defs>
-        {table.edges.map((edge) => (
-          <Edge key={`${edge.from} ${edge.to} ${edge.reason}`} edge={edge} />
-        ))}
-        {BOXES.map((box) => (
-          <StateBox key={box.state} box={box} members={table.rows.filter((row) => row.state === box.state).map((row) => row.id)} />
-        ))}
-      </svg>
-    </figure>
+    <svg className={styles.machine} viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} role="img" aria-label={name} data-part="progress-states">
+      {ARROWS.map((arrow) => (
+        <Transitions key={arrow.path} arrow={arrow} edges={table.edges.filter(({ from, to }) => from === arrow.from && to === arrow.to)} />
+      ))}
+      {STATES.map((state) => (
+        <StateBox key={state} state={state} followers={table.rows.filter((row) => row.state === state)} />
+      ))}
+    </svg>
   );
 }
 
-function Edge({ edge }: { readonly edge: ProgressEdge }) {
+function Transitions({ arrow, edges }: { readonly arrow: Arrow; readonly edges: readonly ProgressEdge[] }): ReactNode {
   const { progress } = useText().stage;
-  const way = WAYS[`${edge.from} ${edge.to} ${edge.reason}`];
-  if (way === undefined) return null;
-  const lit = edge.peers.length > 0;
   return (
-    <g className={styles.edge} data-lit={lit}>
-      <path className={styles.way} d={way.d} markerEnd="url(#edge-end)" />
-      <text className={styles.why} x={way.x} y={way.y}>
-        {lit ? `${edge.peers.join(', ')}: ${progress.reason[edge.reason]}` : progress.reason[edge.reason]}
-      </text>
-    </g>
+    <>
+      <path className={styles.arrow} d={arrow.path} data-lit={edges.some(({ peers }) => peers.length > 0)} />
+      <g transform={arrow.label} textAnchor={arrow.isUpright ? 'middle' : 'start'}>
+        {edges.map(({ reason, peers }, line) => (
+          <text key={reason} className={styles.words} y={(line - (edges.length - 1) / 2) * LINE} dy="0.35em" data-lit={peers.length > 0}>
+            {progress.reason[reason]}
+          </text>
+        ))}
+      </g>
+    </>
   );
 }
 
-function StateBox({ box, members }: { readonly box: Box; readonly members: readonly number[] }) {
-  const { followerProgress, stage } = useText();
-  const who = members.length === 0 ? '–' : members.length <= NAMED ? members.join(' ') : stage.log.times(members.length);
+function StateBox({ state, followers }: { readonly state: ProgressState; readonly followers: readonly ProgressRow[] }): ReactNode {
+  const { views, stage } = useText();
+  const isCounted = followers.length > FOLLOWERS.most;
   return (
-    <g transform={`translate(${box.x} ${box.y})`} data-state={box.state}>
-      <rect className={styles.box} x={-56} y={-22} width={112} height={44} rx={8} data-empty={members.length === 0} />
-      <text className={styles.state} y={-4}>
-        {followerProgress.state[box.state]}
+    <g transform={`translate(${BOX.left} ${TOPS[state]})`} data-state={state}>
+      <rect className={styles.box} width={BOX.width} height={BOX.height} rx={10} />
+      <text className={styles.state} x={10} y={22}>
+        {views.logs.states[state]}
       </text>
-      <text className={styles.who} y={14}>
-        {who}
+      <text className={styles.words} x={10} y={43}>
+        {stage.progress.sends[state]}
       </text>
+      {isCounted && (
+        <text className={styles.state} x={FOLLOWERS.first} y={22}>
+          {stage.log.times(followers.length)}
+        </text>
+      )}
+      {!isCounted &&
+        followers.map(({ id, from }, position) => (
+          <g
+            key={id}
+            className={styles.follower}
+            transform={`translate(${FOLLOWERS.first + position * FOLLOWERS.pitch} 17)`}
+            data-lit={from !== undefined}
+          >
+            <circle r={10.5} />
+            <text dy="0.35em">{id}</text>
+          </g>
+        ))}
     </g>
   );
 }

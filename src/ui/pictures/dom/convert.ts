@@ -61,7 +61,13 @@ export function convertElement(root: HTMLElement, omitted: string): Conversion {
     flow: [],
     layers: [],
   };
-  withPseudoElements(root, () => convertChildren(root, getComputedStyle(root), context));
+  // Style sheets can add marks that only a picture needs.
+  root.toggleAttribute('data-exporting', true);
+  try {
+    withPseudoElements(root, () => convertChildren(root, getComputedStyle(root), context));
+  } finally {
+    root.removeAttribute('data-exporting');
+  }
   const content = svgElement('g', { 'font-family': fontFamily }, [sheet.definitions, ...stacked([], context)]);
   content.setAttributeNS(XML, 'xml:space', 'preserve');
   return { content, width, height };

@@ -1,18 +1,17 @@
 /** The button beside the view switch for the tool that belongs to the current view. The views of one node draw their own. */
 import type { ReactNode } from 'react';
 import { isClusterView, isNodeView } from '#scenario';
-import { lastIndexOf } from '#sim';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { chooseView, useView } from '../../current-view.ts';
 import { features } from '../../installed-features.ts';
-import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useSession, useSetup, useText } from '../../session-context.tsx';
 import { useIsEditingLogs, useMayEditLogs } from '../../stage/log/editing.ts';
 import { toggleDiagramBelow, useIsNarrow, useLayoutName } from '../../state/layout.ts';
 import { openTab } from '../../tabs.ts';
 
-const EditLogsButton = lazy(async () => (await import('../../stage/given/edit-button.tsx')).EditLogsButton, 'nowhere');
+const BackToEditorButton = lazy(async () => (await import('../../stage/given/edit-button.tsx')).BackToEditorButton, 'nowhere');
 
 export function ViewTool(): ReactNode {
   const session = useSession();
@@ -24,9 +23,6 @@ export function ViewTool(): ReactNode {
   const isDiagramBelow = useLayoutName() === 'debug';
   const mayEditLogs = useMayEditLogs();
   const isEditingLogs = useIsEditingLogs() && name === 'logs';
-  const hasLogs = useSessionState(
-    ({ cursor }) => given !== undefined || session.frame(cursor).nodes.some(({ log }) => lastIndexOf(log) > 0),
-  );
   if (name === 'space-time' && !isNarrow) {
     const toggle = (): void => {
       toggleDiagramBelow();
@@ -38,7 +34,7 @@ export function ViewTool(): ReactNode {
       </Button>
     );
   }
-  if (isClusterView(name) && mayEditLogs) return hasLogs && !isEditingLogs && <EditLogsButton />;
+  if (isClusterView(name) && mayEditLogs) return given !== undefined && !isEditingLogs && <BackToEditorButton />;
   // The ring and the logs of a region belong to the Regions view.
   const owner = hasRegions ? 'regions' : name;
   const isIcon = isNarrow || owner !== name;

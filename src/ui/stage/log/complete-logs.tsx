@@ -7,7 +7,6 @@ import { useText } from '../../session-context.tsx';
 import { useStep } from '../../state/step.ts';
 import { FOLD_FROM, SHARED_ROWS } from './columns.ts';
 import { LogGrid } from './log-grid.tsx';
-import { LogLegend } from './log-legend.tsx';
 import styles from './log-panel.module.css';
 
 /** Pixels: the room for a row, for a letter of a command, and for everything but the entries. */
@@ -18,12 +17,11 @@ export function CompleteLogs({ title, ref }: { readonly title: string; readonly 
   const { frame, history } = useStep();
   const column = letterWidth('wide', 12) * Math.max(7, recentCommandLetters(useText(), frame, history));
   const width = SIZE.margins + Math.max(4, logAxis(frame, history.highestIndex).columns) * column;
-  const height = ((frame.nodes.length >= FOLD_FROM ? SHARED_ROWS : frame.nodes.length) + 1.4) * SIZE.row;
+  const height = ((frame.nodes.length >= FOLD_FROM ? SHARED_ROWS : frame.nodes.length) + 1.8) * SIZE.row;
   return (
     <section ref={ref} className={styles.complete} style={{ width }} inert>
       <header className={styles.head}>
         <h2>{title}</h2>
-        <LogLegend />
       </header>
       <LogGrid place="main" size={{ width, height }} box={NO_BOX} />
     </section>

@@ -51,3 +51,7 @@ test('the term of a replaced entry is in a badge', () => {
 test('a skipped command is marked', () => {
   expect(render({}, { isSkipped: true })).toContain('data-skipped="true">x=4');
 });
+
+test('only a committed entry has a tick', () => {
+  expect(['in-memory', 'stored', 'committed'].map((state) => render({ state }).includes('<circle'))).toEqual([false, false, true]);
+});

@@ -19,6 +19,8 @@ interface EntryCellViewProps extends Omit<HTMLAttributes<HTMLElement>, 'children
   readonly isButton?: boolean;
   /** Only the colour shows the term. */
   readonly omitsTerm?: boolean;
+  /** Replaces the short name of the term. */
+  readonly termName?: string | undefined;
   /** The node has skipped the command as a duplicate. */
   readonly isSkipped?: boolean;
   /** The term of the entry that this one has replaced, for a badge in the corner. */
@@ -26,7 +28,7 @@ interface EntryCellViewProps extends Omit<HTMLAttributes<HTMLElement>, 'children
 }
 
 export function EntryCellView(props: EntryCellViewProps): ReactNode {
-  const { cell, form, isButton, omitsTerm, isSkipped, replacedTerm, className, style, ...attributes } = props;
+  const { cell, form, isButton, omitsTerm, termName, isSkipped, replacedTerm, className, style, ...attributes } = props;
   const { term, label, state, isUnsaved } = cell;
   const Element = isButton ? 'button' : 'span';
   return (
@@ -44,7 +46,7 @@ export function EntryCellView(props: EntryCellViewProps): ReactNode {
       {!omitsTerm && (
         // A lesson hides terms in the logs, but not in the editor or in a question.
         <span className={styles.term} data-topic={form === 'block' ? undefined : 'terms'} data-alone={label === '' || undefined}>
-          {termText(term, label)}
+          {termName ?? termText(term, label)}
         </span>
       )}
       {label !== '' && (
@@ -52,6 +54,7 @@ export function EntryCellView(props: EntryCellViewProps): ReactNode {
           {label}
         </span>
       )}
+      {state === 'committed' && <CommitTick />}
     </Element>
   );
 }
@@ -66,7 +69,17 @@ export function termColours(term: Term): CSSProperties {
   return { '--fill': `var(--term-${slot})`, '--ink-on': `var(--term-${slot}-ink)` } as CSSProperties;
 }
 
-function Strike(): ReactNode {
+/** Marks a committed entry where its shade alone may not be enough. The style sheet decides where that is. */
+export function CommitTick(): ReactNode {
+  return (
+    <svg className={styles.tick} viewBox="0 0 10 10" aria-hidden="true">
+      <circle cx="5" cy="5" r="4.5" />
+      <path d="M2.8 5l1.6 1.8 2.8-3.4" />
+    </svg>
+  );
+}
+
+export function Strike(): ReactNode {
   return (
     <svg className={styles.strike} aria-hidden="true">
       <line x1="0" y1="90%" x2="100%" y2="10%" />

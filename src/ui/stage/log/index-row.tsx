@@ -16,7 +16,9 @@ interface IndexRowProps {
   /** The index that the view names, or whose copies are counted. */
   readonly pointed: Index | undefined;
   readonly hasMembers: boolean;
-  readonly namedLeader: NodeId | undefined;
+  /** The leader whose progress is shown, and whether another node leads too. */
+  readonly leader: NodeId | undefined;
+  readonly hasRival: boolean;
   /** Present while the user has scrolled away. */
   readonly onFollow: (() => void) | undefined;
   /** Given if the stage has arranged the rows. */
@@ -26,7 +28,7 @@ interface IndexRowProps {
 /** The narrowest first column with room for the word "index". */
 const NAMED_FROM = 54;
 
-export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, namedLeader, onFollow, top }: IndexRowProps): ReactNode {
+export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, leader, hasRival, onFollow, top }: IndexRowProps): ReactNode {
   const { screen, stage } = useText();
   const { geometry, columns, slots } = grid;
   const { labelEvery, showsCommands } = geometry;
@@ -69,7 +71,7 @@ export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, name
           {'hole' in column ? '…' : hasLabel(column.column, column.index) && column.index}
         </span>
       ))}
-      <RowEndTitles geometry={geometry} hasMembers={hasMembers} namedLeader={namedLeader} />
+      <RowEndTitles geometry={geometry} hasMembers={hasMembers} leader={leader} hasRival={hasRival} />
     </div>
   );
 });

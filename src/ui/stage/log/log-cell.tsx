@@ -13,6 +13,10 @@ interface CellProps {
   readonly left: number;
   /** The command or the members, as far as they fit. */
   readonly label: string;
+  /** The whole label of a configuration entry. */
+  readonly change: string | undefined;
+  /** The cell has room for the word "term". */
+  readonly spellsTerm: boolean;
   /** The cell has room for the label. */
   readonly hasCommand: boolean;
   /** The node has skipped the entry as a duplicate. */
@@ -38,6 +42,8 @@ export const LogCellView = memo(
     cell,
     left,
     label,
+    change,
+    spellsTerm,
     hasCommand,
     isSkipped,
     column,
@@ -49,7 +55,8 @@ export const LogCellView = memo(
     broken,
     onSelect,
   }: CellProps) {
-    const name = useCellName(cell, label, isSkipped, lostTerm);
+    const { marks } = useText();
+    const name = useCellName(cell, change, isSkipped, lostTerm);
     if (cell.type !== 'entry') {
       return (
         <EmptyCell
@@ -72,6 +79,7 @@ export const LogCellView = memo(
         id={id}
         form="slot"
         cell={{ term: cell.term, label: hasCommand ? label : '', ...cellState(cell.stable, isCommitted) }}
+        termName={spellsTerm && hasCommand && label !== '' ? marks.term(cell.term) : undefined}
         isSkipped={isSkipped}
         role="gridcell"
         tabIndex={-1}
@@ -96,6 +104,8 @@ export const LogCellView = memo(
   (a, b) =>
     a.left === b.left &&
     a.label === b.label &&
+    a.change === b.change &&
+    a.spellsTerm === b.spellsTerm &&
     a.hasCommand === b.hasCommand &&
     a.isSkipped === b.isSkipped &&
     a.selected === b.selected &&
@@ -115,7 +125,7 @@ export const LogCellView = memo(
       : a.cell.index === b.cell.index),
 );
 
-function useCellName(cell: LogCell, label: string, isSkipped: boolean, lostTerm: number | undefined): string {
+function useCellName(cell: LogCell, change: string | undefined, isSkipped: boolean, lostTerm: number | undefined): string {
   const text = useText();
   const { log } = text.screen;
   const words = text.stage.log;
@@ -123,7 +133,7 @@ function useCellName(cell: LogCell, label: string, isSkipped: boolean, lostTerm:
   if (cell.type === 'missing') return lostTerm === undefined ? words.missing(cell.index) : words.lost(cell.index, lostTerm);
   const onDisk = cell.stable ? log.state[cell.state] : `${log.state[cell.state]}, ${log.state.unstable}`;
   const state = cell.state === 'unstable' ? log.state.unstable : onDisk;
-  const notes = [...(cell.glyph === 'config' ? [label] : []), ...(isSkipped ? [text.marks.duplicate] : [])];
+  const notes = [...(change === undefined ? [] : [change]), ...(isSkipped ? [text.marks.duplicate] : [])];
   const name = log.cell(cell.index, cell.term, state, [entryText(text, cell.entry), ...notes].join(', '));
   return lostTerm === undefined ? name : `${name}, ${words.replaces(lostTerm)}`;
 }

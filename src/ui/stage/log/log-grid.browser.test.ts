@@ -54,7 +54,7 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
       for (const [i, node] of frame.nodes.entries()) {
         for (const { dataset, firstElementChild } of rows[i].querySelectorAll('[data-state]')) {
           const index = Number(dataset.index);
-          const term = firstElementChild.textContent.replace('t', '');
+          const term = firstElementChild.textContent.replace(/^t(erm )?/, '');
           drawn.push([node.id, index, term, dataset.stable, dataset.committed]);
           own.push([node.id, index, `${entryAt(node.log, index)?.term}`, `${index <= node.stable}`, `${index <= node.commit}`]);
           seen[index <= node.commit ? 'committed' : index <= node.stable ? 'stable' : 'unstable'] += 1;

@@ -1,7 +1,7 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
 
 import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
-import type { Index, NodeId } from '#raft';
+import type { Index } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { leadersOf, shownRole, supersedingTerm } from '#view/frame';
 import type { LogAxis, LogGeometry } from '#view/log';
@@ -16,6 +16,7 @@ import {
   lostPlace,
   REPLACING_WIDTH,
   scrollTarget,
+  TALLY_LINE,
 } from '#view/log';
 import { entryMarks, type Mark, marksOf, pointsAt, type Step } from '#view/step';
 import { useThrottled } from '../../controls/use-throttled.ts';
@@ -34,8 +35,10 @@ import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
 import { Tallies } from './log-tallies.tsx';
 import { useNamedIndexes } from './named-indexes.ts';
+import { hasTwoLines } from './row-end.tsx';
 import { ComparisonLine, type GridPlace } from './row-marks.tsx';
 import { rowSignature } from './row-signature.ts';
+import { useProgressNews, useRailedFollowers } from './shown-progress.ts';
 import { type ScrollBox, useFollow, useRevealRow } from './use-follow.ts';
 import { type GridRoom, useGeometry } from './use-geometry.ts';
 import { useWalk } from './use-walk.ts';
@@ -83,9 +86,10 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
   const { press, active } = useWalk(id, order, axis, geometry, box);
   const leader = leaderOf(frame);
   const subjectRow = order.findIndex(({ members }) => members.includes(subject.entries[0]?.node ?? subject.nodes[0] ?? 1));
-  useRevealRow(box, playing || plan ? undefined : subjectRow, geometry, size.height - geometry.tallyHeight);
+  useRevealRow(box, playing || plan ? undefined : subjectRow, geometry, size.height - geometry.tallyHeight - geometry.keyHeight);
   const common = { lit, history, isBroken: brokenAt(frame) };
   const followers = useProgressNews(step, marks, place === 'main' && !playing && steps.length === 1 && !('state' in geometry.tags));
+  const railed = useRailedFollowers(step, marks);
   return (
     <div
       className={styles.sheet}
@@ -95,6 +99,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       data-heads={hasHeads}
       data-centred={place === 'main' && !isShared && plan === undefined}
       data-playing={playing}
+      data-ticks={useStageScene().slide !== undefined}
       {...attributesOf(geometry)}
     >
       {/* biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are not seen. */}
@@ -112,7 +117,8 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
           grid={grid}
           pointed={pointed ?? tallies.find(({ majority }) => majority.of === 'copies')?.majority.index}
           hasMembers={marksOf(marks, 'tag').some(({ column }) => column === 'members')}
-          namedLeader={leadersOf(frame).length > 1 ? leader?.id : undefined}
+          leader={leader?.id}
+          hasRival={leadersOf(frame).length > 1}
           onFollow={resume}
           top={plan?.indexTop}
         />
@@ -121,6 +127,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
             ...common,
             row,
             isAboutProgress: pointsAt(scene, 'progress') || followers.includes(row.node.id),
+            hasRail: railed.includes(row.node.id),
             role: shownRole(row.node, leader),
             stale: supersedingTerm(frame, row.node) !== undefined,
             marks: marks.filter(({ node, isTransient }) => (isTransient ? row.members.includes(node) : node === row.node.id)),
@@ -130,7 +137,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
               key={row.node.id}
               {...{ gridId: id, place: i + 2, grid, hasHead: hasHeads, beginsSide: beginsSide(row) }}
               offset={topOf(row.node.id) - INDEX_ROW - i * geometry.row}
-              signature={rowSignature(content, text)}
+              signature={rowSignature(content, text, hasTwoLines(geometry))}
               {...content}
             />
           );
@@ -139,7 +146,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       {marksOf(marks, 'comparison').map((mark) => (
         <ComparisonLine key={mark.node} mark={mark} tops={[topOf(mark.node), topOf(mark.other.node)]} grid={grid} />
       ))}
-      <Tallies {...{ tallies, frame, grid, playing, plan }} />
+      <Tallies {...{ tallies, frame, grid, playing, plan, place, marks, railed }} />
       {axis.columns === 0 && (plan === undefined || tallies.length === 0) && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
@@ -147,21 +154,12 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
 
 function attributesOf(geometry: LogGeometry): Readonly<Record<`data-${string}`, string | number | boolean>> {
   return {
-    'data-tally-lines': geometry.tallyLines,
+    'data-spares-scrollbar': geometry.tallyHeight >= 3 * TALLY_LINE,
     'data-low-cells': geometry.isOneLine,
     'data-compact': geometry.isCompact,
     'data-content': !geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both',
     'data-lost-place': lostPlace(geometry),
   };
-}
-
-/** Outside lessons, slides and scenes, returns the followers whose progress state matters now: they are paused, or have just replied. */
-function useProgressNews({ scene }: Step, marks: readonly Mark[], isWanted: boolean): readonly NodeId[] {
-  const { isLesson, slide } = useStageScene();
-  if (!isWanted || isLesson || slide !== undefined || scene !== undefined) return [];
-  const paused = marksOf(marks, 'tag').filter(({ tone }) => tone === 'paused');
-  const replies = marksOf(marks, 'cause').filter(({ flight }) => flight.message.type === 'MsgAppResp');
-  return [...paused.map(({ node }) => node), ...replies.map(({ flight }) => flight.message.from)];
 }
 
 /** The narrowest grid with room for a sentence about empty logs. */
@@ -190,8 +188,10 @@ function sizesOf(geometry: LogGeometry): CSSProperties {
     lane,
     cell,
     'cell-font': geometry.fontSize,
+    'cell-term-font': geometry.termFont,
+    'cell-gap': geometry.gap,
     folded: geometry.foldedColumn,
-    tally: geometry.tallyHeight,
+    tally: geometry.tallyHeight + geometry.keyHeight,
     replacing: REPLACING_WIDTH,
   };
   const variables = Object.fromEntries(Object.entries(sizes).map(([name, pixels]) => [`--${name}`, `${pixels}px`]));

@@ -1,38 +1,86 @@
-/** Explains the styles of a log cell and the marks of the leader's progress table. */
-import { memo } from 'react';
+/** Names the styles of a log cell and the marks of the leader's progress: all of them in the legend, and those in use in the key. */
+import { memo, type ReactNode } from 'react';
+import type { Term } from '#raft';
+import { textWidth } from '#view/stage';
+import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
+import { CommitTick, Strike, termColours } from './entry-cell.tsx';
 import styles from './log-panel.module.css';
 
-const STATES = ['unstable', 'stable', 'committed'] as const;
+export type KeyItem = 'unstable' | 'stable' | 'committed' | 'lost' | 'snapshot' | 'match' | 'in-flight' | 'next';
 
-export const LogLegend = memo(function LogLegend() {
-  const { screen, views, marks } = useText();
+const LEGEND_ITEMS: readonly KeyItem[] = ['unstable', 'stable', 'committed', 'match', 'in-flight', 'next'];
+
+function namesOf({ screen, views, marks }: Catalogue): Readonly<Record<KeyItem, string>> {
+  return {
+    ...screen.log.legend,
+    lost: marks.key.lost,
+    snapshot: marks.snapshot.name,
+    match: views.logs.matchIndex,
+    'in-flight': marks.inFlight,
+    next: views.logs.nextIndex,
+  };
+}
+
+export const LogLegend = memo(function LogLegend(): ReactNode {
+  const names = namesOf(useText());
   return (
-    <ul className={styles.legend}>
-      {STATES.map((state) => (
-        <li key={state} data-mark={`entry ${state}`}>
-          <span className={styles.swatch} data-state={state} aria-hidden="true" />
-          {screen.log.legend[state]}
+    <ul className={styles.legend} style={termColours(1)}>
+      {LEGEND_ITEMS.map((item, position) => (
+        <li key={item} data-mark={position < 3 ? `entry ${item}` : undefined}>
+          <Sample item={item} />
+          {names[item]}
         </li>
       ))}
-      <li>
-        <span className={styles.matchSign} aria-hidden="true" />
-        {views.logs.matchIndex}
-      </li>
-      <li>
-        <span className={styles.matchSign} data-in-flight="" aria-hidden="true" />
-        {marks.inFlight}
-      </li>
-      <li>
-        <NextSign />
-        {views.logs.nextIndex}
-      </li>
     </ul>
   );
 });
 
+/** The gap between two items, and the width of a sample with its gaps. */
+const GAP = 12;
+const SAMPLE_WIDTH = 21 + GAP;
+
+interface LogKeyProps {
+  /** The most important come first. The last ones are left out where the line is full. */
+  readonly items: readonly KeyItem[];
+  /** The samples have this term's colour. */
+  readonly term: Term;
+  readonly width: number;
+}
+
+export function LogKey({ items, term, width }: LogKeyProps): ReactNode {
+  const text = useText();
+  const short = { ...namesOf(text), ...text.marks.rail };
+  const long = { ...short, committed: text.marks.key.committed };
+  const widthOf = (some: readonly KeyItem[], names: typeof short): number =>
+    some.reduce((sum, item) => sum + SAMPLE_WIDTH + textWidth(names[item], 12), -GAP);
+  const names = widthOf(items, long) <= width ? long : short;
+  const shown = items.filter((_, position) => widthOf(items.slice(0, position + 1), names) <= width);
+  return (
+    <ul className={styles.key} style={termColours(term)} aria-label={text.marks.key.title} data-part="log-key">
+      {shown.map((item) => (
+        <li key={item}>
+          <Sample item={item} />
+          {names[item]}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Sample({ item }: { readonly item: KeyItem }): ReactNode {
+  if (item === 'next') return <NextSign />;
+  const isLine = item === 'match' || item === 'in-flight';
+  return (
+    <span className={isLine ? styles.matchSign : styles.swatch} data-sample={item} aria-hidden="true">
+      {item === 'committed' && <CommitTick />}
+      {item === 'lost' && <Strike />}
+    </span>
+  );
+}
+
 /** The triangle that points at a follower's nextIndex. */
-export function NextSign({ className, left }: { readonly className?: string | undefined; readonly left?: number }) {
+export function NextSign({ className, left }: { readonly className?: string | undefined; readonly left?: number }): ReactNode {
   return (
     <svg className={className} style={{ left }} width="10" height="7" viewBox="0 0 10 7" aria-hidden="true">
       <path d="M5 0l5 7H0z" fill="var(--ink)" />

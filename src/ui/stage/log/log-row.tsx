@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useCallback } from 'react';
 import type { Index } from '#raft';
 import { isLit, roleOf } from '#view/frame';
-import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk } from '#view/log';
+import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk, UNLIMITED } from '#view/log';
 import { marksOf } from '#view/step';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useHidesAnswer } from '../../state/comparison.ts';
@@ -56,6 +56,7 @@ function Row(props: LogRowViewProps): ReactNode {
       aria-rowindex={place}
       data-role={roleOf(node)}
       data-of={node.id}
+      data-card={role === 'leader' && !stale && geometry.lane > 0 && !props.hasHead}
       data-begins-side={props.beginsSide}
       data-lit={members.some((id) => lit.nodes.includes(id))}
     >
@@ -74,7 +75,7 @@ function Row(props: LogRowViewProps): ReactNode {
         <span key={column} className={styles.slot} {...inColumn(geometry, column)} />
       ))}
       {last > 0 && endOf(grid, last) <= view.left + geometry.names + geometry.snapshots && <Earlier last={last} />}
-      {progress && <ProgressRail mark={progress} grid={grid} />}
+      {progress && props.hasRail && <ProgressRail mark={progress} grid={grid} />}
       {check && (
         <CheckMark
           mark={check}
@@ -119,6 +120,8 @@ function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewP
         lostTerm={lostTerms.get(cell.index)}
         outline={outlines.get(cell.index)}
         label={labelOf(cell)}
+        change={cell.type === 'entry' && cell.glyph === 'config' ? entryLabel(text, cell.entry, history, UNLIMITED) : undefined}
+        spellsTerm={geometry.spellsTerms && (geometry.lane > 0 || !lostTerms.has(cell.index))}
         hasCommand={geometry.showsCommands && !isFolded(geometry, cell.column) && hasRoom(cell)}
         isSkipped={cell.index <= node.applied && history.isDuplicate(cell.index)}
         selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}

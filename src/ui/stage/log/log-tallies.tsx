@@ -1,20 +1,31 @@
-/** The tallies under the logs. Their room is reserved, so that no row moves. */
+/** What stands under the logs: the tallies, the key, and the way to the editor. Their room is reserved, so that no row moves. */
 
-import type { ReactNode } from 'react';
+import { type CSSProperties, type ReactNode, useContext } from 'react';
+import type { NodeId } from '#raft';
 import { type Frame, leaderOf } from '#sim';
-import { type RowPlan, TALLY } from '#view/stage';
-import type { MarkOf } from '#view/step';
-import { useText } from '../../session-context.tsx';
+import { hasFoot, KEY, type LogGeometry, type LogPlace, TALLY_LINE } from '#view/log';
+import { type RowPlan, TALLY, textWidth } from '#view/stage';
+import type { Mark, MarkOf } from '#view/step';
+import { lazy } from '../../controls/loading/lazy.ts';
+import { useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { SideContext } from '../../state/comparison.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { LargeTallies, widthOfLines, wordTallies } from '../tally/large-tallies.tsx';
+import { useMayEditLogs } from './editing.ts';
+import { keyItems } from './key-items.ts';
 import styles from './log-grid.module.css';
+import { LogKey } from './log-legend.tsx';
 import type { GridPlace } from './row-marks.tsx';
 import { WhyNotCommitted } from './why-not-committed.tsx';
 
+const EditLogsButton = lazy(async () => (await import('../given/edit-button.tsx')).EditLogsButton, 'nowhere');
+
 /** The widths of the link "Why not committed?" and of its short form. */
 const LINK = { long: 156, short: 26 };
+/** The widths of the button "Edit these logs" and of its icon, and the narrowest logs in which it has its label. */
+const EDIT = { long: 130, short: 36, labelledFrom: 560 };
 /** Pixels left of the slots, in narrow logs and in wide ones. */
-const MARGIN = { compact: 4, roomy: 18 };
+const MARGIN = { compact: 6, roomy: 18 };
 
 interface TalliesProps {
   /** The most important one comes first. */
@@ -22,38 +33,92 @@ interface TalliesProps {
   readonly frame: Frame;
   readonly grid: GridPlace;
   readonly playing: boolean;
+  readonly place: LogPlace;
+  readonly marks: readonly Mark[];
+  /** The followers with marks for match and next. */
+  readonly railed: readonly NodeId[];
 }
 
 /** In a partition, each tally stands in its node's band. */
 export function Tallies({ plan, ...props }: TalliesProps & { readonly plan: RowPlan | undefined }): ReactNode {
-  if (plan === undefined) return <BandTallies {...props} hasQuestion />;
+  if (plan === undefined) return <BandTallies {...props} hasQuestion isLast />;
   const asking = props.tallies.find(({ majority }) => majority.of === 'copies')?.node ?? leaderOf(props.frame)?.id ?? 1;
-  return plan.tallies.map(({ nodes, top }) => (
+  return plan.tallies.map(({ nodes, top }, band) => (
     <div key={nodes[0]} className={styles.bandTallies} style={{ top }}>
-      <BandTallies {...props} tallies={props.tallies.filter(({ node }) => nodes.includes(node))} hasQuestion={nodes.includes(asking)} />
+      <BandTallies
+        {...props}
+        tallies={props.tallies.filter(({ node }) => nodes.includes(node))}
+        hasQuestion={nodes.includes(asking)}
+        isLast={band === plan.tallies.length - 1}
+      />
     </div>
   ));
 }
 
-function BandTallies({ tallies, frame, grid, playing, hasQuestion }: TalliesProps & { readonly hasQuestion: boolean }): ReactNode {
+function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; readonly isLast: boolean }): ReactNode {
+  const { tallies, frame, grid, playing, hasQuestion, isLast } = props;
   const text = useText();
-  const isSlide = useStageScene().slide !== undefined;
-  const { tallyLines, tallyScale: scale, tallyHeight: height, isCompact } = grid.geometry;
-  const { width } = grid.view;
+  const { slide, hidden } = useStageScene();
+  const { geometry } = grid;
+  const { tallyLines, tallyScale: scale, tallyHeight: height, isCompact } = geometry;
+  const keyHeight = isLast ? geometry.keyHeight : 0;
   const left = isCompact ? MARGIN.compact : MARGIN.roomy;
   const slotsWidth = tallies.length === 0 ? 0 : frame.nodes.length * TALLY.pitch + TALLY.outline + left;
+  const wanted = useAside(props);
+  // Without a line for the key, it stands at the end of the tally's line, unless the slots need that room.
+  const aside = isLast && wanted && (keyHeight > 0 || slotsWidth + wanted.width <= grid.view.width) ? wanted : undefined;
+  const besideTally = keyHeight === 0 ? (aside?.width ?? 0) : 0;
+  const width = grid.view.width - besideTally;
   // The link gives way if the slots fit only without it.
-  const hasLink = !isSlide && (slotsWidth + LINK.short <= width || slotsWidth > width);
+  const hasLink = slide === undefined && (slotsWidth + LINK.short <= width || slotsWidth > width);
   const room = { width: (width - left - (hasLink ? LINK.short : 0)) / scale, lines: tallyLines };
   const lines = wordTallies(tallies, frame, room, text);
   const counted = lines[0]?.mark.majority;
   // Beside the tally of a committed entry, the question would seem to be about that entry.
   const isCommitted = counted?.of === 'copies' && frame.nodes.some(({ commit }) => commit >= counted.index);
   const hasShortLink = lines.length > 0 && left + widthOfLines(lines.slice(0, 1)) * scale + LINK.long > width;
+  const keyTop = isLast && grid.axis.columns > 0 ? keyTopOf(geometry, lines.length, width) : undefined;
+  const style = { width: grid.view.width, height: height + keyHeight, '--aside': `${besideTally}px` } as CSSProperties;
   return (
-    <div className={styles.tallies} style={{ width, height }}>
+    <div className={styles.tallies} style={style}>
       <LargeTallies {...{ lines, frame, width, height, left, scale }} />
       {hasQuestion && !playing && hasLink && !isCommitted && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
+      {keyTop !== undefined && (
+        <div className={styles.key} style={{ top: keyTop, left }}>
+          <LogKey
+            items={keyItems(props.marks, props.railed, hasFoot(geometry), hidden)}
+            term={leaderOf(frame)?.term ?? 1}
+            width={width - left - (keyHeight > 0 ? (aside?.width ?? 0) : 0)}
+          />
+        </div>
+      )}
+      {aside && (
+        <div className={styles.aside} style={{ top: keyHeight > 0 ? keyTopOf(geometry, 0, width) : 0 }}>
+          {aside.content}
+        </div>
+      )}
     </div>
   );
+}
+
+/** Returns the key's distance from the top of the tallies. Without a line of its own, it borrows their last line while that is free. */
+function keyTopOf({ keyHeight, tallyLines, tallyScale }: LogGeometry, usedLines: number, width: number): number | undefined {
+  const line = TALLY_LINE * tallyScale;
+  if (keyHeight > 0) return Math.ceil(tallyLines * line) + 2;
+  const isFree = tallyLines > Math.max(1, usedLines) && width >= KEY.fromWidth;
+  return isFree ? Math.ceil(tallyLines * line) - TALLY_LINE : undefined;
+}
+
+/** Returns what stands in the lower right corner of the logs: the way to the editor, or beside Regions the region that is shown. */
+function useAside({ place, grid }: TalliesProps): { readonly content: ReactNode; readonly width: number } | undefined {
+  const { marks } = useText();
+  const { regions, given } = useSetup();
+  const region = useSessionState((state) => state.region);
+  const isSlide = useStageScene().slide !== undefined;
+  const isCompared = useContext(SideContext) !== undefined;
+  const mayEdit = useMayEditLogs() && !isSlide && !isCompared && place === 'main';
+  if (regions.length > 0 && place === 'side') return { content: marks.region(region), width: textWidth(marks.region(region), 12) + 8 };
+  if (!mayEdit || (grid.axis.columns === 0 && given === undefined)) return undefined;
+  const hasLabel = grid.geometry.keyHeight > 0 && grid.view.width >= EDIT.labelledFrom;
+  return { content: <EditLogsButton hasLabel={hasLabel} />, width: hasLabel ? EDIT.long : EDIT.short };
 }

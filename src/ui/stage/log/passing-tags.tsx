@@ -10,13 +10,13 @@ import styles from './log-marks.module.css';
 import { hasTwoLines, Tag, tagIn } from './row-end.tsx';
 import { endOf, type GridPlace } from './row-marks.tsx';
 
-/** The room around a tag's text, which includes a pause sign. */
-const PADDING = { tight: 2, plain: 8, paused: 20 };
+/** The room around a tag's text, which includes a pause sign or the slots of a window. */
+const PADDING = { tight: 2, plain: 8, paused: 20, window: 32 };
 
 /** Returns the row's status, and those tags that matter now and whose columns have no room. */
 export function passingTags(marks: readonly Mark[], { tags, lane }: LogGeometry, isAboutProgress: boolean): readonly MarkOf<'tag'>[] {
   const state = tags.state === undefined ? tagIn(marks, 'state') : undefined;
-  const isStateNews = !state?.isProgress || (isAboutProgress && lane > 0);
+  const isStateNews = !state?.isProgress || (isAboutProgress && (lane > 0 || state.tone === 'subject'));
   const status = tagIn(marks, 'status') ?? (isStateNews ? state : undefined);
   const members = tags.members === undefined ? tagIn(marks, 'members') : undefined;
   return [status, members].filter((tag) => tag !== undefined);
@@ -35,14 +35,14 @@ export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): Reac
   const text = useText();
   const { geometry, view } = grid;
   const linesOf = (tag: MarkOf<'tag'>, level: TagLevel, isBrief: boolean): readonly string[] => {
-    const lines = tag.lines(text).slice(0, isBrief ? 1 : undefined);
+    const lines = isBrief ? (tag.brief?.(text).slice(-1) ?? tag.lines(text).slice(0, 1)) : tag.lines(text).slice(0, 2);
     return level === 'end' && hasTwoLines(geometry) ? lines : [lines.join(' · ')];
   };
   const widthAt = (level: TagLevel, isBrief: boolean): number =>
     tags.reduce((sum, tag) => {
       const widths = linesOf(tag, level, isBrief).map((line) => textWidth(line, geometry.tagFont));
       const padding = level === 'end' && isBrief ? PADDING.tight : PADDING.plain;
-      return sum + Math.max(...widths) + (tag.tone === 'paused' ? PADDING.paused : padding);
+      return sum + Math.max(...widths) + (tag.window ? PADDING.window : tag.tone === 'paused' ? PADDING.paused : padding);
     }, 0);
   const above = [
     ...marksOf(marks, 'check').flatMap(({ check }) => [check.prevLogIndex, check.prevLogIndex + (check.entries?.length ?? 0)]),

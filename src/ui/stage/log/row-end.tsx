@@ -1,13 +1,15 @@
 /** The columns at the end of the log rows: values, the configuration in use, the row's state, and the indexes as numbers. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
 import type { NodeId } from '#raft';
 import type { NodeView } from '#sim';
 import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
 import { useText } from '../../session-context.tsx';
+import { SideContext } from '../../state/comparison.ts';
 import { useIsAsking } from '../../state/stage-scene.ts';
+import { openTab } from '../../tabs.ts';
 import styles from './log-marks.module.css';
 import { markTitle } from './row-marks.tsx';
 
@@ -31,10 +33,39 @@ export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly line
   const text = useText();
   // The node whose value has just changed may be the answer to a lesson's question.
   const tone = useIsAsking() && tag.tone === 'subject' ? undefined : tag.tone;
+  // A comparison has no inspector for its second run.
+  const opensDiagram = useContext(SideContext) === undefined && tag.column === 'state';
   return (
-    <span className={styles.tag} data-column={tag.column} data-tone={tone} title={markTitle(tag, text)}>
-      {lines.map((line) => (
-        <span key={line}>{line}</span>
+    // biome-ignore lint/a11y/noStaticElementInteractions: selecting the leader by keyboard opens the same diagram.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: as above.
+    <span
+      className={styles.tag}
+      data-column={tag.column}
+      data-tone={tone}
+      data-empty={lines[0] === text.marks.noValues || undefined}
+      data-opens={opensDiagram || undefined}
+      title={markTitle(tag, text)}
+      onClick={opensDiagram ? () => openTab('leader') : undefined}
+    >
+      {lines.map((line, position) => (
+        <span key={line}>
+          {position === 0 && tag.window && <WindowSlots {...tag.window} />}
+          {line}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** The most slots of a window that are drawn. */
+const MOST_SLOTS = 8;
+
+function WindowSlots({ used, size }: NonNullable<MarkOf<'tag'>['window']>): ReactNode {
+  return (
+    <span className={styles.window} data-part="window">
+      {Array.from({ length: Math.min(size, MOST_SLOTS) }, (_, slot) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a slot is its position.
+        <i key={slot} data-used={slot < used} />
       ))}
     </span>
   );
@@ -49,16 +80,17 @@ const LONG_TITLE_FROM = 100;
 interface RowEndTitlesProps {
   readonly geometry: LogGeometry;
   readonly hasMembers: boolean;
-  /** The leader whose progress is shown, if another node leads too. */
-  readonly namedLeader: NodeId | undefined;
+  /** The leader whose progress is shown, and whether another node leads too. */
+  readonly leader: NodeId | undefined;
+  readonly hasRival: boolean;
 }
 
-export function RowEndTitles({ geometry, hasMembers, namedLeader }: RowEndTitlesProps): ReactNode {
+export function RowEndTitles({ geometry, hasMembers, leader, hasRival }: RowEndTitlesProps): ReactNode {
   const { marks, views } = useText();
   const { tags, numbers } = geometry;
   const isShort = (tags.state ?? 0) < LONG_TITLE_FROM;
-  const unnamed = isShort ? marks.columns.status : marks.columns.longStatus;
-  const state = namedLeader === undefined ? unnamed : marks.progressOf[isShort ? 'short' : 'long'](namedLeader);
+  const isNamed = leader !== undefined && (hasRival || !isShort);
+  const state = isNamed ? marks.progressOf[isShort ? 'short' : 'long'](leader) : marks.columns.status;
   const titles = { values: marks.columns.values, members: hasMembers && marks.columns.members, state };
   return (
     <span className={`${styles.end} ${styles.titles}`} aria-hidden="true">
@@ -114,7 +146,8 @@ export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
         const tag = tagIn(marks, column);
         const lines = tag?.lines(text) ?? [];
         if (column === 'state') return <Progress key={column} {...{ tag, progress, geometry }} />;
-        const shown = hasTwoLines(geometry) || lines.length < 2 ? lines : [`${lines[0]}${column === 'values' ? '…' : ''}`];
+        const shown =
+          hasTwoLines(geometry) || lines.length < 2 ? lines : [`${tag?.brief?.(text)[0] ?? lines[0]}${column === 'values' ? '…' : ''}`];
         return (
           <span key={column} style={{ width: tags[column], fontSize: column === 'members' ? membersFont(geometry) : undefined }}>
             {tag && <Tag tag={tag} lines={shown} />}
@@ -131,23 +164,32 @@ interface ProgressProps {
   readonly geometry: LogGeometry;
 }
 
-/** A follower's progress in words: its state, and where there is room its match and next indexes. */
+/** The lowest cell beside which three lines fit. */
+const THREE_LINES_FROM = 40;
+
+/** A follower's progress in words: its state with the cause of a change or a pause, and where there is room its match and next indexes. */
 function Progress({ tag, progress, geometry }: ProgressProps): ReactNode {
   const text = useText();
   const width = geometry.tags.state ?? 0;
   const fits = (line: string): boolean => textWidth(line, 12) * NARROW_LETTERS <= width;
-  const states = tag?.lines(text) ?? [];
-  const hasRoom = hasTwoLines({ ...geometry, tagFont: 12 });
+  const mostLines = geometry.cell >= THREE_LINES_FROM ? 3 : hasTwoLines({ ...geometry, tagFont: 12 }) ? 2 : 1;
+  const [whole, reason] = tag?.lines(text) ?? [];
+  const names = [whole, ...(tag?.brief?.(text) ?? [])].filter((name) => name !== undefined);
+  const name = names.find((each) => textWidth(each, 12) <= width) ?? names.at(-1);
+  const states = [name, reason !== undefined && (tag?.brief === undefined || fits(reason)) ? reason : undefined].filter(
+    (line) => line !== undefined,
+  );
   const isRepeated = geometry.numbers.includes('match');
   const wordings =
     progress && !isRepeated ? [text.marks.matchAndNext(progress.match, progress.next), text.marks.match(progress.match)] : [];
   const numbers = wordings.slice(0, tag === undefined ? 2 : 1).find(fits);
-  const hasNumbers = numbers !== undefined && (tag === undefined || (hasRoom && fits(states.join(', '))));
-  const lines = hasNumbers ? [states.join(', ')] : states.slice(0, hasRoom ? 2 : 1);
+  const joined = states.join(', ');
+  const joinsStates = numbers !== undefined && mostLines === 2 && tag?.window === undefined && fits(joined);
+  const lines = joinsStates && tag ? [joined] : states.slice(0, mostLines);
   return (
-    <span className={styles.progress} style={{ width }}>
+    <span className={styles.progress} style={{ width }} data-wide={width >= LONG_TITLE_FROM}>
       {tag && <Tag tag={tag} lines={lines} />}
-      {hasNumbers && <span data-part="progress">{numbers}</span>}
+      {numbers !== undefined && lines.length < mostLines && <span data-part="progress">{numbers}</span>}
     </span>
   );
 }

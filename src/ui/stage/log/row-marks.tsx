@@ -4,7 +4,17 @@ import type { ReactNode } from 'react';
 import type { Index } from '#raft';
 import type { History } from '#sim';
 import { letterWidth } from '#view/drawing';
-import { type AxisColumn, columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines } from '#view/log';
+import {
+  type AxisColumn,
+  columnLeft,
+  columnOf,
+  entryLabel,
+  hasFoot,
+  isFolded,
+  type LogAxis,
+  type LogGeometry,
+  snapshotLines,
+} from '#view/log';
 import { codeWidth, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
 import type { Catalogue } from '#view/text';
@@ -47,18 +57,38 @@ export function endOf({ axis, geometry }: GridPlace, index: Index): number {
 const GAP_MARK = 13;
 
 export function spanOf(grid: GridPlace, from: Index, to: Index): { readonly left: number; readonly width: number } {
-  return { left: endOf(grid, from - 1), width: Math.max(0, endOf(grid, to) - endOf(grid, from - 1) - 2) };
+  const gap = isFolded(grid.geometry, columnOf(grid.axis, to)) ? 2 : grid.geometry.gap;
+  return { left: endOf(grid, from - 1), width: Math.max(0, endOf(grid, to) - endOf(grid, from - 1) - gap) };
 }
 
+/** Pixels from the middle of the sign of nextIndex to its label. */
+const NEXT_LABEL = 8;
+
 export function ProgressRail({ mark, grid }: { readonly mark: MarkOf<'progress'>; readonly grid: GridPlace }): ReactNode {
+  const text = useText();
   const { match, next, inFlight } = mark;
-  const title = markTitle(mark, useText());
+  const { geometry, view } = grid;
+  const { rail } = text.marks;
+  const matched = spanOf(grid, 1, match);
   const { left, width } = spanOf(grid, next, next);
+  const nextAt = left + (next > grid.axis.last ? geometry.nextColumn : width) / 2;
+  const label = (words: string, from: number): ReactNode =>
+    from >= view.left &&
+    from + textWidth(words, 12) <= view.left + view.width && (
+      <span className={styles.railLabel} style={{ left: from }}>
+        {words}
+      </span>
+    );
   return (
-    <span title={title} aria-hidden="true">
-      <span className={styles.match} style={spanOf(grid, 1, match)} data-match={match} />
+    <span title={markTitle(mark, text)} aria-hidden="true" data-labelled={hasFoot(geometry)}>
+      <span className={styles.match} style={matched} data-match={match} />
       {inFlight !== undefined && <span className={styles.inFlight} style={spanOf(grid, ...inFlight)} />}
-      <NextSign className={styles.next} left={left + (next > grid.axis.last ? grid.geometry.nextColumn : width) / 2} />
+      <NextSign className={styles.next} left={nextAt} />
+      {hasFoot(geometry) &&
+        next > match &&
+        isInSight(grid, match) &&
+        label(rail.match, matched.left + matched.width - textWidth(rail.match, 12))}
+      {hasFoot(geometry) && nextAt > view.left + geometry.names && label(rail.next, nextAt + NEXT_LABEL)}
     </span>
   );
 }

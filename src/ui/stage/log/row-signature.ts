@@ -18,26 +18,29 @@ export interface RowContent {
   readonly isBroken: (node: NodeId, index: Index) => boolean;
   /** The scene points at the leader's progress. */
   readonly isAboutProgress: boolean;
+  /** The marks for match and next are drawn. */
+  readonly hasRail: boolean;
 }
 
 /** The signature covers everything but the entries themselves, for which the identity of the node's log stands. */
-export function rowSignature(content: RowContent, text: Catalogue): string {
-  const { row, role, stale, lit, marks, history, isBroken, isAboutProgress } = content;
+export function rowSignature(content: RowContent, text: Catalogue, hasTwoLines: boolean): string {
+  const { row, role, stale, lit, marks, history, isBroken, isAboutProgress, hasRail } = content;
   const { node, members, cells } = row;
   return [
     [members, role, roleOf(node), stale, node.term, node.paused, members.some((id) => lit.nodes.includes(id))],
-    [lastOnDisk(node), node.commit, node.applied, history.retries, isAboutProgress],
+    [lastOnDisk(node), node.commit, node.applied, history.retries, isAboutProgress, hasRail],
     cells.map((cell) => [isBroken(node.id, cell.index), cell.type === 'entry' && [cell.arrived, isLit(lit, cell)]]),
-    marks.flatMap((mark) => markSignature(mark, text) ?? []),
+    marks.flatMap((mark) => markSignature(mark, text, hasTwoLines) ?? []),
   ].join('|');
 }
 
 /** Undefined for the marks that no row draws. */
-function markSignature(mark: Mark, text: Catalogue): string | undefined {
+function markSignature(mark: Mark, text: Catalogue, hasTwoLines: boolean): string | undefined {
   switch (mark.shape) {
     case 'cell':
-    case 'tag':
       return `${mark.describe(text)} ${mark.tone}`;
+    case 'tag':
+      return `${mark.describe(text)} ${mark.tone} ${mark.window?.used} ${hasTwoLines ? '' : mark.brief?.(text)}`;
     case 'lost':
       return mark.entries.map(({ index, term }) => `${index}/${term}`).join();
     case 'check':

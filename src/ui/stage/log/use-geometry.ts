@@ -30,7 +30,7 @@ export interface BoxSize {
 /** The widths of the tags' texts at 12 pixels. */
 const TAG_WIDTH = { values: 50, narrowValues: 36, members: 58, largeMembers: 78, state: 66, narrowState: 46, match: 48, progress: 112 };
 /** Narrower logs have no room for match and next. */
-const PROGRESS_FROM = 540;
+const PROGRESS_FROM = { laboratory: 460, other: 540 };
 const VALUE = { letters: 12, letterWidth: letterWidth('label', 12) };
 const LARGE_MEMBERS_FROM = 380;
 const RESERVES_VALUES_FROM = 560;
@@ -62,7 +62,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const commandLetters = Math.max(...steps.map((each) => recentCommandLetters(text, each.frame, each.history)));
   const tags = marksOf(marks, 'tag');
   // A narrow grid makes room for values together with the index of the first write.
-  const expectsValues = box.width >= RESERVES_VALUES_FROM && !setup.etcd && setup.logs === undefined;
+  const expectsValues = box.width >= RESERVES_VALUES_FROM && !isCompared && !setup.etcd && setup.logs === undefined;
   const view = useView().name;
   // The etcd view shows the store itself, and its inset is too narrow for the keys.
   const isBesideStore = view === 'etcd' && place === 'side';
@@ -81,7 +81,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
-  const hasNumbers = box.width >= PROGRESS_FROM && !isDetailed && setup.logs === undefined;
+  const hasNumbers = box.width >= PROGRESS_FROM[isLaboratory ? 'laboratory' : 'other'] && !isDetailed && setup.logs === undefined;
   const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? stateWidth(step, box) : TAG_WIDTH.match;
   const hasProgress =
     slide === undefined &&
@@ -112,6 +112,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
     prefersProgress: !isCompared && isAboutProgress(step, isLaboratory),
+    isSlide: slide !== undefined,
     isGiven: setup.given !== undefined,
     named,
     finalColumns: story?.columns,
@@ -139,7 +140,7 @@ function isAboutProgress({ scene, marks, frame }: Step, isLaboratory: boolean): 
 
 /** Only the reason for a pause needs more width than the name of a state. */
 function stateWidth({ marks }: Step, box: BoxSize): number {
-  const isPaused = marksOf(marks, 'tag').some(({ tone }) => tone === 'paused');
+  const isPaused = marksOf(marks, 'tag').some((tag) => tag.isPaused);
   return box.width < NARROW && !isPaused ? TAG_WIDTH.narrowState : TAG_WIDTH.state;
 }
 

@@ -8,7 +8,7 @@ import { ringLayout } from '../ring.ts';
 import { type Areas, hasHeadings, heightOf, nodeCount, type StageContent, wholeOf, widthOf } from './areas.ts';
 import { isLegible, seatBands } from './band-seats.ts';
 import { areaOf, type BandParts, bandParts, obstaclesOf, type StagePlan } from './plan.ts';
-import { fitRows, HEADING, type Strip, stackBands, WALL } from './stack.ts';
+import { fitRows, fitRowsAboveKey, HEADING, type Strip, stackBands, WALL } from './stack.ts';
 
 export interface RingPlan extends StagePlan {
   readonly isLegible: boolean;
@@ -79,7 +79,7 @@ function bandsBesideLogs(content: StageContent, areas: Areas): RingPlan {
     nodes: ring,
     layout,
     logs,
-    rows: isJoined ? fitRows(rowStrips, content.place, widthOf(logs)) : undefined,
+    rows: isJoined ? fitRowsAboveKey(rowStrips, content.place, widthOf(logs)) : undefined,
     isLegible: isLegible && (!isJoined || rowStrips.every(hasRoomForRows)),
   };
 }

@@ -1,7 +1,7 @@
 /** Stacks the bands of a partition from top to bottom, and fits the rows of the logs into them. */
 import { min, sum } from 'd3';
 import type { NodeId } from '#raft';
-import { INDEX_ROW, type LogPlace, type RowSizes, rowSizes } from '../../log/geometry.ts';
+import { hasRoomForKey, INDEX_ROW, KEY, type LogPlace, type RowSizes, rowSizes } from '../../log/geometry.ts';
 
 /** Pixels: the gap that holds a wall, and the line of a band's heading. */
 export const WALL = 22;
@@ -54,4 +54,12 @@ export function fitRows(strips: readonly Strip[], place: LogPlace, width: number
     return { nodes, top: first + nodes.length * sizes.row };
   });
   return { sizes, indexTop: (min(tops) ?? 0) - INDEX_ROW, tops, tallies };
+}
+
+/** Like `fitRows`, but leaves a line for the key at the bottom of the last strip if the rows stay roomy. */
+export function fitRowsAboveKey(strips: readonly Strip[], place: LogPlace, width: number): RowPlan {
+  const shortened = strips.map((strip) => (strip === strips.at(-1) ? { ...strip, bottom: strip.bottom - KEY.height } : strip));
+  const plan = fitRows(shortened, place, width);
+  if (!hasRoomForKey(place, width, plan.sizes)) return fitRows(strips, place, width);
+  return { ...plan, sizes: { ...plan.sizes, keyHeight: KEY.height } };
 }

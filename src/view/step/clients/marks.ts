@@ -144,7 +144,11 @@ export function valueMarks({ frame, event, scene, subject, history }: MarkContex
       pairs.size === 0 ? [text.marks.noValues] : valueLines(text, pairs, 2, key, isWhole);
     const describe: Mark['describe'] = (text) =>
       text.marks.values(id, (isMarked ? text.marks.changed : String)(lines(text, true).join(' ')));
-    return tag(id, 'values', (text) => lines(text, false), { tone: isStale ? 'bad' : isMarked ? 'subject' : undefined, describe, legend });
+    const tone = isStale ? 'bad' : isMarked ? 'subject' : undefined;
+    // Where only one of two values fits, it is the one that the step is about.
+    const brief = (text: Catalogue): readonly string[] => valueLines(text, new Map([...pairs].filter(([name]) => name === key)), 1);
+    const hasBrief = pairs.size === 2 && key !== undefined && pairs.has(key);
+    return tag(id, 'values', (text) => lines(text, false), { tone, describe, legend, ...(hasBrief && { brief }) });
   });
 }
 

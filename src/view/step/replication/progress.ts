@@ -2,15 +2,22 @@
 
 import type { ProgressView } from '#node';
 import { type Frame, lastIndexOf, leaderOf, type NodeView, nodeOf } from '#sim';
-import { type IndexRange, type Mark, tag } from '../mark.ts';
-import { pointsAt } from '../run.ts';
+import { type ProgressEdge, progressEdges } from '../../inspector/progress.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
+import { type IndexRange, type Mark, type MarkOf, tag } from '../mark.ts';
 import type { MarkContext } from '../topic.ts';
 
-export function progressMarks({ frame, previous, scene, setup }: MarkContext): readonly Mark[] {
+export function progressMarks({ frame, previous, event, setup }: MarkContext): readonly Mark[] {
   const leader = leaderOf(frame);
   if (leader === undefined) return [];
   const last = lastIndexOf(leader.log);
-  const earlier = pointsAt(scene, 'progress') ? nodeOf(previous?.nodes, leader.id)?.progress : undefined;
+  const hasStates = setup.algorithm === undefined;
+  // The step's event precedes its frame if the leader then waited for its disk.
+  const atEvent = event === undefined || event.frame === frame ? undefined : nodeOf(event.frame.nodes, leader.id);
+  const edges = [
+    ...progressEdges(frame, leader, previous),
+    ...(event && atEvent ? progressEdges(event.frame, atEvent, event.previous) : []),
+  ];
   return leader.progress.flatMap((peer): readonly Mark[] => {
     const { id, match, next } = peer;
     if (id === leader.id || nodeOf(frame.nodes, id) === undefined) return [];
@@ -23,14 +30,15 @@ export function progressMarks({ frame, previous, scene, setup }: MarkContext): r
       next,
       inFlight,
       lags,
+      isProbed: hasStates ? peer.state !== 'StateReplicate' : next > match + 1,
       isProgress: true,
       concepts: ['logs', 'terms'],
       describe: ({ views, marks }) =>
         views.logs.progress(leader.id, id, next, match, undefined) + (inFlight ? marks.inFlightRange(...inFlight) : ''),
       ...(lags && { legend: ({ marks: { legend } }) => [legend.progress, legend.progressMeans] }),
     };
-    const hasChanged = earlier?.some((old) => old.id === id && old.state !== peer.state) ?? false;
-    return setup.algorithm === undefined ? [rail, stateTag(peer, hasChanged)] : [rail];
+    const change = edges.find(({ to, peers }) => to === peer.state && peers.includes(id));
+    return hasStates ? [rail, stateTag(peer, change, setup.maxInflightMsgs)] : [rail];
   });
 }
 
@@ -45,13 +53,28 @@ function entriesInFlight({ flights }: Frame, leader: NodeView, { id, match, next
   return request && end > match ? [Math.max(match, request.index) + 1, end] : undefined;
 }
 
-function stateTag({ id, state, paused }: ProgressView, isSubject: boolean): Mark {
-  return tag(id, 'state', ({ views, marks }) => [views.logs.states[state], ...(paused ? [marks.paused[state]] : [])], {
+function stateTag(peer: ProgressView, change: ProgressEdge | undefined, windowSize: number): Mark {
+  const { id, state, paused, inflight } = peer;
+  const nameOf = ({ views }: Catalogue): string => views.logs.states[state];
+  const pause = ({ marks }: Catalogue): readonly string[] => (paused ? [marks.paused[state]] : []);
+  const common: Partial<MarkOf<'tag'>> = {
     // A full window or a snapshot explains why nothing is sent, so slides show it too.
     isProgress: !paused || state === 'StateProbe',
+    isPaused: paused,
     concepts: ['logs', 'progress'],
-    legend: ({ marks, layout }) => [marks.columns.status, layout.legend.progressState],
-    ...(isSubject && { tone: 'subject' }),
-    ...(paused && { tone: 'paused', describe: ({ views, marks }) => marks.pausedState(id, views.logs.states[state], marks.paused[state]) }),
+    legend: (text) => [nameOf(text), text.marks.legend.states[state]],
+  };
+  if (change !== undefined) {
+    const transition = (text: Catalogue): string => `${text.views.logs.states[change.from]} → ${nameOf(text)}`;
+    return tag(id, 'state', (text) => [transition(text), text.stage.progress.reason[change.reason], ...pause(text)], {
+      ...common,
+      tone: 'subject',
+      brief: (text) => [`→ ${nameOf(text)}`, nameOf(text)],
+    });
+  }
+  return tag(id, 'state', (text) => [nameOf(text), ...pause(text)], {
+    ...common,
+    ...(paused && { tone: 'paused', describe: (text) => text.marks.pausedState(id, nameOf(text), text.marks.paused[state]) }),
+    ...(paused && state === 'StateReplicate' && { window: { used: inflight, size: windowSize } }),
   });
 }

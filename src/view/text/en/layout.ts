@@ -87,6 +87,5 @@ export const LAYOUT_EN = {
     entry: 'entry',
     entryMeans: 'its term and its command',
     progress: 'the next entry that the leader sends, and the last one known to be replicated',
-    progressState: 'probe looks for the match, replicate streams entries, snapshot sends one',
   },
 };

@@ -69,6 +69,7 @@ export const MARKS_EN = {
   transferAborted: (target: NodeId) => `transfer to ${target} aborted`,
   transferTarget: 'transfer target',
   votesFor: (node: NodeId) => `votes for ${node}`,
+  term: (term: number) => `term ${term}`,
   inTerm: (term: number) => `in term ${term}`,
   was: (what: string) => `was ${what}`,
   noVote: 'no vote',
@@ -85,9 +86,23 @@ export const MARKS_EN = {
   pausedState: (node: NodeId, name: string, because: string) => `The leader’s state for node ${node} is ${name}, paused: ${because}.`,
   inFlight: 'in flight',
   inFlightRange: (from: Index, to: Index) => `, ${from === to ? `entry ${from}` : `entries ${from} to ${to}`} in flight`,
-  columns: { values: 'values', members: 'voters', status: 'progress', longStatus: 'leader’s progress' },
-  /** The title of the progress column where two nodes lead. */
-  progressOf: { short: (leader: NodeId) => `leader ${leader}`, long: (leader: NodeId) => `leader ${leader} knows` },
+  columns: { values: 'values', members: 'voters', status: 'progress' },
+  /** The title of the progress column. A narrow one names its leader only where two nodes lead. */
+  progressOf: { short: (leader: NodeId) => `leader ${leader}`, long: (leader: NodeId) => `Leader ${leader}’s view` },
+  /** The labels of the marks under a row. */
+  rail: { match: 'match', next: 'next' },
+  key: { title: 'Key to the logs', committed: 'known to be committed', lost: 'lost' },
+  region: (region: number) => `Region ${region}`,
+  /** The label of a configuration entry. */
+  change: {
+    add: (node: NodeId) => `add ${node}`,
+    addLearner: (node: NodeId) => `add learner ${node}`,
+    addLearnerBrief: (node: NodeId) => `add L${node}`,
+    remove: (node: NodeId) => `remove ${node}`,
+    removeBrief: (node: NodeId) => `rm ${node}`,
+    joint: 'joint',
+    jointOf: (members: string) => `joint ${members}`,
+  },
   match: (match: Index) => `match ${match}`,
   matchAndNext: (match: Index, next: Index) => `match ${match} · next ${next}`,
   values: (node: NodeId, what: string) => `Node ${node} has applied: ${what}`,
@@ -150,6 +165,11 @@ export const MARKS_EN = {
     valuesMean: 'the state machine: the result of the entries that the node has applied',
     progress: 'under a row',
     progressMeans: 'the bar ends at matchIndex, dashes are entries in flight, and the triangle is nextIndex',
+    states: {
+      StateProbe: 'The leader is looking for the point at which their logs match. It sends one request, and waits for the reply.',
+      StateReplicate: 'The leader knows where their logs match, so it sends new entries without waiting for replies.',
+      StateSnapshot: 'The leader has discarded entries that this follower needs, so it sends a snapshot instead.',
+    },
     membersMean: 'the voters of the configuration that the node uses; + joins old and new, L marks learners',
   },
   lost: (node: NodeId, entries: string) => `Node ${node} has lost ${entries}.`,

@@ -73,12 +73,17 @@ export const STAGE_EN = {
     rejected: (id: NodeId, index: Index, last: Index, term: Term, next: Index) =>
       `${id}: rejected ${index}; hint ${last}${term > 0 ? ` @t${term}` : ''}. nextIndex is now ${next}.`,
     machine: 'Progress states of a follower. The current transition is highlighted.',
+    sends: {
+      StateProbe: 'Sends one request, and waits',
+      StateReplicate: 'Sends without waiting for replies',
+      StateSnapshot: 'Sends a snapshot, and no entries',
+    } satisfies Record<ProgressState, string>,
     reason: {
-      ack: 'ack',
-      reject: 'reject',
+      ack: 'logs match',
+      reject: 'rejected',
       unreachable: 'unreachable',
       compacted: 'compacted',
-      'snapshot-arrived': 'arrived',
+      'snapshot-arrived': 'delivered',
       'snapshot-failed': 'failed',
     } satisfies Record<EdgeReason, string>,
     took: (peers: readonly NodeId[], from: ProgressState, to: ProgressState, reason: EdgeReason) =>

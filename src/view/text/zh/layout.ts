@@ -84,6 +84,5 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     entry: '条目',
     entryMeans: '任期和命令',
     progress: '领导者要发送的下一个条目，以及已知复制成功的最后一个条目',
-    progressState: '探测：寻找匹配位置；复制：连续发送条目；快照：正在发送快照',
   },
 };

@@ -33,7 +33,7 @@ export const TokenShape = memo(function TokenShape({ token, degrees, isLost }: T
       {entry && <Shapes shapes={entry} />}
       {sign && <path className={styles.sign} data-sign={sign} d={signOf(sign, token)} />}
       {text && (
-        <text className={styles.glyph} y={sign === 'commit' ? 1.5 : 0} dy="0.36em">
+        <text className={styles.glyph} x={sign === 'commit' ? 4.5 : 0} dy="0.36em">
           {text}
         </text>
       )}
@@ -47,7 +47,7 @@ function outlineOf({ outline, width, height }: Token): string {
   return rectPath(-width / 2, -height / 2, width, height, outline === 'round' ? width : height / 6);
 }
 
-function signOf(sign: NonNullable<Token['sign']>, { outline, width, height }: Token): string {
+function signOf(sign: NonNullable<Token['sign']>, { outline, width, height, text }: Token): string {
   const unit = Math.round(height * (outline === 'diamond' ? 0.15 : 0.2));
   switch (sign) {
     case 'tick':
@@ -55,7 +55,7 @@ function signOf(sign: NonNullable<Token['sign']>, { outline, width, height }: To
     case 'cross':
       return `M${-unit} ${-unit}L${unit} ${unit}M${unit} ${-unit}L${-unit} ${unit}`;
     case 'commit':
-      return `M${2.5 - width / 2} ${2 - height / 2}h${width - 5}`;
+      return `M${text === undefined ? -3 : 3 - width / 2} 0l2 3 4-6`;
     case 'snapshot':
       return [-unit, 0, unit].map((y) => `M${-unit - 1} ${y}H${unit + 1}`).join('');
   }
