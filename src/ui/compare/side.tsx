@@ -15,7 +15,7 @@ import { Views } from '../stage/views.tsx';
 import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
 import { stageScene, useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import styles from './compare.module.css';
-import { magnification, type StoryLayout, storyLayout } from './story-layout.ts';
+import { freeMagnification, magnification, type StoryLayout, storyLayout } from './story-layout.ts';
 import type { Position } from './use-position.ts';
 import { useSideMarks } from './use-side-marks.ts';
 
@@ -91,8 +91,11 @@ export function SideStage({ open, side, view, position, slideFactor }: SideStage
   const hasSelection = (): boolean => side === 1 && session.store.getState().selection !== null;
   useEscape('selection', () => session.select(null), hasSelection);
   const { Body } = mainView(view.name);
-  const scale =
-    layout === undefined || Body !== undefined ? 1 : magnification(layout, size, position.story?.isShared === true, slideFactor);
+  const { isLesson } = useStageScene();
+  const nodes = useSessionState(({ cursor }) => session.frame(cursor).nodes.length);
+  const freeScale = slideFactor === undefined || isLesson ? 1 : freeMagnification(nodes, size, slideFactor);
+  const boardScale = layout === undefined ? freeScale : magnification(layout, size, position.story?.isShared === true, slideFactor);
+  const scale = Body === undefined ? boardScale : 1;
   const magnified = scale === 1 ? undefined : { width: `${100 / scale}%`, height: `${100 / scale}%`, transform: `scale(${scale})` };
   const picture = Body === undefined ? <Views isEditingLogs={false} /> : <Body />;
   return (

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { EN } from '#view/text';
 import { openCompared } from './comparison.testkit.ts';
-import { magnification, storyLayout } from './story-layout.ts';
+import { freeMagnification, magnification, storyLayout } from './story-layout.ts';
 
 async function layoutOf(address) {
   const { comparison } = await openCompared({ fragment: `#rule-${address}` });
@@ -34,4 +34,10 @@ test('a picture grows with its box, less so with longer logs, and never shrinks'
 
 test.each(['election-restriction', 'pre-vote'])('on a narrow projector, %s has the labels of any slide', async (id) => {
   expect(magnification(await layoutOf(id), { width: 512, height: 440 }, false, 20 / 12)).toBe(20 / 12);
+});
+
+test('a slide enlarges a comparison without a story only while its rows fit', () => {
+  const halfOfProjector = { width: 500, height: 380 };
+  expect(freeMagnification(5, halfOfProjector, 1.6)).toBeGreaterThan(1.1);
+  expect(freeMagnification(9, halfOfProjector, 1.6)).toBe(1);
 });

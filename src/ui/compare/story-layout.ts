@@ -42,6 +42,15 @@ export function storyLayout(rule: CatalogueRule, story: readonly RuleScene[], ru
   };
 }
 
+/** The width that two entries need beside the heads of the rows, on a slide without a story. */
+const FREE_LOGS_WIDTH = 170;
+
+/** Returns the factor by which a slide enlarges one side of a comparison without a story. There is always room for a partition. */
+export function freeMagnification(nodes: number, box: Size, slideFactor: number): number {
+  const { width, height } = tightRowsSize(nodes, FREE_LOGS_WIDTH, true);
+  return Math.max(1, Math.min(slideFactor, box.width / width, box.height / height));
+}
+
 /** Returns the factor by which the picture is enlarged to fill its box. On a slide, `slideFactor` gives its labels the size of any slide's. */
 export function magnification(layout: StoryLayout, box: Size, isShared: boolean, slideFactor?: number): number {
   const sideSize = slideFactor === undefined ? layout.size : layout.sizeOnSlide;

@@ -19,8 +19,8 @@ const MIN_SCALE = 20 / 12;
 /** The height at which the stage is laid out, and the size below which its parts would overlap. */
 const LAYOUT = { height: 340, min: { width: 400, height: 240 } };
 
-/** The least size at which two stages are laid out, and the height of their captions. Logs that no text describes may fold sooner. */
-const COMPARED = { width: 1_000, freeWidth: 840, height: 340, captions: 60 };
+/** The least size at which two stages are laid out, and the height of their captions. */
+const COMPARED = { width: 1_000, height: 340, captions: 60 };
 
 /** In a frame that is narrower for its height, the panel stands under the picture. */
 const UPRIGHT = 1.2;
@@ -42,8 +42,7 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
   const comparedHeight = Math.max(COMPARED.height, useStackedHeight() + (isOwnRun ? COMPARED.captions : 0));
   const single = Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height);
   const hasOneStage = useSessionState(() => comparison === undefined || (comparison.story?.[0]?.isShared && isBeforeDecision(comparison)));
-  const comparedWidth = isOwnRun && comparison?.story === undefined ? COMPARED.freeWidth : COMPARED.width;
-  const scale = Math.max(1, hasOneStage ? single : Math.min(width / comparedWidth, height / comparedHeight));
+  const scale = Math.max(1, hasOneStage ? single : Math.min(width / COMPARED.width, height / comparedHeight));
   const isUpright = width < height * UPRIGHT;
   // The details of a node or a message refer to the logs, so they stand under them.
   const isUnderLogs = hasDetails && !isUpright && comparison === undefined;

@@ -66,7 +66,9 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const view = useView().name;
   // The etcd view shows the store itself, and its inset is too narrow for the keys.
   const isBesideStore = view === 'etcd' && place === 'side';
-  const hasWrites = longestWrite > 0 || tags.some(({ column }) => column === 'values');
+  // A comparison on a slide has no room for a column that is still empty.
+  const awaitsValues = longestWrite > 0 && !(isCompared && slide !== undefined);
+  const hasWrites = awaitsValues || tags.some(({ column }) => column === 'values');
   const hasValues = !isBesideStore && (story?.hasValues ?? (expectsValues || hasWrites));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
   // From three keys on, the tag needs room for a line such as "+2 more".
