@@ -73,7 +73,7 @@ test('the leader’s table shows a snapshot on its way, and lights the edge that
   const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
   await expect(row).toContainText(/sending, \d+ %/);
   await expect(belief.getByRole('img', { name: /^matchIndex \d+, sent up to \d+, last entry \d+$/ })).toHaveCount(4);
-  await cluster.button('Previous event').click();
+  await cluster.button('Back: previous event').click();
   await expect(belief.getByRole('img', { name: 'Node 3 from Replicate to Snapshot: compacted.' })).toBeVisible();
 });
 

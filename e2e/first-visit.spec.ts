@@ -2,18 +2,6 @@ import type { Page } from 'playwright/test';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, OFTEN, test } from './support/test.ts';
 
-/** Draws a line over the whole picture, below the two upper nodes. */
-async function cutAcross(page: Page): Promise<void> {
-  const stage = await page.getByRole('region', { name: 'Cluster', exact: true }).boundingBox();
-  if (stage === null) throw new Error('no stage');
-  const y = stage.y + stage.height * 0.62;
-  await page.mouse.move(stage.x + 4, y);
-  await page.mouse.down();
-  await page.mouse.move(stage.x + stage.width / 2, y, { steps: 8 });
-  await page.mouse.move(stage.x + stage.width - 4, y, { steps: 8 });
-  await page.mouse.up();
-}
-
 /** The centre and the width of each element. */
 function circles(page: Page, selector: string) {
   return page.locator(selector).evaluateAll((elements) =>
@@ -104,7 +92,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   for (const key of '++') await page.keyboard.press(key);
   await told(/Five nodes have elected a leader\. Try crashing it\./);
   await expect(page.locator('[data-kind="strong"]', { hasText: 'Crash the leader' })).toHaveCount(1);
-  await expect(story.getByText('Next', { exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Next scene' })).toBeVisible();
   await expect(story.getByRole('button', { name: 'Start the course' })).toBeVisible();
   await goOn('Crash the leader', PHONE);
   await told(/The leader, node \d, crashes/);
@@ -112,15 +100,14 @@ test('a newcomer is carried from the first election to a healed partition in six
   // What the crash has lost is told under the crash, not under the headline after it.
   expect(await all()).not.toMatch(/election timers are running.*safe on disk/);
   await goOn(/^Restart node/, DESK);
-  await told(/Now partition the network/);
-  await goOn('Partition', PHONE);
-  await cutAcross(page);
+  await told(/Now cut the leader off/);
+  await goOn('Isolate the leader', PHONE);
+  await told(/Outcome since.*is a stale leader/);
+  await goOn(/^Heal/, PHONE);
+  await told(/The network heals/);
   await told(/Now write a value/);
   await goOn('Write a value', DESK);
   await told(/A client writes/);
-  await told(/Outcome since.*Faults/);
-  await goOn(/^Heal/, PHONE);
-  await told(/The network heals/);
   // When nothing is left to show, the lessons are.
   await expect(story.getByRole('button', { name: 'Start the course' })).toBeVisible({ timeout: 60_000 });
 });

@@ -104,7 +104,7 @@ test('what would happen if: a copy answers, the run stays as it is, and doing it
     .filter({ hasText: 'RequestVote reply' })
     .filter({ hasText: `from ${to}` });
   for (let i = 0; i < 10 && (await answers.count()) === 0; i++) {
-    await cluster.button('Next event').click();
+    await cluster.button('Step: next event').click();
     await cluster.settled();
   }
   await expect(answers).toHaveCount(1);

@@ -10,7 +10,7 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.button('Add a node').click();
   await expect(cluster.node(6)).toBeVisible();
   await cluster.settled();
-  await page.getByRole('checkbox', { name: 'Select node 6' }).check();
+  await expect(page.getByRole('checkbox', { name: 'Select node 6' })).toBeChecked();
   await cluster.button('Promote to voter').click();
   await cluster.faster();
   await cluster.button('Play').click();

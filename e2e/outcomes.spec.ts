@@ -7,6 +7,7 @@ import { loadPrograms } from './support/programs.ts';
 import { expect, test } from './support/test.ts';
 
 const narration = (page) => page.getByRole('region', { name: 'What just happened' });
+const summary = (page) => page.getByRole('tabpanel').locator('[data-part="outcome"]');
 
 test('the button skips to the outcome of an isolated leader', async ({ page }) => {
   const cluster = new ClusterPage(page);
@@ -24,7 +25,9 @@ test('in Present, the key skips to the outcome of a crash', async ({ page }) => 
   await cluster.settled();
   const leader = await cluster.leaderId();
   for (const key of [`${leader}`, 'k', 'u']) await page.keyboard.press(key);
-  await expect(narration(page)).toContainText(`Node ${leader} (term 1, crashed), then node`);
+  await expect(narration(page)).toContainText(/Node \d has taken over/);
+  await cluster.button('Summary').click();
+  await expect(summary(page)).toContainText(`Node ${leader} (term 1, crashed), then node`);
 });
 
 test('with both switches on, writes are acknowledged, a fault comes, and a reload replays them', async ({ page }) => {
@@ -35,9 +38,11 @@ test('with both switches on, writes are acknowledged, a fault comes, and a reloa
   await cluster.choose('faults', 'Random faults');
   await expect(page.locator('[data-lane="faults"] [data-look]').first()).toBeAttached({ timeout: 60_000 });
   await page.keyboard.press('u');
-  await expect(narration(page)).toContainText(/\d+ writes? acknowledged, none lost/);
+  await expect(cluster.button('Summary')).toBeVisible();
   await cluster.settled();
   await expect(page.locator('[data-part="run-status"]')).toContainText(/Acknowledged writes: [1-9]\d*\. Lost: 0\./);
+  await cluster.button('Summary').click();
+  await expect(summary(page)).toContainText(/\d+ writes? acknowledged, none lost/);
   const hash = await cluster.hash();
   await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}\\b`));
   await page.reload();
@@ -69,10 +74,11 @@ async function strandWrite(page) {
   return { cluster, stage };
 }
 
-test('an outcome leaves the stage in place, and a line leads to its step', async ({ page }) => {
+test('an outcome leaves the stage in place, and a line of its summary leads to its step', async ({ page }) => {
   const { cluster, stage } = await strandWrite(page);
   expect(await page.locator('[data-part="picture"]').boundingBox()).toEqual(stage);
-  await narration(page)
+  await cluster.button('Summary').click();
+  await summary(page)
     .getByRole('button', { name: /^Leaders/ })
     .click();
   await expect(narration(page).getByRole('heading')).toHaveText(/wins|Two leaders/);
@@ -86,12 +92,10 @@ test('the remedy is a button, and the next outcome tells what it did', async ({ 
   await expect(narration(page).getByRole('heading')).toHaveText(/x=7 was discarded\.$/);
 });
 
-test('on a phone, the lines that do not fit open in the panel', async ({ page }) => {
+test('on a phone, Summary opens the whole outcome in the panel', async ({ page }) => {
   await strandWrite(page);
   await page.setViewportSize({ width: 390, height: 664 });
-  await narration(page)
-    .getByRole('button', { name: /^\d more$/ })
-    .click();
+  await narration(page).getByRole('button', { name: 'Summary' }).click();
   await expect(page.locator('[data-part="side"] [data-part="outcome"]')).toContainText('Partition');
 });
 
@@ -111,7 +115,7 @@ test('playback states the outcome, and its button performs the remedy', async ({
 test('a kept slide opens in Create with its outcome, and a lecture offers it', async ({ page }) => {
   const { cluster } = await strandWrite(page);
   const hash = await cluster.hash();
-  await cluster.button('Keep as a slide').click();
+  for (const name of ['Summary', 'Keep as a slide']) await cluster.button(name).click();
   await cluster.button('Kept. Edit the slide').click();
   await expect(page).toHaveURL(/screen=create|#create/);
   await expect(cluster.root).toHaveAttribute('data-hash', hash);

@@ -330,7 +330,7 @@ test('groups, inboxes and menus are within reach of assistive technology', async
   await cluster.show('network');
   const ask = page.getByRole('button', { name: /^What if/ });
   for (let i = 0; i < 20 && (await ask.count()) === 0; i++) {
-    await cluster.button('Next event').click();
+    await cluster.button('Step: next event').click();
     await cluster.settled();
   }
   await ask.first().click();
@@ -348,7 +348,7 @@ test('the panel says why a majority cannot commit, and a partition names the cra
   await cluster.elect();
   const leader = await cluster.leaderId();
   const forecast = page.getByRole('region', { name: 'If nothing else changes' });
-  for (let i = 0; i < 12; i++) await cluster.button('Next event').click();
+  for (let i = 0; i < 12; i++) await cluster.button('Step: next event').click();
   await cluster.show('groups');
   await cluster.partition('Leader can send but not receive');
   await expect(forecast).toContainText(

@@ -17,8 +17,7 @@ function readStep(page: Page): Promise<readonly string[]> {
         const { x, y, width, height } = shape.getBoundingClientRect();
         return `${shape.tagName} ${[x, y, width, height].map(Math.round)} ${shape.textContent}`;
       };
-      // Undo belongs to this tab's history, not to the step.
-      return [...[...narration].map(({ textContent }) => textContent.replace(/Undo$/, '')), ...visible.map(describe).sort()];
+      return [...[...narration].map(({ textContent }) => textContent), ...visible.map(describe).sort()];
     };
     for (let [last, equal] = ['', 0]; ; ) {
       await new Promise(requestAnimationFrame);

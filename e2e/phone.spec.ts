@@ -30,7 +30,6 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button(/^Write: /).tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
-  // An outcome has a link of the same name.
   const more = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'More', exact: true });
   await more.tap();
   await cluster.button('Partition').tap();
@@ -48,12 +47,12 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await panel.getByRole('button', { name: 'Restart', exact: true }).tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
-  await cluster.button('Previous event').tap();
+  await cluster.button('Back: previous event').tap();
   await cluster.settled();
   const [frame, hash] = [await cluster.frame(), await cluster.hash()];
-  await cluster.button('Previous event').tap();
+  await cluster.button('Back: previous event').tap();
   await expect.poll(() => cluster.frame()).toBeLessThan(frame);
-  await cluster.button('Next event').tap();
+  await cluster.button('Step: next event').tap();
   await expect.poll(() => cluster.hash()).toBe(hash);
 
   // After a step by hand, a command leaves the run paused, and can be undone.
@@ -64,7 +63,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await expect(cluster.button('Play')).toBeVisible();
   await page.keyboard.press('j');
   await expect(cluster.button(/^Drop: /)).toBeInViewport({ ratio: 1 });
-  await cluster.button('Undo').tap();
+  await page.locator('#transport').getByRole('button', { name: 'Undo' }).tap();
   await expect.poll(() => cluster.hash()).toBe(hash);
 
   await cluster.button('Share').tap();
@@ -72,7 +71,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await page.keyboard.press('Escape');
 
   // The step back may have ended before the node's restart.
-  await cluster.button('Next event').tap();
+  await cluster.button('Step: next event').tap();
   await shows(cluster.node(leader), /follower/)();
 
   // On its side: the sentence and the panel that a touch opens stand beside the picture, and nothing has to be scrolled to.
@@ -95,7 +94,7 @@ test('a sheet does not outlast its subject', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=5', 'learn');
   await cluster.follow('#leader-crash?step=116');
-  await expect(cluster.button('Undo')).toHaveCount(0);
+  await expect(cluster.button('Undo')).toBeDisabled();
   const caption = page.locator('[data-part="sentence"]');
   await expect(caption.getByText(/^Scene \d\/\d$/)).toBeVisible();
   const sheet = page.getByRole('tabpanel');
@@ -148,9 +147,10 @@ test('the picture of a run without notes keeps two thirds of the screen, with th
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
     expect(await picture.boundingBox()).toEqual(place);
   };
-  await cluster.button('Next event').tap();
+  await cluster.button('Step: next event').tap();
   await expectInSight(
     narration.getByRole('heading'),
+    narration.locator('h2 + p'),
     ...['Why?', 'Play', 'Write a value', 'Crash the leader', 'More'].map((name) => cluster.button(name)),
   );
 
@@ -159,7 +159,7 @@ test('the picture of a run without notes keeps two thirds of the screen, with th
   await cluster.button('Write a value').tap();
   await cluster.inTimeMenu('Skip to the outcome');
   await expect(narration.getByRole('heading')).toHaveText(/has taken over/);
-  await expectInSight(narration.getByRole('button', { name: 'Undo' }), narration.getByRole('button', { name: 'Heal' }));
+  await expectInSight(cluster.button('Undo'), narration.getByRole('button', { name: 'Heal' }));
   const lines = page.locator('[data-part="outcome"]');
   await expect(lines).toHaveCount(0);
   await cluster.button('Why?').tap();
@@ -187,7 +187,7 @@ test('a message’s actions cover neither its sender nor its receiver', async ({
   }
 });
 
-test('a message’s toolbar leaves the narration and its Undo uncovered', async ({ page }) => {
+test('a message’s toolbar leaves the narration uncovered', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const cluster = new ClusterPage(page);
   const bar = page.locator('[data-part="actions"][popover]');

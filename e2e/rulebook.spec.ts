@@ -42,7 +42,7 @@ test('a rule shows its purpose, its count and its last effect, and is found by a
   await cluster.settled();
   expect(await cluster.frame()).toBe(last);
   await expect(vote).toContainText(`up to step ${last}.`);
-  await cluster.button('Previous event').click();
+  await cluster.button('Back: previous event').click();
   await expect(vote).toContainText(`up to step ${last - 1}.`);
   await expect(vote.getByRole('button', { name: `Show step ${last}: One vote per term` })).toHaveCount(0);
 
@@ -109,7 +109,7 @@ test('an easy mutant is found, made small and opened one step before it shows', 
   await page.getByRole('button', { name: 'Step forward', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Violated: / })).toBeVisible();
   expect(await cluster.frame()).toBe(before + 1);
-  await cluster.button('Previous event').click();
+  await cluster.button('Back: previous event').click();
   await cluster.button('Reopen').click();
   await cluster.settled();
   expect(await cluster.frame()).toBe(before);

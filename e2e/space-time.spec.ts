@@ -97,7 +97,7 @@ for (const screen of ['the laboratory', 'Present']) {
     await expect(page.getByRole('button', { name: /^Node \d, crashed/ })).toBeVisible();
     if (screen === 'Present') await page.keyboard.press('p');
     await page.keyboard.press('u');
-    await page.getByRole('button', { name: 'Show as a diagram' }).click();
+    for (const name of ['Summary', 'Show as a diagram']) await cluster.button(name).click();
     await expect(cluster.part(/: crashed$/)).toBeInViewport();
     await expect(cluster.part(/: leader, term 2/)).toBeInViewport();
   });

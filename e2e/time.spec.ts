@@ -70,7 +70,7 @@ test('steps of a kind: by keys, in vain, and about an entry', async ({ page }) =
     await expect(page.getByRole('gridcell', { name: /^Entry 1, term 1, applied/ }).first()).toBeVisible();
     const applied = await cluster.frame();
     expect(applied).toBeLessThan(159);
-    await cluster.button('Previous event').click();
+    await cluster.button('Back: previous event').click();
     await cluster.settled();
     await cluster.inTimeMenu('Next application of the entry');
     await cluster.settled();
@@ -105,7 +105,7 @@ test('play stops at a breakpoint, says which, counts it, and a reload and a link
   await expect(cluster.leader()).toHaveCount(1);
   await expect(listed).toContainText('1 hit');
   const stopped = await cluster.frame();
-  await cluster.button('Previous event').click();
+  await cluster.button('Back: previous event').click();
   await expect(cluster.leader()).toHaveCount(0);
 
   await page.reload();

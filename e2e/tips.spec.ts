@@ -101,7 +101,7 @@ test.describe('a finger', () => {
     // The node's actions take the place of its tooltip.
     await expect(page.getByRole('group', { name: 'Node 3' })).toBeVisible();
     await expect(tip(page)).toBeHidden();
-    await cluster.button('Next event').tap();
+    await cluster.button('Step: next event').tap();
     await expect(page.getByRole('group', { name: 'Node 3' })).toHaveCount(0);
   });
 });

@@ -92,7 +92,7 @@ test('etcd vs. paper: a paused step names the difference beside the next event; 
     await expect(narration(page).getByRole('button', { name: 'etcd vs. paper' })).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('w');
     await expect(difference).toContainText(sentence);
-    await cluster.button('Next event').click();
+    await cluster.button('Step: next event').click();
     await expect(difference).toHaveCount(0);
     await expect(narration(page)).not.toContainText('etcd vs. paper');
   });

@@ -37,7 +37,7 @@ test('sixteen regions on four nodes are one worker and one database a node, and 
   const cluster = new ClusterPage(page);
   await cluster.open(await encodeLink({ scenario: SIXTEEN, step: 590 }, presetScenario));
   for (let step = 0; step < 3; step += 1) {
-    await cluster.button('Next event').click();
+    await cluster.button('Step: next event').click();
     await cluster.settled();
   }
   await expect.poll(() => nodeWorkers(page).length).toBe(4);

@@ -24,10 +24,10 @@ async function expectWholeLogs(page) {
 
 test.use({ viewport: LAPTOP });
 
-test('the first screen has 28 controls outside the picture', async ({ page }) => {
+test('the first screen has 30 controls outside the picture', async ({ page }) => {
   await new ClusterPage(page).open('', 'remembered');
   const controls = page.locator(':is(button, a, input, select, summary, [role="slider"]):visible:not([data-part="picture"] *)');
-  await expect(controls).toHaveCount(28);
+  await expect(controls).toHaveCount(30);
 });
 
 for (const viewport of [LAPTOP, PHONE]) {
@@ -43,9 +43,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     await page.setViewportSize(viewport);
     const cluster = new ClusterPage(page);
     await cluster.open('#calm-election?step=30', 'learn');
-    const next = await narration(page)
-      .getByRole('button', { name: /^Play to the next/ })
-      .boundingBox();
+    const next = await cluster.button('Next scene').boundingBox();
     for (let press = 0; press < 12 && (await narration(page).getByRole('heading').textContent()) !== 'Steady state'; press++) {
       const before = await cluster.frame();
       await page.keyboard.press('ArrowRight');
@@ -54,8 +52,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     }
     const crash = narration(page).getByRole('button', { name: 'Crash the leader' });
     await expect(crash).toBeInViewport({ ratio: 1 });
-    const { x, width } = await crash.boundingBox();
-    expect(x + width, 'a further click on Next crashes nothing').toBeLessThan(next.x);
+    expect(await cluster.button('Next scene').boundingBox(), 'a further click on Next scene crashes nothing').toEqual(next);
     await cluster.button('Start the course').click();
     await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeVisible();
   });
@@ -243,7 +240,7 @@ test.describe('on a phone', () => {
       for (const isManual of [true, false]) {
         for (const name of ['More', isManual ? 'Manual' : 'Timed']) await cluster.button(name).tap();
         await expect(cluster.button(/^Deliver all/)).toHaveCount(Number(isManual));
-        for (const name of ['Previous event', 'More', /^step /]) await expect(cluster.button(name)).toBeInViewport({ ratio: 1 });
+        for (const name of ['Back: previous event', 'More', /^step /]) await expect(cluster.button(name)).toBeInViewport({ ratio: 1 });
       }
     });
   }

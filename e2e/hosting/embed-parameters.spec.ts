@@ -16,7 +16,7 @@ const CASES = [
   ['#figure-7', [view('logs'), role('slider', /./)], []],
   ['&view=space-time#figure-7', [view('space-time')], []],
   ['&view=etcd#figure-7', [view('logs'), (page) => page.getByRole('alert').filter({ hasText: 'no view “etcd”' })], []],
-  ['&controls=play#leader-crash', [role('button', 'Play')], [role('slider', /./), role('button', 'Next event')]],
+  ['&controls=play#leader-crash', [role('button', 'Play')], [role('slider', /./), role('button', 'Step: next event')]],
   ['&controls=none#leader-crash', [view('cluster')], [role('button', /^(Play|Start|Cluster view)$/)]],
   ['&lang=zh#leader-crash', [role('button', '开始')], []],
   ['&lesson=lessons/04-log', [view('logs'), role('button', 'Start')], [role('slider', /./)]],

@@ -58,11 +58,11 @@ test('the example page moves the run in it and hears what happens', async ({ pag
 test('an embedded run shows what it is asked to, does not play by itself and keeps nothing', async ({ page, context }) => {
   await around(page, '&controls=step', '#leader-crash?step=30');
   const frame = inside(page);
-  await expect(frame.getByRole('button', { name: 'Next event' })).toBeVisible();
+  await expect(frame.getByRole('button', { name: 'Step: next event' })).toBeVisible();
   await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
   await expect(frame.getByRole('slider')).toHaveCount(0);
   await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
-  await frame.getByRole('button', { name: 'Next event' }).click();
+  await frame.getByRole('button', { name: 'Step: next event' }).click();
   await frame.getByRole('button', { name: /^Node 2, / }).click();
   await frame.getByRole('button', { name: /^Node 2, / }).press('k');
   await expect(frame.getByRole('button', { name: /^Node 2, crashed/ })).toBeVisible();
@@ -112,7 +112,7 @@ test('only the page around is obeyed, and only with the origin that the address 
     const script = 'parent.frames[0].postMessage({ flotilla: 1, type: "seek", step: 11 }, "*")';
     (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
   });
-  await inside(page).getByRole('button', { name: 'Next event' }).click();
+  await inside(page).getByRole('button', { name: 'Step: next event' }).click();
   // The next round of heartbeats after step 40.
   await expect(shown(page)).toHaveAttribute('data-frame', '50');
   expect(await told(page, 'frame')).toEqual([]);

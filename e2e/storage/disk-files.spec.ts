@@ -30,7 +30,7 @@ async function onDisk(cluster: ClusterPage): Promise<readonly string[]> {
   const isCached = (row: string) => row.includes('may lose');
   const waits = async () => (await records(cluster.page)).some((row) => row.includes('entry') && isCached(row));
   for (let i = 0; i < 40 && (await waits()); i += 1) {
-    await cluster.button('Next event').click();
+    await cluster.button('Step: next event').click();
     await cluster.settled();
   }
   expect(await waits()).toBe(false);

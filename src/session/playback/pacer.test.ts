@@ -200,3 +200,16 @@ test('on the way to the first moment an election timeout takes a second; between
   expect(speedBetween([])).toBeCloseTo(election);
   expect(speedBetween([{ ...win, frame: 10, time: 0 }])).toBeCloseTo(10 * election);
 });
+
+test('on the way to a distant scene, idle heartbeats are skipped, and the cluster is never called calm', async () => {
+  const { beats } = runScenarioFile(readScenarioFile(PRESETS.find(({ id }) => id === 'joint-for-ever').text).file, WITH_PROGRAMS);
+  const { session, pass } = await openDesk({ breath, fragment: `#joint-for-ever?step=${beats[1].frame}` });
+  session.setPlay({ byMeaning: true });
+  session.play(beats[2].frame);
+  for (let millis = 0; millis < 15_000 && session.store.getState().playing; millis += PICTURE) {
+    await pass(PICTURE);
+    expect(session.store.getState().telling.calm).toBe(false);
+  }
+  expect(session.store.getState().playing).toBe(false);
+  expect(session.store.getState().cursor).toBeGreaterThan(beats[1].frame + 100);
+});

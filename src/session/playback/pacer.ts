@@ -13,6 +13,8 @@ const FIRST_TOP = 1;
 const IDLE = 2;
 /** Seconds that a stretch takes in which nothing happens at all, however long it is. */
 const QUIET = 1.5;
+/** On the way to a scene, playback shows this many idle `heartbeats`. It then plays `growth` times the further idle time each second. */
+const TO_SCENE = { heartbeats: 2, growth: 4 };
 /** Playback above LEAP times the slowest speed counts as fast-forward; its label stays for LEAP_STANDS seconds afterwards. */
 const LEAP = 3;
 const LEAP_STANDS = 0.9;
@@ -47,6 +49,8 @@ export class Pacer {
   /** The time at which playback started. It stands in for the previous moment until there is one. */
   #began: VirtualTime = 0;
   #playedFrom: FrameNumber = 0;
+  /** Playback will stop by itself at a coming frame, such as a scene. */
+  #hasDestination = false;
   readonly #recent = new RecentMoments();
 
   constructor(lookahead: Lookahead) {
@@ -77,6 +81,10 @@ export class Pacer {
     this.#firstScene = firstScene;
   }
 
+  setHasDestination(hasDestination: boolean): void {
+    this.#hasDestination = hasDestination;
+  }
+
   /** Returns how far the playhead may move in `seconds` of real time, and the narration for that stretch. */
   advance(cursor: FrameNumber, now: VirtualTime, seconds: number, headlineLetters = 0): Reach & Narration {
     const known = this.#lookahead.look(now);
@@ -104,15 +112,19 @@ export class Pacer {
     const isKnown = next !== undefined || known >= now + 2 * pace.election;
     if (next === undefined && isKnown) {
       const quiet = this.#lookahead.quietAfter(cursor);
+      const isHurrying = this.#hasDestination && unread === 0;
+      const idle = isHurrying ? Math.max(0, Math.min(back, now - this.#began) - TO_SCENE.heartbeats * pace.heartbeat) : 0;
       const leap = unread === 0 && quiet > 2 * pace.election ? quiet : 0;
       const speed = Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
+      // A moment may lie just beyond what is known.
+      const skipped = Math.min(TO_SCENE.growth * idle * seconds, pace.election);
       return {
-        time: now + speed * seconds,
+        time: now + speed * seconds + skipped,
         most: Number.MAX_SAFE_INTEGER,
         ...held,
-        ...this.#leapOf(leap, seconds),
+        ...this.#leapOf(Math.max(leap, idle), seconds),
         isPrelude: false,
-        calm: unread === 0 && leap === 0,
+        calm: unread === 0 && leap === 0 && !isHurrying,
       };
     }
     // What is not known yet may be near.

@@ -118,6 +118,7 @@ export class Player {
   play(until: FrameNumber = Number.POSITIVE_INFINITY): void {
     this.#requestCount += 1;
     this.#until = until;
+    this.#pacer.setHasDestination(Number.isFinite(until));
     if (!this.#isPlaying()) {
       this.#now = this.#restingTime();
       this.restsAt = 0;

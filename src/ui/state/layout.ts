@@ -73,8 +73,11 @@ export const useIsPhone = mediaQuery('(max-width: 699px), (max-width: 899px) and
 /** An upright phone: the narration has no room beside the headline. */
 export const useIsUprightPhone = mediaQuery('(max-width: 599px)');
 
-/** The mode and the speed fit into the row of playback and commands. */
-export const useHasLongRow = mediaQuery('(min-width: 1120px)');
+/** The mode, the speed and Undo fit into the row of playback and commands. */
+export const useHasLongRow = mediaQuery('(min-width: 1270px)');
+
+/** That row has no room for both its labels and the buttons of Manual. */
+export const useHasShortRow = mediaQuery('(900px <= width < 1080px)');
 
 /** There is room for Events in a column of its own. */
 export const useIsWide = mediaQuery('(min-width: 1600px)');

@@ -26,14 +26,15 @@ test('timeline: every lane by name, the terms, marks that fit, and where the pla
   world.runTo(world.head.number + 200);
   const head = world.head.number;
   const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, head, world.setup);
-  const marks = [0, 100, 200].map((frame) => ({ type: 'leader' as const, frame, node: 1 }));
+  const marks = [0, 100, 200].map((frame) => ({ type: 'leader' as const, frame, label: 'elected' }));
   const drawing = timelineDrawing(index, marks, 100, EN, 'Timeline');
   expectInside(drawing);
   const { term, roles, faults, clients } = EN.timeline.lanes;
-  expect(wordsOf(drawing)).toEqual(expect.arrayContaining(['Timeline', term, roles, faults, clients, 't1', `Step 100 of ${head}`]));
+  expect(wordsOf(drawing)).toEqual(expect.arrayContaining(['Timeline', term, roles, faults, clients, 'elected', `Step 100 of ${head}`]));
+  expect(wordsOf(drawing)).toContainEqual(expect.stringContaining(`Term 1: node ${leader} wins`));
   const fills = drawing.layers.flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.type === 'path' ? (shape.fill ?? []) : [])));
-  expect(fills).toEqual(expect.arrayContaining(['ink', 'role-down', 'accent', 'term-1']));
-  expect(drawing.layers.filter(({ shapes }) => shapes.length === 1 && shapes[0]?.type === 'path')).toHaveLength(3);
+  expect(fills).toEqual(expect.arrayContaining(['role-down', 'accent', 'term-1']));
+  expect(wordsOf(drawing).filter((words) => words === 'elected')).toHaveLength(3);
 });
 
 test('a heading and a stamp make room for themselves', () => {

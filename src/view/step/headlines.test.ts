@@ -73,7 +73,7 @@ test('a newcomer is led from the crash to the restart, the partition, the write 
   const { leader } = settled();
   const others = [1, 2, 3, 4, 5].filter((id) => id !== leader);
   expect(settled(crash(others[0] as number)).idea.act).toBe('restart');
-  expect(settled(crash(others[0] as number), () => ({ type: 'restart', node: others[0] as number })).idea.act).toBe('partition');
+  expect(settled(crash(others[0] as number), () => ({ type: 'restart', node: others[0] as number })).idea.act).toBe('isolate');
   const halves = partition([[leader, ...others.slice(0, 2)], others.slice(2)]);
   expect(settled(halves).idea.act).toBe('write');
   const write = (node: number): Command => ({ type: 'request', node, op: { type: 'put', key: 'x', value: '7' } });

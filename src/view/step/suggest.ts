@@ -23,7 +23,7 @@ export function invitation({ story }: Catalogue, frame: Frame, done: readonly Co
   if (down !== undefined) return { act: 'restart', text: words.restart(down.id) };
   if (!has('crash'))
     return { act: 'crash', text: words.crash(leaderOf(frame)?.conf.voters.length ?? frame.nodes.length), offersCourse: done.length === 0 };
-  if (!has('partition', 'topology', 'cut')) return { act: 'partition', text: words.partition };
+  if (frame.nodes.length > 1 && !has('partition', 'topology', 'cut')) return { act: 'isolate', text: words.isolate };
   return write ?? { act: undefined, text: words.more, offersCourse: true };
 }
 

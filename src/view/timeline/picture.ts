@@ -6,23 +6,21 @@ import type { Ink, PathShape, Shape } from '../drawing/shapes.ts';
 import { filled, stroke, word } from '../drawing/shapes.ts';
 import { termLook } from '../frame/looks.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { bandWordings, fittingWording, termBands } from './bands.ts';
 import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, type LanePath, lineEnd, ROLE_ROWS, ROW, rolePaths } from './lane-paths.ts';
-import { MARK_PATHS } from './mark-paths.ts';
+import { type MarkType, type PlacedMark, placeMarks, type TimelineMark } from './marks.ts';
 import type { RunIndex } from './run-index.ts';
-import type { MarkType, TimelineMark } from './timeline.ts';
-import { frameScale, placeMarks } from './timeline.ts';
+import { frameScale } from './timeline.ts';
 
-/** Pixels: of the line, of a mark, of the tape of terms, between lanes, and of the place shown below. */
+/** Pixels: of the line, of a mark, of the tape of terms, between lanes, of the place shown below, and of a tick. */
 const LINE = 1_040;
 const MARK = 16;
 const TAPE = 18;
 const BETWEEN = 6;
 const FOOT = 28;
-/** A piece of the tape is named when it is so wide. */
-const NAMED = 26;
+const TICK = 5;
 
 const MARK_INKS: Partial<Record<MarkType, Ink>> = {
-  leader: 'ink',
   violation: 'violation',
   bookmark: 'accent',
   breakpoint: 'accent',
@@ -59,7 +57,7 @@ export function timelineDrawing(
   const { lanes: words } = text.timeline;
   const roles = lanes.roles.length > ROLE_ROWS ? 1 : lanes.roles.length;
   const rows = [
-    { name: words.term, height: TAPE, shapes: tapeShapes(tape, last.number, end) },
+    { name: words.term, height: TAPE, shapes: bandShapes(run, shown, text) },
     { name: words.roles, height: roles * ROW, shapes: laneShapes(rolePaths(lanes, tape, line)) },
     { name: words.faults, height: FAULT_ROWS * ROW, shapes: laneShapes(faultPaths(lanes.faults, line)) },
     { name: words.clients, height: CALL_ROWS * ROW, shapes: laneShapes(callPaths(lanes.calls, line)) },
@@ -74,39 +72,33 @@ export function timelineDrawing(
     top += height + BETWEEN;
     return made;
   });
-  const signs = placeMarks(marks, end, LINE, MARK).map(({ mark, at }) =>
-    layer([markShape(mark.type)], left + Math.round(at * LINE * 10) / 10, MARK / 2),
-  );
+  const signs = placeMarks(marks, end, LINE, MARK).map((placed) => layer(markShapes(placed), left + Math.round(placed.at * LINE)));
   const here = layer(playhead(scale(shown) * LINE, top, text.screen.transport.position(shown, last.number)), left);
   return headed(title, left + LINE + MARGIN, top + FOOT, [...drawn, ...signs, here]);
 }
 
-function markShape(type: MarkType): Shape {
-  const { d, solid } = MARK_PATHS[type];
-  const ink = MARK_INKS[type] ?? 'ink-muted';
-  return stroke(d, ink, 1.6, { fill: solid ? ink : undefined });
+function markShapes({ mark, labelShift }: PlacedMark<TimelineMark>): readonly Shape[] {
+  const ink = MARK_INKS[mark.type] ?? 'ink-muted';
+  const tick = stroke(`M0 ${MARK + BETWEEN}v-${TICK}`, ink, 1.5);
+  return labelShift === undefined ? [tick] : [tick, word(Math.round(labelShift), MARK - 3, mark.label, ink)];
 }
 
 function laneShapes(paths: readonly LanePath<string>[]): readonly Shape[] {
   return paths.map(({ look, d, fill = 'ink-muted', opacity }) => filled(d, fill, { ...(opacity && { opacity }), ...LOOKS[look] }));
 }
 
-/** Terms and who leads; paler where nobody does. */
-function tapeShapes(tape: RunIndex['tape'], head: FrameNumber, end: FrameNumber): readonly Shape[] {
-  const scale = frameScale(end);
-  return tape.flatMap(({ from, term, leader }, i) => {
-    const x = scale(from) * LINE;
-    const width = scale(tape[i + 1]?.from ?? head) * LINE - x;
-    const fill = `term-${termLook(term).slot}`;
-    const piece = filled(rectangle({ x, y: 0, width, height: TAPE }), fill, {
-      stroke: 'surface',
-      width: 1,
-      opacity: leader === 0 ? 0.45 : 1,
-    });
-    const named = width >= NAMED && term > 0 && term !== tape[i - 1]?.term;
-    return named
-      ? [piece, word(x + 4, TAPE - 5, `t${term}`, leader === 0 ? 'ink' : `${fill}-ink`, { anchor: 'start', bold: true })]
-      : [piece];
+/** A band is paler where its term has no leader. */
+function bandShapes(run: RunIndex, shown: FrameNumber, text: Catalogue): readonly Shape[] {
+  const scale = frameScale(lineEnd(run.last.number));
+  return termBands(run, run.last.number).flatMap((band) => {
+    const tinted = (from: FrameNumber, to: FrameNumber, opacity: number): Shape => {
+      const box = { x: scale(from) * LINE, y: 0, width: (scale(to) - scale(from)) * LINE, height: TAPE };
+      return filled(rectangle(box), `term-${termLook(band.lastTerm).slot}`, { stroke: 'surface', width: 1, opacity });
+    };
+    const wordings = bandWordings(band, shown, run.gaps.before(band.lastTerm), text);
+    const label = fittingWording(wordings, (scale(band.to) - scale(band.from)) * LINE);
+    const words = label === undefined ? [] : [word(scale(band.from) * LINE + 5, TAPE - 5, label, 'ink', { anchor: 'start', bold: true })];
+    return [tinted(band.from, band.to, 0.1), ...band.led.map(({ from, to }) => tinted(from, to, 0.22)), ...words];
   });
 }
 

@@ -1,11 +1,19 @@
 /** What the event list and the timeline need to know of every frame, found once a frame and added to as the run grows. */
 
-import type { ClusterSetup, Frame, FrameNumber } from '#sim';
+import type { NodeId, Term } from '#raft';
+import type { ClusterSetup, Frame, FrameNumber, NodeView } from '#sim';
 import { LeaderGaps, lastAtMost, nodeOf, stillTrue } from '#sim';
 import type { Lanes } from './lanes.ts';
 import { addToLanes, emptyLanes } from './lanes.ts';
 import type { TapePiece } from './timeline.ts';
 import { extendTape } from './timeline.ts';
+
+/** A node has become the leader of a term. */
+export interface Win {
+  readonly frame: FrameNumber;
+  readonly term: Term;
+  readonly node: NodeId;
+}
 
 export interface RunIndex {
   /** The last frame that is in the index. */
@@ -14,6 +22,8 @@ export interface RunIndex {
   readonly told: readonly FrameNumber[];
   /** Terms and leaders. */
   readonly tape: readonly TapePiece[];
+  /** Ascending by frame. Unlike the tape, it includes a win that comes after a higher term has begun. */
+  readonly wins: readonly Win[];
   /** Shared by the indexes of one run. */
   readonly gaps: LeaderGaps;
   /** Roles, faults and clients. */
@@ -47,6 +57,7 @@ export function extendRunIndex(
   const told = known === undefined ? [0] : (known.told as FrameNumber[]);
   let last = known?.last ?? frameAt(0);
   let tape = known?.tape ?? extendTape([], last);
+  let wins = known?.wins ?? winsIn(last, undefined);
   const lanes = known?.lanes ?? emptyLanes();
   const gaps = known?.gaps ?? new LeaderGaps();
   if (known === undefined) addToLanes(lanes, last, undefined, setup);
@@ -54,11 +65,22 @@ export function extendRunIndex(
     const frame = frameAt(number);
     if (!isQuiet(frame, last)) told.push(number);
     tape = extendTape(tape, frame);
+    const newWins = winsIn(frame, last);
+    if (newWins.length > 0) wins = [...wins, ...newWins];
     addToLanes(lanes, frame, last, setup);
     gaps.add(frame);
     last = frame;
   }
-  return { last, told, tape, gaps, lanes };
+  return { last, told, tape, wins, gaps, lanes };
+}
+
+function winsIn({ number, nodes }: Frame, previous: Frame | undefined): readonly Win[] {
+  const hasWon = ({ state, term }: NodeView, position: number): boolean => {
+    if (state !== 'StateLeader') return false;
+    const before = previous?.nodes[position];
+    return before?.state !== 'StateLeader' || before.term !== term;
+  };
+  return nodes.filter(hasWon).map(({ id, term }) => ({ frame: number, term, node: id }));
 }
 
 /** The place in an ascending list of the last number that is at most `value`; -1 when there is none. */

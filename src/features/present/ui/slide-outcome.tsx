@@ -9,5 +9,5 @@ export function outcomeWithLines({ outcome }: StepSentences): OutcomeText | unde
 }
 
 export function SlideOutcome({ outcome }: { readonly outcome: OutcomeText }): ReactNode {
-  return <OutcomeBlock outcome={outcome} buttons={outcome.remedy && <RemedyButton remedy={outcome.remedy} />} isSlide />;
+  return <OutcomeBlock outcome={outcome} buttons={outcome.remedy && <RemedyButton remedy={outcome.remedy} />} />;
 }

@@ -4,6 +4,7 @@ import { type CSSProperties, type ReactNode, useLayoutEffect } from 'react';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { FoldedStrip } from '../../playback/narration/folded-strip.tsx';
+import { HasTransport } from '../../playback/narration/has-transport.ts';
 import { useLongestNote } from '../../playback/narration/longest-note.ts';
 import { ReplacedNotice, useHasReplacedCommands } from '../../playback/narration/replaced-notice.tsx';
 import { Strip } from '../../playback/narration/strip.tsx';
@@ -22,6 +23,7 @@ interface CaptionProps {
   readonly isDetailed: boolean;
   /** A phone's sheet is open, and needs the room of the notes. */
   readonly hasSheet: boolean;
+  readonly isEmbed: boolean;
   /** The controls at the right of the headline. */
   readonly bar: ReactNode;
 }
@@ -30,7 +32,7 @@ interface CaptionProps {
  * The height depends on the layout (`--sentence`) and on the run's longest note, never on the step, so the picture keeps its size while
  * the user steps. A longer text scrolls. Only a lesson makes the caption higher, because its questions must be in sight.
  */
-export function Caption({ isDetailed, hasSheet, bar }: CaptionProps): ReactNode {
+export function Caption({ isDetailed, hasSheet, isEmbed, bar }: CaptionProps): ReactNode {
   const { open: lesson } = useLesson();
   const note = useLongestNote();
   const isEditingLogs = useIsEditorShown();
@@ -48,11 +50,13 @@ export function Caption({ isDetailed, hasSheet, bar }: CaptionProps): ReactNode 
       data-note={lesson === null && !isFolded ? note : undefined}
     >
       <div className={styles.caption} data-part="sentence" data-grows={lesson !== null} data-notice={hasNotice}>
-        {lesson === null ? (
-          <WithRing>{isFolded ? <FoldedStrip isDetailed={isDetailed} /> : <Strip isDetailed={isDetailed} />}</WithRing>
-        ) : (
-          <LessonArea lesson={lesson} />
-        )}
+        <HasTransport value={!isEmbed}>
+          {lesson === null ? (
+            <WithRing>{isFolded ? <FoldedStrip isDetailed={isDetailed} /> : <Strip isDetailed={isDetailed} />}</WithRing>
+          ) : (
+            <LessonArea lesson={lesson} />
+          )}
+        </HasTransport>
         {hasNotice && <ReplacedNotice className={styles.notice} />}
       </div>
       <div ref={barBox} className={styles.bar}>

@@ -97,7 +97,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
         <Throttled rate={isLarge ? 'medium' : 'fast'}>
           {header}
           <div className={styles.middle} data-part="middle">
-            {hasCaption && <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} bar={bar} />}
+            {hasCaption && <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} isEmbed={embed !== undefined} bar={bar} />}
             {!isDeciding && <ViewHeading />}
             {comparison !== undefined && (
               <ComparedStage

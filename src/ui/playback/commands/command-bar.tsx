@@ -95,7 +95,7 @@ function CommandButton({ command, playsOn, applies }: CommandButtonProps): React
       // The second click of a double click would crash or restart another node.
       onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command, playsOn)}
     >
-      <span className={styles.long}>{command === 'restart' ? short : label}</span>
+      <span className={styles.long}>{applies ? label : short}</span>
       <span className={styles.short}>{short}</span>
     </Button>
   );

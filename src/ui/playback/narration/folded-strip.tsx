@@ -1,4 +1,4 @@
-/** The narration of a phone: the headline and the buttons. Why? opens the reason and an outcome's lines over the picture. */
+/** The narration of a phone: the headline, as much of the reason as fits, and the buttons. Why? opens the rest over the picture. */
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { lettersOf } from '#view/drawing';
 import { pauseAtHeadline } from '../../actions/time/step.ts';
@@ -6,6 +6,7 @@ import { Button } from '../../controls/button.tsx';
 import { useEscape } from '../../controls/escape-stack.ts';
 import { useSession, useText } from '../../session-context.tsx';
 import { onSidePanelChange } from '../../tabs.ts';
+import { explanationOf } from './explanation.ts';
 import styles from './folded-strip.module.css';
 import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
@@ -13,14 +14,13 @@ import { OutcomeActions } from './outcome/outcome-actions.tsx';
 import { OutcomeLines } from './outcome/outcome-lines.tsx';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
-import { UndoButton } from './undo-button.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
 import { type ShownNarration, useNarration } from './use-narration.ts';
 import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to fit beside the buttons. */
-const LONG_HEADLINE = 44;
+const LONG_HEADLINE = 38;
 
 export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
   const session = useSession();
@@ -28,6 +28,7 @@ export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): R
   const narration = useNarration();
   const { headline, outcome } = narration;
   const idea = useInvitation(outcome);
+  const explanation = explanationOf(narration, idea);
   const [isOpen, setOpen] = useIsReasonOpen();
   const reasonId = useId();
   const toggle = (): void => {
@@ -37,12 +38,18 @@ export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): R
   };
   return (
     <section className={styles.strip} aria-label={screen.narration.label}>
-      <h2 data-long={lettersOf(idea?.text ?? headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation}>
-        {idea?.text ?? <Sentence>{headline}</Sentence>}
-      </h2>
-      <UndoButton isIcon />
+      <div className={styles.text}>
+        <h2 data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation}>
+          <Sentence>{headline}</Sentence>
+        </h2>
+        {explanation && (
+          <p>
+            <Sentence>{explanation}</Sentence>
+          </p>
+        )}
+      </div>
       {idea && <InvitationButtons idea={idea.act === undefined ? idea : { ...idea, offersCourse: false }} />}
-      <NextButtons idea={idea} outcome={outcome} isDetailed={isDetailed} />
+      <NextButtons remedy={outcome?.remedy} isDetailed={isDetailed} />
       <Button kind="plain" className={styles.why} aria-expanded={isOpen} aria-controls={isOpen ? reasonId : undefined} onClick={toggle}>
         {layout.ask.button}
       </Button>

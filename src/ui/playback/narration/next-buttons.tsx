@@ -1,41 +1,28 @@
-/** The buttons that continue a run: an outcome's remedy, Start or Next, and the way back to a lesson. */
-import type { ReactNode } from 'react';
-import type { Invitation, OutcomeText } from '#view/step';
-import { Button } from '../../controls/button.tsx';
-import { Icon } from '../../controls/icon.tsx';
-import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useScene } from '../../state/scene.ts';
+/** The buttons that continue a run: an outcome's remedy, Start, and the way back to a lesson. An embed also has Undo and Next scene here. */
+import { type ReactNode, use } from 'react';
+import type { OutcomeText } from '#view/step';
+import { useSessionState } from '../../session-context.tsx';
 import { BackToLessonButton } from './back-to-lesson.tsx';
+import { HasTransport } from './has-transport.ts';
+import { NextSceneButton } from './next-scene-button.tsx';
 import { RemedyButton } from './outcome/remedy-button.tsx';
 import { StartButton } from './start-button.tsx';
+import { UndoButton } from './undo-button.tsx';
 
 interface NextButtonsProps {
-  readonly idea: Invitation | undefined;
-  readonly outcome: OutcomeText | undefined;
+  readonly remedy: OutcomeText['remedy'];
   readonly isDetailed: boolean;
 }
 
-export function NextButtons({ idea, outcome, isDetailed }: NextButtonsProps): ReactNode {
-  const session = useSession();
-  const text = useText();
-  const frame = useFrame();
+export function NextButtons({ remedy, isDetailed }: NextButtonsProps): ReactNode {
+  const hasTransport = use(HasTransport);
   const isAtStart = useSessionState((state) => state.isAtStart && !state.playing);
-  const { next } = useScene(frame.number);
   return (
     <>
-      {outcome?.remedy !== undefined && <RemedyButton remedy={outcome.remedy} />}
+      {!hasTransport && <UndoButton />}
+      {remedy !== undefined && <RemedyButton remedy={remedy} />}
       {isAtStart && <StartButton />}
-      {next !== undefined && !isAtStart && !isDetailed && (
-        <Button
-          kind={idea === undefined ? 'strong' : 'quiet'}
-          data-moves-run="play"
-          label={text.story.nextHint}
-          onClick={() => session.play(next.frame)}
-        >
-          {text.story.next}
-          <Icon name="forward" size={18} />
-        </Button>
-      )}
+      {!hasTransport && !isAtStart && !isDetailed && <NextSceneButton />}
       {!isDetailed && <BackToLessonButton />}
     </>
   );

@@ -2,19 +2,20 @@
 
 import type { ReactNode } from 'react';
 import { lettersOf } from '#view/drawing';
-import type { Invitation } from '#view/step';
+import type { Invitation, OutcomeText } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
 import { useIsUprightPhone } from '../../state/layout.ts';
 import { useScene } from '../../state/scene.ts';
+import { eventOf, explanationOf } from './explanation.ts';
 import { useIntroduction } from './introduction.ts';
 import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
-import { AllLinesButton, OutcomeBlock } from './outcome/outcome-block.tsx';
+import { RemedyButton } from './outcome/remedy-button.tsx';
+import { SummaryButton } from './outcome/summary-button.tsx';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
-import { UndoButton } from './undo-button.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
 import { isHolding, type ShownNarration, useNarration } from './use-narration.ts';
@@ -32,40 +33,25 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const { outcome, step } = narration;
   const idea = useInvitation(outcome);
   const isAtScene = useScene(frame.number).scene?.frame === frame.number && !playing;
-  const hasLines = outcome !== undefined && outcome.lines.length > 0 && !isDetailed;
-  const buttons = <NextButtons idea={idea} outcome={outcome} isDetailed={isDetailed} />;
+  // The remedy follows the sentence that suggests it, except on a phone, which has no room there.
+  const isPhone = useIsUprightPhone();
   const links = (
     <>
       {step > 0 && <WhyButtons step={step} />}
-      <UndoButton />
+      {outcome !== undefined && outcome.lines.length > 0 && (
+        <>
+          {' '}
+          <SummaryButton />
+        </>
+      )}
     </>
   );
   return (
-    <section
-      className={styles.strip}
-      aria-label={screen.narration.label}
-      data-playing={playing}
-      data-at-scene={isAtScene}
-      data-outcome={hasLines}
-    >
-      {hasLines ? (
-        <OutcomeBlock
-          outcome={outcome}
-          hint={idea?.text ?? (frame.manual && narration.skipped)}
-          links={links}
-          buttons={
-            <>
-              {idea && <InvitationButtons idea={idea} />}
-              {buttons}
-            </>
-          }
-        />
-      ) : (
-        <>
-          <StepText narration={narration} idea={idea} links={links} isDetailed={isDetailed} />
-          <div className={styles.buttons}>{buttons}</div>
-        </>
-      )}
+    <section className={styles.strip} aria-label={screen.narration.label} data-playing={playing} data-at-scene={isAtScene}>
+      <StepText narration={narration} idea={idea} remedy={isPhone ? undefined : outcome?.remedy} links={links} isDetailed={isDetailed} />
+      <div className={styles.buttons}>
+        <NextButtons remedy={isPhone ? outcome?.remedy : undefined} isDetailed={isDetailed} />
+      </div>
       <StepAnnouncer narration={narration} />
     </section>
   );
@@ -95,51 +81,52 @@ export function BareStrip({ hasWhy, isSilent }: BareStripProps): ReactNode {
 interface StepTextProps {
   readonly narration: ShownNarration;
   readonly idea: Invitation | undefined;
+  readonly remedy?: OutcomeText['remedy'];
   readonly links: ReactNode;
   readonly isDetailed: boolean;
 }
 
-function StepText({ narration, idea, links, isDetailed }: StepTextProps): ReactNode {
+function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps): ReactNode {
   const { story } = useText();
   const playing = useSessionState((state) => state.playing);
   const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
-  const { scene, place, of } = useScene(useFrame().number);
-  const { headline, reason, skipped, outcome } = narration;
+  const frame = useFrame();
+  const { scene, place, of } = useScene(frame.number);
+  const { headline, outcome } = narration;
+  const since = outcome?.lines.length ? outcome.since : undefined;
+  // In Manual, this line tells the user what to do next.
+  const skipped = since === undefined || frame.manual !== undefined ? narration.skipped : undefined;
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
-  const event = useIsUprightPhone() && !isDetailed ? undefined : narration.event;
+  const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration);
   const introduction = useIntroduction();
+  const reason = explanationOf(narration, playing || since !== undefined ? idea : undefined);
   const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
-  const showsSkipped = !playing && idea === undefined;
-  const position = [scene && story.scene(place, of), showsSkipped && skipped, isLeaping && story.state.fastForward];
-  const allLinks = (
-    <>
-      {links}
-      {outcome?.lines.length ? <AllLinesButton hidden={0} /> : null}
-    </>
-  );
+  const showsSkipped = !playing && idea === undefined && skipped !== undefined;
+  const position = [scene && story.scene(place, of), showsSkipped ? skipped : since, isLeaping && story.state.fastForward];
   return (
     <>
-      <p className={styles.scene} data-sentence={showsSkipped && skipped !== undefined}>
+      <p className={styles.scene} data-sentence={showsSkipped}>
         {position.filter(Boolean).join(' · ')}
       </p>
-      <h2 className={styles.headline} data-long={lettersOf(headline.text) > LONG_HEADLINE}>
+      <h2 className={styles.headline} data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation}>
         <Sentence>{headline}</Sentence>
       </h2>
       <p className={styles.reason}>
-        <span>{playing && idea ? idea.text : explanation}</span>
-        {event === undefined && allLinks}
+        <span>{explanation}</span>
+        {event === undefined && links}
       </p>
       {event !== undefined && (
         <p className={styles.event}>
           <span>
             <Sentence>{event}</Sentence>
           </span>
-          {allLinks}
+          {links}
         </p>
       )}
-      {idea && (
+      {(idea || remedy) && (
         <div className={styles.invitation}>
-          <InvitationButtons idea={idea} />
+          {idea && <InvitationButtons idea={idea} />}
+          {remedy && <RemedyButton remedy={remedy} />}
         </div>
       )}
       {isDetailed && <Upcoming />}

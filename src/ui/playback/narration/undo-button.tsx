@@ -1,4 +1,4 @@
-/** Offers to undo the user's last action, beside the narration. */
+/** Offers to undo the user's last action on the cluster. */
 import type { ReactNode } from 'react';
 import type { Act } from '#scenario';
 import { isEnabled, runAction } from '../../actions/action.ts';
@@ -9,12 +9,17 @@ import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { runState } from '../../state/run-state.ts';
 import { useHasReplacedCommands } from './replaced-notice.tsx';
-import styles from './story.module.css';
 
 /** The commands with which the run was opened. Opening a run can be undone too, but is no action on the cluster. */
 const opened = runState<{ readonly acts?: readonly Act[] }>({}, (_, session) => ({ acts: session.scenario().acts }));
 
-export function UndoButton({ isIcon = false }: { readonly isIcon?: boolean }): ReactNode {
+interface UndoButtonProps {
+  readonly className?: string | undefined;
+  /** With nothing to undo, the button is disabled instead of absent. */
+  readonly keepsPlace?: boolean;
+}
+
+export function UndoButton({ className = '', keepsPlace = false }: UndoButtonProps): ReactNode {
   const session = useSession();
   const { transport } = useText().screen;
   const { acts: original } = opened.useValue();
@@ -25,18 +30,12 @@ export function UndoButton({ isIcon = false }: { readonly isIcon?: boolean }): R
   const isOffered = useSessionState(({ canUndo }) => canUndo && hasActed && isEnabled(TIME_ACTIONS.undo, actionContext(session)));
   // The notice has its own Undo.
   const hasNotice = useHasReplacedCommands();
-  if (!isOffered || hasNotice) return null;
+  if (!keepsPlace && (!isOffered || hasNotice)) return null;
   const undo = (): void => runAction(TIME_ACTIONS.undo, actionContext(session));
-  if (isIcon) {
-    return (
-      <Button kind="icon" label={transport.undo} data-needs-page="" onClick={undo}>
-        <Icon name="undo" size={20} />
-      </Button>
-    );
-  }
   return (
-    <button type="button" className={`${styles.why} ${styles.undo}`} data-needs-page="" onClick={undo}>
-      <span>{transport.undo}</span>
-    </button>
+    <Button kind="plain" className={className} disabled={!isOffered && !hasNotice} data-needs-page="" onClick={undo}>
+      <Icon name="undo" size={16} />
+      {transport.undo}
+    </Button>
   );
 }

@@ -13,7 +13,7 @@ import { useIsNarrow } from '../../state/layout.ts';
 import { useRunIndex } from '../../state/run-index.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import styles from './compared-timeline.module.css';
-import { Tape } from './scrubber-lanes.tsx';
+import { Tape } from './tape.tsx';
 
 /** `isOwnRow`: it is not a part of the page's time row. */
 export function ComparedTimeline({ open, isOwnRow = false }: { readonly open: OpenComparison; readonly isOwnRow?: boolean }): ReactNode {

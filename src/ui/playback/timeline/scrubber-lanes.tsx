@@ -1,13 +1,12 @@
 /** The lanes under the marks: terms, roles, faults, clients. A few paths in all, whatever the run's length. */
 
 import { memo, useMemo } from 'react';
-import { termLook } from '#view/frame';
-import { textWidth } from '#view/stage';
-import type { LanePath, RunIndex } from '#view/timeline';
+import type { LanePath } from '#view/timeline';
 import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
 import { useText } from '../../session-context.tsx';
 import { useRunIndex } from '../../state/run-index.ts';
 import styles from './scrubber-lanes.module.css';
+import { Tape } from './tape.tsx';
 
 interface LanesProps {
   /** The frame at the right end. */
@@ -71,62 +70,5 @@ function Hatch() {
         <path className={styles.hatchLine} d="M0 0v5" />
       </pattern>
     </defs>
-  );
-}
-
-interface TapeProps {
-  readonly run: RunIndex;
-  /** Returns the place of a frame on the line, from 0 to 1. */
-  readonly scale: (frame: number) => number;
-  readonly width: number;
-}
-
-/** The terms of a run, in the colours of their entries. */
-export function Tape({ run: { tape, gaps, last, lanes }, scale, width }: TapeProps) {
-  const { screen, timeline } = useText();
-  const gapLabels = [timeline.afterGap.full, timeline.afterGap.short, timeline.afterGap.alone];
-  return (
-    <div className={styles.lane} data-lane="term">
-      <span className={styles.name}>{timeline.lanes.term}</span>
-      <div className={styles.tape}>
-        {tape.map((piece, i) => {
-          const from = scale(piece.from);
-          const to = scale(tape[i + 1]?.from ?? last.number);
-          const look = termLook(piece.term);
-          const leader = piece.leader === 0 ? screen.stage.nobodyLeads : screen.stage.leads(piece.leader);
-          const gap = piece.leader === 0 ? undefined : gaps.before(piece.term);
-          const withGap = gap === undefined ? [] : gapLabels.map((words) => words(screen.term(piece.term), screen.millis(gap)));
-          const labels = [...withGap, screen.term(piece.term), `${piece.term}`];
-          return (
-            <span
-              key={piece.from}
-              className={styles.piece}
-              data-led={piece.leader !== 0}
-              title={screen.transport.tape(piece.term, leader)}
-              style={{
-                left: `${from * 100}%`,
-                width: `${(to - from) * 100}%`,
-                background: `color-mix(in srgb, var(--term-${look.slot}) ${piece.leader === 0 ? 35 : 100}%, var(--surface))`,
-                color: piece.leader === 0 ? 'var(--ink)' : `var(--term-${look.slot}-ink)`,
-              }}
-            >
-              <span data-topic="terms">
-                {piece.term > 0 &&
-                  (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
-                  labels.find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
-              </span>
-            </span>
-          );
-        })}
-        {lanes.outages.map(({ from, to = last.number }) => (
-          <span
-            key={from}
-            className={styles.outage}
-            title={timeline.outage}
-            style={{ left: `${scale(from) * 100}%`, width: `${(scale(to) - scale(from)) * 100}%` }}
-          />
-        ))}
-      </div>
-    </div>
   );
 }

@@ -20,13 +20,19 @@ export function useAllMarks(): readonly AnyMark[] {
   const stops = useStops();
   return useMemo(() => {
     const happened = moments.flatMap((moment) => {
-      const type = markOf(moment);
-      const { frame, parts } = moment;
-      const name = () => momentHeadline(narratedRun(session), moment, session.store.getState().head, text);
-      return type === undefined ? [] : [{ type, frame, node: parts[0]?.node ?? 0, name: name() }];
+      const mark = markOf(moment, text);
+      return mark === undefined
+        ? []
+        : [{ ...mark, name: momentHeadline(narratedRun(session), moment, session.store.getState().head, text) }];
     });
-    const own = bookmarks.map(({ frame, name }) => ({ type: 'bookmark' as const, frame, node: 0, name: timeline.bookmark(name) }));
-    const stopped = stops.map((frame) => ({ type: 'breakpoint' as const, frame, node: 0, name: timeline.breakpoint }));
+    const words = timeline.marks;
+    const own = bookmarks.map(({ frame, name }) => ({
+      type: 'bookmark' as const,
+      frame,
+      label: words.bookmark,
+      name: timeline.bookmark(name),
+    }));
+    const stopped = stops.map((frame) => ({ type: 'breakpoint' as const, frame, label: words.breakpoint, name: timeline.breakpoint }));
     return [...happened, ...own, ...stopped];
   }, [moments, bookmarks, stops, text, timeline, session]);
 }

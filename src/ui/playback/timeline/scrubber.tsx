@@ -1,11 +1,11 @@
 /** The line of all frames: marks for what happened, lanes for how it was, and a slider over them. */
 
-import { type FormEvent, memo, useLayoutEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, type FormEvent, memo, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import type { PlacedMark } from '#view/timeline';
 import { lineEnd, placeMarks } from '#view/timeline';
 import { useBox } from '../../controls/use-box.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { MarkSign } from './mark-signs.tsx';
+import { useIsAsking } from '../../state/stage-scene.ts';
 import styles from './scrubber.module.css';
 import { ScrubberLanes } from './scrubber-lanes.tsx';
 import type { AnyMark } from './scrubber-marks.ts';
@@ -40,6 +40,7 @@ function Slider({ end }: { readonly end: number }) {
     if (input.current === null) return;
     if (input.current.max !== `${end}`) input.current.max = `${end}`;
     input.current.valueAsNumber = cursor;
+    input.current.style.setProperty('--played', `${cursor / Math.max(1, end)}`);
     input.current.setAttribute('aria-valuetext', transport.position(cursor, head));
   }, [cursor, head, end, transport]);
   return useMemo(() => {
@@ -55,32 +56,40 @@ function Slider({ end }: { readonly end: number }) {
 const Marks = memo(function Marks({ width, end }: { readonly width: number; readonly end: number }) {
   const marks = useAllMarks();
   const placed = useMemo(() => placeMarks(marks, end, width, GAP), [marks, end, width]);
+  const passedCount = useSessionState(({ cursor }) => placed.findLastIndex(({ mark }) => mark.frame <= cursor) + 1);
+  const visible = useIsAsking() ? placed.slice(0, passedCount) : placed;
   return (
     <div className={styles.marks}>
-      {placed.map((each) => (
-        <MarkButton key={each.mark.frame} placed={each} />
+      {visible.map((each, position) => (
+        <MarkButton key={each.mark.frame} placed={each} isAhead={position >= passedCount} />
       ))}
     </div>
   );
 });
 
-function MarkButton({ placed: { mark, at } }: { readonly placed: PlacedMark<AnyMark> }) {
+interface MarkButtonProps {
+  readonly placed: PlacedMark<AnyMark>;
+  /** The mark comes after the current step, so its headline could name a winner. */
+  readonly isAhead: boolean;
+}
+
+function MarkButton({ placed: { mark, at, labelShift }, isAhead }: MarkButtonProps): ReactNode {
   const session = useSession();
   const { screen } = useText();
-  const name = `${mark.name}, ${screen.events.row(mark.frame)}`;
+  const name = isAhead && mark.type !== 'bookmark' ? mark.label : mark.name;
+  const title = `${name}, ${screen.events.row(mark.frame)}`;
   return (
     <button
       type="button"
       className={styles.mark}
-      style={{ left: `${at * 100}%` }}
+      style={{ left: `${at * 100}%`, '--shift': `${labelShift ?? 0}px` } as CSSProperties}
       data-type={mark.type}
+      data-label={labelShift === undefined ? undefined : mark.label}
       data-low=""
       tabIndex={-1}
-      aria-label={name}
-      title={name}
+      aria-label={name === mark.label ? title : `${mark.label}: ${title}`}
+      title={title}
       onClick={() => session.seek(mark.frame)}
-    >
-      <MarkSign type={mark.type} />
-    </button>
+    />
   );
 }

@@ -12,6 +12,7 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
   const playing = useSessionState((state) => state.playing);
   const atStart = useSessionState((state) => state.cursor === 0);
   const atEnd = useSessionState((state) => state.cursor === state.head);
+  const playLabel = playing ? transport.pause : transport.play;
   return (
     <div className={styles.steps}>
       {withEnds && (
@@ -19,19 +20,17 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
           <Icon name="start" size={20} />
         </Button>
       )}
-      <Button kind="icon" label={transport.previous} disabled={atStart} onClick={() => void stepOnce(session, -1)}>
-        <Icon name="previous" size={20} />
+      <Button className={styles.step} label={transport.previous} disabled={atStart} onClick={() => void stepOnce(session, -1)}>
+        <Icon name="left" size={16} />
+        <span>{transport.back}</span>
       </Button>
-      <Button
-        kind="strong"
-        className={styles.play}
-        label={playing ? transport.pause : transport.play}
-        onClick={() => (playing ? pauseAtHeadline(session) : session.play())}
-      >
-        <Icon name={playing ? 'pause' : 'play'} size={22} />
+      <Button kind="strong" className={styles.play} label={playLabel} onClick={() => (playing ? pauseAtHeadline(session) : session.play())}>
+        <Icon name={playing ? 'pause' : 'play'} size={18} />
+        <span>{playLabel}</span>
       </Button>
-      <Button kind="icon" label={transport.next} onClick={() => void stepOnce(session, 1)}>
-        <Icon name="next" size={20} />
+      <Button className={styles.step} label={transport.next} onClick={() => void stepOnce(session, 1)}>
+        <span>{transport.forward}</span>
+        <Icon name="right" size={16} />
       </Button>
       {withEnds && (
         <Button kind="icon" label={transport.end} disabled={atEnd} onClick={() => session.seek(session.store.getState().head)}>

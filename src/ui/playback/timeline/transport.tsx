@@ -6,12 +6,16 @@ import { lazy } from '../../controls/loading/lazy.ts';
 import { useSessionState, useText } from '../../session-context.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { useComparison } from '../../state/comparison.ts';
-import { useHasLongRow, useIsNarrow, useMoreDetail } from '../../state/layout.ts';
+import { useHasLongRow, useHasShortRow, useIsNarrow, useMoreDetail } from '../../state/layout.ts';
+import { useLesson } from '../../state/open-lesson.ts';
 import { CommandBar, type CommandName, Commands } from '../commands/command-bar.tsx';
 import { MoreMenu } from '../commands/more-menu.tsx';
 import { StageBar } from '../commands/stage-bar.tsx';
 import { ModeSwitch, useIsManual, WaitingMessageButtons } from '../free-play/manual-controls.tsx';
 import { SkipButton } from '../free-play/skip-button.tsx';
+import { useLongestNote } from '../narration/longest-note.ts';
+import { NextSceneButton } from '../narration/next-scene-button.tsx';
+import { UndoButton } from '../narration/undo-button.tsx';
 import { Scrubber } from './scrubber.tsx';
 import { SpeedMenu } from './speed.tsx';
 import { Steps } from './steps.tsx';
@@ -26,8 +30,21 @@ export function Transport(): ReactNode {
   const hasLongRow = useHasLongRow();
   const isManual = useIsManual();
   const open = useComparison();
+  const isTight = useHasShortRow() && isManual;
+  const { open: lesson } = useLesson();
+  const hasNotes = useLongestNote() !== undefined;
+  const hasNextScene = !useMoreDetail() && hasNotes && lesson === null && open === undefined;
+  // A challenge has its own Undo.
+  const undo = lesson?.kind !== 'challenges' && <UndoButton className={styles.undo} keepsPlace />;
   return (
-    <section className={styles.transport} aria-label={screen.transport.label} id="transport" data-paper="no" data-manual={isManual}>
+    <section
+      className={styles.transport}
+      aria-label={screen.transport.label}
+      id="transport"
+      data-paper="no"
+      data-manual={isManual}
+      data-tight={isTight}
+    >
       <div className={styles.timeline}>
         {open === undefined ? <Scrubber /> : <ComparedTimeline open={open} />}
         {!(isNarrow && open !== undefined) && <TimeMenu />}
@@ -37,27 +54,36 @@ export function Transport(): ReactNode {
             <ModeSwitch />
           </>
         )}
+        {open === undefined && (hasLongRow ? <Skip /> : undo)}
+        {hasNextScene && <NextSceneButton className={styles.nextScene} keepsPlace />}
       </div>
-      {isNarrow ? <ShortRow /> : <FullRow withMode={hasLongRow} />}
+      {isNarrow ? <ShortRow /> : <FullRow isLong={hasLongRow} undo={undo} />}
     </section>
   );
 }
 
+/** Skipping to the outcome is offered once the user has changed the run. In Manual, Deliver all does that. */
+function Skip(): ReactNode {
+  const isManual = useIsManual();
+  const isChanged = useSessionState(({ canUndo }) => canUndo);
+  return <SkipButton isHidden={isManual || !isChanged} />;
+}
+
 /** The mode stands before the controls that depend on it, so that it stays under the pointer. */
-function FullRow({ withMode }: { readonly withMode: boolean }): ReactNode {
+function FullRow({ isLong, undo }: { readonly isLong: boolean; readonly undo: ReactNode }): ReactNode {
   const isManual = useIsManual();
   const isCompared = useComparison() !== undefined;
-  const isChanged = useSessionState(({ canUndo }) => canUndo);
   // With More detail, the user steps through the effect of a command.
   const playsOn = !useMoreDetail();
   const hasCommands = !useIsEditorShown();
   return (
     <div className={styles.row}>
       <Steps />
-      {withMode && <ModeSwitch />}
-      {withMode && !isManual && <SpeedMenu />}
-      {isManual ? <WaitingMessageButtons /> : !isCompared && <SkipButton isHidden={!isChanged} />}
+      {isLong && <ModeSwitch />}
+      {isLong && !isManual && <SpeedMenu />}
+      {isManual ? <WaitingMessageButtons /> : !isCompared && !isLong && <Skip />}
       {hasCommands && <CommandBar playsOn={playsOn} />}
+      {isLong && undo}
     </div>
   );
 }

@@ -6,6 +6,7 @@ import type { Catalogue } from '../../text/catalogue.ts';
 import { type Sentence, sentenceOf, withReferences } from '../../text/references.ts';
 import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
+import { type Gist, gistOf } from './gist.ts';
 import { headlineOf, MANY } from './headline.ts';
 import {
   electionsLine,
@@ -37,6 +38,8 @@ export interface OutcomeText {
   readonly headline: Sentence;
   /** The present state, and its remedy. */
   readonly now: Sentence | undefined;
+  /** What adds most to the headline. Undefined if the outcome has no lines. */
+  readonly gist: Gist | undefined;
   /** Says which steps the outcome covers. */
   readonly since: string;
   /** In reading order, with `now` among them. It is empty if the steps have no history worth telling. */
@@ -78,19 +81,22 @@ export function describeOutcome(
     faultsLine(summary, text),
     now === undefined ? undefined : ({ key: 'now', label: text.summary.label.now, text: now, step: to, rank: 'now' } as const),
   ];
+  const shown = isBrief && !isWhole ? [] : lines.filter((line) => line !== undefined);
+  const isTroubled = state !== undefined && state.type !== 'healthy';
   return {
     headline: sentenceOf(headline.text ?? ownHeadline),
     now: now === undefined ? undefined : sentenceOf(now),
     since: text.summary.since(from),
-    lines: isBrief && !isWhole ? [] : lines.filter((line) => line !== undefined).map(lineOf),
+    gist: gistOf(shown, { isTroubled, leaderCount: summary.leaders.length }, text),
+    lines: shown.map(lineOf),
     remedy: state && remedyButton(state, catalogue),
     hasViolation: summary.violations.length > 0,
     isHealthy: state?.type === 'healthy',
   };
 }
 
-export function lineOf({ text, rank, ...line }: TaggedLine): OutcomeLine {
-  return { ...line, text: sentenceOf(text), priority: RANKS.indexOf(rank) };
+export function lineOf({ key, label, text, step, rank }: TaggedLine): OutcomeLine {
+  return { key, label, step, text: sentenceOf(text), priority: RANKS.indexOf(rank) };
 }
 
 /** True if the user has done nothing in the range, and the cluster has at most elected its leader. */

@@ -13,7 +13,7 @@ import { hasSucceeded, keepsCommits, requestLabel, requestText, statusOf, steady
 import { returnClauses } from './return-text.ts';
 
 /** The lines in the order in which they get room, from the first to the last. */
-export const RANKS = ['safety', 'subject', 'leaders', 'failed', 'now', 'count', 'event', 'elections', 'request', 'faults', 'hint'] as const;
+export const RANKS = ['safety', 'subject', 'leaders', 'failed', 'now', 'count', 'event', 'elections', 'request', 'faults'] as const;
 
 /** The kinds of line, in the order in which a comparison lists them. */
 export const LINE_KINDS = [
@@ -41,6 +41,8 @@ export interface TaggedLine {
   /** The step to which the line leads. */
   readonly step: FrameNumber;
   readonly rank: (typeof RANKS)[number];
+  /** The line reports a write that was lost or discarded. */
+  readonly isLoss?: boolean;
 }
 
 /** More requests than this are counted, and only the latest and the failed ones among them are listed. */
@@ -127,7 +129,12 @@ export function requestLine(fate: RequestFate, frame: Frame, isDoomed: boolean, 
     label: requestLabel(fate, text),
     text: requestText(fate, frame, isDoomed, text),
     step: lastChangeOf(fate),
+    isLoss: isLostWrite(fate, frame),
   };
+}
+
+function isLostWrite(fate: RequestFate, frame: Frame): boolean {
+  return fate.kind.type === 'write' && ['lost', 'missed', 'discarded'].includes(statusOf(fate, frame));
 }
 
 function countLines({ requests }: Summary, frame: Frame, { summary: words }: Catalogue): readonly TaggedLine[] {
@@ -141,7 +148,7 @@ function countLines({ requests }: Summary, frame: Frame, { summary: words }: Cat
         ? words.reads(all.length, acknowledged, count('stale'))
         : words.writes(all.length, committed, acknowledged, count('lost'), keepsCommits(frame));
     const step = Math.max(...all.map(lastChangeOf));
-    return all.length === 0 ? [] : { key: type, label: words.label[type], text, step, rank: 'count' };
+    return all.length === 0 ? [] : { key: type, label: words.label[type], text, step, rank: 'count', isLoss: count('lost') > 0 };
   });
 }
 
@@ -154,7 +161,8 @@ function steadyLine({ steady, to }: Summary, frame: Frame, text: Catalogue): rea
     discarded.length > 0 ? words.steadyDiscarded(discarded.length) : undefined,
   ];
   const step = discarded.at(-1)?.discarded?.frame ?? to;
-  return [{ key: 'steady', label: words.label.write, text: sentences({ text }, ...counts) ?? '', step, rank: 'count' }];
+  const isLoss = discarded.length > 0 || steady.missed > 0;
+  return [{ key: 'steady', label: words.label.write, text: sentences({ text }, ...counts) ?? '', step, rank: 'count', isLoss }];
 }
 
 export function returnsLine(summary: Summary, text: Catalogue): TaggedLine | undefined {

@@ -129,8 +129,6 @@ export const SCREEN_EN = {
     commitOf: (commit: Index, last: Index) => `c${commit}/${last}`,
     votedFor: (vote: NodeId) => `voted for ${vote}`,
     messagesMany: (count: number) => `${count} messages in flight`,
-    nobodyLeads: 'no leader',
-    leads: (id: NodeId) => `node ${id} is leader`,
   },
   status: {
     flying: '',
@@ -333,10 +331,12 @@ export const SCREEN_EN = {
   transport: {
     label: 'Playback',
     restart: 'Go to the start',
-    previous: 'Previous event',
+    back: 'Back',
+    previous: 'Back: previous event',
     play: 'Play',
     pause: 'Pause',
-    next: 'Next event',
+    forward: 'Step',
+    next: 'Step: next event',
     end: 'Go to the latest step',
     undo: 'Undo',
     redo: 'Redo',
@@ -352,6 +352,5 @@ export const SCREEN_EN = {
     position: (step: number, head: number) => `Step ${step} of ${head}`,
     step: 'step',
     goTo: 'Go to …',
-    tape: (term: Term, leader: string) => `Term ${term}, ${leader}`,
   },
 };

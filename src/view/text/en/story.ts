@@ -114,7 +114,7 @@ export const STORY_EN = {
   try: {
     crash: (voters: number) =>
       `${NUMBERS[voters] ?? voters} ${voters === 1 ? 'node has' : 'nodes have'} elected a leader. Try crashing it.`,
-    partition: 'The cluster survived the crash. Now partition the network.',
+    isolate: 'The cluster survived the crash. Now cut the leader off from the others.',
     write: 'Now write a value and watch it replicate.',
     heal: 'Some links are cut. Heal the network.',
     restart: (node: NodeId) => `${ref.Node(node)} is still down. Restart it.`,
@@ -131,7 +131,7 @@ export const STORY_EN = {
     restart: (node: NodeId) => `Restart ${ref.node(node)}`,
   },
   scene: (place: number, of: number) => `Scene ${place}/${of}`,
-  next: 'Next',
+  next: 'Next scene',
   skipped: {
     since: (step: number, when: string, what: string) => `Since step ${step}: ${when}, with ${what}.`,
     heartbeats: 'only heartbeats',

@@ -2,11 +2,39 @@
 
 export const TIMELINE_EN = {
   lanes: { term: 'Term', roles: 'Roles', faults: 'Faults', clients: 'Clients' },
-  /** A term's label with the time without a leader before it, longest wording first. */
-  afterGap: {
-    full: (term: string, gap: string) => `${term}, after ${gap} without a leader`,
-    short: (term: string, gap: string) => `${term}, gap ${gap}`,
-    alone: (_term: string, gap: string) => `gap ${gap}`,
+  bands: {
+    term: (number: string) => `Term ${number}`,
+    terms: (range: string) => `Terms ${range}`,
+    won: (term: string, nodes: readonly number[]) =>
+      nodes.length === 1 ? `${term}: node ${nodes[0]} wins` : `${term}: nodes ${nodes.join(' and ')} win`,
+    failed: (terms: string) => `${terms}: no leader`,
+    /** Both add the time without a leader before the win. */
+    afterGap: (won: string, gap: string) => `${won}, after ${gap} without a leader`,
+    withGap: (won: string, gap: string) => `${won}, gap ${gap}`,
+  },
+  marks: {
+    win: 'elected',
+    /** `node` is undefined if the mark stands for several nodes. */
+    crash: (node: number | undefined) => (node === undefined ? 'nodes crash' : `node ${node} crashes`),
+    stop: (node: number | undefined) => (node === undefined ? 'nodes stop' : `node ${node} stops`),
+    violation: 'violation',
+    restart: 'restart',
+    partition: 'partition',
+    heal: 'heal',
+    write: 'write',
+    writes: 'writes',
+    fault: 'fault',
+    split: 'split',
+    pause: 'pause',
+    resume: 'resume',
+    machine: 'new node',
+    network: 'network',
+    deliver: 'deliver',
+    drop: 'drop',
+    'change-proposed': 'membership',
+    transfer: 'transfer',
+    bookmark: 'bookmark',
+    breakpoint: 'breakpoint',
   },
   outage: 'No write was acknowledged',
   bookmark: (name: string) => `Bookmark: ${name}`,

@@ -48,10 +48,12 @@ const PROPERTY: Screen['property'] = {
 const TRANSPORT: Screen['transport'] = {
   label: '播放控制',
   restart: '回到开头',
-  previous: '上一个事件',
+  back: '后退',
+  previous: '后退：上一个事件',
   play: '播放',
   pause: '暂停',
-  next: '下一个事件',
+  forward: '步进',
+  next: '步进：下一个事件',
   end: '转到最新一步',
   undo: '撤销',
   redo: '重做',
@@ -67,7 +69,6 @@ const TRANSPORT: Screen['transport'] = {
   position: (step, head) => `第 ${step} 步，共 ${head} 步`,
   step: '步骤',
   goTo: '转到……',
-  tape: (term, leader) => `任期 ${term}，${leader}`,
 };
 
 const DETAILS: Screen['details'] = {
@@ -195,8 +196,6 @@ export const SCREEN_ZH: Screen = {
     commitOf: (commit, last) => `c${commit}/${last}`,
     votedFor: (vote) => `投给 ${vote}`,
     messagesMany: (count) => `${count} 条消息传输中`,
-    nobodyLeads: '无领导者',
-    leads: (id) => `节点 ${id} 是领导者`,
   },
   status: { flying: '', held: '已拦截', waiting: '排队中', lost: '已丢失' },
 

@@ -94,7 +94,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
   },
   try: {
     crash: (voters) => `${voters} 个节点已选出领导者。试着让它宕机。`,
-    partition: '宕机后集群仍可用。接下来制造网络分区。',
+    isolate: '宕机后集群仍可用。接下来切断领导者与其他节点的联系。',
     write: '现在写入一个值，观察日志复制。',
     heal: '部分链路已切断。请恢复网络。',
     restart: (node) => `${ref.node(node)} 仍处于宕机状态，请重启它。`,

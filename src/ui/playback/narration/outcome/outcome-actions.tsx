@@ -24,7 +24,7 @@ export function OutcomeActions({ outcome }: { readonly outcome: OutcomeText }): 
         <OutcomeLink onClick={() => chooseView(session, { name: 'space-time' })}>{spaceTime.show}</OutcomeLink>
       )}
       {useAllowsComparison() && (
-        <OutcomeLink data-optional="" aria-haspopup="dialog" title={compare.hint} onClick={() => openDialog('compare')}>
+        <OutcomeLink aria-haspopup="dialog" title={compare.hint} onClick={() => openDialog('compare')}>
           {compare.title}
         </OutcomeLink>
       )}

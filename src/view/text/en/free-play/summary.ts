@@ -60,7 +60,7 @@ export const SUMMARY_EN = {
     now: 'Now',
     event: 'Last event',
     cause: 'Cause',
-    next: 'Next',
+    line: (label: string, text: string): string => `${label}: ${text}`,
     transfer: (to: NodeId): string => `Transfer to ${to}`,
     change: (changes: readonly ConfChangeSingle[]): string => {
       const [change, another] = changes;
@@ -229,7 +229,7 @@ export const SUMMARY_EN = {
       reorder: (links: string): string => `Messages can be reordered on ${links}.`,
     } satisfies Record<LinkFault, unknown>,
   },
-  allLines: (hidden: number): string => (hidden > 0 ? `${hidden} more` : 'More'),
+  allLines: 'Summary',
   allLinesHint: 'Show the whole outcome in the panel',
   goToStep: (step: FrameNumber): string => `Go to step ${step}`,
   keep: {

@@ -54,7 +54,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     now: '现在',
     event: '最后的事件',
     cause: '原因',
-    next: '下一步',
+    line: (label, text) => `${label}：${text}`,
     transfer: (to) => `转移给 ${to}`,
     change: (changes) => {
       const [change, another] = changes;
@@ -202,7 +202,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
       reorder: (links) => `消息可能乱序：${links}。`,
     },
   },
-  allLines: (hidden) => (hidden > 0 ? `还有 ${hidden} 行` : '更多'),
+  allLines: '摘要',
   allLinesHint: '在面板中显示完整的结果',
   goToStep: (step) => `转到第 ${step} 步`,
   keep: {

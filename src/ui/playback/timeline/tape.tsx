@@ -1,0 +1,57 @@
+/** The terms of a run as labelled bands, in the colours of their entries. */
+import { type CSSProperties, type ReactNode, useMemo } from 'react';
+import type { FrameNumber } from '#sim';
+import { termLook } from '#view/frame';
+import { bandWordings, fittingWording, labelChanges, placeAtMost, type RunIndex, termBands } from '#view/timeline';
+import { useSessionState, useText } from '../../session-context.tsx';
+import { useIsAsking } from '../../state/stage-scene.ts';
+import styles from './scrubber-lanes.module.css';
+
+interface TapeProps {
+  readonly run: RunIndex;
+  /** Returns the place of a frame on the line, from 0 to 1. */
+  readonly scale: (frame: FrameNumber) => number;
+  readonly width: number;
+}
+
+/** While a question is open, the tape ends at the current step. */
+export function Tape({ run, scale, width }: TapeProps): ReactNode {
+  const text = useText();
+  const isAsking = useIsAsking();
+  const until = useSessionState(({ cursor }) => (isAsking ? Math.min(cursor, run.last.number) : run.last.number));
+  const bands = useMemo(() => termBands(run, until), [run, until]);
+  const changes = useMemo(() => labelChanges(bands), [bands]);
+  // Rounding the step down to the latest change spares a render at every other step.
+  const shown = useSessionState(({ cursor }) => changes[placeAtMost(changes, cursor)] ?? 0);
+  const place = (from: FrameNumber, to: FrameNumber, origin: number = 0): CSSProperties => ({
+    left: (scale(from) - origin) * width,
+    width: (scale(to) - scale(from)) * width,
+  });
+  return (
+    <div className={styles.lane} data-lane="term">
+      <span className={styles.name}>{text.timeline.lanes.term}</span>
+      <div className={styles.tape}>
+        {bands.map((band) => {
+          const wordings = bandWordings(band, shown, run.gaps.before(band.lastTerm), text);
+          const colour = band.firstTerm === band.lastTerm ? `var(--term-${termLook(band.lastTerm).slot})` : 'var(--ink-muted)';
+          const style = { ...place(band.from, band.to), '--colour': colour } as CSSProperties;
+          return (
+            <span key={band.from} className={styles.band} title={wordings[0]} style={style}>
+              {band.led.map(({ from, to }) => (
+                <span key={from} className={styles.led} style={place(from, to, scale(band.from))} />
+              ))}
+              <span className={styles.label} data-topic="terms">
+                {fittingWording(wordings, (scale(band.to) - scale(band.from)) * width)}
+              </span>
+            </span>
+          );
+        })}
+        {run.lanes.outages
+          .filter(({ from }) => from <= until)
+          .map(({ from, to = until }) => (
+            <span key={from} className={styles.outage} title={text.timeline.outage} style={place(from, Math.min(to, until))} />
+          ))}
+      </div>
+    </div>
+  );
+}

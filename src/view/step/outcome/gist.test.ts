@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { EN } from '../../text/en.ts';
+import { describeOutcome } from './describe.ts';
+import { gistOf } from './gist.ts';
+import { crash, led, partition } from './staging.testkit.ts';
+
+function gistAtOutcome(run) {
+  const { gist } = describeOutcome(run.run, run.settle(), EN);
+  return { text: gist.text.text, isUrgent: gist.isUrgent };
+}
+
+test('after a write, the sentence says what became of it', () => {
+  expect(gistAtOutcome(led({}).write('7'))).toEqual({ text: 'put x=7: Committed by node 1, and acknowledged.', isUrgent: false });
+});
+
+test('after a crash and a restart of the leader, the sentence names both leaders', () => {
+  const run = led({}).give(crash(1)).wait(1_200_000).give({ type: 'restart', node: 1 });
+  expect(gistAtOutcome(run).text).toMatch(/^Leaders: Node 1 \(term 1, crashed\), then node \d/);
+});
+
+test('in a cluster that needs a repair, the sentence explains its state', () => {
+  expect(gistAtOutcome(led({}).give(partition([1, 2], [3, 4, 5]))).text).toContain('Node 1 is a stale leader');
+});
+
+test('a discarded write stays in sight when the headline is about a later one', () => {
+  const run = led({}).give(partition([1, 2], [3, 4, 5]));
+  run.write('7', 1).wait(1_200_000).give({ type: 'heal-all' }).wait(1_200_000).write('8');
+  expect(gistAtOutcome(run)).toEqual({ text: expect.stringMatching(/^put x=7: .*[Dd]iscarded/), isUrgent: true });
+});
+
+test('every violation comes before the state of the cluster', () => {
+  const line = (key, rank) => ({ key, rank, label: key, text: `${key}.`, step: 1 });
+  const lines = [line('safety', 'safety'), line('liveness', 'safety'), line('now', 'now')];
+  expect(gistOf(lines, { isTroubled: true, leaderCount: 1 }, EN)).toMatchObject({ text: { text: 'safety. liveness.' }, isUrgent: true });
+});

@@ -1,0 +1,78 @@
+/** The bands of the timeline: one for each term, and one for a series of terms that nobody won. */
+import type { Term } from '#raft';
+import type { FrameNumber } from '#sim';
+import { textWidth } from '../drawing/text-width.ts';
+import type { Catalogue } from '../text/catalogue.ts';
+import type { RunIndex, Win } from './run-index.ts';
+
+interface Stretch {
+  readonly from: FrameNumber;
+  readonly to: FrameNumber;
+}
+
+export interface TermBand extends Stretch {
+  readonly firstTerm: Term;
+  readonly lastTerm: Term;
+  /** More than one only if a rule is broken. */
+  readonly wins: readonly Win[];
+  /** The stretches in which the term has a running leader. */
+  readonly led: readonly Stretch[];
+  /** The frame from which the band says that it has no leader. Infinite if it never says so. */
+  readonly failedAt: FrameNumber;
+}
+
+const LABEL_SIZE = 12;
+/** Pixels of a band that its label leaves free. */
+const LABEL_MARGIN = 8;
+
+/** Returns the bands of the frames up to `until`. Term 0, in which nobody can lead, has none. */
+export function termBands({ tape, wins }: Pick<RunIndex, 'tape' | 'wins'>, until: FrameNumber): readonly TermBand[] {
+  const winsByTerm = new Map<Term, readonly Win[]>();
+  for (const win of wins) if (win.frame <= until) winsByTerm.set(win.term, [...(winsByTerm.get(win.term) ?? []), win]);
+  const bands: TermBand[] = [];
+  for (const [position, { from, term, leader }] of tape.entries()) {
+    if (from > until || term === 0) continue;
+    const to = Math.min(until, tape[position + 1]?.from ?? until);
+    const led = leader === 0 ? [] : [{ from, to }];
+    const band = { from, to, firstTerm: term, lastTerm: term, wins: winsByTerm.get(term) ?? [], led, failedAt: Number.POSITIVE_INFINITY };
+    const previous = bands.pop();
+    bands.push(...(previous === undefined ? [band] : joined(previous, band)));
+  }
+  return bands;
+}
+
+/** Returns one band if `next` continues `previous`, and otherwise both. */
+function joined(previous: TermBand, next: TermBand): readonly TermBand[] {
+  if (next.lastTerm === previous.lastTerm) return [{ ...previous, to: next.to, led: [...previous.led, ...next.led] }];
+  // The term in which a run begins may have had a leader before the run.
+  const hasFailed = previous.wins.length === 0 && previous.from > 0 && next.lastTerm > previous.lastTerm;
+  if (!hasFailed) return [previous, next];
+  if (next.wins.length > 0) return [{ ...previous, failedAt: next.from }, next];
+  return [{ ...previous, to: next.to, lastTerm: next.lastTerm, failedAt: next.from }];
+}
+
+/** Returns the frames at which the label of some band changes, ascending. */
+export function labelChanges(bands: readonly TermBand[]): readonly FrameNumber[] {
+  return bands.flatMap(({ wins, failedAt }) => [...wins.map(({ frame }) => frame), failedAt]).sort((a, b) => a - b);
+}
+
+/**
+ * Returns the wordings of a band, from the longest to the shortest. They say nothing about the frames after `shown`.
+ * `gap` is the time without a leader before the band's term, in microseconds.
+ */
+export function bandWordings(band: TermBand, shown: FrameNumber, gap: number | undefined, text: Catalogue): readonly string[] {
+  const words = text.timeline.bands;
+  const { firstTerm, lastTerm } = band;
+  const numbers = firstTerm === lastTerm ? `${firstTerm}` : `${firstTerm}–${lastTerm}`;
+  const name = firstTerm === lastTerm ? words.term(numbers) : words.terms(numbers);
+  const winners = [...new Set(band.wins.filter(({ frame }) => frame <= shown).map(({ node }) => node))];
+  if (winners.length === 0) return shown >= band.failedAt ? [words.failed(name), name, numbers] : [name, numbers];
+  const won = words.won(name, winners);
+  const withGap = gap === undefined ? [] : [words.afterGap, words.withGap].map((wording) => wording(won, text.screen.millis(gap)));
+  return [...withGap, won, name, numbers];
+}
+
+/** Returns the first wording that fits into a band of `width` pixels. */
+export function fittingWording(wordings: readonly string[], width: number): string | undefined {
+  return wordings.find((wording) => textWidth(wording, LABEL_SIZE) + LABEL_MARGIN <= width);
+}
