@@ -38,7 +38,7 @@ test('a lasso round two nodes parts them from the others, and healing joins them
   await cluster.open();
   const [a, b] = [await middle(cluster, 2), await middle(cluster, 3)];
   const line = [
-    [a.x - 62, a.y - 62],
+    [a.x - 25, a.y - 70],
     [b.x - 80, b.y - 40],
     [b.x - 80, b.y + 62],
     [b.x + 62, b.y + 62],

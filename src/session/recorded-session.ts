@@ -62,6 +62,7 @@ export class RecordedSession implements AnySession {
       isSteadyAfter: () => false,
       moments: () => frames.moments(),
       pace: () => pace,
+      nodeCount: () => frames.last().nodes.length,
       quietAfter: (number) => frames.quietAfter(number),
       timeOf: (number) => frames.at(number).time,
     });

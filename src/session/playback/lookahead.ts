@@ -23,6 +23,7 @@ const MAX_UNSHARED_FRAMES = 5_000;
 /** The queries that playback pacing makes about future frames. */
 export interface Lookahead {
   pace(): Pace;
+  nodeCount(): number;
   /** Computes a little further if needed. Returns the time up to which events are known; infinite if nothing more happens by itself. */
   look(now: VirtualTime): VirtualTime;
   /** Resolves once the whole lookahead window after `now` is known, or cannot be computed. */
@@ -52,6 +53,10 @@ export class RunLookahead implements Lookahead {
   constructor(run: LiveRun, scheduler: Scheduler) {
     this.#run = run;
     this.#scheduler = scheduler;
+  }
+
+  nodeCount(): number {
+    return this.#run.frames().last().nodes.length;
   }
 
   pace(): Pace {

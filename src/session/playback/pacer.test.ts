@@ -21,7 +21,11 @@ interface Told {
   readonly telling: Narration;
   /** Seconds. */
   readonly stood: number;
+  /** The seconds of those for which time stood still. */
+  readonly held: number;
 }
+
+const secondsOf = (told: readonly Told[], part: 'stood' | 'held'): number => told.reduce((sum, each) => sum + each[part], 0);
 
 function firstSceneOf(text: string): FrameNumber {
   const read = readScenarioFile(text);
@@ -32,7 +36,7 @@ function firstSceneOf(text: string): FrameNumber {
 
 /** Plays until all is calm, or so many seconds, and gives what was told and how long it stood. */
 async function play(session: Session, pass: (millis: number) => Promise<void>, seconds: number): Promise<readonly Told[]> {
-  const told: { telling: Narration; stood: number }[] = [];
+  const told: { telling: Narration; stood: number; held: number }[] = [];
   const { acts } = session.store.getState();
   const last = acts === 0 ? 0 : (session.scenario().acts.at(-1)?.after ?? 0) + 1;
   session.setPlay({ byMeaning: true });
@@ -43,7 +47,8 @@ async function play(session: Session, pass: (millis: number) => Promise<void>, s
     const now = told.at(-1);
     if (now !== undefined && isSame(now.telling.moment, telling.moment) && now.telling.isPast === telling.isPast)
       now.stood += PICTURE / 1_000;
-    else told.push({ telling, stood: PICTURE / 1_000 });
+    else told.push({ telling, stood: PICTURE / 1_000, held: 0 });
+    if (telling.isStill) told.at(-1).held += PICTURE / 1_000;
     if (!playing || (telling.calm && cursor > last)) break;
   }
   return told;
@@ -55,7 +60,7 @@ function byMoment(told: readonly Told[]): readonly Told[] {
   for (const each of told) {
     const before = all.at(-1);
     if (before !== undefined && isSame(before.telling.moment, each.telling.moment))
-      all[all.length - 1] = { ...before, stood: before.stood + each.stood };
+      all[all.length - 1] = { ...before, stood: before.stood + each.stood, held: before.held + each.held };
     else all.push(each);
   }
   return all;
@@ -75,12 +80,14 @@ test('the first election is told in five headlines, each as long as it takes to 
   const { session, pass } = await openDesk({ breath });
   const told = byMoment(await play(session, pass, 30));
   expect(told.map(({ telling }) => telling.moment?.type)).toEqual([undefined, 'candidate', 'vote', 'win', 'term-commit']);
-  expect(told.reduce((sum, { stood }) => sum + stood, 0)).toBeLessThan(13);
+  expect(secondsOf(told, 'stood') - secondsOf(told, 'held')).toBeLessThan(13);
+  expect(secondsOf(told.slice(0, 3), 'stood'), 'seconds until the win').toBeLessThan(9);
   expectReadable(told, 'the first election');
 });
 
 test.each([
-  [20, 1.7],
+  // A hold and one flight take longer than a short headline does to read.
+  [20, 2.7],
   [45, 3.1],
   [200, 3.8],
 ])('a headline of %i letters stays for %f seconds', async (headlineLetters, seconds) => {
@@ -119,10 +126,9 @@ test.each(PRESETS)('$id: no headline is shorter than its time, and none stands f
   const told = await play(session, pass, 120);
   expect(told.length).toBeGreaterThan(1);
   expectReadable(told, id);
-  expect(
-    told.reduce((sum, { stood }) => sum + stood, 0),
-    'seconds in all',
-  ).toBeLessThan(id === EIGHT_TERMS ? 90 : 60);
+  const limit = id === EIGHT_TERMS ? 90 : 60;
+  expect(secondsOf(told, 'stood') - secondsOf(told, 'held'), 'seconds of running time').toBeLessThan(limit);
+  expect(secondsOf(told, 'stood'), 'seconds in all').toBeLessThan(1.5 * limit);
 });
 
 test('the same holds for any run', async () => {
@@ -188,6 +194,7 @@ test('on the way to the first moment an election timeout takes a second; between
       lookFar: () => Promise.resolve(),
       moments: () => [...first, win],
       pace: () => ({ flight: 20_000, election, heartbeat: 100_000 }),
+      nodeCount: () => 25,
       quietAfter: () => 0,
       timeOf: () => 0,
     };

@@ -1,9 +1,11 @@
 /**
  * Decides how far the playhead moves in one animation frame, so that every headline can be read. Playback is slow near a moment and fast
- * between moments, and it does not reach the next moment before the current headline has been shown for its minimum time.
+ * between moments. It stands still at each decisive event, and does not reach the next moment before the current headline has been shown
+ * for its minimum time.
  */
 import { crossing, type FrameNumber, lastAtMost, MOMENTS, type Moment, speedAt, type VirtualTime } from '#sim';
 import { type Narration, NO_NARRATION } from '../state/narration.ts';
+import { Holds } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
 import { RecentMoments } from './recent-moments.ts';
 
@@ -27,6 +29,12 @@ const RECENT_FLIGHTS = 4;
 
 /** A headline does not expire within this many seconds of the next one, because the sentence between them could not be read. */
 const SHORTEST_GAP = 1.5;
+
+/** The consequences of the last moment, such as the messages that announce a commit, travel slowly for this many flights. */
+const CONSEQUENCE_FLIGHTS = 1.5;
+
+/** The playhead stops this many microseconds after a held event, so that rounding cannot leave it just before. */
+const JUST_AFTER = 0.5;
 
 /** A reader needs `start` seconds to find a headline, and reads `rate` letters a second. No headline stops playback for more than `most`. */
 const READING = { start: 0.6, rate: 18, most: 3.8 };
@@ -52,6 +60,7 @@ export class Pacer {
   /** Playback will stop by itself at a coming frame, such as a scene. */
   #hasDestination = false;
   readonly #recent = new RecentMoments();
+  readonly #holds = new Holds();
 
   constructor(lookahead: Lookahead) {
     this.#lookahead = lookahead;
@@ -66,15 +75,21 @@ export class Pacer {
     this.#isPast = false;
     this.#playedFrom = cursor;
     this.#recent.clear();
+    this.#holds.restart(cursor, this.#moment);
     this.#held(this.#moment, cursor);
     const latest = this.#moment?.parts.findLast(({ frame }) => frame <= cursor);
     if (latest !== undefined && now - latest.time > RECENT_FLIGHTS * this.#lookahead.pace().flight) this.#recent.expire();
   }
 
+  /** Call it when playback starts after a pause. */
+  forgetRepetition(): void {
+    this.#holds.forgetRepetition();
+  }
+
   /** Notes the moment that is shown, and returns the part of the narration that says what is held. */
-  #held(moment: Moment | null, cursor: FrameNumber): Pick<Narration, 'moment' | 'heldSince' | 'playedFrom'> {
+  #held(moment: Moment | null, cursor: FrameNumber): Pick<Narration, 'moment' | 'heldSince' | 'playedFrom' | 'isStill'> {
     if (moment !== null) this.#recent.show(moment, cursor);
-    return { moment, heldSince: this.#recent.since(), playedFrom: this.#playedFrom };
+    return { moment, heldSince: this.#recent.since(), playedFrom: this.#playedFrom, isStill: this.#holds.isHolding() };
   }
 
   setFirstScene(firstScene: FrameNumber): void {
@@ -107,7 +122,10 @@ export class Pacer {
     const coming = moment?.parts.find(({ frame }) => frame > cursor) ?? next;
     const isComingSoon = coming !== undefined && crossing(pace, back + coming.time - now, back) < SHORTEST_GAP;
     this.#recent.pass(seconds, isComingSoon);
+    this.#holds.pass(seconds);
+    this.#holdIfDue(moment, cursor);
     const held = this.#held(moment, cursor);
+    if (held.isStill) return { time: now, most: cursor, ...held, ...this.#leapOf(0, seconds), isPrelude: false, calm: false };
     const slow = speedAt(pace, 0, 0);
     const isKnown = next !== undefined || known >= now + 2 * pace.election;
     if (next === undefined && isKnown) {
@@ -115,12 +133,12 @@ export class Pacer {
       const isHurrying = this.#hasDestination && unread === 0;
       const idle = isHurrying ? Math.max(0, Math.min(back, now - this.#began) - TO_SCENE.heartbeats * pace.heartbeat) : 0;
       const leap = unread === 0 && quiet > 2 * pace.election ? quiet : 0;
-      const speed = Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
+      const hasConsequences = moment !== null && leap === 0 && back < CONSEQUENCE_FLIGHTS * pace.flight;
+      const speed = hasConsequences ? slow : Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
       // A moment may lie just beyond what is known.
       const skipped = Math.min(TO_SCENE.growth * idle * seconds, pace.election);
       return {
-        time: now + speed * seconds + skipped,
-        most: Number.MAX_SAFE_INTEGER,
+        ...this.#upToHold({ time: now + speed * seconds + skipped, most: Number.MAX_SAFE_INTEGER }, [moment]),
         ...held,
         ...this.#leapOf(Math.max(leap, idle), seconds),
         isPrelude: false,
@@ -135,12 +153,24 @@ export class Pacer {
     const time = now + speed * seconds;
     const leap = this.#leapOf(speed > LEAP * slow && next !== undefined ? back + ahead : 0, seconds);
     const most = unread > 0 ? next?.frame : after?.frame;
-    return { time, most: (most ?? Number.MAX_SAFE_INTEGER) - 1, ...held, ...leap, isPrelude: false, calm: false };
+    const reach = this.#upToHold({ time, most: (most ?? Number.MAX_SAFE_INTEGER) - 1 }, [moment, next]);
+    return { ...reach, ...held, ...leap, isPrelude: false, calm: false };
+  }
+
+  /** Shortens a reach so that the playhead stops exactly at the next hold in these moments. */
+  #upToHold({ time, most }: Reach, moments: readonly (Moment | null | undefined)[]): Reach {
+    const hold = this.#holds.next(moments, this.#lookahead.nodeCount());
+    return hold === undefined ? { time, most } : { time: Math.min(time, hold.time + JUST_AFTER), most: Math.min(most, hold.frame) };
+  }
+
+  #holdIfDue(moment: Moment | null, cursor: FrameNumber): void {
+    this.#holds.arrive(moment, cursor, this.#lookahead.timeOf(cursor), this.#lookahead.nodeCount());
   }
 
   /** Returns the narration for the frame that the playhead has reached, so that its headline appears in the same animation frame. */
   arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Narration): Narration {
     const here = this.#prelude(cursor) > 0 ? moment : this.#at(cursor);
+    if (!isPrelude) this.#holdIfDue(here, cursor);
     const held = this.#held(here, cursor);
     return isSame(here, moment) ? { ...held, leap, isPast, isPrelude, calm } : { ...NO_NARRATION, ...held, leap };
   }

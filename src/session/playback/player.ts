@@ -122,6 +122,7 @@ export class Player {
     if (!this.#isPlaying()) {
       this.#now = this.#restingTime();
       this.restsAt = 0;
+      this.#pacer.forgetRepetition();
       this.#pacer.begin(this.cursor(), this.#now);
       publishNarration(this.#store, this.#pacer.telling(this.cursor()));
     }

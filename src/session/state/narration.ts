@@ -6,6 +6,8 @@ export interface Narration {
   readonly moment: Moment | null;
   /** The frame of the oldest moment that was news in the last few seconds; null once the headline of `moment` has expired. */
   readonly heldSince: FrameNumber | null;
+  /** Time stands still at a decisive event, whose paused picture is shown. */
+  readonly isStill: boolean;
   /** The step at which playback started, or at which the last command was given. */
   readonly playedFrom: FrameNumber;
   /** The length of the stretch that is being fast-forwarded; 0 if there is none. */
@@ -21,6 +23,7 @@ export interface Narration {
 export const NO_NARRATION: Narration = {
   moment: null,
   heldSince: null,
+  isStill: false,
   playedFrom: 0,
   leap: 0,
   isPast: false,

@@ -110,14 +110,18 @@ export function describeEvent(session: Session, number: FrameNumber, text: Catal
   return eventSentences(session.frame(number), previous, text, isDetailed, narratedRun(session).topics, session.setup());
 }
 
-/** Returns the marks to draw. During playback, the transient ones are those of a held headline about one event. */
+/** Whether time runs on the stage. It does not while the run is paused, or while playback stands still at a decisive event. */
+export function useIsTimeRunning(): boolean {
+  return useSessionState(({ playing, byMeaning, telling }) => playing && !(byMeaning && telling.isStill));
+}
+
+/** Returns the marks to draw. The transient ones, such as the amber arrow, leave as soon as time runs on. */
 export function useMarks(): readonly Mark[] {
   const side = useContext(SideContext);
-  const held = useSessionState(({ playing, byMeaning, telling: { moment, calm, isPast } }) => {
-    if (!playing) return side?.step;
-    return byMeaning && !calm && !isPast && moment?.parts.length === 1 && moment.type !== 'vote' ? moment.frame : 0;
-  });
-  const [current, headline] = [useStep(), useStep(held)];
+  const isRunning = useIsTimeRunning();
+  // A paused comparison can mark an earlier step, at which its harm occurred.
+  const markedStep = useSessionState(({ playing }) => (playing ? undefined : side?.step));
+  const [current, marking] = [useStep(), useStep(markedStep)];
   const isAllowed = useMarkFilter();
   const ofMajority = useMajorityMarks();
   const headlineTime = useSessionState(({ playing, byMeaning, telling }) =>
@@ -125,12 +129,13 @@ export function useMarks(): readonly Mark[] {
   );
   const { node = 0, chooseMarks, isAtResult } = side ?? {};
   return useMemo(() => {
-    const all = [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)];
+    const transient = isRunning ? [] : marking.marks.filter(({ isTransient }) => isTransient);
+    const all = [...transient, ...current.marks.filter(({ isTransient }) => !isTransient)];
     const newsFrom = isAtResult || chooseMarks || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
     const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom, current.frame));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
     return (chooseMarks?.(marked) ?? marked).filter(isAllowed);
-  }, [current, headline, ofMajority, headlineTime, node, chooseMarks, isAtResult, isAllowed]);
+  }, [current, marking, isRunning, ofMajority, headlineTime, node, chooseMarks, isAtResult, isAllowed]);
 }
 
 const NO_MARKS: readonly Mark[] = [];

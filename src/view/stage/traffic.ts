@@ -42,6 +42,9 @@ const COUNTER = { worded: 88, bare: 32 };
 /** Pixels that a name keeps from the tokens of other messages, if it can. */
 const NAME_APART = 9;
 
+/** During playback, further names would pile up under the tokens. */
+const MOST_LANE_NAMES = 2;
+
 /** A glide ends within this many pixels of its spot. */
 const SETTLED = 0.3;
 
@@ -143,7 +146,8 @@ export class Traffic {
     const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
     const midway = named.map((track): Track => ({ ...track, spot: { part: 0.5, aside: 0, look: 'sign' } }));
     const broadcasts = groups(midway, ({ traveller }) => traveller.name?.key).flatMap(([, each]) => wantedName(each, []) ?? []);
-    const wanted = cause?.name === undefined ? broadcasts : [cause.name, ...broadcasts];
+    const oldest = broadcasts.slice(0, MOST_LANE_NAMES);
+    const wanted = cause?.name === undefined ? oldest : [cause.name, ...oldest];
     const known = new Map([...this.#laneNames].filter(([key]) => wanted.some((name) => name.key === key)));
     for (const name of wanted.filter(({ key }) => !known.has(key))) {
       const free = space.fork();

@@ -3,7 +3,6 @@ import { framesOfActs, PRESETS, playRule, presetScenario, ruleById } from '#scen
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { majorityOf } from '../frame/majority.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
@@ -99,24 +98,17 @@ test('the headline between events says who leads, and forecasts nothing', () => 
   expect(settled(...[1, 2, 3, 4, 5].map(crash)).state).toBe(EN.story.state.down);
 });
 
-test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: a headline about votes gives the same count as the tally', (id) => {
+test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: later votes do not change the headline of the first', (id) => {
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
   const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
-  const moments = new Moments(scenario.cluster);
-  const seen: string[] = [];
-  for (const frame of frames.slice(1)) {
-    moments.add(frames[frame.number - 1] as Frame, frame);
-    const moment = moments.all().findLast((each) => each.frame <= frame.number);
-    const candidate = frame.nodes.find((node) => node.id === moment?.parts[0]?.other && node.term === moment.parts[0].term);
-    const ring = candidate && majorityOf(frame, undefined, candidate, [])?.halves[0];
-    if (moment?.type !== 'vote' || candidate === undefined || ring === undefined) continue;
-    const [english = '', chinese] = [EN, ZH].map((text) => momentHeadline(narratedRun(DEFAULT_SETUP, frames), moment, frame.number, text));
-    expect(english).toBe(`Node ${candidate.id} collects votes: ${ring.have.length} of ${ring.needed} needed`);
-    expect(chinese).toContain(`已得 ${ring.have.length} 票，需要 ${ring.needed} 票`);
-    seen.push(english);
+  const run = narratedRun(scenario.cluster, frames);
+  const votes = run.moments().filter(({ type }) => type === 'vote');
+  expect(votes.length).toBeGreaterThan(0);
+  for (const moment of votes) {
+    const [first, last] = [moment.frame, moment.parts.at(-1).frame].map((cursor) => momentHeadline(run, moment, cursor, EN));
+    expect(first).toMatch(new RegExp(`votes? for node ${moment.parts[0].other}$`));
+    expect(last).toBe(first);
   }
-  expect(seen.length).toBeGreaterThan(0);
-  if (id === 'calm-election') expect(seen.join('\n')).toMatch(/1 of 3 needed[\s\S]*2 of 3 needed/);
 });
 
 test('scene counters and vote counts have different forms', () => {

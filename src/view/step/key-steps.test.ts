@@ -113,14 +113,16 @@ describe.each([{}, PAPER])('%o', (options) => {
     expect(lostWriteBefore(demo.run, demo.frame.number)).toBeUndefined();
   });
 
-  test('a held headline counts all nodes that store the write', () => {
+  test('later copies do not change the headline of the first', () => {
     const demo = settled({ ...options, voters: 9 });
     const others = demo.frame.nodes.map(({ id }) => id).filter((id) => id !== demo.leader);
     demo.act({ type: 'partition', groups: [[demo.leader, ...others.slice(0, 2)], others.slice(2, 5), others.slice(5)] });
     demo.write('7');
     demo.pressUntil(({ nodes }) => nodes.some(({ term }) => term > leaderOf({ nodes }).term));
     const moment = demo.run.moments().find(({ type }) => type === 'store');
-    expect(momentHeadline(demo.run, moment, demo.frame.number, EN)).toBe('3 nodes store x=7');
+    const [first, later] = [moment.frame, demo.frame.number].map((cursor) => momentHeadline(demo.run, moment, cursor, EN));
+    expect(first).toMatch(/^Nodes? \d( and \d)? stores? x=7$/);
+    expect(later).toBe(first);
   });
 });
 

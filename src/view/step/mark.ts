@@ -98,7 +98,7 @@ export type Mark = Shape & {
   readonly explain?: (text: Catalogue) => string;
   /** Its name and meaning in the legend. */
   readonly legend?: (text: Catalogue) => readonly [name: string, meaning: string];
-  /** It belongs to this step's event alone. Playback shows it only with the event's headline, because it would flicker otherwise. */
+  /** It belongs to this step's event alone. Playback shows it only while time stands still, because it would flicker otherwise. */
   readonly isTransient?: boolean;
   /** It is left out while a lesson's question is open. */
   readonly revealsAnswer?: boolean;

@@ -49,7 +49,6 @@ export interface MarkContext {
 /** The steps of a moment of playback, up to the frame that is shown. */
 export interface StepGroup {
   readonly run: NarratedRun;
-  readonly now: Frame;
   readonly parts: readonly Happening[];
   readonly first: Happening;
   readonly last: Happening;

@@ -19,16 +19,16 @@ async function playToDiscardedWrite() {
 
 test('Pause returns to a discarded write while its headline is held', async () => {
   const { session, pass, loss } = await playToDiscardedWrite();
-  await pass(1_000);
+  await pass(2_000);
   expect(session.store.getState().cursor).toBeGreaterThan(loss);
-  expect(heldStep(session)).toBe(loss);
+  expect(heldStep(session, session)).toBe(loss);
 });
 
 test('Pause keeps the picture once the headline has expired', async () => {
   const { session, pass, loss } = await playToDiscardedWrite();
   await pass(10_000);
   const { cursor, telling } = session.store.getState();
-  expect([heldStep(session), telling.heldSince]).toEqual([undefined, null]);
+  expect([heldStep(session, session), telling.heldSince]).toEqual([undefined, null]);
   expect(cursor).toBeGreaterThan(loss);
 });
 
@@ -37,5 +37,17 @@ test('Pause never goes back beyond the step at which playback started', async ()
   await session.runTo(loss + 3);
   session.play();
   await pass(32);
-  expect(heldStep(session) ?? session.store.getState().cursor).toBeGreaterThanOrEqual(loss + 3);
+  expect(heldStep(session, session) ?? session.store.getState().cursor).toBeGreaterThanOrEqual(loss + 3);
+});
+
+test.each(['vote', 'win', 'store', 'commit'])('Pause under the headline of a %s returns to that event, not to a later one', async (type) => {
+  const fragment = type === 'vote' ? '#calm-election' : '#log-replication';
+  const { session, pass } = await openDesk({ fragment, breath: { millis: () => 0, pause: () => Promise.resolve() } });
+  session.seek(5);
+  session.setPlay({ byMeaning: true });
+  session.play();
+  const hasMovedOn = ({ telling: { moment }, cursor }) => moment?.type === type && cursor > moment.frame;
+  for (let frames = 0; frames < 4_000 && !hasMovedOn(session.store.getState()); frames += 1) await pass(16);
+  const { moment } = session.store.getState().telling;
+  expect([moment.type, heldStep(session, session)]).toEqual([type, moment.frame]);
 });

@@ -1,20 +1,24 @@
 /** The step to which Pause returns, so that the text is not about a heartbeat. */
-import type { Session } from '#session';
+import type { Session, SessionState } from '#session';
 import type { FrameNumber } from '#sim';
-import { lostWriteBefore } from '#view/step';
+import { isCounted, lostWriteBefore, type NarratedRun } from '#view/step';
+import { isHeadlineOver, isQuiet } from '../../state/playback-headline.ts';
 
 /**
- * Returns the latest key event of the headline, during the few seconds for which playback holds it. Otherwise, and if that event came
- * before playback started, it returns undefined and Pause keeps the picture.
+ * Returns the step of the outcome or the headline that playback shows. It returns undefined if the text describes the cluster's state, or
+ * an event from before playback started. Pause then keeps the picture.
  */
-export function heldStep(session: Session): FrameNumber | undefined {
+export function heldStep(session: Session, run: NarratedRun): FrameNumber | undefined {
   const { playing, byMeaning, telling, cursor } = session.store.getState();
-  const { moment, heldSince, playedFrom, calm, isPast } = telling;
-  if (!playing || !byMeaning || moment === null || heldSince === null) return undefined;
-  let step = lostWriteBefore(session, cursor, heldSince);
-  if (step === undefined && !calm && !isPast) {
-    step = cursor;
-    while (step > moment.frame && session.keyEvents().at(step) === undefined) step -= 1;
-  }
-  return step !== undefined && playedFrom <= step && step < cursor ? step : undefined;
+  if (!playing || !byMeaning) return undefined;
+  const step = run.outcomes?.standingStep(run, cursor, isQuiet(telling)) ?? headlineStep(session, telling, cursor);
+  return step !== undefined && telling.playedFrom <= step && step < cursor ? step : undefined;
+}
+
+function headlineStep(session: Session, telling: SessionState['telling'], cursor: FrameNumber): FrameNumber | undefined {
+  const { moment, heldSince } = telling;
+  if (moment === null || heldSince === null) return undefined;
+  const loss = lostWriteBefore(session, cursor, heldSince);
+  if (loss !== undefined || isHeadlineOver(telling, session.frame(cursor))) return loss;
+  return isCounted(moment) ? moment.frame : moment.parts.findLast(({ frame }) => frame <= cursor)?.frame;
 }

@@ -9,6 +9,7 @@ import { hasMoreDetail } from '../../state/layout.ts';
 import { sessionState } from '../../state/run-state.ts';
 import { sceneLoading } from '../../state/scene.ts';
 import { stageScene } from '../../state/stage-scene.ts';
+import { narratedRun } from '../../state/step.ts';
 import { heldStep } from './held-step.ts';
 
 /**
@@ -68,7 +69,7 @@ async function stepToStop(session: Session, direction: 1 | -1): Promise<void> {
 /** Pauses playback, at the event of the headline if one is held. */
 export function pauseAtHeadline(session: Session): void {
   // Two runs hold two headlines, so neither decides.
-  const step = hasMoreDetail(session) || secondSessionOf(session) !== undefined ? undefined : heldStep(session);
+  const step = hasMoreDetail(session) || secondSessionOf(session) !== undefined ? undefined : heldStep(session, narratedRun(session));
   session.pause();
   if (step !== undefined) session.seek(step);
 }

@@ -1,9 +1,6 @@
-import { openingScenario } from '#scenario';
 import { leaderOf } from '#sim';
 import { useFrame, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { isHolding } from './use-narration.ts';
-
-const OPENING_NAME = openingScenario().name;
+import { isFirstVisit, isHolding } from './use-narration.ts';
 
 /** In the run of a first visit, returns what a newcomer needs to know: what Raft is for, and then what the no-op is. */
 export function useIntroduction(): string | undefined {
@@ -13,7 +10,7 @@ export function useIntroduction(): string | undefined {
   // With reduced motion, the run waits at its start.
   const isAtStart = frame.time === 0;
   const appendsNoOp = useSetup().algorithm === undefined;
-  const isFirstRun = useSessionState((state) => (isHolding(state) || isAtStart) && state.name === OPENING_NAME && state.acts === 0);
+  const isFirstRun = useSessionState((state) => (isHolding(state) || isAtStart) && isFirstVisit(state));
   if (!isFirstRun) return undefined;
   return hasLeader && appendsNoOp ? introduction.noOp : introduction.purpose;
 }

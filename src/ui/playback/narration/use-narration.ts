@@ -1,12 +1,23 @@
 /** Chooses the headline and the reason above the picture. */
 
 import { useEffect, useMemo } from 'react';
+import { openingScenario } from '#scenario';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { lettersOf } from '#view/drawing';
-import { lostWriteBefore, lostWriteHeadline, momentHeadline, type OutcomeText, type StepSentences, stateText } from '#view/step';
+import {
+  lostWriteBefore,
+  lostWriteHeadline,
+  momentHeadline,
+  type OutcomeText,
+  ruleAtWork,
+  type StepSentences,
+  stateText,
+} from '#view/step';
 import { sentenceOf, withReferences } from '#view/text';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
+import { isHeadlineOver, isQuiet } from '../../state/playback-headline.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
 import { type Substep, useSubstep } from '../../state/substep.ts';
 
@@ -18,6 +29,13 @@ export interface ShownNarration extends StepSentences {
 /** Headlines are held only during playback at auto speed. */
 export function isHolding({ playing, byMeaning }: SessionState): boolean {
   return playing && byMeaning;
+}
+
+const OPENING_NAME = openingScenario().name;
+
+/** True in the run of a first visit, until the user gives a command. */
+export function isFirstVisit({ name, acts }: SessionState): boolean {
+  return name === OPENING_NAME && acts === 0;
 }
 
 /** Returns the sentences of the step shown. During playback that is a headline alone, which stays for as long as it takes to read. */
@@ -48,6 +66,10 @@ function useSentences(): ShownNarration {
   // biome-ignore lint/correctness/useExhaustiveDependencies: what a step has skipped depends on the chosen region.
   const sentences = useMemo(() => (showsStep ? step.sentences(text) : undefined), [step, text, showsStep, chosenRegion]);
   const substep = useSubstep();
+  // The rule could answer a question, or use a concept that a lesson has not introduced. A first visit has its own sentences.
+  const isTeaching = useStageScene(({ isLesson, isAsking, isGuided }) => isLesson || isAsking || isGuided);
+  const isFirstRun = useSessionState(isFirstVisit);
+  const mayStateRule = !isTeaching && !isFirstRun;
   const about = (state: string): ShownNarration => ({ headline: sentenceOf(state), step: 0 });
   if (isOpening) return about(text.story.state.opening);
   if (held === undefined) {
@@ -60,15 +82,10 @@ function useSentences(): ShownNarration {
     return { headline: sentences.headline, reason: sentences.outcome.now, outcome: withoutEvent(sentences.outcome), step: 0 };
   const loss = held.heldSince === null ? undefined : lostWriteBefore(run, current.number, held.heldSince);
   if (loss !== undefined) return { headline: sentenceOf(lostWriteHeadline(run, loss, text)), step: loss };
-  const isLeaderless = current.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
-  const isOver = held.heldSince === null || held.calm || (held.isPast && isLeaderless);
-  if (held.moment === null || isOver) return about(stateText(text, current));
-  return { headline: sentenceOf(momentHeadline(run, held.moment, current.number, withReferences(text))), step: step.frame.number };
-}
-
-/** True if playback has nothing to announce but heartbeats, or further elections that fail. */
-function isQuiet({ calm, heldSince, moment }: SessionState['telling']): boolean {
-  return calm || heldSince === null || moment?.type === 'no-majority';
+  if (held.moment === null || isHeadlineOver(held, current)) return about(stateText(text, current));
+  const headline = sentenceOf(momentHeadline(run, held.moment, current.number, withReferences(text)));
+  const rule = mayStateRule ? ruleAtWork(run, held.moment, text) : undefined;
+  return { headline, reason: rule === undefined ? undefined : sentenceOf(rule), step: step.frame.number };
 }
 
 /** The outcome that playback shows is that of a recent step, whose event is over. */

@@ -60,6 +60,8 @@ const GLIDE = { forwards: 480, backwards: 360, pause: 280 };
 const FLICKER = 250;
 /** Real milliseconds for which time must stand still during playback to count as a hold. */
 const HOLD = 100;
+/** Real milliseconds after the last change by which every token has faded in and glided to its place. */
+const SETTLING = 700;
 /** The most real milliseconds that one animation frame counts for, so that a glide after a rest starts at its beginning. */
 const LONGEST_FRAME = 34;
 
@@ -80,6 +82,9 @@ export class Motion {
   /** When the time shown last changed, in real milliseconds. */
   #moved = 0;
   #pace: Pace = 'paused';
+  /** React has drawn since the last animation frame; and when that last happened, in real milliseconds. */
+  #isChanged = false;
+  #changed = 0;
 
   constructor(session: Session) {
     this.#session = session;
@@ -115,6 +120,12 @@ export class Motion {
   /** Call it when the colours or the size of the picture have changed. */
   restyle(): void {
     this.#sprites = new Sprites();
+    this.repaint();
+  }
+
+  /** Asks for a picture even during a hold, because something other than the time has changed. */
+  repaint(): void {
+    this.#isChanged = true;
     this.wake();
   }
 
@@ -130,6 +141,7 @@ export class Motion {
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
     const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
+    if (this.#isAtRest(real, playing, target)) return this.wake();
     const { latency } = this.#session.setup();
     const rushing = playing && ((target - this.#shown) * FLICKER) / Math.max(1, real - this.#drawn) > latency;
     const wasGliding = this.#glide !== undefined;
@@ -159,6 +171,16 @@ export class Motion {
     // The elements keep moving until the overlay is on the screen, so that nothing blinks.
     const wantsMore = !this.overlay.isShown() && this.#paint(this.#hasOverlay ? { ...moment, elapsed: 0 } : moment);
     if (playing || isGliding || wantsMore) this.wake();
+  }
+
+  /** While playback stands still, the picture is left as it is once it has settled. */
+  #isAtRest(real: number, playing: boolean, target: VirtualTime): boolean {
+    if (this.#isChanged) this.#changed = real;
+    this.#isChanged = false;
+    const isHolding = playing && this.#pace === 'holding' && target === this.#shown;
+    const isAtRest = isHolding && real - Math.max(this.#moved, this.#changed) > SETTLING;
+    if (isAtRest) this.#drawn = real;
+    return isAtRest;
   }
 
   /** During an arrival, only its message moves. Returns false if there is none. */
@@ -216,7 +238,7 @@ export function usePainter(paint: Painter, layer: Layer = 'nodes'): void {
   const latest = useRef(paint);
   useLayoutEffect(() => {
     latest.current = paint;
-    motion?.wake();
+    motion?.repaint();
   });
   useLayoutEffect(() => motion?.add((moment) => latest.current(moment), layer), [motion, layer]);
 }

@@ -6,8 +6,8 @@ import { cellText, TALLY_LINE } from '#view/log';
 import { largeTallyLines, lineWidth, rankTallies, type TallyRow } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, playbackTallies, type Step, withHeldTallies } from '#view/step';
 import type { Catalogue } from '#view/text';
-import { useSessionState, useText } from '../../session-context.tsx';
-import { useMajorityMarks, useMarkFilter } from '../../state/step.ts';
+import { useText } from '../../session-context.tsx';
+import { useIsTimeRunning, useMajorityMarks, useMarkFilter } from '../../state/step.ts';
 import { termStyle } from '../ring/node/term-style.ts';
 import styles from './tally.module.css';
 import { TallyRows } from './tally.tsx';
@@ -16,12 +16,12 @@ const COMMAND_LETTERS = 12;
 
 /** Returns the step's tallies, the one that it is most about first. */
 export function useRankedTallies(step: Step, marks: readonly Mark[]): readonly MarkOf<'tally'>[] {
-  const playing = useSessionState((state) => state.playing);
+  const isRunning = useIsTimeRunning();
   const isAllowed = useMarkFilter();
   const ofMajority = useMajorityMarks();
   const { frame, subject, event } = step;
   const drawn = marksOf(marks, 'tally');
-  if (!playing) return rankTallies(drawn, [...subject.nodes, event?.message?.from ?? 0], frame.nodes);
+  if (!isRunning) return rankTallies(drawn, [...subject.nodes, event?.message?.from ?? 0], frame.nodes);
   // Playback ignores the subjects of single events, because the tallies would change places at each.
   const current = [...drawn.filter(({ majority }) => majority.of !== 'copies'), ...playbackTallies(step)];
   const held = marksOf(withHeldTallies(current, ofMajority).filter(isAllowed), 'tally');

@@ -1,11 +1,9 @@
 /** Leader election, CheckQuorum and leadership transfer. */
 
-import { nodeOf } from '#sim';
-import { majorityOf, underChange } from '../../frame/majority.ts';
 import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { isTraced } from '../programs/trace.ts';
-import type { StepGroup, Topic } from '../topic.ts';
+import type { Topic } from '../topic.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
 import { electionMarks } from './marks.ts';
 import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
@@ -36,7 +34,7 @@ export const ELECTIONS: Topic = {
   summaries: {
     'pre-candidate': ({ headline, first }) => headline.preCandidate(first.node),
     candidate: ({ headline, ids }) => headline.candidate(ids),
-    vote: voteSummary,
+    vote: ({ headline, ids, first }) => headline.vote(ids, first.other),
     refusal: ({ headline, ids, first }) => headline.refusal(ids, first.other),
     'split-vote': ({ headline, first }) => headline.splitVote(first.term),
     'no-majority': ({ headline, last }) => headline.noMajority(last.term),
@@ -59,17 +57,6 @@ function narrateLostQuorum(context: Context): Clauses | undefined {
     text: { reasons },
   } = context;
   return factOf(context, 'QuorumLost') && say(t.stepsDownNoQuorum(id), reasons.quorumLost(), after && reasons.quorumLostSo(after.term));
-}
-
-/** While the candidate's tally is on the stage, the headline gives the same count. */
-function voteSummary({ run, now, headline, ids, first: { other, term } }: StepGroup): string {
-  const candidate = nodeOf(now.nodes, other);
-  const isCounting = candidate?.term === term && candidate.state === 'StateCandidate';
-  const { brokenRules, change } = run.setup();
-  const majority = isCounting ? majorityOf(now, undefined, candidate, brokenRules) : undefined;
-  const [half, outgoing] = majority === undefined ? [] : underChange(majority, change).halves;
-  if (half === undefined) return headline.vote(ids, other);
-  return outgoing === undefined ? headline.votesCounted(other, half.have.length, half.needed) : headline.votesJoint(other);
 }
 
 /** From the leader of its term. */

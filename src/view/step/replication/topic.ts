@@ -1,7 +1,7 @@
 /** Log replication: proposals, AppendEntries, heartbeats, disk writes and commits. */
 
-import type { Index, NodeId } from '#raft';
-import { entryAt, lastIndexOf, nodeOf } from '#sim';
+import type { Index } from '#raft';
+import { lastIndexOf } from '#sim';
 import { waitsForDisk } from '../../frame/news.ts';
 import { commandName } from '../../log/cell-text.ts';
 import { refer } from '../../text/references.ts';
@@ -48,7 +48,7 @@ export const REPLICATION: Topic = {
   ],
   summaries: {
     write: (group) => group.headline.write(writeOf(group), group.first.node),
-    store: (group) => group.headline.store(holdersOf(group), writeOf(group)),
+    store: (group) => group.headline.store(group.ids, writeOf(group)),
     commit: (group) => group.headline.commit(writeOf(group), group.first.have, group.first.of),
     writes: (group) => {
       const committed = group.parts.filter(({ type }) => type === 'commit').length;
@@ -85,10 +85,14 @@ function changedIndex(event: RunEvent): Index | undefined {
 }
 
 /** Marks the nodes at which a request has arrived and whose reply waits for the disk. */
-function diskNotes({ frame }: MarkContext): readonly Mark[] {
-  return frame.nodes
-    .filter(waitsForDisk)
-    .map(({ id }) => note(id, ({ ring }) => ring.writing, { explain: ({ tips }) => tips.notes.writing }));
+function diskNotes({ frame, setup }: MarkContext): readonly Mark[] {
+  return frame.nodes.filter(waitsForDisk).map(({ id, faults }) =>
+    // An ordinary write is over before its note could be read.
+    note(id, ({ ring }) => ring.writing, {
+      explain: ({ tips }) => tips.notes.writing,
+      isTransient: faults.flushLatency <= setup.flushLatency,
+    }),
+  );
 }
 
 /** Says how far a slow disk has got, which committed cells do not show. */
@@ -107,13 +111,4 @@ function limitNotes({ event }: MarkContext): readonly Mark[] {
 
 function writeOf({ text, first: { op, index } }: StepGroup): string {
   return op === undefined ? '' : refer('entry', [index], commandName(text, op));
-}
-
-/** Returns the nodes that have the group's entry on disk by now, including the leader. */
-function holdersOf({ run, now, first: { node, index, frame } }: StepGroup): readonly NodeId[] {
-  const holder = nodeOf(run.frame(frame).nodes, node);
-  const term = holder && entryAt(holder.log, index)?.term;
-  return now.nodes
-    .filter(({ log, stable }) => log.snapshot.index >= index || (stable >= index && entryAt(log, index)?.term === term))
-    .map(({ id }) => id);
 }

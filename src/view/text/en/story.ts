@@ -12,7 +12,15 @@ const nodes = (ids: readonly NodeId[], one: string, many: string): string =>
     : ids.length > 3
       ? `${ids.length} nodes ${many}`
       : `${refer('node', ids, `Nodes ${list(ids)}`)} ${many}`;
-const count = (ids: readonly NodeId[]): string => (ids.length === 1 ? ref.Node(ids[0] ?? 0) : `${ids.length} nodes`);
+
+/** The size of a majority, and of the set of voters. `areAllVoters`: the cluster has no other nodes. */
+interface Quorum {
+  readonly needed: number;
+  readonly of: number;
+  readonly areAllVoters: boolean;
+}
+
+const quorum = ({ needed, of, areAllVoters }: Quorum): string => `${needed} of the ${of} ${areAllVoters ? 'nodes' : 'voters'}`;
 
 const NUMBERS = ['', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
 
@@ -81,17 +89,13 @@ export const STORY_EN = {
       ids.length === 1
         ? `${ref.Node(ids[0] ?? 0)} votes for ${ref.node(candidate)}`
         : `${ids.length} nodes vote for ${ref.node(candidate)}`,
-    /** `counted`: the candidate's tally, its own vote included. */
-    votesCounted: (candidate: NodeId, counted: number, needed: number) =>
-      `${ref.Node(candidate)} collects votes: ${counted} of ${needed} needed`,
-    votesJoint: (candidate: NodeId) => `${ref.Node(candidate)} collects votes from both configurations`,
     refusal: (ids: readonly NodeId[], candidate: NodeId) =>
       ids.length === 1
         ? `${ref.Node(ids[0] ?? 0)} denies ${ref.node(candidate)} its vote`
         : `${ids.length} nodes deny ${ref.node(candidate)} their votes`,
     termCommit: (term: Term) => `Term ${term}’s first entry is committed`,
     mismatch: (node: NodeId) => `${ref.Node(node)} fails the log consistency check`,
-    store: (ids: readonly NodeId[], what: string) => `${count(ids)} ${ids.length === 1 ? 'stores' : 'store'} ${what}`,
+    store: (ids: readonly NodeId[], what: string) => `${nodes(ids, 'stores', 'store')} ${what}`,
     compaction: 'The log is compacted into a snapshot',
     writes: (committed: number) => (committed > 0 ? `Clients write: ${committed} committed` : 'Clients keep writing'),
     noMajority: (term: Term) => `Term ${term}: still no leader`,
@@ -106,6 +110,11 @@ export const STORY_EN = {
     leaderless: 'There is no leader.',
     down: 'All nodes are down.',
     fastForward: 'Fast-forward',
+  },
+  /** The rule at work, under a headline of playback. */
+  rule: {
+    election: (voters: Quorum) => `To become the leader, a candidate needs the votes of a majority: ${quorum(voters)}.`,
+    commit: (voters: Quorum) => `The leader commits its new entry once it knows that ${quorum(voters)} have stored it.`,
   },
   introduction: {
     purpose: 'Raft keeps the same log of commands on several servers, so that a service survives when some of them fail.',

@@ -61,8 +61,6 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     retry: (node) => `客户端向${ref.node(node)} 重试`,
     gaveUp: '客户端请求超时',
     vote: (ids, candidate) => `${nodes(ids)}投票给${ref.node(candidate)}`,
-    votesCounted: (candidate, counted, needed) => `${ref.node(candidate)} 已得 ${counted} 票，需要 ${needed} 票`,
-    votesJoint: (candidate) => `${ref.node(candidate)} 向新旧两个配置征集选票`,
     refusal: (ids, candidate) => `${nodes(ids)}拒绝投票给${ref.node(candidate)}`,
     termCommit: (term) => `任期 ${term} 的第一个条目已提交`,
     mismatch: (node) => `${ref.node(node)} 未通过日志一致性检查`,
@@ -87,6 +85,12 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     leaderless: '当前没有领导者。',
     down: '所有节点均已宕机。',
     fastForward: '快进',
+  },
+  rule: {
+    election: ({ needed, of, areAllVoters }) =>
+      `候选人要成为领导者，需要多数派的选票：${of} 个${areAllVoters ? '节点' : '投票成员'}中的 ${needed} 个。`,
+    commit: ({ needed, of, areAllVoters }) =>
+      `领导者得知 ${of} 个${areAllVoters ? '节点' : '投票成员'}中有 ${needed} 个已存储新条目后，就会提交它。`,
   },
   introduction: {
     purpose: 'Raft 让多台服务器保存同一份命令日志，这样即使其中一些发生故障，服务也能继续。',

@@ -182,7 +182,7 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   };
 }
 
-/** Paints all trails, then the names, then the signs, then the labels. */
+/** Paints all trails, then the names, then the heartbeats, the other tokens and the labels. */
 function paintMarks(
   overlay: Overlay,
   moment: Moment,
@@ -190,7 +190,7 @@ function paintMarks(
   marks: ReadonlyMap<string, Mark>,
   names: readonly PlacedName[],
 ): void {
-  const bodies: Parameters<Overlay['paint']>[] = [];
+  const layers: Record<'heartbeats' | 'tokens' | 'labels', Parameters<Overlay['paint']>[]> = { heartbeats: [], tokens: [], labels: [] };
   for (const trip of trips) {
     const mark = marks.get(trip.key);
     const read = mark?.pose && spritesOf(mark, trip, mark.pose, moment);
@@ -203,8 +203,9 @@ function paintMarks(
     const gone = Math.min(1, mark.landed / LANDING) ** 2;
     const opacity = mark.pose.opacity * Math.min(1, mark.age / LEAVING) * (1 - gone);
     overlay.paint(read.trail, { x: 0, y: 0, opacity, d: trip.pathTo(mark.pose, look) });
-    bodies[look === 'sign' ? 'unshift' : 'push']([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
+    const layer = look !== 'sign' ? 'labels' : trip.isHeartbeat ? 'heartbeats' : 'tokens';
+    layers[layer].unshift([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
   }
   paintNames(overlay, moment.sprites, names);
-  for (const body of bodies) overlay.paint(...body);
+  for (const body of [...layers.heartbeats, ...layers.tokens, ...layers.labels]) overlay.paint(...body);
 }

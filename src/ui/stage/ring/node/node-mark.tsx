@@ -1,7 +1,7 @@
 /** One node on the stage: shape, id, term, timer, and the words beside it. A button: arrows walk, Enter selects. */
 
-import type { KeyboardEvent, ReactNode, RefObject } from 'react';
-import { memo, useRef } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
+import { memo } from 'react';
 import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
@@ -10,8 +10,6 @@ import { wasPointedAt } from '../../../controls/pointed-mark.ts';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import type { FixedLabels } from '../labels/fill-places.ts';
-import { usePainter } from '../motion.ts';
-import { readSprite } from '../overlay/sprites.ts';
 import { NodeFace } from './node-face.tsx';
 import type { NodeModel } from './node-lines.ts';
 import { roleWords } from './node-lines.ts';
@@ -62,7 +60,6 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
   const { outlined, guess } = useStageScene();
   const size = NODE_SIZE[detail];
   const hasBadge = fixed !== undefined && labelSizes(detail).badge !== undefined;
-  const halo = useRef<SVGCircleElement>(null);
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
@@ -87,8 +84,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       onClick={() => onSelect(node.id)}
       onKeyDown={press}
     >
-      <circle ref={halo} className={styles.halo} r={size.halo} data-mark={props.acting ? 'halo' : undefined} />
-      {props.acting && <Breath halo={halo} place={place} />}
+      <circle className={styles.halo} r={size.halo} data-mark={props.acting ? 'halo' : undefined} />
       <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} hasBadge={hasBadge} />
       {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} hasBadge={hasBadge} />}
       {detail !== 'dot' && (
@@ -110,25 +106,6 @@ function NodeLabels({ node, role, detail, standing, majority, fixed, words, tall
       {figure !== undefined && <TimerFigure node={node} at={figure} />}
     </>
   );
-}
-
-/** Real milliseconds of one breath. */
-const BREATH = 3_200;
-
-/** While playback holds for a sentence, the outline of the halo breathes, so that the picture does not look stuck. */
-function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | null>; readonly place: Point }) {
-  const held = useRef(0);
-  usePainter(({ overlay, sprites, pace, elapsed }) => {
-    const circle = halo.current;
-    held.current = pace === 'holding' && Number.isFinite(elapsed) ? held.current + elapsed : 0;
-    const group = circle?.parentElement;
-    if (overlay === undefined || held.current === 0 || !group) return;
-    const outline = () =>
-      readSprite(group, `.${styles.halo}`).map((shape) => ({ ...shape, fill: undefined, stroke: shape.fill, lineWidth: 3 }));
-    const opacity = Math.sin((Math.PI * held.current) / BREATH) ** 2;
-    overlay.paint(sprites.get(`halo ${circle.getAttribute('r')}`, outline), { x: place.x, y: place.y, opacity });
-  });
-  return null;
 }
 
 /** All that the picture says, in words. */

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { EN } from '../text/index.ts';
+import { presetRun } from './presets.testkit.ts';
+import { ruleAtWork } from './rule-at-work.ts';
+
+function rulesIn(id, types) {
+  const { run } = presetRun(id);
+  return run.moments().flatMap((moment) => (types.includes(moment.type) ? { moment, run, rule: ruleAtWork(run, moment, EN) } : []));
+}
+
+test('one sentence stays for a whole election, and one for a whole write', () => {
+  const distinct = (types) => [...new Set(rulesIn('log-replication', types).map(({ rule }) => rule))];
+  expect(distinct(['candidate', 'vote', 'win'])).toEqual([
+    'To become the leader, a candidate needs the votes of a majority: 3 of the 5 nodes.',
+  ]);
+  expect(distinct(['write', 'store', 'commit'])).toEqual([
+    'The leader commits its new entry once it knows that 3 of the 5 nodes have stored it.',
+  ]);
+});
+
+test('a write in a joint configuration has no sentence', () => {
+  const joint = rulesIn('joint-consensus', ['write']).filter(
+    ({ run, moment }) => run.frame(moment.frame).nodes[moment.parts[0].node - 1].conf.votersOutgoing.length > 0,
+  );
+  expect(joint.length).toBeGreaterThan(0);
+  expect(joint.filter(({ rule }) => rule !== undefined)).toEqual([]);
+});
+
+test('a run with a broken rule has no sentence', () => {
+  const elections = rulesIn('double-vote', ['candidate', 'vote', 'win']);
+  expect(elections.length).toBeGreaterThan(0);
+  expect(elections.filter(({ rule }) => rule !== undefined)).toEqual([]);
+});
