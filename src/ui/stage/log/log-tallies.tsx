@@ -3,7 +3,7 @@
 import { type CSSProperties, type ReactNode, useContext } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf } from '#sim';
-import { hasFoot, KEY, type LogGeometry, type LogPlace, TALLY_LINE } from '#view/log';
+import { hasFoot, type LogGeometry, type LogPlace, TALLY_LINE } from '#view/log';
 import { type RowPlan, TALLY, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
 import { lazy } from '../../controls/loading/lazy.ts';
@@ -24,6 +24,8 @@ const EditLogsButton = lazy(async () => (await import('../given/edit-button.tsx'
 const LINK = { long: 156, short: 26 };
 /** The widths of the button "Edit these logs" and of its icon, and the narrowest logs in which it has its label. */
 const EDIT = { long: 130, short: 36, labelledFrom: 560 };
+/** The narrowest line that holds the three styles of a cell. */
+const NARROWEST_KEY = 300;
 /** Pixels left of the slots, in narrow logs and in wide ones. */
 const MARGIN = { compact: 6, roomy: 18 };
 
@@ -105,7 +107,7 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
 function keyTopOf({ keyHeight, tallyLines, tallyScale }: LogGeometry, usedLines: number, width: number): number | undefined {
   const line = TALLY_LINE * tallyScale;
   if (keyHeight > 0) return Math.ceil(tallyLines * line) + 2;
-  const isFree = tallyLines > Math.max(1, usedLines) && width >= KEY.fromWidth;
+  const isFree = tallyLines > Math.max(1, usedLines) && width >= NARROWEST_KEY;
   return isFree ? Math.ceil(tallyLines * line) - TALLY_LINE : undefined;
 }
 
