@@ -1,7 +1,7 @@
 /** The contents of cells and snapshots that depend on the run's history: members, serial numbers and values. */
-import { type ConfState, decodeConfChange, type Entry, type EntryId } from '#raft';
+import type { ConfState, Entry, EntryId } from '#raft';
 import type { History } from '#sim';
-import { type Frame, lastIdOf, lastIndexOf } from '#sim';
+import { changesIn, type Frame, lastIdOf, lastIndexOf } from '#sim';
 import { lettersOf } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { cellText, commandName, commandText } from './cell-text.ts';
@@ -31,11 +31,11 @@ export function memberWordings({ marks }: Catalogue, { voters, votersOutgoing, l
 }
 
 /** Names a configuration entry by its change, such as "add 6" or "joint", or else by its members. `conf` is the entry's result. */
-function changeWordings(text: Catalogue, { type, data }: Entry, conf: ConfState): readonly string[] {
+function changeWordings(text: Catalogue, entry: Entry, conf: ConfState): readonly string[] {
   const words = text.marks.change;
   const members = memberWordings(text, conf);
   if (conf.votersOutgoing.length > 0) return [...members.map(words.jointOf), words.joint];
-  const [change, ...others] = decodeConfChange({ type, data })?.changes ?? [];
+  const [change, ...others] = changesIn(entry) ?? [];
   if (change === undefined || others.length > 0) return members;
   const id = change.nodeId;
   switch (change.type) {
