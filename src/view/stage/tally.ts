@@ -114,7 +114,10 @@ export function halfRow({ against = [], pending, olderTerm }: Majority, { voters
 
 /** Returns the slots of all configurations on one line. In a joint configuration, each follows its name. */
 export function namedMeters(majority: Majority, text: Catalogue): TallyLine {
-  return namedHalves(majority, text).flatMap((half) => [...(half.name === '' ? [] : [tallyRow(` ${half.name}`)]), halfRow(majority, half, '')]);
+  return namedHalves(majority, text).flatMap((half) => [
+    ...(half.name === '' ? [] : [tallyRow(` ${half.name}`)]),
+    halfRow(majority, half, ''),
+  ]);
 }
 
 /** Returns a tally's wordings for one line of a node's note, from long to short. */

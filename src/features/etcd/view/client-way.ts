@@ -35,7 +35,8 @@ export function addressOf(line: string, own: NodeId): Address | undefined {
   return { node, port: Number(port), speaks: program === 'curl' ? 'HTTP' : 'gRPC' };
 }
 
-const SUBCOMMAND = /\betcdctl\b.*?\s(put|get|del|txn|watch|lease|compact|compaction|member|endpoint|alarm|defrag|snapshot|move-leader|lock|elect)(?:\s|$)/;
+const SUBCOMMAND =
+  /\betcdctl\b.*?\s(put|get|del|txn|watch|lease|compact|compaction|member|endpoint|alarm|defrag|snapshot|move-leader|lock|elect)(?:\s|$)/;
 
 /** Names a command line in one word: etcdctl's subcommand, or else the program. */
 export function commandName(line: string): string {

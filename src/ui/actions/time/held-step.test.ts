@@ -40,14 +40,17 @@ test('Pause never goes back beyond the step at which playback started', async ()
   expect(heldStep(session, session) ?? session.store.getState().cursor).toBeGreaterThanOrEqual(loss + 3);
 });
 
-test.each(['vote', 'win', 'store', 'commit'])('Pause under the headline of a %s returns to that event, not to a later one', async (type) => {
-  const fragment = type === 'vote' ? '#calm-election' : '#log-replication';
-  const { session, pass } = await openDesk({ fragment, breath: { millis: () => 0, pause: () => Promise.resolve() } });
-  session.seek(5);
-  session.setPlay({ byMeaning: true });
-  session.play();
-  const hasMovedOn = ({ telling: { moment }, cursor }) => moment?.type === type && cursor > moment.frame;
-  for (let frames = 0; frames < 4_000 && !hasMovedOn(session.store.getState()); frames += 1) await pass(16);
-  const { moment } = session.store.getState().telling;
-  expect([moment.type, heldStep(session, session)]).toEqual([type, moment.frame]);
-});
+test.each(['vote', 'win', 'store', 'commit'])(
+  'Pause under the headline of a %s returns to that event, not to a later one',
+  async (type) => {
+    const fragment = type === 'vote' ? '#calm-election' : '#log-replication';
+    const { session, pass } = await openDesk({ fragment, breath: { millis: () => 0, pause: () => Promise.resolve() } });
+    session.seek(5);
+    session.setPlay({ byMeaning: true });
+    session.play();
+    const hasMovedOn = ({ telling: { moment }, cursor }) => moment?.type === type && cursor > moment.frame;
+    for (let frames = 0; frames < 4_000 && !hasMovedOn(session.store.getState()); frames += 1) await pass(16);
+    const { moment } = session.store.getState().telling;
+    expect([moment.type, heldStep(session, session)]).toEqual([type, moment.frame]);
+  },
+);
