@@ -271,7 +271,9 @@ export function placeMessages(
   const inOrder = (placement: Placement, lookOf: (traveller: Traveller) => MessageLook | undefined): Placement => {
     for (const { traveller, lane, position } of queue) {
       const look = lookOf(traveller);
-      if (look === undefined) continue;
+      // A gap in a queue would suggest that a message is missing, so the later ones are counted too.
+      const followsGap = lane.slice(0, position).some((other) => isWaitingTraveller(other) && !placement.spots.has(other.key));
+      if (look === undefined || (isWaitingTraveller(traveller) && look === 'sign' && followsGap)) continue;
       const parts = (others: readonly Traveller[]): readonly number[] =>
         others.map(({ key }) => placement.spots.get(key)).flatMap((spot) => (spot === undefined || spot.isFixed ? [] : spot.part));
       const least = Math.max(traveller.least, ...parts(lane.slice(position + 1)).map((part) => part + LEAD));

@@ -72,8 +72,8 @@ export function fillPlaces(layout: StageLayout, annotations: readonly Area[], co
 /** A wrong result matters most, and any result matters more than a request that waits. */
 const IMPORTANCE: Readonly<Record<RequestState, number>> = { stale: 3, lost: 3, delayed: 2, failed: 1, unknown: 1, done: 1, waiting: 0 };
 
-/** Returns the most important requests, in their given order. */
+/** Returns the most important requests, and of equals the newest, in their given order. */
 function mostImportant(requests: readonly ClientRequest[], count: number): readonly ClientRequest[] {
-  const kept = requests.toSorted((a, b) => IMPORTANCE[b.state] - IMPORTANCE[a.state]).slice(0, count);
+  const kept = requests.toReversed().sort((a, b) => IMPORTANCE[b.state] - IMPORTANCE[a.state]).slice(0, count);
   return requests.filter((request) => kept.includes(request));
 }
