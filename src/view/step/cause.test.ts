@@ -29,7 +29,7 @@ test.each([
   ['calm-election', 7, ['3: election timeout']],
   ['disruptive-returner-prevote', 123, ['2: election timeout']],
   ['log-replication', 49, ['2: saved to disk']],
-  ['log-replication', 47, ['2: write x=7']],
+  ['log-replication', 88, ['2: write y=1']],
   ['log-replication', 56, []],
 ])('in %s, the causes inside a node at step %i are %j', (id, step, labels) => {
   const triggers = marksOf(stepAt(presetRun(id), step).marks, 'trigger');

@@ -20,9 +20,9 @@ export function ruleAtWork(run: NarratedRun, moment: Moment, { story }: Catalogu
   if (own === undefined || counter === undefined || counter.health !== 'up') return undefined;
   const { voters, votersOutgoing } = counter.conf;
   if (votersOutgoing.length > 0 || voters.length < 2) return undefined;
-  const quorum = { needed: (voters.length >> 1) + 1, of: voters.length, areAllVoters: voters.length === nodes.length };
-  if (isElection) return story.rule.election(quorum);
+  const quorum = [(voters.length >> 1) + 1, voters.length, voters.length === nodes.length] as const;
+  if (isElection) return story.rule.election(...quorum);
   // Counting copies commits only an entry of the leader's own term.
   const isOwnEntry = moment.type === 'write' || entryAt(own.log, first.index)?.term === counter.term;
-  return counter.state === 'StateLeader' && isOwnEntry ? story.rule.commit(quorum) : undefined;
+  return counter.state === 'StateLeader' && isOwnEntry ? story.rule.commit(...quorum) : undefined;
 }

@@ -25,7 +25,7 @@ describe.each(USUAL_SCREENS)('$name', (screen) => {
 
   test.each([
     ['an election timeout', 'calm-election', 7, /timeout/],
-    ['a command', 'log-replication', 47, /x=7/],
+    ['a command', 'log-replication', 88, /y=1/],
     ['a finished disk write', 'log-replication', 49, /saved/],
   ])('%s is labelled at its node', async (_, id, frame, words) => {
     const stage = await mountStage(screen, id, { frame });

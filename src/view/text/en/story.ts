@@ -13,14 +13,8 @@ const nodes = (ids: readonly NodeId[], one: string, many: string): string =>
       ? `${ids.length} nodes ${many}`
       : `${refer('node', ids, `Nodes ${list(ids)}`)} ${many}`;
 
-/** The size of a majority, and of the set of voters. `areAllVoters`: the cluster has no other nodes. */
-interface Quorum {
-  readonly needed: number;
-  readonly of: number;
-  readonly areAllVoters: boolean;
-}
-
-const quorum = ({ needed, of, areAllVoters }: Quorum): string => `${needed} of the ${of} ${areAllVoters ? 'nodes' : 'voters'}`;
+/** `isEveryone`: the cluster has no nodes other than its voters. */
+const quorum = (needed: number, of: number, isEveryone: boolean): string => `${needed} of the ${of} ${isEveryone ? 'nodes' : 'voters'}`;
 
 const NUMBERS = ['', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
 
@@ -113,8 +107,8 @@ export const STORY_EN = {
   },
   /** The rule at work, under a headline of playback. */
   rule: {
-    election: (voters: Quorum) => `To become the leader, a candidate needs the votes of a majority: ${quorum(voters)}.`,
-    commit: (voters: Quorum) => `The leader commits its new entry once it knows that ${quorum(voters)} have stored it.`,
+    election: (needed: number, of: number, isEveryone: boolean) => `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
+    commit: (needed: number, of: number, isEveryone: boolean) => `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
   },
   introduction: {
     purpose: 'Raft keeps the same log of commands on several servers, so that a service survives when some of them fail.',

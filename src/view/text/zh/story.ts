@@ -87,10 +87,10 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     fastForward: '快进',
   },
   rule: {
-    election: ({ needed, of, areAllVoters }) =>
-      `候选人要成为领导者，需要多数派的选票：${of} 个${areAllVoters ? '节点' : '投票成员'}中的 ${needed} 个。`,
-    commit: ({ needed, of, areAllVoters }) =>
-      `领导者得知 ${of} 个${areAllVoters ? '节点' : '投票成员'}中有 ${needed} 个已存储新条目后，就会提交它。`,
+    election: (needed, of, isEveryone) =>
+      `候选人要成为领导者，需要多数派的选票：${of} 个${isEveryone ? '节点' : '投票成员'}中的 ${needed} 个。`,
+    commit: (needed, of, isEveryone) =>
+      `领导者得知 ${of} 个${isEveryone ? '节点' : '投票成员'}中有 ${needed} 个已存储新条目后，就会提交它。`,
   },
   introduction: {
     purpose: 'Raft 让多台服务器保存同一份命令日志，这样即使其中一些发生故障，服务也能继续。',
