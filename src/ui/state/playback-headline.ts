@@ -1,4 +1,4 @@
-/** What playback at Auto speed has to say. The narration and Pause both ask, so that Pause shows what the text describes. */
+/** Tells which kind of text playback at Auto speed shows. The narration and Pause both ask, so that Pause shows what the text describes. */
 import type { SessionState } from '#session';
 import type { Frame } from '#sim';
 

@@ -19,7 +19,7 @@ export interface LargeTally extends Tally {
   readonly hasRival: boolean;
 }
 
-/** Of one node's tallies, the earlier kind comes first. */
+/** The order of the tallies of one node. */
 const KINDS: readonly Majority['of'][] = ['votes', 'pre-votes', 'confirmations', 'copies', 'contacts'];
 
 /** Orders tallies by how much the step is about them. `involved` lists the step's nodes, the most important first. */

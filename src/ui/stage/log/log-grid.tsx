@@ -147,7 +147,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
         <ComparisonLine key={mark.node} mark={mark} tops={[topOf(mark.node), topOf(mark.other.node)]} grid={grid} />
       ))}
       <Tallies {...{ tallies, frame, grid, playing, plan, place, marks, railed }} />
-      {axis.columns === 0 && (plan === undefined || tallies.length === 0) && <EmptyNote width={size.width} plan={plan} />}
+      {axis.columns === 0 && tallies.length === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
 }
@@ -165,7 +165,7 @@ function attributesOf(geometry: LogGeometry): Readonly<Record<`data-${string}`, 
 /** The narrowest grid with room for a sentence about empty logs. */
 const EXPLAINED_FROM = 370;
 
-/** Says that the logs are empty. In bands and rows, it takes the last line of tallies, if there is one. */
+/** Says that the logs are empty. It takes the line of the tallies while there are none. */
 function EmptyNote({ width, plan }: Pick<GridRoom, 'plan'> & { readonly width: number }): ReactNode {
   const { log } = useText().screen;
   if (plan?.tallies.length === 0) return null;
