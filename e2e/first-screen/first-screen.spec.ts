@@ -63,7 +63,8 @@ for (const viewport of [LAPTOP, PHONE]) {
     await cluster.open('#calm-election?step=30', 'learn');
     await cluster.choose('details', 'Rules');
     await expect(page.getByText(/^A quorum is more than half/)).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('grid')).toHaveCount(0);
+    // Only a laptop has room for the logs beside the panel.
+    await expect(page.getByRole('grid')).toHaveCount(viewport === PHONE ? 0 : 1);
   });
 }
 
@@ -200,7 +201,7 @@ test.describe('on a phone', () => {
   test('the messages of a challenge have labels, and every log is in sight', async ({ page }) => {
     const cluster = new ClusterPage(page);
     await cluster.open('#?lesson=challenges/28-commit-a-joint-entry', 'learn');
-    await expect(waiting(page).locator('text:visible')).toHaveText([2, 3, 4, 5].flatMap((id) => [`1→${id}`, 'joint']));
+    await expect(waiting(page).locator('text:visible')).toHaveText([2, 3, 4, 5].map((id) => `1→${id} joint`));
     await expectWholeLogs(page);
     await page.goto('about:blank');
     await cluster.open('#?lesson=challenges/22-commit-by-hand', 'learn');
@@ -216,7 +217,7 @@ test.describe('on a phone', () => {
     const followers = [2, 3, 4, 5];
     const rows = await Promise.all(followers.map((id) => middleOf(cluster.node(id).getByText(`${id}`, { exact: true }))));
     for (const id of followers) {
-      const label = await middleOf(waiting(page).getByText(`1→${id}`, { exact: true }));
+      const label = await middleOf(waiting(page).getByText(`1→${id} joint`, { exact: true }));
       const distances = rows.map((row) => Math.abs(row - label));
       expect(followers[distances.indexOf(Math.min(...distances))]).toBe(id);
     }

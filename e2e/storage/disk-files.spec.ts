@@ -157,7 +157,7 @@ test('by keyboard: the buttons of the disk are reached and pressed', async ({ pa
   const downloading = page.waitForEvent('download');
   await page.keyboard.press('Enter');
   expect((await downloading).suggestedFilename()).toMatch(/^node-\d\.tar$/);
-  await cluster.leader().first().click();
+  await page.keyboard.press(`${await cluster.leaderId()}`);
   await page.keyboard.press('k');
   await cluster.settled();
   await cluster.show('disk');

@@ -5,7 +5,7 @@
 import type { ProgressRow } from '#view/inspector';
 import styles from './progress-rail.module.css';
 
-const WIDTH = 60;
+const WIDTH = 44;
 
 interface ProgressRailProps {
   readonly row: ProgressRow;
