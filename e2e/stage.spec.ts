@@ -75,11 +75,12 @@ test('a sentence in the event list leads back to its frame', async ({ page }) =>
   await page.keyboard.press('Home');
   await cluster.show('events');
   await page
-    .getByRole('button', { name: /becomes a candidate/ })
+    .getByRole('tabpanel')
+    .getByRole('button', { name: /its vote for itself/ })
     .first()
     .click();
   await expect(page.locator('[data-node][data-role="candidate"]')).toHaveCount(1);
-  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText('becomes a candidate');
+  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText('its vote for itself');
 });
 
 test('a client reads what it wrote, and is told why when nobody leads', async ({ page }) => {
