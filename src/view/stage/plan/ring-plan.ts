@@ -3,6 +3,7 @@ import type { NodeId } from '#raft';
 import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
 import { type Band, type Box, plainLayout, type StageLayout } from '../layout.ts';
 import type { Detail } from '../node-size.ts';
+import { MOST_WITH_PLACES } from '../places/label-sizes.ts';
 import { hasRoomForLabels } from '../places/node-places.ts';
 import { ringLayout } from '../ring.ts';
 import { type Areas, hasHeadings, heightOf, nodeCount, type StageContent, wholeOf, widthOf } from './areas.ts';
@@ -34,17 +35,20 @@ function standApart({ panel, diagram, logs }: Areas): boolean {
 }
 
 /** Returns a ground for the ring with its tally, and one for the logs, with a gap between them. */
-function groundsOf({ ring, logs, tally, isUpright }: Areas): readonly Box[] {
+function groundsOf({ ring, logs, tally, isUpright }: Areas, gap: number): readonly Box[] {
   const whole = { ...ring, left: 0, bottom: tally?.bottom ?? ring.bottom };
   if (logs === undefined) return [whole];
   if (isUpright) return logs.right === ring.right ? [{ ...whole, bottom: logs.bottom }] : [whole, logs];
-  return [{ ...whole, right: whole.right - GROUND_GAP }, logs];
+  return [{ ...whole, right: whole.right - gap }, logs];
 }
 
 /** One ring for all nodes. From ten nodes on, a partition keeps it too. */
 export function wholeRingPlan(content: StageContent, areas: Areas): StagePlan {
   const { ring, logs } = areas;
-  const grounds = logs === undefined && areas.panel === undefined && areas.diagram === undefined ? [wholeOf(content)] : groundsOf(areas);
+  // The nodes of a large cluster reach the edge of their area.
+  const gap = nodeCount(content) > MOST_WITH_PLACES ? 0 : GROUND_GAP;
+  const grounds =
+    logs === undefined && areas.panel === undefined && areas.diagram === undefined ? [wholeOf(content)] : groundsOf(areas, gap);
   return { ...commonParts(content, areas), grounds, headings: [], walls: [], nodes: ring, layout: undefined, logs, rows: undefined };
 }
 
