@@ -87,7 +87,7 @@ function MarkButton({ placed: { mark, at, labelShift }, isAhead }: MarkButtonPro
       data-label={labelShift === undefined ? undefined : mark.label}
       data-low=""
       tabIndex={-1}
-      aria-label={name === mark.label ? title : `${mark.label}: ${title}`}
+      aria-label={title.toLowerCase().startsWith(mark.label.toLowerCase()) ? title : `${mark.label}: ${title}`}
       title={title}
       onClick={() => session.seek(mark.frame)}
     />
