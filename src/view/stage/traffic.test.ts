@@ -116,7 +116,11 @@ test.each(STAGES)('on a stage of %i by %i, eight waiting messages are all drawn 
 test('waiting messages without room are counted, and are drawn when others leave', () => {
   const layout = layoutFor([range(1, 5)], 240, 150);
   const travellers = range(0, 3).flatMap((round) =>
-    waitingTravellers(layout, 12).map((each) => ({ ...each, key: `${each.key} ${round}`, waitingOrder: each.waitingOrder + 1_000 * round })),
+    waitingTravellers(layout, 12).map((each) => ({
+      ...each,
+      key: `${each.key} ${round}`,
+      waitingOrder: each.waitingOrder + 1_000 * round,
+    })),
   );
   const traffic = new Traffic();
   const { count: counted } = traffic.update(nodeSpace(layout), travellers, 'paused');

@@ -107,8 +107,10 @@ export const STORY_EN = {
   },
   /** The rule at work, under a headline of playback. */
   rule: {
-    election: (needed: number, of: number, isEveryone: boolean) => `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
-    commit: (needed: number, of: number, isEveryone: boolean) => `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
+    election: (needed: number, of: number, isEveryone: boolean) =>
+      `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
+    commit: (needed: number, of: number, isEveryone: boolean) =>
+      `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
   },
   introduction: {
     purpose: 'Raft keeps the same log of commands on several servers, so that a service survives when some of them fail.',

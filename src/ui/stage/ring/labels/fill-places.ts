@@ -74,6 +74,9 @@ const IMPORTANCE: Readonly<Record<RequestState, number>> = { stale: 3, lost: 3, 
 
 /** Returns the most important requests, and of equals the newest, in their given order. */
 function mostImportant(requests: readonly ClientRequest[], count: number): readonly ClientRequest[] {
-  const kept = requests.toReversed().sort((a, b) => IMPORTANCE[b.state] - IMPORTANCE[a.state]).slice(0, count);
+  const kept = requests
+    .toReversed()
+    .sort((a, b) => IMPORTANCE[b.state] - IMPORTANCE[a.state])
+    .slice(0, count);
   return requests.filter((request) => kept.includes(request));
 }
