@@ -17,8 +17,9 @@ test.each([6, 9])('on a phone with %i nodes, a waiting write keeps the progress 
   const { scenario, frames } = runScenarioFile(readScenarioFile(waitingWrite(voters)).file);
   const { visible } = await mountStage(PHONE, scenario, { frame: frames.length - 1 });
   expect(visible('[data-column="state"]').map(({ textContent }) => textContent)).toEqual(Array(voters - 1).fill('replicate'));
+  // The run ends at the command, so the leader is still saving its own copy.
   expect(visible('[data-copies-of="3"] [data-state]').map(({ dataset }) => dataset.state)).toEqual([
-    'filled',
+    'pending',
     ...Array(voters - 1).fill('empty'),
   ]);
 });
