@@ -80,6 +80,8 @@ test.each([
   ['etcdctl compact 6', 'compact'],
   ['etcdctl -w table --endpoints n1:2379 endpoint status', 'endpoint'],
   ['etcdctl put get 1', 'put'],
+  ['etcdctl put a 1 && etcdctl put b 2', 'put'],
+  ['etcdctl put a 1 && etcdctl snapshot save backup.db', 'etcdctl'],
   ['curl -L http://n1:2379/health', 'curl'],
 ])('the client of “%s” is named %s', (line, name) => {
   expect(commandName(line)).toBe(name);

@@ -38,9 +38,11 @@ export function addressOf(line: string, own: NodeId): Address | undefined {
 const SUBCOMMAND =
   /\betcdctl\b.*?\s(put|get|del|txn|watch|lease|compact|compaction|member|endpoint|alarm|defrag|snapshot|move-leader|lock|elect)(?:\s|$)/;
 
-/** Names a command line in one word: etcdctl's subcommand, or else the program. */
+/** Names a command line in one word: etcdctl's subcommand, or the program if the line has none or several. */
 export function commandName(line: string): string {
-  return SUBCOMMAND.exec(line)?.[1] ?? /\b(?:etcdctl|curl)\b/.exec(line)?.[0] ?? line.trim().split(/\s/)[0] ?? '';
+  const [subcommand, other] = new Set(line.split(/(?=\betcdctl\b)/).flatMap((command) => SUBCOMMAND.exec(command)?.[1] ?? []));
+  if (subcommand !== undefined && other === undefined) return subcommand;
+  return /\b(?:etcdctl|curl)\b/.exec(line)?.[0] ?? line.trim().split(/\s/)[0] ?? '';
 }
 
 /** The command that was typed last, as long as its way can be seen. */
