@@ -22,6 +22,13 @@ function namesOf({ screen, views, marks }: Catalogue): Readonly<Record<KeyItem, 
   };
 }
 
+/** A cell's state has a tip of its own, and the other items share the legend's explanations. */
+function tipProps(item: KeyItem, { marks }: Catalogue): Readonly<Record<string, string>> {
+  if (item === 'unstable' || item === 'stable' || item === 'committed') return { 'data-mark': `entry ${item}` };
+  if (item === 'lost') return { 'data-tip': marks.legend.lostMeans };
+  return { 'data-tip': item === 'snapshot' ? marks.key.snapshotMeans : marks.legend.progressMeans };
+}
+
 export const LogLegend = memo(function LogLegend(): ReactNode {
   const names = namesOf(useText());
   return (
@@ -59,7 +66,7 @@ export function LogKey({ items, term, width }: LogKeyProps): ReactNode {
   return (
     <ul className={styles.key} style={termColours(term)} aria-label={text.marks.key.title} data-part="log-key">
       {shown.map((item) => (
-        <li key={item}>
+        <li key={item} {...tipProps(item, text)}>
           <Sample item={item} />
           {names[item]}
         </li>

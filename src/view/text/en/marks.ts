@@ -91,7 +91,12 @@ export const MARKS_EN = {
   progressOf: { short: (leader: NodeId) => `leader ${leader}`, long: (leader: NodeId) => `Leader ${leader}’s view` },
   /** The labels of the marks under a row. */
   rail: { match: 'match', next: 'next' },
-  key: { title: 'Key to the logs', committed: 'known to be committed', lost: 'lost' },
+  key: {
+    title: 'Key to the logs',
+    committed: 'known to be committed',
+    lost: 'lost',
+    snapshotMeans: 'A snapshot holds the state machine’s state, and replaces the entries that it covers.',
+  },
   region: (region: number) => `Region ${region}`,
   /** The label of a configuration entry. */
   change: {

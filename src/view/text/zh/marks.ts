@@ -84,7 +84,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   columns: { values: '值', members: '所用配置', status: '复制进度' },
   progressOf: { short: (leader) => `领导者 ${leader}`, long: (leader) => `领导者 ${leader} 所知` },
   rail: { match: '匹配', next: '下一条' },
-  key: { title: '日志图例', committed: '已知已提交', lost: '已丢失' },
+  key: { title: '日志图例', committed: '已知已提交', lost: '已丢失', snapshotMeans: '快照保存状态机的状态，取代它所覆盖的日志条目。' },
   region: (region) => `Region ${region} 日志`,
   change: {
     add: (node) => `添加 ${node}`,
