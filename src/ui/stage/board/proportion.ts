@@ -3,7 +3,7 @@
 import { useContext } from 'react';
 import type { StageView } from '#scenario';
 import { loadedPreset } from '#session';
-import { logAxis, widthOfWholeLogs } from '#view/log';
+import { type LogPlace, logAxis, widthOfWholeLogs } from '#view/log';
 import { useView } from '../../current-view.ts';
 import { useSession, useSessionState } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
@@ -21,7 +21,7 @@ export function namesLogsView(scenes: Scenes): boolean {
 }
 
 /** Returns the share that the scenario gives to the ring. */
-export function useRingShare(): number {
+export function useRingShare(place: LogPlace): number {
   const { scenes } = useScenes();
   const isCompared = useContext(SideContext) !== undefined;
   const requests = [
@@ -33,7 +33,8 @@ export function useRingShare(): number {
   ];
   // Both sides of a comparison have one proportion.
   if (isCompared) return RING_SHARE.compared;
-  return requests.includes(true) ? RING_SHARE.besideLargeLogs : RING_SHARE.normal;
+  // An inset has one proportion, because another view is the subject.
+  return place === 'main' && requests.includes(true) ? RING_SHARE.besideLargeLogs : RING_SHARE.normal;
 }
 
 /** Returns the share that replaces the scenario's: the divider's, or a smaller one in a link that asks for the whole logs. */

@@ -37,7 +37,7 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   const hasStatus = useHasStatus() && place === 'main';
   const content: Omit<StageContent, 'sides' | 'mostNodes'> = {
     ...{ width, height, place, hasNodes, hasLogs, hasStatus, keepsPanelRoom, hasPanel, hasDiagram },
-    ringShare: useRingShare(),
+    ringShare: useRingShare(place),
     chosenShare: useChosenShare(width),
     leastLogsWidth: leastLogsWidth(compared, width),
     knownLogs: compared?.picture,
