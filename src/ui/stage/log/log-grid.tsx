@@ -95,7 +95,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       className={styles.sheet}
       style={{ ...sizesOf(geometry), height: plan && size.height }}
       data-planned={plan !== undefined}
-      data-scrolls={geometry.width > size.width}
+      data-scrolls-sideways={geometry.width > size.width}
       data-heads={hasHeads}
       data-centred={place === 'main' && !isShared && plan === undefined}
       data-playing={playing}

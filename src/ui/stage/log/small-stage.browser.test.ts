@@ -23,3 +23,15 @@ test.each([6, 9])('on a phone with %i nodes, a waiting write keeps the progress 
     ...Array(voters - 1).fill('empty'),
   ]);
 });
+
+test('entries that scroll do not show through the columns at the end of the rows', async () => {
+  const writes = Array.from({ length: 30 }, (_, i) => `  at ${100 + 20 * i}ms: put x = ${i} at 1\n`).join('');
+  const file = `scenario: test\ncluster:\n  voters: 3\nsteps:\n  at 10ms: campaign 1\n${writes}`;
+  const { scenario, frames } = runScenarioFile(readScenarioFile(file).file);
+  const { visible } = await mountStage(PHONE, scenario, { frame: frames.length - 1 });
+  const backgrounds = visible('[data-scrolls-sideways="true"] [role="row"][data-of] > :last-child').map(
+    (end) => getComputedStyle(end).backgroundColor,
+  );
+  expect(backgrounds).toHaveLength(3);
+  expect(backgrounds).not.toContain('rgba(0, 0, 0, 0)');
+});
