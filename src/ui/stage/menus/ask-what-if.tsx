@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { Flight } from '#sim';
 import { Button } from '../../controls/button.tsx';
 import { useText } from '../../session-context.tsx';
+import styles from './what-if.module.css';
 import { WhatIf } from './what-if.tsx';
 
 export function AskWhatIf({ flight }: { readonly flight: Flight }) {
@@ -13,7 +14,7 @@ export function AskWhatIf({ flight }: { readonly flight: Flight }) {
   if (flight.status === 'lost') return null;
   return (
     <>
-      <Button aria-expanded={open} onClick={() => setAsked(open ? 0 : flight.id)}>
+      <Button className={styles.ask} aria-expanded={open} onClick={() => setAsked(open ? 0 : flight.id)}>
         {whatIf.askFull}
       </Button>
       {open && <WhatIf flight={flight} onClose={() => setAsked(0)} />}
