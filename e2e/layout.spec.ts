@@ -56,7 +56,9 @@ function cutWords(page: Page): Promise<readonly string[]> {
     const words = document.querySelectorAll(
       'header button, header h1, section[aria-label="Playback"] button, [data-part="sentence"] p, [role="tab"]',
     );
+    // A tick of the timeline has no words in its box: its label stands above it.
     return [...words]
+      .filter((element) => !element.hasAttribute('data-label'))
       .filter((element) => element.getClientRects().length > 0 && element.scrollWidth > element.clientWidth + 1)
       .map((element) => element.textContent ?? '');
   });
@@ -247,10 +249,11 @@ test('the inspector follows the selection, and a message shows the fields of Fig
   await cluster.button(/^AppendEntries from node 4 to node 1/).focus();
   await page.keyboard.press('Enter');
   await expect(inspector.locator('dl').first()).toHaveText(/term2leaderId4prevLogIndex3prevLogTerm1entriest2no-opleaderCommit2/);
-  await cluster.node(5).click();
+  // The bar of actions leaves the message's receiver in sight.
+  await cluster.node(1).click();
   await cluster.button('Write to this node').click();
   await page.locator('[data-mark="client"]').click();
-  await expect(page.getByRole('tabpanel', { name: 'Client' }).getByRole('listitem').first()).toContainText(/node 5/);
+  await expect(page.getByRole('tabpanel', { name: 'Client' }).getByRole('listitem').first()).toContainText(/node 1/);
   await cluster.button('Back to Inspector').click();
   await page.keyboard.press('Escape');
   await expect(inspector).toBeHidden();

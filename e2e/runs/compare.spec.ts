@@ -138,7 +138,7 @@ test('in Manual, the arrow also delivers what only the second run has sent', asy
     await cluster.settled();
     expect(await leaders.count()).toBe(2);
   }).toPass({ intervals: [0], timeout: 40_000 });
-  await expect(captions(page)).toContainText('Not repeated');
+  await expect(words(page)).toContainText('Not repeated');
 });
 
 test('a rule that makes no difference is not called safe, and offers its harm', async ({ page }) => {

@@ -176,7 +176,10 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   await walk.cluster.button(text.compare.outcome).click();
   await expect(page.locator('[data-part="compared-captions"] [data-result]').first()).toBeVisible();
   await look('the outcomes of two branches', page);
-  await walk.cluster.button(text.compare.summaries).click();
+  const summaries = walk.cluster.button(text.compare.summaries);
+  // On a small phone, the open panel takes the place of the comparison's words.
+  if (!(await summaries.isVisible())) await walk.cluster.button(text.layout.side.close).click();
+  await summaries.click();
   await walk.dialog(text.compare.summaries, 'the summaries of two branches');
   await walk.close();
   await page.keyboard.press('Shift+F');
