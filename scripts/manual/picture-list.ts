@@ -25,9 +25,9 @@ const PARTS: readonly (readonly [selector: string, x: number, y: number])[] = [
   ['[data-part="sentence"]', 0.4, 0.25],
   ['[data-part="stage-bar"]', -0.03, 0.55],
   ['[data-part="ring"]', 0.5, 0.5],
-  ['[data-part="logs"]', 0.7, 0.5],
-  ['#side-pane', 0.9, 0.08],
-  ['#transport', 0.44, 0.72],
+  ['[data-part="logs"]', 0.61, 0.5],
+  ['#side-pane', 0.8, 0.01],
+  ['#transport', 0.4, 0.72],
 ];
 
 async function numberParts(page: Page): Promise<void> {
@@ -122,7 +122,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   'calm-election-zh': { address: '?embed=1&lang=zh#calm-election?step=7' },
   'minority-partition': { address: '?embed=1#minority-partition?step=103&view=cluster' },
   'minority-partition-zh': { address: '?embed=1&lang=zh#minority-partition?step=103&view=cluster' },
-  'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, /^Next/) },
+  'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, 'Start') },
   'figure-8': { address: '?embed=1#paper-figure-8?step=37' },
   'figure-8-zh': { address: '?embed=1&lang=zh#paper-figure-8?step=37' },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
