@@ -56,7 +56,7 @@ function Row(props: LogRowViewProps): ReactNode {
       aria-rowindex={place}
       data-role={roleOf(node)}
       data-of={node.id}
-      data-card={role === 'leader' && !stale && geometry.lane > 0 && !props.hasHead}
+      data-on-card={role === 'leader' && !stale && geometry.lane > 0 && !props.hasHead}
       data-begins-side={props.beginsSide}
       data-lit={members.some((id) => lit.nodes.includes(id))}
     >
