@@ -170,7 +170,8 @@ test('placement tells what it does and why, and why it does no more; a person ca
   await cluster.open('#region-zones?step=60&region=1&view=cluster');
   await expect(cluster.node(2)).toHaveAccessibleName(/^Node 2, not a member, zone 1, /);
   await expect(cluster.node(2).getByText('zone 1', { exact: true })).toBeVisible();
-  await expect(cluster.node(3).getByText('follower, zone 2', { exact: true })).toBeVisible();
+  await expect(cluster.node(3).getByText('follower', { exact: true })).toBeVisible();
+  await expect(cluster.node(3).getByText('zone 2', { exact: true })).toBeVisible();
 });
 
 test('a click in the Regions view opens that group, and the key bar leads back', async ({ page }) => {
