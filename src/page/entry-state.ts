@@ -1,4 +1,4 @@
-/** What the router stores with each entry of the browser's history. Entries outlive a release, so every field is optional. */
+/** The state that the router stores with each history entry. Entries outlive a release, so every field is optional. */
 import type { HistoryEntry } from './address.ts';
 
 export interface EntryState {

@@ -1,4 +1,4 @@
-/** What each checked property means, those that are broken first. */
+/** Lists the checked properties with their meanings, the violated ones first. */
 
 import type { PropertyName, Violation } from '#sim';
 import { expectedText, propertyLabel } from '#view/step';

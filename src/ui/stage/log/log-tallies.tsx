@@ -1,4 +1,4 @@
-/** What stands under the logs: the tallies, the key, and the way to the editor. Their room is reserved, so that no row moves. */
+/** Shows the tallies, the key and the link to the editor under the logs. Their room is reserved, so that no row moves. */
 
 import { type CSSProperties, type ReactNode, useContext } from 'react';
 import type { NodeId } from '#raft';

@@ -1,5 +1,5 @@
 /**
- * Who has voted for whom: a dotted line from voter to candidate, with the mark of a disk once the vote is durable. It is shown for the
+ * Draws a dotted line from each voter to its candidate, with the mark of a disk once the vote is durable. The lines are shown for the
  * votes of the message or the term that is selected.
  */
 import type { VoteLine } from '#view/frame';

@@ -38,7 +38,7 @@ export interface OutcomeText {
   readonly headline: Sentence;
   /** The present state, and its remedy. */
   readonly now: Sentence | undefined;
-  /** What adds most to the headline. Undefined if the outcome has no lines. */
+  /** The line that adds most to the headline. Undefined if the outcome has no lines. */
   readonly gist: Gist | undefined;
   /** Says which steps the outcome covers. */
   readonly since: string;
