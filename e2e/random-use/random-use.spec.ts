@@ -8,7 +8,7 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 import { Random } from '#raft';
 import { PRESETS, RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { sampleSize } from '#testkit/sample';
-import { COURSE_CHAPTERS } from '../../src/ui/course/lesson/chapters.ts';
+import { COURSE_CHAPTERS } from '../../src/ui/course/content/chapters/chapters.ts';
 import { expect, test } from '../support/test.ts';
 import { readShortcuts, type Shortcut } from './controls.ts';
 import { compareSharedRun } from './shared-link.ts';

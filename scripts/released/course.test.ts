@@ -4,13 +4,13 @@ import { drillSource, questionsOf, readRoundId, roundSource, runLesson, writeAct
 import { FakeStorage } from '#testkit/page/storage';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { keyOf, sensible } from '#ui/actions/keys/bindings.ts';
+import { ALL_CHAPTERS, COURSE_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
+import { takePictures } from '#ui/course/content/pictures/pictures.ts';
+import { PROOF_FIGURES } from '#ui/course/content/proofs/figures.ts';
 import { chapterProgress, firstAnswers, placeToContinue, statusOf } from '#ui/course/lesson/chapter-progress.ts';
-import { ALL_CHAPTERS, COURSE_CHAPTERS } from '#ui/course/lesson/chapters.ts';
 import { answerKept, editionOfFinish, forgetProgress, isBegun, masteredKinds, nextRound, stepReached } from '#ui/course/lesson/progress.ts';
-import { answerProofQuestion, isSolved } from '#ui/course/lesson/proof/answers.ts';
-import { PROOF_FIGURES } from '#ui/course/lesson/proof/figures.ts';
+import { answerProofQuestion, isSolved } from '#ui/course/lesson/proof-answers.ts';
 import { savedAttempt } from '#ui/course/lesson/stored-attempts.ts';
-import { takePictures } from '#ui/course/lesson/unit/pictures.ts';
 import { storedProgress } from '#ui/state/stored-progress.ts';
 import { browserProfile, golden, testFormats } from './released.testkit.ts';
 

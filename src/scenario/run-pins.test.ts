@@ -15,7 +15,7 @@ function filesIn(folder, kind) {
   return readdirSync(folder).map((name) => ({ id: `${kind}/${basename(name, '.raft')}`, text: readFileSync(join(folder, name), 'utf8') }));
 }
 
-const OTHER_RUNS = [...filesIn('src/ui/course/lesson/unit/runs', 'lessons'), ...filesIn('src/scenario/decision/harm', 'harm')];
+const OTHER_RUNS = [...filesIn('src/ui/course/content/runs', 'lessons'), ...filesIn('src/scenario/decision/harm', 'harm')];
 const ALL_RUNS = [
   ...PRESETS.map(({ id, text }) => ({ id: `presets/${id}`, text })),
   ...COURSE.map(({ kind, id, text }) => ({ id: `${kind}/${id}`, text })),

@@ -1,6 +1,6 @@
 /** Opening the story of a rule from a slide. */
 export { openRule } from '../compare/open-rule.ts';
-export { rulesOfPart, rulesOfSlide } from '../course/lesson/unit/stated-rules.ts';
+export { rulesOfPart, rulesOfSlide } from '../course/content/stated-rules.ts';
 export { rulesOnOwnLines, unknownRuleLinks } from '../course/slides/linked-rules.ts';
 export { PartRules, RuleMenu } from '../course/slides/rule-menu.tsx';
 export { finishedStory, leaveStory, passStories, remainingStories, withheldPictures } from '../course/slides/story-progress.ts';

@@ -1,3 +1,3 @@
 /** The search for rules, scenarios, misconceptions and sections of the course. */
-export { courseSection } from '../course/lesson/unit/sections.ts';
+export { courseSection } from '../course/content/chapters/sections.ts';
 export { fullAnswersTo } from '../course/search/answers.ts';

@@ -1,4 +1,4 @@
 /** The explanations and runs of the built-in course, for lectures and homework. */
 
-export { listedEditionOf } from '../course/lesson/chapters.ts';
-export { type UnitSection, unitRunSource, unitSections } from '../course/lesson/unit/files.ts';
+export { listedEditionOf } from '../course/content/chapters/chapters.ts';
+export { type UnitSection, unitRunSource, unitSections } from '../course/content/lectures/files.ts';

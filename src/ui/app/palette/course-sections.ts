@@ -1,8 +1,8 @@
 /** Lets the palette find the course's sections, by their titles and by the terms that they set in bold or as code. */
 import type { Catalogue } from '#view/text';
-import { ALL_CHAPTERS, chapterNumber } from '../../course/lesson/chapters.ts';
+import { ALL_CHAPTERS, chapterNumber } from '../../course/content/chapters/chapters.ts';
+import { courseSection } from '../../course/content/chapters/sections.ts';
 import { openChapter } from '../../course/lesson/continue-chapter.tsx';
-import { courseSection } from '../../course/lesson/unit/sections.ts';
 import type { ListedAction } from './all-actions.ts';
 
 export function courseSectionActions({ course: words, language }: Catalogue): readonly ListedAction[] {

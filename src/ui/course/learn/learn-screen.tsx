@@ -9,8 +9,6 @@ import { ScreenPage } from '../../controls/screens/screen-page.tsx';
 import { StoredWork } from '../../files/stored-work.tsx';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
-import { minutesOf } from '../lesson/chapter-minutes.ts';
-import { chapterProgress, firstAnswers, placeToContinue } from '../lesson/chapter-progress.ts';
 import {
   ALL_CHAPTERS,
   activitiesOf,
@@ -19,7 +17,9 @@ import {
   COURSE_CHAPTERS,
   chapterNumber,
   DISK_CHAPTER,
-} from '../lesson/chapters.ts';
+} from '../content/chapters/chapters.ts';
+import { minutesOf } from '../lesson/chapter-minutes.ts';
+import { chapterProgress, firstAnswers, placeToContinue } from '../lesson/chapter-progress.ts';
 import { ContinueChapter, openChapter } from '../lesson/continue-chapter.tsx';
 import { etcdLessons, furtherChallenges } from '../lesson/course-content.ts';
 import { CourseCard } from '../lesson/course-list.tsx';

@@ -2,10 +2,10 @@
 import type { ReactNode } from 'react';
 import { ruleAddress } from '#scenario';
 import { useText } from '../../session-context.tsx';
-import type { Chapter, Explanation } from '../lesson/chapters.ts';
-import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../lesson/unit/pictures.ts';
-import { courseSection } from '../lesson/unit/sections.ts';
-import { rulesOfSection } from '../lesson/unit/stated-rules.ts';
+import type { Chapter, Explanation } from '../content/chapters/chapters.ts';
+import { courseSection } from '../content/chapters/sections.ts';
+import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../content/pictures/pictures.ts';
+import { rulesOfSection } from '../content/stated-rules.ts';
 import { RunPicture } from '../slides/pictures/run-picture.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
 import { LogQuestion } from './figures/log-question.tsx';

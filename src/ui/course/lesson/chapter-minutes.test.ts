@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { CORE_CHAPTERS, COURSE_CHAPTERS } from '../content/chapters/chapters.ts';
+import { PROOF_IDS } from '../content/pictures/pictures.ts';
 import { minutesOf } from './chapter-minutes.ts';
-import { CORE_CHAPTERS, COURSE_CHAPTERS } from './chapters.ts';
-import { PROOF_IDS } from './unit/pictures.ts';
 
 test.each([
   ['a round of five decisions', { kind: 'decide', id: 'elections-1' }, 4],

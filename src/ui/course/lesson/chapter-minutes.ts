@@ -1,10 +1,10 @@
 /** Estimates how long a chapter takes, from its English words and its inputs. The rates are assumed, not measured with students. */
 import { decisionCount, type RoundId, readRoundId } from '#scenario';
-import type { Chapter } from './chapters.ts';
+import type { Chapter } from '../content/chapters/chapters.ts';
+import { activityIntroduction, courseSection } from '../content/chapters/sections.ts';
+import { isProofId, takePictures } from '../content/pictures/pictures.ts';
+import { proofText } from '../content/proofs/words.ts';
 import { builtInFile } from './course-content.ts';
-import { proofText } from './proof/words.ts';
-import { isProofId, takePictures } from './unit/pictures.ts';
-import { activityIntroduction, courseSection } from './unit/sections.ts';
 
 /**
  * A word takes as long as at 150 words a minute. A decision includes reading its verdict.

@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FakeStorage } from '#testkit/page/storage';
 import { restoreProgress, storedProgress } from '../../state/stored-progress.ts';
+import { type Activity, activitiesOf, type Chapter, COURSE_CHAPTERS } from '../content/chapters/chapters.ts';
 import { chapterProgress } from './chapter-progress.ts';
-import { type Activity, activitiesOf, type Chapter, COURSE_CHAPTERS } from './chapters.ts';
 import { COURSE_EDITION, forgetProgress, reach } from './progress.ts';
 
 const RELEASED = activitiesOf(COURSE_CHAPTERS[0] as Chapter).filter(({ since }) => since === undefined);

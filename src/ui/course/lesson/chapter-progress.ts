@@ -1,5 +1,5 @@
 /** Derives the learner's place in the chapters from the stored progress. */
-import { type Activity, activitiesOf, type Chapter, COURSE_CHAPTERS } from './chapters.ts';
+import { type Activity, activitiesOf, type Chapter, COURSE_CHAPTERS } from '../content/chapters/chapters.ts';
 import { answersIn, COURSE_EDITION, editionOfFinish, isDone, type Progress } from './progress.ts';
 
 export type ActivityStatus = 'new' | 'begun' | 'done';

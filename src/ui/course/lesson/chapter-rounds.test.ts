@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { decisionCount, drillSource, HOMEWORK_KINDS, questionsOf, ROLE_KINDS, readRoundId, runLesson } from '#scenario';
 import { uncaughtBeliefs } from '#testkit/scenario/decision/beliefs';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { activitiesOf, COURSE_CHAPTERS, chapterOf, listedEditionOf } from './chapters.ts';
+import { activitiesOf, COURSE_CHAPTERS, chapterOf, listedEditionOf } from '../content/chapters/chapters.ts';
 import { kindToMaster } from './progress.ts';
 
 function decisionsOf(id) {

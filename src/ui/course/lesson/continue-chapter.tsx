@@ -5,8 +5,8 @@ import { navigate } from '#page/route.ts';
 import { Button } from '../../controls/button.tsx';
 import { useText } from '../../session-context.tsx';
 import type { OpenLesson } from '../../state/open-lesson.ts';
+import { chapterOf, listedEditionOf } from '../content/chapters/chapters.ts';
 import type { ChapterPlace } from './chapter-progress.ts';
-import { chapterOf, listedEditionOf } from './chapters.ts';
 
 export function openChapter({ chapter, after, section }: ChapterPlace): void {
   const parameters = { chapter: chapter.id, ...(after && { after }), ...(section && { section }) };

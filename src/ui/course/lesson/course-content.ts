@@ -1,7 +1,7 @@
 /** Finds the files that Learn lists. */
 import { COURSE, type CourseId, courseFile, PRESETS, readScenarioFile, type ScenarioFile } from '#scenario';
-import { chapterOf, FIRST_ETCD_LESSON, isReplaced } from './chapters.ts';
-import { unitRunSource } from './unit/files.ts';
+import { chapterOf, FIRST_ETCD_LESSON, isReplaced } from '../content/chapters/chapters.ts';
+import { unitRunSource } from '../content/lectures/files.ts';
 
 /** Returns the source of a run that a chapter takes from the lectures. */
 export function chapterRunSource(id: string): string | undefined {

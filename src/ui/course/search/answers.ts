@@ -5,8 +5,8 @@ import { matchingRules } from '../../compare/rule-search.ts';
 import { type Matches, questionSearch } from '../../controls/question-search.ts';
 import { courseEntries } from '../../files/editing/course-entries.ts';
 import { listedScenarios } from '../../state/library.ts';
-import { ALL_CHAPTERS } from '../lesson/chapters.ts';
-import { courseSection } from '../lesson/unit/sections.ts';
+import { ALL_CHAPTERS } from '../content/chapters/chapters.ts';
+import { courseSection } from '../content/chapters/sections.ts';
 
 export interface Answer {
   readonly kind: 'rule' | 'scenario' | 'misconception' | 'section';

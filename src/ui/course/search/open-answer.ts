@@ -6,7 +6,7 @@ import { openRule } from '../../compare/open-rule.ts';
 import { canCoverPage, coverPage } from '../../state/cover.ts';
 import { openLesson } from '../../state/open-lesson.ts';
 import { isPresenting } from '../../state/presenting.ts';
-import { ALL_CHAPTERS } from '../lesson/chapters.ts';
+import { ALL_CHAPTERS } from '../content/chapters/chapters.ts';
 import { openChapter } from '../lesson/continue-chapter.tsx';
 import type { Answer } from './answers.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RULE_CATALOGUE, ruleAddress } from '#scenario';
-import { unitSections } from '../lesson/unit/files.ts';
+import { unitSections } from '../content/lectures/files.ts';
 import { linkedRules, storiesOnSlide, unknownRuleLinks } from './linked-rules.ts';
 
 const idsOf = (rules) => rules.map(({ id }) => id);

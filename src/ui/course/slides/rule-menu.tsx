@@ -4,7 +4,7 @@ import type { CatalogueRule } from '#scenario';
 import { openRule } from '../../compare/open-rule.ts';
 import { Menu, MenuItem } from '../../controls/menu.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { rulesOfPart } from '../lesson/unit/stated-rules.ts';
+import { rulesOfPart } from '../content/stated-rules.ts';
 import type { DeckPlace } from './deck.ts';
 
 interface RuleMenuProps {

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { onRouteChange } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
-import { RUN_PICTURES, takePictures } from '../lesson/unit/pictures.ts';
+import { RUN_PICTURES, takePictures } from '../content/pictures/pictures.ts';
 import { type DeckPlace, RESUME_DECK } from './deck.ts';
 import { storiesOnSlide } from './linked-rules.ts';
 

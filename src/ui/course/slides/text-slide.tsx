@@ -2,7 +2,7 @@
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useRoute } from '#page/route.ts';
 import { useBox } from '../../controls/use-box.ts';
-import { isProofId, takePictures } from '../lesson/unit/pictures.ts';
+import { isProofId, takePictures } from '../content/pictures/pictures.ts';
 import { type DeckPlace, deckPlaceOf } from './deck.ts';
 import { PicturesAhead, RunPicture } from './pictures/run-picture.tsx';
 import { ProofSlide } from './proof/slide.tsx';

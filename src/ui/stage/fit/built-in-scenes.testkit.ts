@@ -88,7 +88,7 @@ function lessonWalk(run: CourseRun, { host }: Screen): Walk {
 }
 
 /** The runs of chapters and lectures, and those that show the harm of a wrong decision. */
-const FURTHER_LESSONS = import.meta.glob<string>(['/src/ui/course/lesson/unit/runs/*.raft', '/src/scenario/decision/harm/*.raft'], {
+const FURTHER_LESSONS = import.meta.glob<string>(['/src/ui/course/content/runs/*.raft', '/src/scenario/decision/harm/*.raft'], {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,9 +1,9 @@
 /** The stories that the built-in lectures and chapters offer, and those that a clicker tells. */
 import { expect, test } from 'vitest';
-import { ALL_CHAPTERS } from '#ui/course/lesson/chapters.ts';
-import { PROOF_IDS, RUN_PICTURES, takePictures } from '#ui/course/lesson/unit/pictures.ts';
-import { courseSection } from '#ui/course/lesson/unit/sections.ts';
-import { FURTHER_RULES_BY_SECTION, RULES_BY_DEMONSTRATION, rulesOfPart, rulesOfSection } from '#ui/course/lesson/unit/stated-rules.ts';
+import { ALL_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
+import { courseSection } from '#ui/course/content/chapters/sections.ts';
+import { PROOF_IDS, RUN_PICTURES, takePictures } from '#ui/course/content/pictures/pictures.ts';
+import { FURTHER_RULES_BY_SECTION, RULES_BY_DEMONSTRATION, rulesOfPart, rulesOfSection } from '#ui/course/content/stated-rules.ts';
 import { remainingStories, withheldPictures } from '#ui/course/slides/story-progress.ts';
 import { sourceOf } from '../lecture/lecture.ts';
 import { UNIT_LECTURES, unitLecture } from './unit.ts';

@@ -6,8 +6,8 @@ import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
+import type { FigureQuestion } from '../../content/runs/plain-questions.ts';
 import styles from './figure.module.css';
-import type { FigureQuestion } from './plain-questions.ts';
 
 interface FigureFrameProps {
   readonly ref: RefObject<HTMLElement | null>;

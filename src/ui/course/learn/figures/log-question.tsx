@@ -4,7 +4,7 @@ import { lazy } from '../../../controls/loading/lazy.ts';
 import { reveal } from '../../../controls/offer-focus.ts';
 import { features } from '../../../installed-features.ts';
 import { useText } from '../../../session-context.tsx';
-import type { LogQuestionKind } from '../../lesson/chapters.ts';
+import type { LogQuestionKind } from '../../content/chapters/chapters.ts';
 import styles from './figure.module.css';
 
 const ChapterQuestion = lazy(async () => (await features().fetchScreen('homework')).ChapterQuestion ?? (() => null));

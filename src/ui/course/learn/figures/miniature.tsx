@@ -4,7 +4,7 @@ import { entryAt, type Frame, lastIdOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { NodeShape } from '../../../stage/ring/node/node-shape.tsx';
 import { termStyle } from '../../../stage/ring/node/term-style.ts';
-import type { Chapter } from '../../lesson/chapters.ts';
+import type { Chapter } from '../../content/chapters/chapters.ts';
 import { sceneFrame, usePlayedRun } from '../../slides/pictures/played-run.ts';
 import { useHasBeenNear } from '../../slides/pictures/visibility.ts';
 import styles from './figure.module.css';

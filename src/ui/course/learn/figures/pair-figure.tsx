@@ -4,7 +4,7 @@ import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { useText } from '../../../session-context.tsx';
-import { type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
+import { type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../content/pictures/pictures.ts';
 import { RunPicture } from '../../slides/pictures/run-picture.tsx';
 import { useLive } from '../../slides/pictures/visibility.ts';
 import styles from './figure.module.css';

@@ -8,18 +8,18 @@ import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import { useIsPhone } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
+import type { Activity } from '../../content/chapters/chapters.ts';
+import { PICTURE_WIDTH } from '../../content/pictures/pictures.ts';
+import { plainQuestion } from '../../content/runs/plain-questions.ts';
 import { firstAnswers, statusOf } from '../../lesson/chapter-progress.ts';
-import type { Activity } from '../../lesson/chapters.ts';
 import { builtInFile } from '../../lesson/course-content.ts';
 import { useCourseRun } from '../../lesson/course-run.ts';
 import { keepFirstTry, reach, stepReached, useProgress } from '../../lesson/progress.ts';
 import { lessonLink } from '../../lesson/titles.ts';
-import { PICTURE_WIDTH } from '../../lesson/unit/pictures.ts';
 import { Poster } from '../../slides/pictures/run-picture.tsx';
 import { useHasBeenNear, useLive } from '../../slides/pictures/visibility.ts';
 import { describeActivity, StatusMark } from '../activity-card.tsx';
 import { FigureFrame } from './figure-frame.tsx';
-import { plainQuestion } from './plain-questions.ts';
 
 const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
 

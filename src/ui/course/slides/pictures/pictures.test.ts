@@ -5,7 +5,7 @@ import { RULE_CATALOGUE, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openDesk } from '#testkit/session/session';
 import { framesShown, openCompared } from '../../../compare/comparison.testkit.ts';
-import { COURSE_PICTURES, PROOF_IDS, RUN_PICTURES, splitAtPictures, takePictures } from '../../lesson/unit/pictures.ts';
+import { COURSE_PICTURES, PROOF_IDS, RUN_PICTURES, splitAtPictures, takePictures } from '../../content/pictures/pictures.ts';
 import { pictureFragment, pictureSource, pictureStill } from './scene.ts';
 
 const role = (node, name) => `nodes[${node}].role == "${name}"`;
@@ -140,7 +140,7 @@ test('the course takes its pairs from the catalogue, except for Figures 8 and 10
 });
 
 test.each(['en', 'zh'])('the texts in %s place every picture, and no unknown one', (language) => {
-  const folders = ['', 'sections/'].map((folder) => new URL(`../../lesson/unit/${folder}`, import.meta.url));
+  const folders = ['lectures/', 'chapters/'].map((folder) => new URL(`../../content/${folder}`, import.meta.url));
   const files = folders.flatMap((folder) => readdirSync(folder).map((name) => new URL(name, folder)));
   const texts = files.filter(({ href }) => href.endsWith(`.${language}.md`)).map((file) => readFileSync(file, 'utf8'));
   const { text, pictures } = takePictures(texts.join('\n'));

@@ -5,7 +5,7 @@ import { Icon } from '../../../controls/icon.tsx';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
-import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../lesson/unit/pictures.ts';
+import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../content/pictures/pictures.ts';
 import { useDrawing, useFirstUndrawn } from './drawn.ts';
 import styles from './run-picture.module.css';
 

@@ -1,13 +1,13 @@
 /** Finds the run and the scene that a picture shows. */
 import { type CourseRun, encodeLink, harmSource, type LessonStep, PRESETS, ruleAddress, ruleById, ruleSource } from '#scenario';
-import { unitRunSource } from '../../lesson/unit/files.ts';
-import type { RunPictureSpec } from '../../lesson/unit/pictures.ts';
+import { unitRunSource } from '../../content/lectures/files.ts';
+import type { RunPictureSpec } from '../../content/pictures/pictures.ts';
 import { slideLayoutOf } from '../slide-layout.ts';
 import type { Still } from '../still-stage.tsx';
 
 type SceneSpec = Pick<RunPictureSpec, 'run' | 'rule' | 'scene' | 'points' | 'compared'>;
 
-const RUNS = import.meta.glob<string>('./runs/*.raft', { query: '?raw', import: 'default', eager: true });
+const RUNS = import.meta.glob<string>('../../content/pictures/*.raft', { query: '?raw', import: 'default', eager: true });
 
 /** A lesson needs a scene, and is played only as far as its last one. The harm of a rule comes before this scene. */
 const SCENE_AFTER_HARM = 'after 1500ms: scene "end"';
@@ -15,7 +15,9 @@ const SCENE_AFTER_HARM = 'after 1500ms: scene "end"';
 export function pictureSource({ run, rule: id }: SceneSpec): string {
   const rule = id && ruleById(id);
   if (rule) return ruleSource({ ...rule, pair: { ...rule.pair, steps: [...rule.pair.steps, SCENE_AFTER_HARM] } });
-  return RUNS[`./runs/${run}.raft`] ?? unitRunSource(run) ?? harmSource(run) ?? PRESETS.find(({ id }) => id === run)?.text ?? '';
+  return (
+    RUNS[`../../content/pictures/${run}.raft`] ?? unitRunSource(run) ?? harmSource(run) ?? PRESETS.find(({ id }) => id === run)?.text ?? ''
+  );
 }
 
 /** The scene is found in the file, because the run's steps are translated. */

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { cellShapes } from '#view/log';
 import { Shapes } from '../../../pictures/shapes.tsx';
 import { useText } from '../../../session-context.tsx';
-import { PROOF_FIGURES, type ProofText, type Schematic, UNKNOWN } from '../../lesson/proof/figures.ts';
-import { proofText } from '../../lesson/proof/words.ts';
-import type { ProofId } from '../../lesson/unit/pictures.ts';
+import type { ProofId } from '../../content/pictures/pictures.ts';
+import { PROOF_FIGURES, type ProofText, type Schematic, UNKNOWN } from '../../content/proofs/figures.ts';
+import { proofText } from '../../content/proofs/words.ts';
 import styles from './drawing.module.css';
 
 /** In pixels, at the width of a phone. */

@@ -1,11 +1,11 @@
 /** The order of the course: its chapters on the paper's algorithm, and the lessons on etcd's. */
 import { type CourseId, readRoundId } from '#scenario';
 import type { Catalogue } from '#view/text';
-import type { ProofId } from './unit/pictures.ts';
+import type { ProofId } from '../pictures/pictures.ts';
 
 export type LogQuestionKind = keyof Catalogue['course']['logQuestions'];
 
-/** A section in `unit/sections`. */
+/** A section of a text in this folder. */
 export interface Explanation {
   readonly kind: 'explanation';
   readonly id: string;

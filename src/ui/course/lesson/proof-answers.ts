@@ -1,9 +1,9 @@
 /** Stores the answers to a proof's questions. A proof is finished once each of its questions has been answered correctly. */
 import type { CourseId } from '#scenario';
-import { storedProgress } from '../../../state/stored-progress.ts';
-import { keepFirstTry, type Progress, reach } from '../progress.ts';
-import type { ProofId } from '../unit/pictures.ts';
-import { PROOF_FIGURES, type ProofQuestion } from './figures.ts';
+import { storedProgress } from '../../state/stored-progress.ts';
+import type { ProofId } from '../content/pictures/pictures.ts';
+import { PROOF_FIGURES, type ProofQuestion } from '../content/proofs/figures.ts';
+import { keepFirstTry, type Progress, reach } from './progress.ts';
 
 const solvedKey = (id: ProofId, { rule }: ProofQuestion): string => `solved/${id}/${rule}`;
 

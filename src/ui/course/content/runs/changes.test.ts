@@ -6,7 +6,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 
 /** Returns the frames of the run, and those of the changed run, which goes on a little longer. */
 function framesOf(id, change) {
-  const { run } = runLesson(readFileSync(new URL(`runs/${id}.raft`, import.meta.url), 'utf8'), 'en', WITH_PROGRAMS);
+  const { run } = runLesson(readFileSync(new URL(`${id}.raft`, import.meta.url), 'utf8'), 'en', WITH_PROGRAMS);
   const { scenario, frames, commands } = transferCommands(run, withChange(run.scenario.cluster, change), WITH_PROGRAMS);
   expect(commands.filter(({ notRepeated }) => notRepeated !== undefined)).toEqual([]);
   return [run.frames, runScenario(scenario, frames.length + 10, WITH_PROGRAMS).frames];

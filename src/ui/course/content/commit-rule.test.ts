@@ -1,10 +1,10 @@
 /** Figure 8 refutes "on a majority, so every later leader has it". The entry must be stored on a majority in its own term. */
 import { expect, test } from 'vitest';
-import { proofText } from '../proof/words.ts';
-import { unitSections } from './files.ts';
-import { courseSection } from './sections.ts';
+import { courseSection } from './chapters/sections.ts';
+import { unitSections } from './lectures/files.ts';
+import { proofText } from './proofs/words.ts';
 
-const FILES = import.meta.glob(['./sections/*.md', './*.md', '/src/**/*.raft'], { query: '?raw', import: 'default', eager: true });
+const FILES = import.meta.glob(['./*/*.md', '/src/**/*.raft'], { query: '?raw', import: 'default', eager: true });
 const LINES = Object.values(FILES).flatMap((text) => text.split('\n'));
 
 const WORDS = [

@@ -3,9 +3,9 @@
  * A run's file cannot list them, because lectures and assignments hold copies of its text.
  */
 import { type CatalogueRule, RULE_CATALOGUE } from '#scenario';
-import type { DeckPart } from '../../slides/deck.ts';
-import { linkedRules } from '../../slides/linked-rules.ts';
-import { takePictures } from './pictures.ts';
+import type { DeckPart } from '../slides/deck.ts';
+import { linkedRules } from '../slides/linked-rules.ts';
+import { takePictures } from './pictures/pictures.ts';
 
 type RuleTable = Readonly<Record<string, readonly CatalogueRule['id'][]>>;
 

@@ -6,7 +6,7 @@ import type { CatalogueRule } from '#scenario';
 import type { Point, PropertyName, Side } from '#sim';
 
 export interface RunPictureSpec {
-  /** The id of a file in `slides/pictures/runs`, a run of the lectures, a preset, a harm run or a rule's scenario. */
+  /** The id of a file in this folder, a run of the lectures, a preset, a harm run or a rule's scenario. */
   readonly run: string;
   /** The picture shows this rule of the catalogue at its harm, which takes the place of `scene`. */
   readonly rule?: CatalogueRule['id'];

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { COURSE, questionsOf, RULE_CATALOGUE, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { lessonToResume, placeToContinue, statusOf } from './chapter-progress.ts';
+import { lessonToResume, placeToContinue, statusOf } from '../../lesson/chapter-progress.ts';
+import { builtInFile, builtInSource, etcdLessons, furtherChallenges } from '../../lesson/course-content.ts';
+import type { Progress } from '../../lesson/progress.ts';
+import { COURSE_PICTURES, isProofId, PROOF_IDS, pairsIn, takePictures } from '../pictures/pictures.ts';
 import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, listedEditionOf } from './chapters.ts';
-import { builtInFile, builtInSource, etcdLessons, furtherChallenges } from './course-content.ts';
-import type { Progress } from './progress.ts';
-import { COURSE_PICTURES, isProofId, PROOF_IDS, pairsIn, takePictures } from './unit/pictures.ts';
-import { activityIntroduction, courseSection } from './unit/sections.ts';
+import { activityIntroduction, courseSection } from './sections.ts';
 
 const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
 const MISCONCEPTIONS = COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions);

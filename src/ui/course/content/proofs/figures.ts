@@ -3,7 +3,7 @@
  * The schematics do not come from runs, because no run can show an assumption that turns out to be impossible.
  */
 import type { CatalogueRule } from '#scenario';
-import type { ProofId } from '../unit/pictures.ts';
+import type { ProofId } from '../pictures/pictures.ts';
 
 /** The positions of the first and the last node of a group, counted from 0. */
 export type Group = readonly [first: number, last: number];

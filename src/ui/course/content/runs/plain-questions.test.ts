@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { questionsOf, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { ALL_CHAPTERS } from '../../lesson/chapters.ts';
 import { builtInSource } from '../../lesson/course-content.ts';
+import { ALL_CHAPTERS } from '../chapters/chapters.ts';
 import { PLAIN_QUESTIONS, plainQuestion } from './plain-questions.ts';
 
 test('every decision in a watched run has a plain question about what the node really does', () => {

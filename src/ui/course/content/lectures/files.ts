@@ -1,12 +1,12 @@
 /**
  * The built-in lectures, and the runs that they share with the chapters of Learn. Each lecture is a file `NAME.LANGUAGE.md`.
  * There, `# TITLE` starts a slide, `@ TYPE ID` is another part, and lines that start with `>` are speaker notes.
- * The line under an experiment is its title, and `@ own ID` plays `runs/ID.raft`.
+ * The line under an experiment is its title, and `@ own ID` plays `../runs/ID.raft`.
  * A question in a run may have an empty scene of its own, so that the scene before it keeps its marks and its picture in the handout.
  */
 import type { Language } from '#view/text';
 
-const FILES = import.meta.glob<string>(['./*.md', './runs/*.raft'], { query: '?raw', import: 'default', eager: true });
+const FILES = import.meta.glob<string>(['./*.md', '../runs/*.raft'], { query: '?raw', import: 'default', eager: true });
 
 export interface UnitSection {
   /** The first line, with its `#` or `@`. */
@@ -29,5 +29,5 @@ export function unitSections(name: string, language: Language): readonly UnitSec
 }
 
 export function unitRunSource(id: string): string | undefined {
-  return FILES[`./runs/${id}.raft`];
+  return FILES[`../runs/${id}.raft`];
 }

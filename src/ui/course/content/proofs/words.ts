@@ -1,6 +1,6 @@
 /** The text and the questions of a proof, in the page's language. */
 import type { Language } from '#view/text';
-import type { ProofId } from '../unit/pictures.ts';
+import type { ProofId } from '../pictures/pictures.ts';
 import { PROOF_FIGURES, type ProofQuestion, type ProofText } from './figures.ts';
 import { PROOF_EN } from './text/en.ts';
 import { PROOF_ZH } from './text/zh.ts';

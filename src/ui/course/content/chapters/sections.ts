@@ -1,11 +1,11 @@
 /**
- * The text of the chapters of Learn. Each chapter has a file `sections/NAME.LANGUAGE.md`, in reading order.
+ * The text of the chapters of Learn. Each chapter has a file `NAME.LANGUAGE.md`, in reading order.
  * There, `# ID | TITLE` starts a section with its problem, `@ rule` starts its rule, and `@ reason` the discussion of the rule.
  * `# before ID` starts the paragraph that introduces a run, a round or a challenge.
  */
 import type { Language } from '#view/text';
 
-const FILES = import.meta.glob<string>('./sections/*.md', { query: '?raw', import: 'default', eager: true });
+const FILES = import.meta.glob<string>('./*.md', { query: '?raw', import: 'default', eager: true });
 
 export interface CourseSection {
   readonly title: string;

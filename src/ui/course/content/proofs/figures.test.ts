@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PROOF_IDS } from '../unit/pictures.ts';
+import { PROOF_IDS } from '../pictures/pictures.ts';
 import { PROOF_FIGURES, UNKNOWN } from './figures.ts';
 import { proofText } from './words.ts';
 
