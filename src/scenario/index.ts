@@ -155,7 +155,7 @@ export {
 export { isRuleName } from './rules/name.ts';
 export { playRule, ruleFile, ruleOfComparison } from './rules/play.ts';
 export { type Guarantee, RULE_GROUPS, type RuleGroup, type RuleWords } from './rules/rule.ts';
-export { adjacentScene, type RuleScene, scenesOfRule } from './rules/story.ts';
+export { adjacentScene, type RuleScene, scenesOfRule, topicsOfRule } from './rules/story.ts';
 export type { ScenarioRun } from './run.ts';
 export { loadRunOptions, replayInSteps, runScenario } from './run.ts';
 export type { LinkLengths } from './sample/link-length.ts';

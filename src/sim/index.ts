@@ -69,7 +69,7 @@ export { pairKey } from './pair-key.ts';
 export { Alignment, type Anchor, type GrowingRun, mapPair, otherSide, type Pair, SIDES, type Side } from './paired/alignment.ts';
 export { type Difference, firstDifference } from './paired/first-difference.ts';
 export { optionAgainstPaper } from './paper-options.ts';
-export { POINTED_PANELS, POINTED_PARTS, type Point, type PointedPanel, type PointedPart } from './point.ts';
+export { POINTED_PANELS, POINTED_PARTS, type Point, type PointedPanel, type PointedPart, type StoryTopic } from './point.ts';
 export type { Half } from './quorum.ts';
 export { decides, halvesOf, hasMajority, quorumIndex, quorumSizeWith, storedOn } from './quorum.ts';
 export { type HttpExchange, isRaftexampleCommand } from './raftexample.ts';

@@ -16,3 +16,21 @@ export type Point<Node = NodeId> =
   | { readonly entry: Index; readonly at?: Node }
   | { readonly link: readonly [Node, Node] }
   | { readonly panel: PointedPanel };
+
+/** A part of the picture that is drawn only if a rule's story is about it. */
+export type StoryTopic =
+  | 'logs'
+  /** The columns of applied values, and of nextIndex and matchIndex. */
+  | 'values'
+  | 'numbers'
+  /** A note at each node with the members that it knows. */
+  | 'voters'
+  /** The consistency check, and the leader's progress along each follower's log. */
+  | 'progress'
+  | 'timers'
+  /** The vote of the node that the harm marks, even after the election. */
+  | 'vote'
+  /** Heartbeats and other messages without a command, up to the decision. */
+  | 'heartbeats'
+  /** The messages to and from the node that the harm marks, from the decision on. */
+  | 'messages';

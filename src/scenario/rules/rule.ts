@@ -1,6 +1,6 @@
 /** An entry of the catalogue that answers "why is this rule needed?" with a pair of runs. */
 import type { BreakId, Index, NodeId } from '#raft';
-import type { ChangeId, FrameNumber, Pair } from '#sim';
+import type { ChangeId, FrameNumber, Pair, StoryTopic } from '#sim';
 
 /** In the order of the list. */
 export const RULE_GROUPS = ['elections', 'logs', 'disks', 'members', 'etcd'] as const;
@@ -54,6 +54,8 @@ export interface RuleWords {
   readonly results: Pair<string>;
 }
 
+export type SceneKind = 'situation' | 'question' | 'decision' | 'harm';
+
 /** The steps of both runs in the scenes before the harm. A comparison must show each pair together, so that a link can name it. */
 export interface StorySteps {
   /** The node that decides; 0 if no single node does. */
@@ -64,6 +66,10 @@ export interface StorySteps {
   readonly decision?: Pair<FrameNumber>;
   /** The runs look different before the decision, so one stage cannot stand for both. */
   readonly differsFromStart?: true;
+  /** The parts of the picture that the story needs. Nodes and clients are always drawn. */
+  readonly topics: readonly StoryTopic[];
+  /** The indexes of the entries that each scene names, the most important first. They are never folded. */
+  readonly entries?: Readonly<Partial<Record<SceneKind, readonly Index[]>>>;
 }
 
 export interface StoryWords {

@@ -1,14 +1,13 @@
 /** Tells a rule in scenes: the situation, a question, the decision and the harm. */
-import type { NodeId } from '#raft';
-import type { FrameNumber, Pair } from '#sim';
+import type { Index, NodeId } from '#raft';
+import type { FrameNumber, Pair, StoryTopic } from '#sim';
 import type { CatalogueRule } from './catalogue.ts';
-import type { RuleWords, StoryWords } from './rule.ts';
+import type { RuleWords, SceneKind, StoryWords } from './rule.ts';
 import { STORY_STEPS } from './story-steps.ts';
 import { STORY_WORDS_EN } from './text/en/stories.ts';
 import { STORY_WORDS_ZH } from './text/zh/stories.ts';
 
-const SCENE_KINDS = ['situation', 'question', 'decision', 'harm'] as const;
-type SceneKind = (typeof SCENE_KINDS)[number];
+const SCENE_KINDS: readonly SceneKind[] = ['situation', 'question', 'decision', 'harm'];
 
 interface SceneWords {
   readonly headline: string;
@@ -22,6 +21,8 @@ export interface RuleScene {
   readonly frames: Pair<FrameNumber>;
   /** The node that the scene marks; 0 for none. */
   readonly node: NodeId;
+  /** The indexes of the entries that the scene names, the most important first. */
+  readonly entries: readonly Index[];
   /** One stage stands for both runs. */
   readonly isShared: boolean;
   readonly en: SceneWords;
@@ -36,8 +37,12 @@ export function scenesOfRule({ id, pair, en, zh }: CatalogueRule): readonly Rule
     if (frames === undefined) return [];
     const isShared = !steps.differsFromStart && (kind === 'situation' || kind === 'question');
     const words = { en: wordsOf(kind, en, STORY_WORDS_EN[id]), zh: wordsOf(kind, zh, STORY_WORDS_ZH[id]) };
-    return [{ kind, frames, node: nodes[kind], isShared, ...words }];
+    return [{ kind, frames, node: nodes[kind], entries: steps.entries?.[kind] ?? [], isShared, ...words }];
   });
+}
+
+export function topicsOfRule({ id }: CatalogueRule): readonly StoryTopic[] {
+  return STORY_STEPS[id].topics;
 }
 
 function wordsOf(kind: SceneKind, rule: RuleWords, story: StoryWords): SceneWords {

@@ -192,6 +192,33 @@ export class Comparison {
     return current?.story && adjacentScene(current.story, current.playhead.frames(), direction);
   }
 
+  /** Returns the scene to which a rule's story is playing, if it is. */
+  destination(): RuleScene | undefined {
+    return this.#fresh()?.playhead.destination();
+  }
+
+  /**
+   * Goes to the next or the previous scene of a rule's story, and resolves to false if there is none. If `isAnimated`, the events that lead
+   * to the next scene are played. While they are, a turn forwards skips the rest, and a turn backwards returns to where they began.
+   */
+  async turnScene(direction: 1 | -1, isAnimated: boolean): Promise<boolean> {
+    let scene: RuleScene | undefined;
+    await this.#first.queue.enqueue(async () => {
+      await this.#update();
+      const current = this.#fresh();
+      if (current?.story === undefined) return;
+      const { story, playhead } = current;
+      await this.#reachOutcome(current);
+      const destination = this.destination();
+      const ofTransition = destination && (direction === 1 ? destination : adjacentScene(story, destination.frames, -1));
+      scene = ofTransition ?? this.adjacentScene(direction);
+      if (scene === undefined || current !== this.#fresh()) return;
+      if (isAnimated && direction === 1 && destination === undefined) playhead.playTo(scene);
+      else playhead.show((await this.#untilBreakpoint(playhead, scene.frames)) ?? scene.frames);
+    });
+    return scene !== undefined;
+  }
+
   /** Returns the first difference among the frames so far. */
   difference(): Difference | undefined {
     const current = this.#fresh();
@@ -306,6 +333,7 @@ export class Comparison {
     player.partner = {
       step: (direction, to) => this.#move((now) => this.#adjacent(now, direction, to), true),
       pace: (wanted, isCalm, seconds) => this.#fresh()?.playhead.pace(wanted, isCalm, seconds) ?? player.now(),
+      lead: (seconds) => this.#fresh()?.playhead.lead(seconds),
       follow: () => this.#fresh()?.playhead.follow(),
       position: () => this.#secondPosition(),
       update: () => this.#update(),

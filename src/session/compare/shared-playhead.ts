@@ -3,6 +3,7 @@
  *
  * Invariant: the second run shows a frame that `Alignment` pairs with the first's, and both are drawn at the same time.
  */
+import type { RuleScene } from '#scenario';
 import { type Alignment, type FrameNumber, mapPair, otherSide, type Pair, SIDES, type Side, Stops, type VirtualTime } from '#sim';
 import { RunLookahead } from '../playback/lookahead.ts';
 import { Pacer } from '../playback/pacer.ts';
@@ -11,6 +12,7 @@ import type { SessionParts } from '../playback/session-parts.ts';
 import type { RegionRun } from '../run/region-run.ts';
 import type { Narration } from '../state/narration.ts';
 import { type SessionStore, update } from '../state/store.ts';
+import { SceneTransition } from './scene-transition.ts';
 
 /** The most events that one step makes in each run. */
 const EVENTS_PER_STEP = 3_000;
@@ -28,6 +30,8 @@ export class SharedPlayhead {
   /** The first run's position when the second was last placed. */
   #followed = { cursor: -1, now: -1, playing: false };
   #isMoving = false;
+  /** Set while a story plays to its next scene. */
+  #transition: SceneTransition | undefined;
 
   constructor(first: SessionParts, second: RegionRun, stores: Pair<SessionStore>, alignment: Alignment, harm?: Pair<FrameNumber>) {
     this.#harm = harm;
@@ -77,11 +81,38 @@ export class SharedPlayhead {
   /** Pauses at these frames. `from`: the frames of a step by hand. */
   show(frames: Pair<FrameNumber>, from?: Pair<FrameNumber>): void {
     this.#isMoving = true;
+    this.#transition = undefined;
     this.#stores[0].batch(() => {
       this.#first.player.seek(frames[0], from?.[0] ?? null);
       this.#rest(frames, from?.[1] ?? null);
     });
     this.#isMoving = false;
+  }
+
+  /** Plays to a later scene, which both runs have reached. A scene that is no later in time is shown at once. */
+  playTo(scene: RuleScene): void {
+    const { player, run } = this.#first;
+    const [shown, start] = [this.frames(), player.now()];
+    const delays = [0, this.#alignment.delayAt(0, scene.frames[0]) ?? 0] as const;
+    const eventTimes: VirtualTime[] = [];
+    for (const side of SIDES) {
+      const frames = this.#runs[side].frames();
+      for (let number = shown[side] + 1; number <= scene.frames[side]; number++) eventTimes.push(frames.at(number).time - delays[side]);
+    }
+    const laterTimes = [...new Set(eventTimes)].filter((time) => time > start).sort((a, b) => a - b);
+    if (laterTimes.length === 0) return this.show(scene.frames);
+    this.#transition = new SceneTransition(scene, start, laterTimes, run.scenario().cluster.latency);
+    player.play();
+  }
+
+  /** Returns the scene to which a story is playing. */
+  destination(): RuleScene | undefined {
+    return this.#transition?.destination;
+  }
+
+  /** Returns how far a story's playback may go in this animation frame; undefined during any other playback. */
+  lead(seconds: number): VirtualTime | undefined {
+    return this.#transition && (this.#transition.advance(seconds) ?? this.#first.player.now());
   }
 
   #rest([first, second]: Pair<FrameNumber>, steppedFrom: FrameNumber | null): void {
@@ -126,6 +157,8 @@ export class SharedPlayhead {
     const { playing, steppedFrom } = this.#stores[0].getState();
     const [cursor, shown] = this.frames();
     const before = this.#followed;
+    if (!playing) this.#transition = undefined;
+    if (this.#transition?.isOver()) return this.show(this.#transition.destination.frames);
     if (playing) return this.#play(!before.playing || cursor < before.cursor);
     if (cursor === before.cursor && !before.playing && player.now() === before.now)
       return this.#showSecond(shown, this.#stores[1].getState().steppedFrom);
@@ -143,7 +176,8 @@ export class SharedPlayhead {
     const isBehind = (): boolean => (delay === undefined ? this.#alignment.isAhead(0, cursor) : this.#runs[1].horizon() <= now + delay);
     while (isBehind() && this.#extendSecond());
     const second = this.#alignment.secondAt(cursor, now);
-    const violation = second > shown ? this.#runs[1].frames().firstBroken(shown, second) : undefined;
+    // A story's violation may come before the scene that shows its harm.
+    const violation = second > shown && this.#transition === undefined ? this.#runs[1].frames().firstBroken(shown, second) : undefined;
     if (violation !== undefined) return this.show(this.#alignment.pairAt(1, violation.number));
     this.#followed = { cursor, now, playing: true };
     this.#stores[1].batch(() => {

@@ -417,10 +417,12 @@ export class Player {
     const { status, speed, byMeaning, tempo, telling, headlineLetters } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
     const seconds = pictureOf(realMillis) * tempo;
-    const reach = byMeaning ? this.#pacer.advance(this.cursor(), this.#now, seconds, headlineLetters) : undefined;
+    const led = this.partner?.lead(seconds);
+    if (led !== undefined) this.#frameLimit = Number.MAX_SAFE_INTEGER;
+    const reach = byMeaning && led === undefined ? this.#pacer.advance(this.cursor(), this.#now, seconds, headlineLetters) : undefined;
     if (reach !== undefined) this.#frameLimit = reach.most;
     const paced = reach && (this.partner?.pace(reach.time, reach.calm, seconds) ?? reach.time);
-    const wanted = paced ?? advance(this.#now, realMillis, speed);
+    const wanted = led ?? paced ?? advance(this.#now, realMillis, speed);
     this.#advanceTo(Math.min(wanted, this.#run.horizon()));
     if (reach !== undefined) publishNarration(this.#store, this.#pacer.arrive(this.#cursor, reach));
     const isBehind = this.#extending;

@@ -112,7 +112,7 @@ function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext)
 /** The same key also stops a search. */
 function togglePlay({ session, page, state: { playing, lookingFor } }: ActionContext): void {
   if (playing || lookingFor !== null) page.pauseAtHeadline(session);
-  else session.play();
+  else page.playOn(session);
 }
 
 function step(kind: StepKind | 'chosen', direction: 'forward' | 'back'): (context: ActionContext) => void {

@@ -38,7 +38,7 @@ export function ComparisonActions({ open, position, headline }: ActionsProps): R
       {isBusy && <span className={styles.working}>{words.working}</span>}
       {hasOutcome && open.rule === undefined && <RuleLink open={open} position={position} />}
       {hasOutcome && <RunManyLink open={open} />}
-      {(position.story?.scene === undefined || hasOutcome) && (
+      {(position.story?.told === undefined || hasOutcome) && (
         <OutcomeLink data-needs-page={undefined} aria-haspopup="dialog" onClick={() => setShowsSummaries(true)}>
           {words.summaries}
         </OutcomeLink>

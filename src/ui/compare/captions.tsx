@@ -39,13 +39,13 @@ export function Captions({ open, position, sides, isSlide }: CaptionsProps): Rea
       className={styles.captions}
       data-part="compared-captions"
       data-notice={hasNotice}
-      data-scene={position.story?.scene !== undefined}
+      data-scene={position.story?.told !== undefined}
       data-slide={isSlide}
     >
       {hasNotice && <ReplacedNotice className={styles.notice} />}
       {sides.map((side) => (
         <SessionContext key={side} value={open.comparison.sessions[side]}>
-          <div className={styles.column} data-waiting={position.sides?.[side].isWaiting && !position.difference && !position.story?.scene}>
+          <div className={styles.column} data-waiting={isFaded(position, side)}>
             {showsTitles && <small>{titles[side]}</small>}
             <Caption open={open} position={position} side={side} title={titles[side]} />
           </div>
@@ -58,6 +58,11 @@ export function Captions({ open, position, sides, isSlide }: CaptionsProps): Rea
       )}
     </div>
   );
+}
+
+/** A caption fades while its run waits for the other, and while a story plays on from its scene. */
+function isFaded({ sides, difference, story }: Position, side: Side): boolean {
+  return story?.destination !== undefined || (sides?.[side].isWaiting === true && !difference && !story?.scene);
 }
 
 interface CaptionProps extends Pick<CaptionsProps, 'open' | 'position'> {
@@ -77,8 +82,8 @@ function Caption({ open, position: { sides, difference, outcome, story }, side, 
       </h3>
     );
   }
-  if (story?.scene !== undefined) {
-    const reaction = story.scene[language].captions?.[side];
+  if (story?.told !== undefined || story?.destination !== undefined) {
+    const reaction = story.told?.[language].captions?.[side];
     return reaction !== undefined && <h3 data-result="">{reaction}</h3>;
   }
   if (difference !== undefined && sides?.[side].isIdle) {

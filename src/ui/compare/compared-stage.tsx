@@ -40,6 +40,8 @@ interface ComparedStageProps {
   readonly timeline?: 'row' | 'buttons' | undefined;
   /** On a slide, the factor by which a story's picture must grow for its labels to be as large as those of a single run. */
   readonly slideFactor?: number;
+  /** The story is a figure in a chapter. Its pictures take no input, and its runs cannot be closed. */
+  readonly isFigure?: boolean;
 }
 
 export function ComparedStage({
@@ -49,6 +51,7 @@ export function ComparedStage({
   hasCaptions = hasWords,
   timeline,
   slideFactor,
+  isFigure = false,
 }: ComparedStageProps): ReactNode {
   const { comparison } = open;
   const words = useText().compare;
@@ -56,20 +59,27 @@ export function ComparedStage({
   const titles = useTitles(open);
   const position = usePosition(open);
   const [chosen, setChosen] = useChosenSide(position.story?.scene);
-  const isSlide = useStageScene().slide !== undefined;
+  const isSlide = useStageScene(({ slide }) => slide !== undefined);
+  const isStory = useStageScene(({ story }) => story !== undefined);
   const [box, size] = useBox<HTMLElement>();
   const stacked = useStackedHeight();
   const isTooLow = stacked > 0 && size.height > 0 && size.height < stacked + (hasWords ? WORDS : 0);
   const hasRoom = hasRoomForBoth(size) && !isTooLow;
   const isShared = position.story?.isShared === true;
-  const fitting = hasRoom || (isSlide && size.width >= 640) ? SIDES : [chosen];
+  const fitting = hasRoom || ((isSlide || isFigure) && size.width >= 640) ? SIDES : [chosen];
   const sides: readonly Side[] = isShared ? [0] : fitting;
-  // On a shared stage, the headline is a scene's only caption.
-  const isHeadlineOnly = position.story?.scene !== undefined && isShared;
+  const hasVerdict = !(isStory && position.story?.isBeforeHarm);
   const harmed = open.rule && position.harm ? 1 : undefined;
   useFollowScenes();
   return (
-    <section ref={box} className={styles.comparison} aria-label={words.label} data-part="stage" data-view={view.name}>
+    <section
+      ref={box}
+      className={styles.comparison}
+      aria-label={words.label}
+      data-part="stage"
+      data-view={view.name}
+      data-figure={isFigure}
+    >
       {timeline === 'buttons' ? (
         <div className={styles.bar}>
           {bar}
@@ -80,28 +90,33 @@ export function ComparedStage({
       )}
       <StageNotices isPresented={isSlide} />
       <div className={styles.picture} data-part="picture" data-compared="" data-words={hasWords}>
-        {hasWords && <ComparedWords open={open} bar={timeline !== 'buttons' && bar} />}
-        {sides.length === 1 && !isShared && <SideSwitch open={open} chosen={chosen} harmed={harmed} onChoose={setChosen} />}
-        <div className={styles.sides} data-stacked={view.name === 'space-time'} data-presents-story={isSlide && open.story !== undefined}>
+        {hasWords && <ComparedWords open={open} bar={timeline !== 'buttons' && bar} hasActions={!isFigure} />}
+        {fitting.length === 1 && <SideSwitch {...{ open, chosen, harmed, hasVerdict, isShared }} onChoose={setChosen} />}
+        <div
+          className={styles.sides}
+          data-stacked={view.name === 'space-time'}
+          data-presents-story={isSlide && open.story !== undefined}
+          data-shared={isShared && fitting.length > 1}
+          inert={isFigure}
+        >
           {sides.map((side) => (
             <SessionContext key={side} value={comparison.sessions[side]}>
               <section className={styles.side} aria-label={titles[side]}>
-                {sides.length > 1 && (
+                {fitting.length > 1 && (
                   <SideTitle
                     title={titles[side]}
                     isHarmed={side === harmed}
+                    hasVerdict={hasVerdict}
                     isNeutral={position.story?.isBeforeDecision === true}
                     onClose={() => void comparison.close(side)}
                   />
                 )}
-                <SideStage open={open} side={side} view={view} position={position} slideFactor={slideFactor} />
+                <SideStage open={open} side={side} view={view} slideFactor={slideFactor} />
               </section>
             </SessionContext>
           ))}
         </div>
-        {((hasCaptions && !isHeadlineOnly) || (open.rule && position.harm)) && (
-          <Captions open={open} position={position} sides={sides} isSlide={isSlide} />
-        )}
+        {(hasCaptions || (open.rule && position.harm)) && <Captions open={open} position={position} sides={sides} isSlide={isSlide} />}
       </div>
       {timeline === 'row' && <ComparedTimeline open={open} isOwnRow />}
       <SceneLoader />
@@ -124,21 +139,24 @@ interface SideSwitchProps {
   readonly open: OpenComparison;
   readonly chosen: Side;
   readonly harmed: Side | undefined;
+  readonly hasVerdict: boolean;
+  /** One stage stands for both runs, so the switch only keeps its room. */
+  readonly isShared: boolean;
   readonly onChoose: (side: Side) => void;
 }
 
 /** Takes the place of both titles. */
-function SideSwitch({ open, chosen, harmed, onChoose }: SideSwitchProps): ReactNode {
+function SideSwitch({ open, chosen, harmed, hasVerdict, isShared, onChoose }: SideSwitchProps): ReactNode {
   const words = useText().compare;
   const titles = useTitles(open, true);
   const contentOf = (side: Side): ReactNode => (
     <SessionContext value={open.comparison.sessions[side]}>
       <b>{titles[side]}</b>
-      <Verdict isHarmed={side === harmed} />
+      <Verdict isHarmed={side === harmed} hasVerdict={hasVerdict} />
     </SessionContext>
   );
   return (
-    <div className={styles.switch}>
+    <div className={styles.switch} data-hidden={isShared}>
       <Segmented
         label={words.sideSwitch}
         segments={SIDES.map((side) => ({ value: `${side}`, title: titles[side], content: contentOf(side) }))}

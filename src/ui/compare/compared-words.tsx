@@ -8,7 +8,7 @@ import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { ComparisonActions, KeepLink } from './actions.tsx';
-import { contrastHeadline, type Headline, outcomeHeadline, ruleHeadline } from './headline.ts';
+import { contrastHeadline, type Headline, outcomeHeadline, useStoryHeadline } from './headline.ts';
 import { outcomesAt } from './outcomes.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';
@@ -22,17 +22,20 @@ interface ComparedWordsProps {
   readonly isSlide?: boolean;
   /** The stage's controls, which stand beside the headline. */
   readonly bar?: ReactNode;
+  /** False in a chapter, which has its own link to the laboratory. */
+  readonly hasActions?: boolean;
 }
 
-export function ComparedWords({ open, isSlide = false, bar }: ComparedWordsProps): ReactNode {
+export function ComparedWords({ open, isSlide = false, bar, hasActions = true }: ComparedWordsProps): ReactNode {
   const text = useText();
   const position = usePosition(open);
   const headline = useHeadline(open, position);
-  const { rule, story = [] } = open;
+  const { story = [] } = open;
   const scene = position.story?.scene;
   const isAtHarm = position.story === undefined || scene?.kind === 'harm';
-  const place = scene && text.story.scene(story.indexOf(scene) + 1, story.length);
-  const label = isAtHarm ? rule?.[text.language].title : !isSlide && place;
+  const told = position.story?.told;
+  const place = told && text.story.scene(story.indexOf(told) + 1, story.length);
+  const { label } = headline;
   const hasStory = story.length > 0;
   const spoken = [headline.text, headline.detail, ...(scene?.[text.language].captions ?? [])].join(' ');
   const spokenStep = position.outcome?.steps[0] ?? scene?.frames[0];
@@ -59,7 +62,7 @@ export function ComparedWords({ open, isSlide = false, bar }: ComparedWordsProps
           {isAtHarm ? <KeepLink open={open} headline={headline} /> : place}
         </div>
       ) : (
-        <ComparisonActions open={open} position={position} headline={headline} />
+        hasActions && <ComparisonActions open={open} position={position} headline={headline} />
       )}
       {spokenStep !== undefined && <Announcer text={spoken} step={spokenStep} />}
     </section>
@@ -78,7 +81,8 @@ function useHeadline(open: OpenComparison, { sides, difference, outcome, story }
   const isAfterDifference = known !== undefined && first + second >= known[0] + known[1];
   const isBetween = isAfterDifference && sides !== undefined && outcome === undefined && rule === undefined && !isAsking;
   const soFar = useMemo(() => (isBetween ? outcomesAt(open, [first, second], text) : undefined), [isBetween, open, first, second, text]);
-  if (rule !== undefined) return ruleHeadline(rule, story, text);
+  const ofRule = useStoryHeadline(open, story);
+  if (ofRule !== undefined) return ofRule;
   if (outcome !== undefined) return outcomeHeadline(open, outcome, titles, text);
   const runs = words.slideName(...titles);
   if (difference !== undefined && soFar?.hasViolation[0] === soFar?.hasViolation[1])

@@ -14,6 +14,7 @@ const Loader = lazy(async () => (await import('./compared-screen.ts')).Compariso
 
 export const ComparedStage = lazy(async () => (await import('./compared-screen.ts')).ComparedStage);
 export const ComparedWords = lazy(async () => (await import('./compared-screen.ts')).ComparedWords);
+export const StoryPlayer = lazy(async () => (await import('./compared-screen.ts')).StoryPlayer);
 
 /** Opens the comparison that the session asks for. */
 export function ComparisonLoader(): ReactNode {

@@ -1,23 +1,55 @@
 /** The one headline of a comparison, and the line under it. */
+import { type Route, useRoute } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
 import type { Pair, Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
+import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import type { StoryPosition } from './use-position.ts';
 
 export interface Headline {
   readonly text: string;
   readonly detail: string;
+  /** The title of a rule, which stands before the detail. */
+  readonly label?: string;
 }
 
-/** Between the scenes of a story, the headline does not anticipate the next one. */
-export function ruleHeadline(rule: CatalogueRule, story: StoryPosition | undefined, { language, compare: words }: Catalogue): Headline {
+/** Returns undefined unless the runs are the pair of a rule. */
+export function useStoryHeadline({ rule }: OpenComparison, story: StoryPosition | undefined): Headline | undefined {
+  const [text, route] = [useText(), useRoute()];
+  return rule && ruleHeadline(rule, story, isRuleStated(route), text);
+}
+
+/** The course's chapters and lectures state a rule before they tell its story. */
+export function isRuleStated(route: Route): boolean {
+  const { screen, parameters } = route.covered ?? route;
+  return screen === 'learn' || (route.covered !== undefined && parameters.unit !== undefined);
+}
+
+/**
+ * A story first asks what the node should do. Once the rule has been stated, by its decision or beforehand (`isStated`), the question is what
+ * goes wrong without it. Between the scenes, the headline does not anticipate the next one.
+ */
+export function ruleHeadline(rule: CatalogueRule, story: StoryPosition | undefined, isStated: boolean, text: Catalogue): Headline {
+  const { language, compare: words } = text;
   const { title, consequence, situation } = rule[language];
-  if (story === undefined) return { text: consequence, detail: situation };
-  if (story.scene === undefined) return { text: story.isBeforeDecision ? words.situation : title, detail: '' };
-  const { headline, detail } = story.scene[language];
-  return { text: headline, detail };
+  const { whatGoesWrong } = words.story;
+  if (story === undefined) return { text: consequence, detail: situation, label: title };
+  const { told, destination, isBeforeDecision } = story;
+  if (told === undefined) return { text: isBeforeDecision ? words.situation : title, detail: '' };
+  const { headline, detail } = told[language];
+  switch (told.kind) {
+    case 'situation':
+      // The question's detail describes the events that lead to it.
+      return { text: headline, detail: destination?.[language].detail ?? detail };
+    case 'question':
+      return isStated ? { text: whatGoesWrong, detail, label: title } : { text: headline, detail };
+    case 'decision':
+      return { text: headline, detail: isStated ? detail : whatGoesWrong };
+    case 'harm':
+      return { text: headline, detail, label: title };
+  }
 }
 
 /** Returns undefined if the runs differ at most in details. */

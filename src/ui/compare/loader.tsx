@@ -1,11 +1,14 @@
-/** Starts the comparison that the session's `versus` asks for. Mount it while there is one. */
+/** Starts the comparison that the session's `versus` asks for. It also directs both stages. Mount it while there is one. */
 
-import { useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useSession, useText } from '../session-context.tsx';
+import { useComparison } from '../state/comparison.ts';
 import { useAllowsComparison } from '../state/open-lesson.ts';
 import { comparisonFor } from './controller.ts';
+import { SideScenes } from './side-scene.ts';
 
-export function ComparisonLoader(): null {
+export function ComparisonLoader(): ReactNode {
+  const open = useComparison();
   const session = useSession();
   const text = useText();
   const isAllowed = useAllowsComparison();
@@ -17,5 +20,5 @@ export function ComparisonLoader(): null {
     if (isAllowed) comparisonFor(session, text).catch(() => end('not-fetched', ''));
     else end('no-comparison', text.compare.unavailable);
   }, [session, text, isAllowed]);
-  return null;
+  return open && <SideScenes open={open} />;
 }

@@ -15,9 +15,7 @@ import { Views } from '../stage/views.tsx';
 import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
 import { stageScene, useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import styles from './compare.module.css';
-import { freeMagnification, magnification, type StoryLayout, storyLayout } from './story-layout.ts';
-import type { Position } from './use-position.ts';
-import { useSideMarks } from './use-side-marks.ts';
+import { freeMagnification, magnification, useStoryLayout } from './story-layout.ts';
 
 interface SideTitleProps {
   readonly title: string;
@@ -27,6 +25,8 @@ interface SideTitleProps {
 interface VerdictProps {
   /** The run shows the harm of a rule. Without a violation, that is delay or waste. */
   readonly isHarmed: boolean;
+  /** Before a story's harm, a green verdict would seem to approve of the wrong decision. */
+  readonly hasVerdict: boolean;
 }
 
 /** The paper allows these changes, so a run with one of them is still Raft. */
@@ -36,6 +36,7 @@ const PERMITTED_CHANGES: readonly ClusterSetup['change'][] = ['no-op-on-election
 export function SideTitle({
   title,
   isHarmed,
+  hasVerdict,
   isNeutral,
   onClose,
 }: SideTitleProps & VerdictProps & { readonly isNeutral: boolean }): ReactNode {
@@ -43,17 +44,18 @@ export function SideTitle({
   return (
     <div className={styles.title} data-changed={!isNeutral && !followsRaft(setup) && !PERMITTED_CHANGES.includes(setup.change)}>
       <h2 title={title}>{title}</h2>
-      <Verdict isHarmed={isHarmed} />
+      <Verdict isHarmed={isHarmed} hasVerdict={hasVerdict} />
       <CloseButton title={title} onClose={onClose} />
     </div>
   );
 }
 
-export function Verdict({ isHarmed }: VerdictProps): ReactNode {
+export function Verdict({ isHarmed, hasVerdict }: VerdictProps): ReactNode {
   const text = useText();
   const { compare: words, screen } = text;
   const session = useSession();
   const property = useSessionState(({ cursor }) => mainViolation(session.frame(cursor).violations)?.property);
+  if (!hasVerdict) return <span className={styles.verdict} />;
   const safe = isHarmed ? words.costly : words.safe;
   return (
     <span className={styles.verdict} data-violation={property !== undefined} data-harmed={isHarmed}>
@@ -75,15 +77,14 @@ interface SideStageProps {
   readonly open: OpenComparison;
   readonly side: Side;
   readonly view: StageView;
-  readonly position: Position;
   readonly slideFactor?: number | undefined;
 }
 
-export function SideStage({ open, side, view, position, slideFactor }: SideStageProps): ReactNode {
+export function SideStage({ open, side, view, slideFactor }: SideStageProps): ReactNode {
   const layout = useStoryLayout(open);
   const session = useSession();
   const root = useCallback((element: HTMLElement | null) => stageRoot.set(session, { element }), [session]);
-  const marks = useSideMarks(open, side, position, layout);
+  const compared = useMemo(() => ({ open, side }), [open, side]);
   const [box, size] = useBox();
   useLayoutEffect(() => {
     if (side === 1) stageScene.set(session, { view });
@@ -94,26 +95,16 @@ export function SideStage({ open, side, view, position, slideFactor }: SideStage
   const { isLesson } = useStageScene();
   const nodes = useSessionState(({ cursor }) => session.frame(cursor).nodes.length);
   const freeScale = slideFactor === undefined || isLesson ? 1 : freeMagnification(nodes, size, slideFactor);
-  const boardScale = layout === undefined ? freeScale : magnification(layout, size, position.story?.isShared === true, slideFactor);
+  const boardScale = layout === undefined ? freeScale : magnification(layout, size, slideFactor);
   const scale = Body === undefined ? boardScale : 1;
   const magnified = scale === 1 ? undefined : { width: `${100 / scale}%`, height: `${100 / scale}%`, transform: `scale(${scale})` };
   const picture = Body === undefined ? <Views isEditingLogs={false} /> : <Body />;
   return (
     <div {...useSceneAttributes()} ref={box} className={styles.frame} data-side={side}>
       <div ref={root} className={styles.stage} style={magnified}>
-        <SideContext value={marks}>{(layout === undefined || size.width > 0) && picture}</SideContext>
+        <SideContext value={compared}>{(layout === undefined || size.width > 0) && picture}</SideContext>
       </div>
       <SelectionAnnouncer />
     </div>
-  );
-}
-
-/** Returns undefined without a story, and in a user's lesson, whose text may describe what a story leaves out. */
-function useStoryLayout({ rule, story, storyRuns }: OpenComparison): StoryLayout | undefined {
-  const { isLesson } = useStageScene();
-  const text = useText();
-  return useMemo(
-    () => (story && rule && storyRuns && !isLesson ? storyLayout(rule, story, storyRuns, text) : undefined),
-    [rule, story, storyRuns, text, isLesson],
   );
 }

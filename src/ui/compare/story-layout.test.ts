@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { EN } from '#view/text';
 import { openCompared } from './comparison.testkit.ts';
 import { freeMagnification, magnification, storyLayout } from './story-layout.ts';
 
 async function layoutOf(address) {
   const { comparison } = await openCompared({ fragment: `#rule-${address}` });
   const { rule, story, storyRuns } = comparison.store.getState().runs;
-  return storyLayout(rule, story, storyRuns, EN);
+  return storyLayout(rule, story, storyRuns);
 }
 
 test.each([
@@ -19,21 +18,16 @@ test.each([
   expect((await layoutOf(address)).columns).toBe(columns);
 });
 
-test('a repeated write names both of its entries and the write that it undoes', async () => {
-  const { named } = await layoutOf('serial-numbers');
-  expect([...named.values()].at(-1)).toEqual([5, 4, 2]);
-});
-
 test('a picture grows with its box, less so with longer logs, and never shrinks', async () => {
   const [short, long] = await Promise.all([layoutOf('election-restriction'), layoutOf('serial-numbers')]);
   const halfOfLaptop = { width: 683, height: 410 };
-  expect(magnification(short, halfOfLaptop, false)).toBe(1.5);
-  expect(magnification(long, halfOfLaptop, false) * long.size.width).toBeCloseTo(halfOfLaptop.width);
-  expect(magnification(long, { width: 390, height: 300 }, false)).toBe(1);
+  expect(magnification(short, halfOfLaptop)).toBe(1.5);
+  expect(magnification(long, halfOfLaptop) * long.size.width).toBeCloseTo(halfOfLaptop.width);
+  expect(magnification(long, { width: 390, height: 300 })).toBe(1);
 });
 
 test.each(['election-restriction', 'pre-vote'])('on a narrow projector, %s has the labels of any slide', async (id) => {
-  expect(magnification(await layoutOf(id), { width: 512, height: 440 }, false, 20 / 12)).toBe(20 / 12);
+  expect(magnification(await layoutOf(id), { width: 512, height: 440 }, 20 / 12)).toBe(20 / 12);
 });
 
 test('a slide enlarges a comparison without a story only while its rows fit', () => {

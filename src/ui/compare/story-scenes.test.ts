@@ -16,7 +16,7 @@ function sidesAt(id, kind) {
   const runs = played.map(({ scenario, frames }) => plainRun(scenario.cluster, frames));
   const story = scenesOfRule(rule);
   const scene = story.find((each) => each.kind === kind);
-  const picture = storyLayout(rule, story, played, EN);
+  const picture = storyLayout(rule, story, played);
   return SIDES.map((side) => {
     const shown = { story, scene, side, picture, subject: rule.pair.subject, frames: played[side].frames };
     const { frame, marks } = stepAt(runs[side], scene.frames[side]);

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { RuleScene } from '#scenario';
+import { adjacentScene, type RuleScene } from '#scenario';
 import type { ComparedHarm, Session } from '#session';
 import { type Difference, type FrameNumber, mapPair, type Pair, type Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
@@ -28,7 +28,12 @@ export interface SidePosition {
 export interface StoryPosition {
   /** Undefined between two scenes, and during playback. */
   readonly scene: RuleScene | undefined;
+  /** Set while the story plays to this scene. */
+  readonly destination: RuleScene | undefined;
+  /** The scene whose words are shown: the current one, or the one from which the story is playing. */
+  readonly told: RuleScene | undefined;
   readonly isBeforeDecision: boolean;
+  readonly isBeforeHarm: boolean;
   /** One stage stands for both runs. */
   readonly isShared: boolean;
 }
@@ -75,7 +80,8 @@ export function usePosition(open: OpenComparison): Position {
   // A rule's sentences hold only at its harm.
   const statedFrames = (): Pair<FrameNumber> | undefined =>
     shownHarm()?.frames ?? (isAsking || rule ? undefined : outcomeFrames(comparison));
-  const keyOf = (side: Side) => (): string => `${statedFrames()} ${isBeforeDecision(open)} ${playing ? '' : cursorOf(sessions[side])}`;
+  const keyOf = (side: Side) => (): string =>
+    `${statedFrames()} ${isBeforeDecision(open)} ${comparison.destination()?.kind} ${isBeforeHarm(open)} ${playing ? '' : cursorOf(sessions[side])}`;
   useStore(sessions[0].store, keyOf(0));
   useStore(sessions[1].store, keyOf(1));
   const frames = statedFrames();
@@ -102,8 +108,20 @@ function storyPosition(open: OpenComparison, isPlaying: boolean): StoryPosition 
   const { story, comparison } = open;
   if (story === undefined) return undefined;
   const scene = isPlaying ? undefined : comparison.scene();
+  const destination = comparison.destination();
   const isBefore = isBeforeDecision(open);
-  return { scene, isBeforeDecision: isBefore, isShared: isBefore && story[0]?.isShared === true };
+  return {
+    scene,
+    destination,
+    told: destination === undefined ? scene : adjacentScene(story, destination.frames, -1),
+    isBeforeDecision: isBefore,
+    isBeforeHarm: isBeforeHarm(open),
+    isShared: isBefore && story[0]?.isShared === true,
+  };
+}
+
+function isBeforeHarm({ comparison }: OpenComparison): boolean {
+  return (comparison.destination() ?? comparison.adjacentScene(1)) !== undefined;
 }
 
 /** Returns true if the side's latest event has nothing to do with the difference. */

@@ -18,7 +18,7 @@ import { useContents } from '../stage/ring/flight/use-content.ts';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
 import { Tally } from '../stage/tally/tally.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
-import { useHidesLogs, useIsAsking } from '../state/stage-scene.ts';
+import { useFocus, useHidesLogs, useIsAsking, useStoryPicture } from '../state/stage-scene.ts';
 import { useMarks } from '../state/step.ts';
 import styles from './legend-panel.module.css';
 
@@ -27,7 +27,7 @@ const DiagramRows = lazy(async () => (await import('../stage/space-time/legend-r
 export function LegendPanel(): ReactNode {
   const { legend } = useText().layout;
   const view = useView().name;
-  const hidesLogs = useHidesLogs();
+  const hidesLogs = useLacksLogs();
   return (
     <section aria-label={legend.title}>
       <h2 className="hidden-text">{legend.title}</h2>
@@ -35,6 +35,10 @@ export function LegendPanel(): ReactNode {
       {!hidesLogs && view !== 'space-time' && <LogLegend />}
     </section>
   );
+}
+
+function useLacksLogs(): boolean {
+  return [useHidesLogs(), useStoryPicture()?.columns === 0].includes(true);
 }
 
 function StageRows({ view }: { readonly view: ViewName }): ReactNode {
@@ -55,6 +59,8 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
   const [frame] = useShownFrame();
   const { contentOf, hasLabel } = useContents(frame);
   const isAsking = useIsAsking();
+  const showsMessage = useFocus()?.showsMessage;
+  const flights = showsMessage === undefined ? frame.flights : frame.flights.filter(showsMessage);
   if (!isWanted || frame.nodes.length > FOCUS_ABOVE) return [];
   const wordsOf = (flight: Flight): readonly [name: string, means: string] => {
     const { message, status } = flight;
@@ -69,7 +75,7 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
     ];
   };
   const rows = new Map<string, ReactNode>();
-  for (const flight of [...frame.flights.filter(hasLabel), ...frame.flights]) {
+  for (const flight of [...flights.filter(hasLabel), ...flights]) {
     const [name, means] = wordsOf(flight);
     if (rows.has(means)) continue;
     const { message, status } = flight;
@@ -116,7 +122,7 @@ function useLogRows(): readonly ReactNode[] {
   const { legend } = text.layout;
   const [frame] = useShownFrame();
 
-  if (useHidesLogs()) return [];
+  if (useLacksLogs()) return [];
   const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find((each) => each?.type === 'EntryNormal');
 
   return [

@@ -33,12 +33,12 @@ export interface ViewsProps {
 export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEditingLogs: boolean }): ReactNode {
   const { panel, diagram, hasDivider, hasPanels = false, hasSheet } = props;
   const view = mainView(useView().name);
-  const { isLesson, hidden, slide } = useStageScene();
+  const { isLesson, hidden, slide, story } = useStageScene();
   const compared = useContext(SideContext);
   const isFixed = [slide, compared, useIsPhone() || undefined].some((each) => each !== undefined);
   const sides = useSides();
   const Body = isEditingLogs ? LogsEditor : view.Body;
-  const hidesLogs = hidden.includes('logs') || (compared?.picture?.columns === 0 && view.name !== 'logs');
+  const hidesLogs = hidden.includes('logs') || (story?.picture.columns === 0 && view.name !== 'logs');
   const hasLogs = !hidesLogs && view.withLogs && !isEditingLogs && (!hasSheet || Body === undefined);
   if (Body === undefined) {
     // The logs take the place of a hidden ring, unless a panel has taken theirs.

@@ -1,13 +1,11 @@
 /** The state of a comparison that the rest of the page reads. The folder `compare` has the feature, and loads when one opens. */
 
 import { createContext, useContext } from 'react';
-import type { Index, NodeId } from '#raft';
 import type { ComparedRuns, Comparison, Session } from '#session';
-import type { Flight, FrameNumber, MessageId, Side } from '#sim';
-import type { StoryPicture } from '#view/compare';
-import type { Mark, NarratedRun } from '#view/step';
+import type { FrameNumber, Side } from '#sim';
+import type { NarratedRun } from '#view/step';
 import { sessionState } from './run-state.ts';
-import { stageScene, useIsAsking } from './stage-scene.ts';
+import { stageScene } from './stage-scene.ts';
 
 export interface OpenComparison extends ComparedRuns {
   readonly comparison: Comparison;
@@ -39,41 +37,13 @@ export function secondSessionOf(session: Session): Session | undefined {
   return comparisonState.get(session).open?.comparison.sessions[1];
 }
 
-/** The drawing options of one side of a comparison. The marks are set only while it is paused. */
-export interface SideMarks {
+export interface ComparedSide {
   readonly open: OpenComparison;
   readonly side: Side;
-  /** The side's cursor; undefined during playback. */
-  readonly cursor: FrameNumber | undefined;
-  /** Set if the comparison tells the story of a rule. */
-  readonly picture: StoryPicture | undefined;
-  /** The sentences describe a state, so the names of passing messages would distract. */
-  readonly isAboutState: boolean;
-  /** A rule's story has not reached its decision, and must not give it away. */
-  readonly isBeforeDecision: boolean;
-  /** The message that a story's question is about. */
-  readonly askedMessage?: MessageId | undefined;
-  /** In a story's scene, only the messages that pass this test are drawn. */
-  readonly showsMessage?: ((flight: Flight) => boolean) | undefined;
-  /** Both runs show the harm or their outcomes. */
-  readonly isAtResult: boolean;
-  /** The step whose transient marks are drawn; 0 for none. */
-  readonly step: FrameNumber;
-  /** The node that is marked in both runs; 0 for none. */
-  readonly node: NodeId;
-  /** The indexes that the harm or a rule's scene names. Elsewhere the steps decide. */
-  readonly namedIndexes: readonly Index[] | undefined;
-  /** At the harm and in the scenes of a rule, returns the marks to draw in place of the step's. */
-  readonly chooseMarks: ((marks: readonly Mark[]) => readonly Mark[]) | undefined;
 }
 
-export const SideContext = createContext<SideMarks | undefined>(undefined);
-
-/** Returns true while the question of a lesson or a story is open, so that the picture must not show what follows. */
-export function useHidesAnswer(): boolean {
-  const side = useContext(SideContext);
-  return useIsAsking() || side?.isBeforeDecision === true;
-}
+/** Set within the picture of one side. What that side draws is in its session's `StageScene`. */
+export const SideContext = createContext<ComparedSide | undefined>(undefined);
 
 /** In a comparison, each side is the landmark, so its parts are only groups. */
 export function usePartRole(): 'group' | undefined {

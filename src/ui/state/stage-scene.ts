@@ -3,11 +3,13 @@
  * several stages with different scenes. The scene belongs to a session, because that session's narration and actions follow it too.
  */
 import { type ReactNode, useLayoutEffect, useState } from 'react';
-import type { NodeId } from '#raft';
+import type { Index, NodeId } from '#raft';
 import type { LessonStep, StageView } from '#scenario';
 import type { Session } from '#session';
-import type { Command, Point } from '#sim';
-import type { Scene } from '#view/step';
+import type { Command, Flight, FrameNumber, MessageId, Point } from '#sim';
+import type { StoryPicture } from '#view/compare';
+import type { Mark, Scene } from '#view/step';
+import { useSessionState } from '../session-context.tsx';
 import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
@@ -20,6 +22,41 @@ export interface SlideLayout {
 
 /** Returns whether a challenge allows a command. */
 export type ChallengeRule = (command: Command) => boolean;
+
+/** The host's choice of marks and messages for a paused run. Without one, the step that is shown decides. */
+export interface StageFocus {
+  /** What the host's sentences describe: one step, the run's outcome, the harm of a violation, or a scene of a rule's story. */
+  readonly kind: 'step' | 'outcome' | 'harm' | 'scene';
+  /** The step that the run shows. */
+  readonly cursor: FrameNumber;
+  /** The step whose transient marks are drawn; 0 for none. */
+  readonly markedStep: FrameNumber;
+  /** The node that has the halo; 0 leaves that to the step. */
+  readonly node: NodeId;
+  /** The sentences describe a state, so the names of passing messages would distract. */
+  readonly isAboutState: boolean;
+  /** The indexes that are drawn whole, the most important first. Undefined leaves them to the step. */
+  readonly namedIndexes?: readonly Index[] | undefined;
+  /** Returns the marks to draw in place of the step's. */
+  readonly chooseMarks?: ((marks: readonly Mark[]) => readonly Mark[]) | undefined;
+  /** Only the messages that pass this test are drawn. */
+  readonly showsMessage?: (flight: Flight) => boolean;
+  /** The message that a story's question is about. */
+  readonly askedMessage?: MessageId | undefined;
+  /** The sentences that replace the step's in the Text view. */
+  readonly sentences?: readonly string[];
+}
+
+export interface StoryScene {
+  /** The logs' columns and the other parts that are drawn. They are the same in all scenes. */
+  readonly picture: StoryPicture;
+  /** The name of this run; undefined while one stage stands for both runs. */
+  readonly runName: string | undefined;
+  /** The story has not reached its decision, and must not give it away. */
+  readonly isBeforeDecision: boolean;
+  /** The story plays the events that lead to its next scene. */
+  readonly isBetweenScenes: boolean;
+}
 
 export interface StageScene {
   /** Replaces the scenario's view. The user can still choose another. */
@@ -36,6 +73,11 @@ export interface StageScene {
   readonly hidden: readonly string[];
   /** A question is open. Until it is answered, the picture does not show what follows from the current state. */
   readonly isAsking: boolean;
+  /** Set if the run is one of the two in a rule's story. */
+  readonly story: StoryScene | undefined;
+  readonly focus: StageFocus | undefined;
+  /** The focus of the previous step, which the stage keeps until the new step's message has arrived. */
+  readonly previousFocus: StageFocus | undefined;
   /** The open question is a node's decision, whose board replaces the stage and the panels. */
   readonly isDeciding: boolean;
   /** A slide without a run hides the stage, so the user cannot act on the run. */
@@ -63,6 +105,9 @@ const PLAIN_SCENE: StageScene = {
   guess: undefined,
   hidden: [],
   isAsking: false,
+  story: undefined,
+  focus: undefined,
+  previousFocus: undefined,
   isDeciding: false,
   isHidden: false,
   slide: undefined,
@@ -86,6 +131,28 @@ export const useStageScene = stageScene.useValue;
 
 export function useIsAsking(): boolean {
   return useStageScene(({ isAsking }) => isAsking);
+}
+
+/** Returns true while the question of a lesson or a story is open, so that nothing may say what follows. */
+export function useIsQuestionOpen(): boolean {
+  return useStageScene(({ isAsking, story }) => isAsking || story?.isBeforeDecision === true);
+}
+
+export function useStoryPicture(): StoryPicture | undefined {
+  return useStageScene(({ story }) => story?.picture);
+}
+
+/** Returns the focus of the step that is drawn. */
+export function useFocus(): StageFocus | undefined {
+  const focus = useStageScene((scene) => scene.focus);
+  const previousFocus = useStageScene((scene) => scene.previousFocus);
+  const isBehind = useSessionState(({ cursor }) => focus !== undefined && cursor < focus.cursor);
+  return isBehind ? previousFocus : focus;
+}
+
+/** Returns true if the host shows a harm or a story's scene, whose marks it has chosen itself. */
+export function hasChosenMarks(focus: StageFocus | undefined): boolean {
+  return focus?.kind === 'harm' || focus?.kind === 'scene';
 }
 
 export function useHidesLogs(): boolean {
@@ -119,7 +186,8 @@ export function WithScene({ scene, children }: { readonly scene: Partial<StageSc
 /** Makes a second session follow the scene of the first, except for the fields that describe only the first run. */
 export function shareScene(first: Session, second: Session): void {
   const copy = (): void => {
-    const { view: _view, subject: _subject, inside: _inside, guess: _guess, outlined, ...shared } = stageScene.get(first);
+    const { view: _view, subject: _subject, inside: _inside, guess: _guess, ...common } = stageScene.get(first);
+    const { story: _story, focus: _focus, previousFocus: _previousFocus, outlined, ...shared } = common;
     stageScene.set(second, { ...shared, outlined: outlined.filter((point) => point === 'log') });
   };
   copy();

@@ -1,6 +1,6 @@
 /** Gives components the description of a step, and the marks that the stage draws. */
 
-import { useCallback, useContext, useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import type { Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
 import { nodeOf } from '#sim';
@@ -22,13 +22,12 @@ import {
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
 import { useSessionState } from '../session-context.tsx';
-import { SideContext } from './comparison.ts';
 import { useSession } from './context/use-session.ts';
 import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
 import { scenesOf, useScenes } from './scene.ts';
 import { shownFrame } from './shown-frame.ts';
-import { type StageScene, stageScene, useStageScene } from './stage-scene.ts';
+import { type StageScene, stageScene, useFocus, useStageScene } from './stage-scene.ts';
 
 interface StepCache {
   readonly scenes: object;
@@ -117,25 +116,25 @@ export function useIsTimeRunning(): boolean {
 
 /** Returns the marks to draw. The transient ones, such as the amber arrow, leave as soon as time runs on. */
 export function useMarks(): readonly Mark[] {
-  const side = useContext(SideContext);
+  const focus = useFocus();
   const isRunning = useIsTimeRunning();
   // A paused comparison can mark an earlier step, at which its harm occurred.
-  const markedStep = useSessionState(({ playing }) => (playing ? undefined : side?.step));
+  const markedStep = useSessionState(({ playing }) => (playing ? undefined : focus?.markedStep));
   const [current, marking] = [useStep(), useStep(markedStep)];
   const isAllowed = useMarkFilter();
   const ofMajority = useMajorityMarks();
   const headlineTime = useSessionState(({ playing, byMeaning, telling }) =>
     playing && byMeaning ? (telling.moment?.time ?? 0) : undefined,
   );
-  const { node = 0, chooseMarks, isAtResult } = side ?? {};
+  const { node = 0, chooseMarks, kind = 'step' } = focus ?? {};
   return useMemo(() => {
     const transient = isRunning ? [] : marking.marks.filter(({ isTransient }) => isTransient);
     const all = [...transient, ...current.marks.filter(({ isTransient }) => !isTransient)];
-    const newsFrom = isAtResult || chooseMarks || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
+    const newsFrom = kind !== 'step' || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
     const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom, current.frame));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
     return (chooseMarks?.(marked) ?? marked).filter(isAllowed);
-  }, [current, marking, isRunning, ofMajority, headlineTime, node, chooseMarks, isAtResult, isAllowed]);
+  }, [current, marking, isRunning, ofMajority, headlineTime, node, chooseMarks, kind, isAllowed]);
 }
 
 const NO_MARKS: readonly Mark[] = [];

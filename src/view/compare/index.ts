@@ -6,4 +6,4 @@ export { plainRun } from './plain-run.ts';
 export { secondRunNotes } from './second-run-notes.ts';
 export { sceneMarks } from './story-marks.ts';
 export { askedMessage, isMessageOfScene } from './story-messages.ts';
-export { mentionedIndexes, type StoryPicture, type StorySide, type StoryTopic, storyPicture } from './story-picture.ts';
+export { type StoryPicture, type StorySide, storyPicture } from './story-picture.ts';

@@ -33,9 +33,10 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
   }
 }
 
-function isOnTopic(mark: Mark, { topics, columns }: StoryPicture): boolean {
+function isOnTopic(mark: Mark, { topics, columns, hasValues }: StoryPicture): boolean {
   if (mark.concepts?.includes('logs') && columns === 0) return false;
   if (mark.shape === 'tag' && mark.column === 'members') return false;
+  if (mark.shape === 'tag' && mark.column === 'values') return hasValues;
   const isProgress = mark.isProgress === true || mark.shape === 'check' || (mark.shape === 'tag' && mark.column === 'state');
   return !isProgress || topics.includes('progress');
 }

@@ -2,30 +2,10 @@
 
 import { range, sum } from 'd3';
 import type { Entry, Index, NodeId } from '#raft';
-import { entryAt, type Frame, type FrameNumber, lastIndexOf, type Pair, type Side } from '#sim';
-import { entryName } from '../log/cell-text.ts';
+import { entryAt, type Frame, type FrameNumber, lastIndexOf, type Pair, type Side, type StoryTopic } from '#sim';
 import { NUMBER_COLUMN } from '../log/geometry.ts';
 import { noOpIndexes } from '../log/no-ops.ts';
-import type { Catalogue } from '../text/catalogue.ts';
 import type { HarmSubject } from './harm.ts';
-
-/** A part of the picture that is drawn only if the story is about it. */
-export type StoryTopic =
-  | 'logs'
-  /** The columns of applied values, and of nextIndex and matchIndex. */
-  | 'values'
-  | 'numbers'
-  /** A note at each node with the members that it knows. */
-  | 'voters'
-  /** The consistency check, and the leader's progress along each follower's log. */
-  | 'progress'
-  | 'timers'
-  /** The vote of the node that the harm marks, even after the election. */
-  | 'vote'
-  /** Heartbeats and other messages without a command, up to the decision. */
-  | 'heartbeats'
-  /** The messages to and from the node that the harm marks, from the decision on. */
-  | 'messages';
 
 export interface StoryPicture {
   readonly topics: readonly StoryTopic[];
@@ -83,15 +63,6 @@ export function storyPicture(frames: readonly Frame[], named: readonly Index[], 
   const nodes = Math.max(...frames.map((frame) => frame.nodes.length));
   const tallyWidth = nodes > 3 ? nodes * WIDTH.tallyPerNode : 0;
   return { topics, columns: last, hasValues, entriesWidth, logsWidth: Math.max(tallyWidth, entriesWidth + sum(besideEntries)) };
-}
-
-/** Returns the indexes of the entries whose commands occur in the sentences, newest first. "No-op" stands for the newest no-op. */
-export function mentionedIndexes(frames: readonly Frame[], sentences: string, text: Catalogue): readonly Index[] {
-  const mentioned = entriesOf(frames)
-    .filter((entry) => entry.type === 'EntryNormal' && sentences.includes(entryName(text, entry)))
-    .sort((a, b) => b.index - a.index);
-  const noOp = mentioned.find(({ data }) => !data?.length);
-  return [...new Set(mentioned.filter((entry) => entry.data?.length || entry === noOp).map(({ index }) => index))];
 }
 
 function entriesOf(frames: readonly Frame[]): readonly Entry[] {

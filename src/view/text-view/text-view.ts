@@ -36,6 +36,8 @@ export interface TextScene {
   readonly step: Pick<Step, 'sentences' | 'marks'>;
   /** The description of a view that has its own picture. It replaces the step's marks. */
   readonly drawn?: readonly string[] | undefined;
+  /** The sentences of a story's scene. They replace the step's sentences and facts, which may answer the scene's question. */
+  readonly told?: readonly string[] | undefined;
   readonly upcoming: Upcoming | undefined;
   /** Where the playhead stands. */
   readonly now: VirtualTime;
@@ -71,9 +73,9 @@ const OF_LOGS: readonly SectionName[] = ['happened', 'nodes', 'messages'];
 
 const line = (text: string, lines: readonly TextLine[] = []): TextLine => (lines.length === 0 ? { text } : { text, lines });
 
-function happened({ frame, step, drawn, text }: TextScene): readonly TextLine[] {
-  const [headline = '', ...others] = linesOf(step.sentences(text));
-  const facts = factSentences(text, frame.facts).map((sentence) => line(sentence));
+function happened({ frame, step, drawn, told, text }: TextScene): readonly TextLine[] {
+  const [headline = '', ...others] = told ?? linesOf(step.sentences(text));
+  const facts = factSentences(text, told === undefined ? frame.facts : []).map((sentence) => line(sentence));
   const marks = (drawn ?? markTexts(step.marks, text)).map((each) => line(each));
   return [line(headline, facts), ...others.map((each) => line(each)), ...(marks.length > 0 ? [line(text.marks.title, marks)] : [])];
 }

@@ -8,7 +8,7 @@ import { Shell, startEmbeddedSession } from '#ui/kit/app.ts';
 import { useIsOwnRun } from '#ui/kit/free-play.ts';
 import { useLesson } from '#ui/kit/lesson.ts';
 import { lessonAddress, momentAddress } from '#ui/kit/links.ts';
-import { pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
+import { pauseAtHeadline, playOn, stepOnce } from '#ui/kit/run.ts';
 import { Stage } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import styles from './embed.module.css';
@@ -86,7 +86,7 @@ function Play() {
     <Button
       kind="strong"
       label={playing ? transport.pause : transport.play}
-      onClick={() => (playing ? pauseAtHeadline(session) : session.play())}
+      onClick={() => (playing ? pauseAtHeadline(session) : playOn(session))}
     >
       <Icon name={playing ? 'pause' : 'play'} size={20} />
     </Button>

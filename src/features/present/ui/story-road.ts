@@ -3,6 +3,7 @@
 import { currentRoute, uncoverScreen } from '#page/route.ts';
 import type { Session } from '#session';
 import { leaveStory } from '#ui/kit/rules.ts';
+import { turnStory } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { BEATS, type Road } from './show.ts';
 
@@ -12,8 +13,7 @@ export function coversSlide(): boolean {
 
 async function turn(session: Session, direction: 1 | -1): Promise<void> {
   const story = storyOf(session);
-  if (story?.comparison.adjacentScene(direction) !== undefined) return void (await session.stepToKeyEvent(direction));
-  if (!coversSlide()) return;
+  if ((await turnStory(session, direction)) || !coversSlide()) return;
   if (story?.rule !== undefined) leaveStory(story.rule, direction);
   uncoverScreen();
 }

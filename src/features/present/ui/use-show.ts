@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { freePlayStart } from '#ui/kit/free-play.ts';
 import { walkInside } from '#ui/kit/ring.ts';
-import { pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
+import { pauseAtHeadline, playOn, stepOnce } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
@@ -95,7 +95,7 @@ export function useShow(road: Road): Show {
       back: () => stepByEvent(session, -1),
       play: () => {
         if (session.store.getState().playing) pauseAtHeadline(session);
-        else session.play();
+        else playOn(session);
       },
       turn: (what: Overlay) => {
         const change = () => setOver((now) => ({ ...now, [what]: !now[what] }));

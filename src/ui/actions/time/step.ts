@@ -3,7 +3,7 @@
 import type { Session } from '#session';
 import { type Command, deliverableFlights, type Flight } from '#sim';
 import { isAllowed } from '../../state/allowed-commands.ts';
-import { secondSessionOf } from '../../state/comparison.ts';
+import { secondSessionOf, storyOf } from '../../state/comparison.ts';
 import { freePlayStart } from '../../state/free-play.ts';
 import { hasMoreDetail } from '../../state/layout.ts';
 import { sessionState } from '../../state/run-state.ts';
@@ -52,8 +52,21 @@ function isWaiting(session: Session): boolean {
   return cursor === head && manual !== undefined && manual !== 'busy';
 }
 
+/** Goes to the next or the previous scene of a rule's story. Resolves to false if there is none. */
+export async function turnStory(session: Session, direction: 1 | -1): Promise<boolean> {
+  const isAnimated = !globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
+  return (await storyOf(session)?.comparison.turnScene(direction, isAnimated)) ?? false;
+}
+
+/** Starts playback, as the user's Play does. A rule's story plays only up to its next scene. */
+export function playOn(session: Session): void {
+  const comparison = storyOf(session)?.comparison;
+  if (comparison?.adjacentScene(1) === undefined) session.play();
+  else void comparison.turnScene(1, true);
+}
+
 async function move(session: Session, direction: 1 | -1): Promise<void> {
-  if (!hasMoreDetail(session)) await stepToStop(session, direction);
+  if (!hasMoreDetail(session)) await (storyOf(session) === undefined ? stepToStop : turnStory)(session, direction);
   else if (direction === 1) await session.next();
   else session.previous();
   if (direction === -1 && session.store.getState().cursor <= (freePlayStart(session) ?? -1)) await session.backToSlide();

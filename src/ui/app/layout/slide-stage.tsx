@@ -3,15 +3,14 @@
 import { type ReactNode, useLayoutEffect } from 'react';
 import { ComparedStage, InspectedRun } from '../../compare/comparison-parts.tsx';
 import { useStackedHeight } from '../../compare/stacked-height.ts';
-import { STORY_TOPICS } from '../../compare/story-topics.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { Side } from '../../panels/side.tsx';
 import { useSessionState } from '../../session-context.tsx';
 import { Stage } from '../../stage/stage.tsx';
-import { isBeforeDecision, useComparison } from '../../state/comparison.ts';
+import { useComparison } from '../../state/comparison.ts';
 import { useIsFreePlay } from '../../state/free-play.ts';
 import { useLesson } from '../../state/open-lesson.ts';
-import { type SlideLayout, useShowScene } from '../../state/stage-scene.ts';
+import { type SlideLayout, useShowScene, useStoryPicture } from '../../state/stage-scene.ts';
 import { closeSidePanel, useSidePanel } from '../../tabs.ts';
 import styles from './slide-stage.module.css';
 
@@ -28,8 +27,7 @@ const UPRIGHT = 1.2;
 export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
   const comparison = useComparison();
   // The leader's bookkeeping would distract from a rule that is not about it.
-  const hidesProgress =
-    comparison?.story !== undefined && comparison.rule !== undefined && !STORY_TOPICS[comparison.rule.id].includes('progress');
+  const hidesProgress = useStoryPicture()?.topics.includes('progress') === false;
   useShowScene({ slide: { showsProgress: showsProgress && !hidesProgress, hasLargeLogs } });
   // A slide shows only a panel that the presenter opens on it.
   useLayoutEffect(closeSidePanel, []);
@@ -41,8 +39,7 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
   const isOwnRun = [useLesson().open === null, useIsFreePlay()].includes(true);
   const comparedHeight = Math.max(COMPARED.height, useStackedHeight() + (isOwnRun ? COMPARED.captions : 0));
   const single = Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height);
-  const hasOneStage = useSessionState(() => comparison === undefined || (comparison.story?.[0]?.isShared && isBeforeDecision(comparison)));
-  const scale = Math.max(1, hasOneStage ? single : Math.min(width / COMPARED.width, height / comparedHeight));
+  const scale = Math.max(1, comparison === undefined ? single : Math.min(width / COMPARED.width, height / comparedHeight));
   const isUpright = width < height * UPRIGHT;
   // The details of a node or a message refer to the logs, so they stand under them.
   const isUnderLogs = hasDetails && !isUpright && comparison === undefined;

@@ -6,9 +6,10 @@ import type { SectionName, TextLine } from '#view/text-view';
 import { textView } from '#view/text-view';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { features } from '../../installed-features.ts';
-import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { useIsAsking } from '../../state/stage-scene.ts';
-import { useMarkFilter, useStep } from '../../state/step.ts';
+import { SessionContext, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useComparison } from '../../state/comparison.ts';
+import { useFocus, useIsQuestionOpen, useStageScene } from '../../state/stage-scene.ts';
+import { useMarkFilter, useMarks, useStep } from '../../state/step.ts';
 import { useViewDescription } from '../../state/view-description.ts';
 import styles from './text-panel.module.css';
 
@@ -20,14 +21,32 @@ const INSIDES = features()
 
 /** Milliseconds between two texts while playing: who reads along must come to an end. */
 const PACE = 1_000;
-/** What follows from the state: not said while a lesson asks for it. */
+/** What follows from the state: not said while a lesson or a story asks for it. */
 const FOLLOWS: readonly SectionName[] = ['next', 'network'];
 
-export function TextPanel() {
+export function TextPanel(): ReactNode {
+  const sessions = useComparison()?.comparison.sessions;
+  const showsBothRuns = useStageScene(({ story }) => story?.runName !== undefined);
+  return (
+    <>
+      <RunText />
+      {showsBothRuns && sessions !== undefined && (
+        <SessionContext value={sessions[1]}>
+          <RunText />
+        </SessionContext>
+      )}
+    </>
+  );
+}
+
+function RunText(): ReactNode {
   const session = useSession();
   const text = useText();
   const setup = useSetup();
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
+  const focus = useFocus();
+  const drawnMarks = useMarks();
+  const runName = useStageScene(({ story }) => story?.runName);
   const cursor = useCalmCursor();
   const head = useSessionState((state) => state.head);
   const frame = session.frame(cursor);
@@ -37,20 +56,23 @@ export function TextPanel() {
   const words = text.textView;
   const now = Math.max(frame.time, session.now());
   const sections = textView({
-    frame,
-    step: { ...step, marks: step.marks.filter(isAllowed) },
+    frame: focus?.showsMessage === undefined ? frame : { ...frame, flights: frame.flights.filter(focus.showsMessage) },
+    step: { ...step, marks: focus === undefined ? step.marks.filter(isAllowed) : drawnMarks },
+    told: focus?.sentences,
     drawn,
     upcoming: session.upcoming(),
     now,
     setup,
     text,
   }).filter(({ name }) => !isAsking || !FOLLOWS.includes(name));
+  const labelOf = (title: string): string => (runName === undefined ? title : text.compare.inRun(runName, title));
   return (
-    <article className={styles.text} aria-label={words.title}>
+    <article className={styles.text} aria-label={labelOf(words.title)}>
+      {runName !== undefined && <h2>{runName}</h2>}
       <p className={styles.place}>{words.place(frame.number, head, setup.logs?.clock(now) ?? text.screen.millis(now))}</p>
       {sections.map(({ name, title, lines }) => (
         // The narration above the picture is a landmark with the first section's title.
-        <section key={name} aria-label={name === 'happened' ? `${words.title}: ${title}` : title}>
+        <section key={name} aria-label={labelOf(name === 'happened' ? `${words.title}: ${title}` : title)}>
           <h3>{title}</h3>
           <Lines lines={lines} />
         </section>

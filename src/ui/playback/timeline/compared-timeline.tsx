@@ -13,6 +13,7 @@ import { useIsNarrow } from '../../state/layout.ts';
 import { useRunIndex } from '../../state/run-index.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import styles from './compared-timeline.module.css';
+import { StorySteps } from './story-steps.tsx';
 import { Tape } from './tape.tsx';
 
 /** `isOwnRow`: it is not a part of the page's time row. */
@@ -28,9 +29,22 @@ export function ComparedTimeline({ open, isOwnRow = false }: { readonly open: Op
 export function ComparedButtons({ open }: { readonly open: OpenComparison }): ReactNode {
   const session = useSession();
   const { compare: words } = useText();
-  const { isAsking } = useStageScene();
+  const { isAsking, isLesson } = useStageScene();
   const isNarrow = useIsNarrow();
   const hasStart = open.rule !== undefined;
+  const outcome = (
+    <Button data-moves-run="" disabled={isAsking} title={words.outcomeHint} onClick={() => void skipToOutcome(session)}>
+      {words.outcome}
+    </Button>
+  );
+  if (open.story !== undefined && !isLesson) {
+    return (
+      <>
+        {!isNarrow && outcome}
+        <StorySteps open={open} />
+      </>
+    );
+  }
   return (
     <>
       {hasStart && (
@@ -43,9 +57,7 @@ export function ComparedButtons({ open }: { readonly open: OpenComparison }): Re
           {words.firstDifference}
         </Button>
       )}
-      <Button data-moves-run="" disabled={isAsking} title={words.outcomeHint} onClick={() => void skipToOutcome(session)}>
-        {words.outcome}
-      </Button>
+      {outcome}
     </>
   );
 }
@@ -72,7 +84,7 @@ function labelSide(part: number, width: number): 'before' | 'after' | 'above' {
   return part > 0.5 ? 'before' : 'after';
 }
 
-function Line({ open: { comparison, alignment } }: { readonly open: OpenComparison }): ReactNode {
+function Line({ open: { comparison, alignment, story } }: { readonly open: OpenComparison }): ReactNode {
   const { compare: words } = useText();
   const [box, { width }] = useBox();
   const [, second] = comparison.sessions;
@@ -83,7 +95,8 @@ function Line({ open: { comparison, alignment } }: { readonly open: OpenComparis
   const end = Math.max(1, placeOf(mapPair(alignment.runs, (run) => run.head())));
   const lastEvent = Math.max(...SIDES.map((side) => placeOf(alignment.pairAt(side, comparison.sessions[side].keyEvents().last()))));
   const scale = lineScale(lastEvent, end);
-  const difference = comparison.difference();
+  // A story's decision is its first difference.
+  const difference = story === undefined ? comparison.difference() : undefined;
   const value = Math.round(SLIDER_STEPS * scale(placeOf(shown)));
   const seek = ({ currentTarget }: FormEvent<HTMLInputElement>): void => {
     const moved = currentTarget.valueAsNumber - value;

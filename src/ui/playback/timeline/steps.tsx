@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react';
-import { pauseAtHeadline, stepOnce } from '../../actions/time/step.ts';
+import { pauseAtHeadline, playOn, stepOnce } from '../../actions/time/step.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useComparison } from '../../state/comparison.ts';
+import { useMoreDetail } from '../../state/layout.ts';
 import styles from './transport.module.css';
 
 /** The buttons that step and play. `withEnds` adds those for the first and the latest step. */
@@ -12,6 +14,9 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
   const playing = useSessionState((state) => state.playing);
   const atStart = useSessionState((state) => state.cursor === 0);
   const atEnd = useSessionState((state) => state.cursor === state.head);
+  // A story has its own Back and Next. With More detail, these buttons go by event instead.
+  const [isStory, isDetailed] = [useComparison()?.story !== undefined, useMoreDetail()];
+  const hasSteps = !isStory || isDetailed;
   const playLabel = playing ? transport.pause : transport.play;
   return (
     <div className={styles.steps}>
@@ -20,18 +25,27 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
           <Icon name="start" size={20} />
         </Button>
       )}
-      <Button className={styles.step} label={transport.previous} disabled={atStart} onClick={() => void stepOnce(session, -1)}>
-        <Icon name="left" size={16} />
-        <span>{transport.back}</span>
-      </Button>
-      <Button kind="strong" className={styles.play} label={playLabel} onClick={() => (playing ? pauseAtHeadline(session) : session.play())}>
+      {hasSteps && (
+        <Button className={styles.step} label={transport.previous} disabled={atStart} onClick={() => void stepOnce(session, -1)}>
+          <Icon name="left" size={16} />
+          <span>{transport.back}</span>
+        </Button>
+      )}
+      <Button
+        kind={isStory ? 'quiet' : 'strong'}
+        className={styles.play}
+        label={playLabel}
+        onClick={() => (playing ? pauseAtHeadline(session) : playOn(session))}
+      >
         <Icon name={playing ? 'pause' : 'play'} size={18} />
         <span>{playLabel}</span>
       </Button>
-      <Button className={styles.step} label={transport.next} onClick={() => void stepOnce(session, 1)}>
-        <span>{transport.forward}</span>
-        <Icon name="right" size={16} />
-      </Button>
+      {hasSteps && (
+        <Button className={styles.step} label={transport.next} onClick={() => void stepOnce(session, 1)}>
+          <span>{transport.forward}</span>
+          <Icon name="right" size={16} />
+        </Button>
+      )}
       {withEnds && (
         <Button kind="icon" label={transport.end} disabled={atEnd} onClick={() => session.seek(session.store.getState().head)}>
           <Icon name="end" size={20} />

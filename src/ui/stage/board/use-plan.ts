@@ -3,16 +3,15 @@ import { useContext, useMemo, useRef } from 'react';
 import { TALLY_LINE } from '#view/log';
 import { hasPanelColumn, insetHeight, MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
-import { SideContext, type SideMarks } from '../../state/comparison.ts';
+import { SideContext } from '../../state/comparison.ts';
 import { useSides } from '../../state/sides.ts';
+import { useStoryPicture } from '../../state/stage-scene.ts';
 import { useHasStatus } from '../status/status-row.tsx';
 import type { BoardProps } from './board.tsx';
 import { useChosenShare, useRingShare } from './proportion.ts';
 
 /** The narrowest logs that a ring may leave. In a comparison, the logs matter more than the ring. */
 const LEAST_LOGS_WIDTH = { usual: 250, compared: 460 };
-/** On a narrower stage, a rule's story with logs is drawn in rows. */
-const STORY_RING_FROM = 700;
 /** The least size of an inset with logs, and its least height or width in a large cluster. */
 const INSET_LOGS = { width: 250, height: 150, large: { width: 440, height: 290 } };
 
@@ -27,7 +26,8 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   const { place, hasNodes = true, keepsPanelRoom = false } = props;
   const sides = useSides();
   const mostNodes = useMostNodes();
-  const compared = useContext(SideContext);
+  const isCompared = useContext(SideContext) !== undefined;
+  const story = useStoryPicture();
   const hadRows = useRef(false);
   const [hasPanel, hasDiagram] = [Boolean(props.panel), Boolean(props.diagram)];
   const hasLogs =
@@ -39,8 +39,9 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
     ...{ width, height, place, hasNodes, hasLogs, hasStatus, keepsPanelRoom, hasPanel, hasDiagram },
     ringShare: useRingShare(place),
     chosenShare: useChosenShare(width),
-    leastLogsWidth: leastLogsWidth(compared, width),
-    knownLogs: compared?.picture,
+    leastLogsWidth: LEAST_LOGS_WIDTH[isCompared ? 'compared' : 'usual'],
+    knownLogs: story,
+    prefersRows: story !== undefined,
   };
   const key = JSON.stringify(content);
   const previousKey = useRef<string>(undefined);
@@ -59,12 +60,6 @@ function hasRoomForLogs({ width, height }: Size, nodes: number, sides: StageCont
   // The logs give way if their indexes and tallies would push the last node out of sight.
   const displacesNode = height < insetHeight(sides, true) - 2 * TALLY_LINE && height >= insetHeight(sides, false);
   return !displacesNode && width >= INSET_LOGS.width && height >= INSET_LOGS.height;
-}
-
-function leastLogsWidth(compared: SideMarks | undefined, width: number): number {
-  if (compared === undefined) return LEAST_LOGS_WIDTH.usual;
-  if (compared.picture === undefined) return LEAST_LOGS_WIDTH.compared;
-  return width >= STORY_RING_FROM ? LEAST_LOGS_WIDTH.usual : Number.POSITIVE_INFINITY;
 }
 
 /** Counts the machines that the scenario adds later too, so that stepping does not change the answer. */

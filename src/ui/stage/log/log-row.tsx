@@ -6,7 +6,7 @@ import { isLit, roleOf } from '#view/frame';
 import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk, UNLIMITED } from '#view/log';
 import { marksOf } from '#view/step';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { useHidesAnswer } from '../../state/comparison.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import { NodeShape } from '../ring/node/node-shape.tsx';
 import { termStyle } from '../ring/node/term-style.ts';
 import { inColumn } from './in-column.ts';
@@ -145,7 +145,7 @@ function Earlier({ last }: { readonly last: Index }) {
 function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role' | 'stale' | 'hasHead'>): ReactNode {
   const { screen, stage } = useText();
   const session = useSession();
-  const hidesAnswer = useHidesAnswer();
+  const hidesAnswer = useIsQuestionOpen();
   const { node, members } = row;
 
   const label = useSetup().given?.[node.id - 1]?.label;

@@ -1,10 +1,10 @@
 /** The log indexes that a step is about. They are drawn whole and kept in sight. */
-import { useContext, useMemo } from 'react';
+import { useMemo } from 'react';
 import type { Index } from '#raft';
 import { type Mark, marksOf, type Step } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
+import { useFocus } from '../../state/stage-scene.ts';
 
 /**
  * Returns the indexes, the most important first. Playback shows no reason, so only the marks count then. `steps` are those of
@@ -12,14 +12,14 @@ import { SideContext } from '../../state/comparison.ts';
  */
 export function useNamedIndexes(steps: readonly Step[], marks: readonly Mark[], playing: boolean): readonly Index[] {
   const text = useText();
-  const compared = useContext(SideContext);
+  const named = useFocus()?.namedIndexes;
   const [first, second] = steps;
   const inSentences = useMemo(
     () => [first, second].flatMap((step) => (step === undefined || playing ? [] : indexesInSentences(step, text))),
     [first, second, text, playing],
   );
-  if (compared?.namedIndexes !== undefined) return compared.namedIndexes;
-  const marked = steps.flatMap((step) => markedIndexes(step, compared === undefined ? marks : step.marks));
+  if (named !== undefined) return named;
+  const marked = steps.flatMap((step) => markedIndexes(step, steps.length === 1 ? marks : step.marks));
   return [...new Set([...marked, ...inSentences])].filter((index) => index > 0);
 }
 

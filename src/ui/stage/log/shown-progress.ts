@@ -1,17 +1,15 @@
 /** Decides where the logs show the leader's progress, beyond the words in its column. */
 
-import { useContext } from 'react';
 import type { NodeId } from '#raft';
 import { type Mark, marksOf, pointsAt, type Step } from '#view/step';
 import { useView } from '../../current-view.ts';
 import { useSessionState } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 
 /** Returns the followers whose rows have the marks for match and next. */
 export function useRailedFollowers({ scene, isDetailed }: Step, marks: readonly Mark[]): readonly NodeId[] {
-  const { isLesson, isAsking, slide } = useStageScene();
-  const isStory = useContext(SideContext)?.picture !== undefined;
+  const { isLesson, isAsking, slide, story } = useStageScene();
+  const isStory = story !== undefined;
   const isLogsView = useView().name === 'logs';
   const selected = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : undefined));
   // A scene that points at nothing may be about any mark.

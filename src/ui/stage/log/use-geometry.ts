@@ -19,7 +19,7 @@ import { useView } from '../../current-view.ts';
 import { useText } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
 import { useScenes } from '../../state/scene.ts';
-import { useStageScene } from '../../state/stage-scene.ts';
+import { hasChosenMarks, useFocus, useStageScene, useStoryPicture } from '../../state/stage-scene.ts';
 import { FOLD_FROM, SHARED_ROWS } from './columns.ts';
 
 export interface BoxSize {
@@ -54,10 +54,9 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const longestWrite = Math.max(...steps.map(({ history }) => history.longestWrite));
   const text = useText();
   const { slide, hidden, isLesson } = useStageScene();
-  const compared = useContext(SideContext);
-  const story = compared?.picture;
-  const isCompared = compared !== undefined;
-  const showsViolation = compared?.chooseMarks !== undefined && steps.some((each) => each.frame.violations.length > 0);
+  const story = useStoryPicture();
+  const isCompared = useContext(SideContext) !== undefined;
+  const showsViolation = hasChosenMarks(useFocus()) && steps.some((each) => each.frame.violations.length > 0);
   const blocks = marksOf(marks, 'snapshot').map(({ compacted }) => columnOf(axis, compacted) + 1);
   const commandLetters = Math.max(...steps.map((each) => recentCommandLetters(text, each.frame, each.history)));
   const tags = marksOf(marks, 'tag');

@@ -1,6 +1,6 @@
 /** Offers the question why an entry that is stored on a majority is not committed. */
 
-import { type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
@@ -8,17 +8,16 @@ import { OUTCOMES } from '#view/step';
 import { TextButton } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
 import { askWhyNot, useHasKnownRules } from '../../state/asking.ts';
-import { SideContext } from '../../state/comparison.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { hasChosenMarks, useFocus, useIsQuestionOpen } from '../../state/stage-scene.ts';
 import styles from './log-grid.module.css';
 
 export function WhyNotCommitted({ frame, isShort }: { readonly frame: Frame; readonly isShort: boolean }): ReactNode {
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const hasKnownRules = useHasKnownRules();
   const session = useSession();
   const { log } = useText().stage;
   // At a harm, the question would seem to be about the harmed entry.
-  const isAtHarm = useContext(SideContext)?.chooseMarks !== undefined;
+  const isAtHarm = hasChosenMarks(useFocus());
   const index = majorityStable(frame.nodes, configurationOf(frame));
   let commit = Math.max(...frame.nodes.map((node) => node.commit));
   // A crash can erase the commit index of the only node that knew it.

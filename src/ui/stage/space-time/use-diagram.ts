@@ -71,8 +71,9 @@ export function useDiagram(): ShownDiagram {
   const run = narratedRun(session);
   const compared = useContext(SideContext);
   const pairedState = usePairedState(compared?.open);
-  const isComplete =
-    !isPlaying && (compared?.isAtResult ?? (step.scene !== undefined || run.outcomes?.at(run, frame.number) !== undefined));
+  const focus = useFocus();
+  const isAtOwnResult = (): boolean => step.scene !== undefined || run.outcomes?.at(run, frame.number) !== undefined;
+  const isComplete = !isPlaying && (focus === undefined ? isAtOwnResult() : focus.kind !== 'step');
   // biome-ignore lint/correctness/useExhaustiveDependencies: `diagramRun` reads the scenes, and `diagramsOf` both runs.
   const diagram = useMemo(() => {
     const own = { ...options, showsLastRound: !isComplete };

@@ -27,6 +27,8 @@ export interface StageContent extends Size {
   readonly chosenShare?: number | undefined;
   /** Rows replace a ring that would leave the logs fewer pixels than this. */
   readonly leastLogsWidth: number;
+  /** Rows replace even a legible ring, so that a partition hardly moves the nodes. */
+  readonly prefersRows?: boolean;
   /** Given if the logs of the whole run are known: the widths that the entries need, and that the whole logs need. */
   readonly knownLogs?: { readonly entriesWidth: number; readonly logsWidth: number } | undefined;
 }

@@ -27,7 +27,7 @@ export function planStage(content: StageContent): StagePlan {
     const logs = areas.panel === undefined && areas.diagram === undefined ? wholeOf(content) : { ...areas.ring, left: 0 };
     return { ...plan, nodes: undefined, divider: undefined, tally: undefined, grounds: [logs], logs };
   }
-  if (!content.hasNodes || !keepsRing(content)) return rowsPlan(content);
+  if (!content.hasNodes || content.prefersRows || !keepsRing(content)) return rowsPlan(content);
   if (content.sides.length === 1) return wholeRingPlan(content, areas);
   // Whether the bands are legible is decided without the panel and the divider, so that neither changes the form of the stage.
   const usual = withoutAdjustments(content);

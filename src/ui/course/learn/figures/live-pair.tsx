@@ -6,7 +6,6 @@ import { ownLessonId, ruleById, scenesOfRule } from '#scenario';
 import { type FrameNumber, SIDES } from '#sim';
 import { ComparisonLoader } from '../../../compare/comparison-parts.tsx';
 import { SideStage } from '../../../compare/side.tsx';
-import { usePosition } from '../../../compare/use-position.ts';
 import { useView } from '../../../current-view.ts';
 import { SessionContext, useSession, useSessionState } from '../../../session-context.tsx';
 import { type OpenComparison, useComparison } from '../../../state/comparison.ts';
@@ -85,13 +84,12 @@ function Scene(props: LivePairProps & Playback): ReactNode {
 
 function Sides({ open, spec, ruleBox, harmBox }: LivePairProps & { readonly open: OpenComparison }): ReactNode {
   const view = useView();
-  const position = usePosition(open);
   return SIDES.map((side) =>
     createPortal(
       <div className={styles.stage} data-live="">
         <div inert>
           <SessionContext value={open.comparison.sessions[side]}>
-            <SideStage open={open} side={side} view={view} position={position} />
+            <SideStage open={open} side={side} view={view} />
           </SessionContext>
         </div>
       </div>,

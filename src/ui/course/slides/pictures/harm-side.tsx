@@ -18,7 +18,7 @@ export function HarmSide({ open, side }: { readonly open: OpenComparison; readon
   return (
     <section className={styles.side} data-part="picture">
       <SessionContext value={comparison.sessions[side]}>
-        <SideStage open={open} side={side} view={view} position={position} />
+        <SideStage open={open} side={side} view={view} />
       </SessionContext>
     </section>
   );

@@ -1,6 +1,6 @@
 /** The messages in flight as buttons, with their trails. */
 
-import { type ReactNode, useContext, useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { Flight, Frame } from '#sim';
 import type { Area, Space, StageLayout } from '#view/stage';
 import {
@@ -18,9 +18,8 @@ import {
 } from '#view/stage';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { arrival } from '../../../state/arrival.ts';
-import { SideContext } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
-import { useIsAsking } from '../../../state/stage-scene.ts';
+import { useFocus, useIsAsking } from '../../../state/stage-scene.ts';
 import { CauseMark, MessageNames } from './cause-mark.tsx';
 import { useCauses } from './causes.ts';
 import { canChooseMessage, type SelectMessage } from './choose-message.ts';
@@ -57,7 +56,7 @@ export function Flights({ frame, withMessages, layout, space, counter, onSelect,
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
   const { contentOf, hasLabel, isRoutine } = useContents(frame);
   const isAsking = useIsAsking();
-  const showsMessage = useContext(SideContext)?.showsMessage ?? showsAll;
+  const showsMessage = useFocus()?.showsMessage ?? showsAll;
   const flights = withMessages ? frame.flights.filter((flight) => showsMessage(flight) || flight.id === selected) : [];
   const departed = useDeparted(frame, flights, withMessages);
   const messages = [...flights, ...departed].map((flight, i) => {
@@ -126,7 +125,7 @@ function useDeparted(frame: Frame, drawn: readonly Flight[], isWanted: boolean):
   const playing = useSessionState((state) => state.playing);
   const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
   const { flight: arriving } = arrival.useValue();
-  const isStoryScene = useContext(SideContext)?.showsMessage !== undefined;
+  const isStoryScene = useFocus()?.kind === 'scene';
   if (!isWanted) return [];
   // A step can skip the event that sent its message.
   if (arriving !== undefined) return drawn.some(({ id }) => id === arriving.id) ? [] : [arriving];

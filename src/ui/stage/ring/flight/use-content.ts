@@ -1,4 +1,4 @@
-import { useContext, useMemo } from 'react';
+import { useMemo } from 'react';
 import type { Message } from '#raft';
 import type { Session } from '#session';
 import { type Flight, type Frame, nodeOf } from '#sim';
@@ -6,9 +6,8 @@ import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
 import { historyAt, marksOf, pointsAt } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
-import { SideContext } from '../../../state/comparison.ts';
 import { useHeartbeats } from '../../../state/heartbeats.ts';
-import { useIsAsking, useStageScene } from '../../../state/stage-scene.ts';
+import { useFocus, useIsAsking, useStageScene } from '../../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../../state/step.ts';
 
 interface Contents {
@@ -24,9 +23,11 @@ export function useContents({ flights, number }: Frame): Contents {
   const { scene, event, subject, marks, sentences } = useStep();
   const text = useText();
   const playing = useSessionState((state) => state.playing);
-  const moment = useSessionState((state) => (state.playing && state.byMeaning ? state.telling.moment : undefined));
+  // A story plays at its own pace, without headlines.
+  const isStory = useStageScene(({ story }) => story?.isBetweenScenes === true);
+  const moment = useSessionState((state) => (state.playing && state.byMeaning && !isStory ? state.telling.moment : undefined));
   const isAsking = useIsAsking();
-  const { isAboutState, askedMessage } = useContext(SideContext) ?? {};
+  const { isAboutState, askedMessage } = useFocus() ?? {};
   const asked = flights.find(({ id }) => id === askedMessage);
   const contentOf = useContentOf();
   const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';

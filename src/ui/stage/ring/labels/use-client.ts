@@ -5,8 +5,7 @@ import { type RequestWording, type RequestWords, requestWordings, type StageLayo
 import { type MarkOf, marksOf, type RequestState } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../../session-context.tsx';
-import { useHidesAnswer } from '../../../state/comparison.ts';
-import { useStageScene } from '../../../state/stage-scene.ts';
+import { useIsQuestionOpen, useStageScene } from '../../../state/stage-scene.ts';
 import { useMarks } from '../../../state/step.ts';
 import { type ClientRoute, useClientRoute } from './client-route.ts';
 
@@ -27,7 +26,7 @@ export function useRequests(layout: StageLayout): readonly ClientRequest[] {
   const route = useClientRoute();
   const requests = marksOf(useMarks(), 'request');
   const { hidden } = useStageScene();
-  const hidesAnswer = useHidesAnswer();
+  const hidesAnswer = useIsQuestionOpen();
   if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
   // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
   const isBrief = hidesAnswer || hidden.includes('logs') || hidden.includes('commits');

@@ -1,6 +1,6 @@
 /** Collects the labels that can change with every event: requests, the nodes' badges, notes and words, timer figures and vote marks. */
 
-import { useContext, useRef, useSyncExternalStore } from 'react';
+import { useRef, useSyncExternalStore } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
@@ -27,8 +27,7 @@ import {
 } from '#view/stage';
 import { pointsAt } from '#view/step';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
-import { SideContext } from '../../../state/comparison.ts';
-import { useStageScene } from '../../../state/stage-scene.ts';
+import { useStageScene, useStoryPicture } from '../../../state/stage-scene.ts';
 import { useStep } from '../../../state/step.ts';
 import type { PlacedRequest } from '../flight/client-layer.tsx';
 import { useStepCause } from '../flight/step-cause.ts';
@@ -119,7 +118,7 @@ function useTimerWidths(frame: Frame, layout: StageLayout, { text, setup }: Word
   const selection = useSessionState((state) => state.selection);
   const hasFigures = useReducedMotion() && layout.rows === undefined && !layout.isInset && frame.manual === undefined;
   const { subject } = useStep();
-  const story = useContext(SideContext)?.picture;
+  const story = useStoryPicture();
   const hasOtherSubject = useIsSceneAboutVoters() || subject.entries.length > 0 || story?.topics.includes('timers') === false;
   return ({ node, role }) => {
     const detail = detailOf(layout, node.id);

@@ -1,12 +1,10 @@
 /** The forecast in the heading of each side of a partition. */
 
-import { useContext } from 'react';
 import type { NodeId } from '#raft';
 import { badgeWordings, partitionGroups, sidesOf } from '#view/network';
 import { useSetup, useText } from '../../../session-context.tsx';
-import { SideContext } from '../../../state/comparison.ts';
 import { useShownFrame } from '../../../state/shown-frame.ts';
-import { useIsAsking } from '../../../state/stage-scene.ts';
+import { useIsAsking, useStoryPicture } from '../../../state/stage-scene.ts';
 import { useStep } from '../../../state/step.ts';
 import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
@@ -26,7 +24,7 @@ export function useSideBadges(isWanted: boolean = true): readonly SideBadge[] {
   // A badge says who can commit, which may be the answer to a lesson's question.
   const isAsking = useIsAsking();
   // In a rule's story it would do the same, and later stand on one side only, because a broken rule has no forecast.
-  const isStory = useContext(SideContext)?.picture !== undefined;
+  const isStory = useStoryPicture() !== undefined;
   // In a scene about votes or two majorities, a badge's count would be read as theirs.
   const isCounting = useIsSceneAboutVoters();
   // In a scene about an entry, the partition recedes.

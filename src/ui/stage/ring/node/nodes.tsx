@@ -11,10 +11,10 @@ import { detailOf } from '#view/stage';
 import { type MarkOf, marksOf } from '#view/step';
 import { useIsPicking } from '../../../actions/drawing-tool.ts';
 import { useSession, useSessionState, useSetup } from '../../../session-context.tsx';
-import { stageOf, useHidesAnswer } from '../../../state/comparison.ts';
+import { stageOf } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
 import { togglePick, usePicks } from '../../../state/picks.ts';
-import { useIsAsking } from '../../../state/stage-scene.ts';
+import { useIsAsking, useIsQuestionOpen } from '../../../state/stage-scene.ts';
 import { useMarks, useStep } from '../../../state/step.ts';
 import { useHasTallyLine } from '../../../state/tally-line.ts';
 import { useRankedTallies } from '../../tally/large-tallies.tsx';
@@ -41,7 +41,7 @@ export function useNodeModels(frame: Frame): readonly NodeModel[] {
   const setup = useSetup();
   const marks = useMarks();
   // Which leader can commit may be the answer to the question of a lesson or a story.
-  const rivals = useHidesAnswer() ? undefined : rivalLeaders(frame, setup);
+  const rivals = useIsQuestionOpen() ? undefined : rivalLeaders(frame, setup);
   const isAmidCuts = hasCutWithinSide(frame);
   const leader = leaderOf(frame);
   const [tallies, notes, countdowns, halos] = [

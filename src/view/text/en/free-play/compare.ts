@@ -98,6 +98,12 @@ export const COMPARE_EN = {
     section: (title: string): string => `Course: ${title}`,
   },
   situation: 'The situation',
+  story: {
+    whatGoesWrong: 'What goes wrong without this rule?',
+    back: 'Back',
+    next: 'Next',
+    place: (scene: number, scenes: number): string => `${scene} of ${scenes}`,
+  },
   knownMembers: (members: string) => `members: ${members}`,
   committed: 'committed',
   unnamedSide: (letter: string) => `Cluster ${letter}`,

@@ -92,6 +92,12 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   tryOnRun: '在我的运行上试试',
   found: { scenario: (title) => `场景：${title}`, misconception: (title) => `误解：${title}`, section: (title) => `课程：${title}` },
   situation: '当前局面',
+  story: {
+    whatGoesWrong: '没有这条规则会出什么问题？',
+    back: '上一步',
+    next: '下一步',
+    place: (scene, scenes) => `${scene} / ${scenes}`,
+  },
   knownMembers: (members) => `成员：${members}`,
   committed: '已提交',
   unnamedSide: (letter) => `集群 ${letter}`,
