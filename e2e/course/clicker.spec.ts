@@ -16,6 +16,8 @@ const RULES_BY_PART = {
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
 const partNumber = (page, part) => page.getByText(`Part ${part} of `);
 const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
+// The lecture has stated the rule.
+const headlineOf = ({ kind, en }) => (kind === 'question' ? 'What goes wrong without this rule?' : en.headline);
 const expectSituation = (page, id) => expect(headline(page)).toHaveText(scenesOfRule(ruleById(id))[0].en.headline);
 
 /** Describes the stop of a lesson or a text slide, once the run has come to rest there. */
@@ -40,7 +42,7 @@ test('Page Down alone gives the lecture, and shows each of its rules on the way'
     for (const id of RULES_BY_PART[part] ?? []) {
       for (const scene of scenesOfRule(ruleById(id))) {
         await page.keyboard.press('PageDown');
-        await expect(headline(page)).toHaveText(scene.en.headline);
+        await expect(headline(page)).toHaveText(headlineOf(scene));
       }
       await page.keyboard.press('PageDown');
       await expect(partNumber(page, part)).toBeVisible();
@@ -154,13 +156,13 @@ test('Page Up takes back one press too many, into a story and out of it', async 
   await expect(page.locator('[data-picture]')).toHaveCount(0);
   for (const scene of scenes) {
     await page.keyboard.press('PageDown');
-    await expect(headline(page)).toHaveText(scene.en.headline);
+    await expect(headline(page)).toHaveText(headlineOf(scene));
   }
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-picture]')).toHaveCount(2);
   for (const scene of scenes.toReversed()) {
     await page.keyboard.press('PageUp');
-    await expect(headline(page)).toHaveText(scene.en.headline);
+    await expect(headline(page)).toHaveText(headlineOf(scene));
   }
   for (const part of [7, 6]) {
     await page.keyboard.press('PageUp');

@@ -32,10 +32,10 @@ test('over a text slide, a clicker goes through the scenes and back to the slide
   const slide = page.getByRole('heading', { name: 'The election restriction' });
   await expect(slide).toBeVisible();
   await openRule(page);
-  for (const { en, isShared } of scenesOfRule(RULE)) {
-    await expect(headline(page)).toHaveText(en.headline);
+  for (const { en, isShared, kind } of scenesOfRule(RULE)) {
+    // The slide has stated the rule.
+    await expect(headline(page)).toHaveText(kind === 'question' ? 'What goes wrong without this rule?' : en.headline);
     await expect(page.locator('[data-part="picture"] section > div[data-side]')).toHaveCount(isShared ? 1 : 2);
-    if (isShared) await expect(page.getByText(RULE.en.title)).toHaveCount(0);
     await page.keyboard.press('PageDown');
   }
   await expect(slide).toBeVisible();
@@ -272,6 +272,28 @@ test('a lecturer adds a rule as a part, whose link opens it within Present', asy
   await expect(headline(page)).toHaveText(scenesOfRule(RULE)[0].en.headline);
   await page.goBack();
   await expect(link).toBeVisible();
+});
+
+test('Play stops at the question, Next plays on, and only the harm has verdicts', { tag: '@ci' }, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#rule-lower-term', 'learn');
+  const [, question, decision, harm] = scenesOfRule(ruleById('lower-term'));
+  const verdicts = page.locator('[data-part="picture"] [data-violation]').filter({ hasText: /No violation|Violated/ });
+  const next = page.getByRole('button', { name: 'Next', exact: true });
+  await cluster.button('From the start').click();
+  await cluster.button('Play').click();
+  await expect(headline(page)).toHaveText(question.en.headline);
+  await expect(cluster.button('Play')).toBeVisible();
+  await expect(page.getByText('2 of 4')).toBeVisible();
+  await next.click();
+  await expect(headline(page)).toHaveText(decision.en.headline);
+  await expect(verdicts).toHaveCount(0);
+  await next.dblclick();
+  await expect(headline(page)).toHaveText(harm.en.headline);
+  await expect(verdicts).toHaveCount(2);
+  await expect(page.locator('[data-part="compared-words"]').getByText(decision.en.headline)).toBeVisible();
 });
 
 test('on a phone held sideways, a rule shows all its nodes', async ({ page }) => {

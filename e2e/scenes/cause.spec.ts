@@ -37,7 +37,7 @@ test('in a comparison, a request arrives on both sides before their nodes decide
   await cluster.settled();
 
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 10_000));
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('.');
   await expect(cluster.root).toHaveAttribute('data-frame', '16');
   await page.clock.runFor(200);
   await expect(voters).toHaveText([/t1/, /t1/]);
@@ -83,9 +83,9 @@ test('a story’s question emphasises the message that it asks about, and does n
   const cluster = new ClusterPage(page);
   await cluster.open('#rule-lower-term', 'learn');
   await cluster.button('From the start').click();
-  await expect(page.getByText('Scene 1/4')).toBeVisible();
+  await expect(page.getByText('1 of 4')).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByText('Scene 2/4')).toBeVisible();
+  await expect(page.getByText('2 of 4')).toBeVisible();
   await expect(page.locator('[data-message][data-dimmed="false"]')).toHaveAccessibleName(/AppendEntries.* 1 to (node )?3/);
   await expect(page.locator('[data-part="board"]')).not.toContainText('stale');
 });

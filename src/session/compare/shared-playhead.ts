@@ -157,7 +157,7 @@ export class SharedPlayhead {
     const { playing, steppedFrom } = this.#stores[0].getState();
     const [cursor, shown] = this.frames();
     const before = this.#followed;
-    if (!playing) this.#transition = undefined;
+    if (before.playing && !playing) this.#transition = undefined;
     if (this.#transition?.isOver()) return this.show(this.#transition.destination.frames);
     if (playing) return this.#play(!before.playing || cursor < before.cursor);
     if (cursor === before.cursor && !before.playing && player.now() === before.now)

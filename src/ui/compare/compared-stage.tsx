@@ -58,7 +58,7 @@ export function ComparedStage({
   const view = useView();
   const titles = useTitles(open);
   const position = usePosition(open);
-  const [chosen, setChosen] = useChosenSide(position.story?.scene);
+  const [chosen, setChosen] = useChosenSide(position.story?.destination ?? position.story?.scene);
   const isSlide = useStageScene(({ slide }) => slide !== undefined);
   const isStory = useStageScene(({ story }) => story !== undefined);
   const [box, size] = useBox<HTMLElement>();

@@ -8,9 +8,10 @@ import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { ComparisonActions, KeepLink } from './actions.tsx';
-import { contrastHeadline, type Headline, outcomeHeadline, useStoryHeadline } from './headline.ts';
+import { contrastHeadline, type Headline, outcomeHeadline } from './headline.ts';
 import { outcomesAt } from './outcomes.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';
+import { useStoryHeadline } from './use-story-headline.ts';
 import styles from './words.module.css';
 
 /** On a slide, a headline with more characters than this needs smaller type. */

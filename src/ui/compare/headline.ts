@@ -1,10 +1,9 @@
 /** The one headline of a comparison, and the line under it. */
-import { type Route, useRoute } from '#page/route.ts';
+import type { Route } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
 import type { Pair, Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
-import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import type { StoryPosition } from './use-position.ts';
 
@@ -13,12 +12,6 @@ export interface Headline {
   readonly detail: string;
   /** The title of a rule, which stands before the detail. */
   readonly label?: string;
-}
-
-/** Returns undefined unless the runs are the pair of a rule. */
-export function useStoryHeadline({ rule }: OpenComparison, story: StoryPosition | undefined): Headline | undefined {
-  const [text, route] = [useText(), useRoute()];
-  return rule && ruleHeadline(rule, story, isRuleStated(route), text);
 }
 
 /** The course's chapters and lectures state a rule before they tell its story. */

@@ -2,13 +2,13 @@
 import { useLayoutEffect } from 'react';
 import type { Session } from '#session';
 import { mapPair, SIDES, type Side } from '#sim';
-import { askedMessage, harmMarks, isMessageOfScene, type StoryPicture, type StorySide, sceneMarks } from '#view/compare';
+import { askedMessage, harmMarks, isMessageOfScene, isOnTopic, type StoryPicture, type StorySide, sceneMarks } from '#view/compare';
 import { useText } from '../session-context.tsx';
 import { cursorOf, type OpenComparison, runWithoutScenes } from '../state/comparison.ts';
-import { type StageFocus, type StageScene, stageScene } from '../state/stage-scene.ts';
-import { useStoryHeadline } from './headline.ts';
+import { type StageFocus, type StageScene, type StoryScene, stageScene } from '../state/stage-scene.ts';
 import { useStoryLayout } from './story-layout.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';
+import { useStoryHeadline } from './use-story-headline.ts';
 
 type SideScene = Pick<StageScene, 'story' | 'focus'>;
 
@@ -24,7 +24,13 @@ function sideScene(open: OpenComparison, side: Side, position: Position, told: S
   if (told === undefined || position.story === undefined) return { story: undefined, focus };
   const { picture, runName, sentences } = told;
   const { scene, destination, isBeforeDecision, isShared } = position.story;
-  const story = { picture, runName: isShared ? undefined : runName, isBeforeDecision, isBetweenScenes: destination !== undefined };
+  const story: StoryScene = {
+    picture,
+    showsMark: (mark) => isOnTopic(mark, picture),
+    runName: isShared ? undefined : runName,
+    isBeforeDecision,
+    isBetweenScenes: destination !== undefined,
+  };
   if (!(focus && scene && open.rule && open.story && open.storyRuns)) return { story, focus };
   const runs = mapPair(open.comparison.sessions, runWithoutScenes);
   const shown: StorySide = {

@@ -1,9 +1,10 @@
 /** The marks and the messages that a rule's scenes draw. */
 import { describe, expect, test } from 'vitest';
-import { playRule, RULE_CATALOGUE, ruleById, scenesOfRule } from '#scenario';
-import { SIDES } from '#sim';
+import { playRule, RULE_CATALOGUE, ruleById, scenesOfRule, topicsOfRule } from '#scenario';
+import { entryAt, SIDES } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { askedMessage, isMessageOfScene, plainRun, sceneMarks } from '#view/compare';
+import { cellText } from '#view/log';
 import { marksOf, markTexts, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { storyLayout } from './story-layout.ts';
@@ -30,6 +31,17 @@ function sidesAt(id, kind) {
 
 const marksAt = (id, kind, shape) => sidesAt(id, kind).map(({ marks }) => marksOf(marks, shape));
 const SCENES = RULE_CATALOGUE.flatMap((rule) => scenesOfRule(rule).map((scene) => ({ ...scene, id: rule.id })));
+
+test.each(RULE_CATALOGUE.filter((rule) => topicsOfRule(rule).includes('logs')))('$id lists the entries that its sentences name', (rule) => {
+  const played = playRule(rule, WITH_PROGRAMS);
+  for (const { frames, entries, en } of scenesOfRule(rule)) {
+    const sentences = [en.headline, en.detail, ...(en.captions ?? [])].join(' ');
+    const logs = SIDES.flatMap((side) => played[side].frames[frames[side]].nodes.map(({ log }) => log));
+    const stored = logs.flatMap((log) => Array.from({ length: 20 }, (_, position) => entryAt(log, position + 1) ?? []).flat());
+    const named = stored.filter((entry) => entry.type === 'EntryNormal' && entry.data?.length && sentences.includes(cellText(EN, entry)));
+    expect(entries).toEqual(expect.arrayContaining(named.map(({ index }) => index)));
+  }
+});
 
 describe('before the decision', () => {
   test.each(SCENES.filter(({ isShared }) => isShared))(

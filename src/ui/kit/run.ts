@@ -1,6 +1,7 @@
 /** The open run: its scenario and scenes, stepping, giving commands, and opening another run. */
 
-export { pauseAtHeadline, playOn, stepOnce, turnStory } from '../actions/time/step.ts';
+export { pauseAtHeadline, stepOnce } from '../actions/time/step.ts';
+export { playOn, turnStory } from '../actions/time/story.ts';
 export { currentRun, framesOf, openRun } from '../files/current.ts';
 export { useScenario } from '../files/use-scenario.ts';
 export { giveAndPlay, giveCommand } from '../state/allowed-commands.ts';

@@ -2,15 +2,15 @@
  * The scene is everything that a host tells its stage. The stage reads neither the route nor the open lesson, so a page can hold
  * several stages with different scenes. The scene belongs to a session, because that session's narration and actions follow it too.
  */
-import { type ReactNode, useLayoutEffect, useState } from 'react';
+import { type ReactNode, useContext, useLayoutEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import type { Index, NodeId } from '#raft';
 import type { LessonStep, StageView } from '#scenario';
 import type { Session } from '#session';
 import type { Command, Flight, FrameNumber, MessageId, Point } from '#sim';
 import type { StoryPicture } from '#view/compare';
 import type { Mark, Scene } from '#view/step';
-import { useSessionState } from '../session-context.tsx';
-import { useSession } from './context/use-session.ts';
+import { StoreContext, useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
 export interface SlideLayout {
@@ -50,6 +50,8 @@ export interface StageFocus {
 export interface StoryScene {
   /** The logs' columns and the other parts that are drawn. They are the same in all scenes. */
   readonly picture: StoryPicture;
+  /** Returns false for a mark that the story never draws. */
+  readonly showsMark: (mark: Mark) => boolean;
   /** The name of this run; undefined while one stage stands for both runs. */
   readonly runName: string | undefined;
   /** The story has not reached its decision, and must not give it away. */
@@ -146,7 +148,8 @@ export function useStoryPicture(): StoryPicture | undefined {
 export function useFocus(): StageFocus | undefined {
   const focus = useStageScene((scene) => scene.focus);
   const previousFocus = useStageScene((scene) => scene.previousFocus);
-  const isBehind = useSessionState(({ cursor }) => focus !== undefined && cursor < focus.cursor);
+  const { store } = useSession();
+  const isBehind = useStore(useContext(StoreContext) ?? store, ({ cursor }) => focus !== undefined && cursor < focus.cursor);
   return isBehind ? previousFocus : focus;
 }
 

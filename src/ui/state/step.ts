@@ -27,7 +27,7 @@ import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
 import { scenesOf, useScenes } from './scene.ts';
 import { shownFrame } from './shown-frame.ts';
-import { type StageScene, stageScene, useFocus, useStageScene } from './stage-scene.ts';
+import { type StageScene, stageScene, useFocus, useIsQuestionOpen, useStageScene } from './stage-scene.ts';
 
 interface StepCache {
   readonly scenes: object;
@@ -154,9 +154,13 @@ export function useMajorityMarks(): readonly Mark[] {
 
 /** Returns a test for the marks that the scene and its question allow. */
 export function useMarkFilter(): (mark: Mark) => boolean {
-  const { isAsking, hidden } = useStageScene();
+  const { hidden, story } = useStageScene();
+  const isQuestionOpen = useIsQuestionOpen();
   return useCallback(
-    ({ revealsAnswer, concepts }) => !(isAsking && revealsAnswer) && !concepts?.some((concept) => hidden.includes(concept)),
-    [isAsking, hidden],
+    (mark) => {
+      const isHidden = (isQuestionOpen && mark.revealsAnswer) || mark.concepts?.some((concept) => hidden.includes(concept));
+      return !isHidden && (story?.showsMark(mark) ?? true);
+    },
+    [isQuestionOpen, hidden, story],
   );
 }

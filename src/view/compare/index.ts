@@ -4,6 +4,6 @@ export { findHarm, type Harm, type HarmSubject, harmMarks } from './harm.ts';
 export { outcomeFinder, type SearchedRun } from './outcome-finder.ts';
 export { plainRun } from './plain-run.ts';
 export { secondRunNotes } from './second-run-notes.ts';
-export { sceneMarks } from './story-marks.ts';
+export { isOnTopic, sceneMarks } from './story-marks.ts';
 export { askedMessage, isMessageOfScene } from './story-messages.ts';
 export { type StoryPicture, type StorySide, storyPicture } from './story-picture.ts';

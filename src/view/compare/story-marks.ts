@@ -1,6 +1,6 @@
 /** Chooses the marks of one side in a scene of a rule's story, so that the picture shows what the sentences name. */
 
-import type { Index } from '#raft';
+import type { Index, NodeId } from '#raft';
 import { entryAt, type Frame, type FrameNumber, leaderOf, type Pair } from '#sim';
 import { type Mark, marksOf, tag } from '../step/mark.ts';
 import type { NarratedRun } from '../step/run.ts';
@@ -23,7 +23,7 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
       return marks.filter(isOfState);
     case 'decision':
       // The last delivery is a coincidence unless the node reacts to a message.
-      return askedMessage(shown) === undefined ? marks.filter(({ shape }) => shape !== 'cause') : withCause(marks, run, step);
+      return askedMessage(shown) === undefined ? withoutCause(marks) : withCause(marks, run, step);
     case 'harm': {
       const atHarm = [...harmMarks(runs, scene.frames, side, subject, marks), ...wrongCommitTags(run.frame(step), subject.index)];
       const isFromSubject = (mark: Mark): boolean => mark.shape !== 'cause' || mark.flight.message.from === subject.node;
@@ -33,12 +33,19 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
   }
 }
 
-function isOnTopic(mark: Mark, { topics, columns, hasValues }: StoryPicture): boolean {
+/** Returns false for a mark in a part of the picture that the story leaves out. */
+export function isOnTopic(mark: Mark, { topics, columns, hasValues }: StoryPicture): boolean {
   if (mark.concepts?.includes('logs') && columns === 0) return false;
   if (mark.shape === 'tag' && mark.column === 'members') return false;
   if (mark.shape === 'tag' && mark.column === 'values') return hasValues;
   const isProgress = mark.isProgress === true || mark.shape === 'check' || (mark.shape === 'tag' && mark.column === 'state');
   return !isProgress || topics.includes('progress');
+}
+
+/** A client's label already names the request that has triggered the step. */
+function withoutCause(marks: readonly Mark[]): readonly Mark[] {
+  const hasNewRequest = (node: NodeId): boolean => marksOf(marks, 'request', node).some(({ arrow }) => arrow !== undefined);
+  return marks.filter(({ shape, node }) => shape !== 'cause' && !(shape === 'trigger' && hasNewRequest(node)));
 }
 
 /** Adds the step's delivery if it is missing. A step at which its run has settled is described as an outcome, which has no cause. */

@@ -11,6 +11,7 @@ import { sceneLoading } from '../../state/scene.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { narratedRun } from '../../state/step.ts';
 import { heldStep } from './held-step.ts';
+import { turnStory } from './story.ts';
 
 /**
  * Goes to the next or the previous key event; with More detail, to the next or the previous event of any kind. At the end of a manual
@@ -50,19 +51,6 @@ function isWaiting(session: Session): boolean {
   const { cursor, head } = session.store.getState();
   const { manual } = session.frame(cursor);
   return cursor === head && manual !== undefined && manual !== 'busy';
-}
-
-/** Goes to the next or the previous scene of a rule's story. Resolves to false if there is none. */
-export async function turnStory(session: Session, direction: 1 | -1): Promise<boolean> {
-  const isAnimated = !globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
-  return (await storyOf(session)?.comparison.turnScene(direction, isAnimated)) ?? false;
-}
-
-/** Starts playback, as the user's Play does. A rule's story plays only up to its next scene. */
-export function playOn(session: Session): void {
-  const comparison = storyOf(session)?.comparison;
-  if (comparison?.adjacentScene(1) === undefined) session.play();
-  else void comparison.turnScene(1, true);
 }
 
 async function move(session: Session, direction: 1 | -1): Promise<void> {

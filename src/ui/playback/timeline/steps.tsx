@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
-import { pauseAtHeadline, playOn, stepOnce } from '../../actions/time/step.ts';
+import { pauseAtHeadline, stepOnce } from '../../actions/time/step.ts';
+import { playOn } from '../../actions/time/story.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';

@@ -1,7 +1,7 @@
 /** Back and Next for the scenes of a rule's story, with the number of the scene between them. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { turnStory } from '../../actions/time/step.ts';
+import { turnStory } from '../../actions/time/story.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';

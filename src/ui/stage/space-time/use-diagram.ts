@@ -23,7 +23,7 @@ import { SideContext } from '../../state/comparison.ts';
 import { useHeartbeats } from '../../state/heartbeats.ts';
 import { useMoreDetail } from '../../state/layout.ts';
 import { scenesOf, useScenes } from '../../state/scene.ts';
-import { stageScene, useStageScene } from '../../state/stage-scene.ts';
+import { stageScene, useFocus, useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
 import { diagramOptions } from './options.ts';
 import { diagramsOf, usePairedState } from './paired.ts';

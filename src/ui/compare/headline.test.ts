@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { ruleById, scenesOfRule } from '#scenario';
+import { EN } from '#view/text';
+import { isRuleStated, ruleHeadline } from './headline.ts';
+
+const RULE = ruleById('one-vote');
+const [SITUATION, QUESTION, DECISION] = scenesOfRule(RULE);
+const WHAT_GOES_WRONG = 'What goes wrong without this rule?';
+
+test('a story that has not stated its rule asks for the decision, and then for the harm', () => {
+  expect(ruleHeadline(RULE, { told: QUESTION }, false, EN)).toEqual({ text: 'Should node 2 vote for node 3?', detail: QUESTION.en.detail });
+  expect(ruleHeadline(RULE, { told: DECISION }, false, EN)).toEqual({ text: RULE.en.title, detail: WHAT_GOES_WRONG });
+});
+
+test('once the rule is known, the question is what goes wrong without it', () => {
+  expect(ruleHeadline(RULE, { told: QUESTION }, true, EN)).toMatchObject({ text: WHAT_GOES_WRONG, label: RULE.en.title });
+});
+
+test('on the way to the question, the detail describes the events that are played', () => {
+  const headline = ruleHeadline(RULE, { told: SITUATION, destination: QUESTION }, false, EN);
+  expect(headline).toEqual({ text: SITUATION.en.headline, detail: QUESTION.en.detail });
+});
+
+test.each([
+  ['in a chapter', { screen: 'learn', parameters: {} }, true],
+  ['over a chapter', { screen: 'lab', covered: { screen: 'learn', parameters: {} } }, true],
+  ['over a built-in lecture', { screen: 'present', covered: { screen: 'present', parameters: { unit: 'safety' } } }, true],
+  ['over a user’s lecture', { screen: 'present', covered: { screen: 'present', parameters: { id: 'mine' } } }, false],
+  ['by itself', { screen: 'lab', parameters: {} }, false],
+])('whether the rule of a story %s has been stated', (_, route, isStated) => {
+  expect(isRuleStated(route)).toBe(isStated);
+});
