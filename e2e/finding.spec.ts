@@ -57,9 +57,10 @@ test('arrow keys walk from scenario to scenario', async ({ page }) => {
 /** Words that people type into the palette, and a command that must be among the first five then. */
 const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['network partition', /network partition/],
-  ['kill', /^Node \d: Crash/],
-  ['kill leader', /^Node \d: Crash/],
-  ['put', /client request/],
+  ['kill', /^Crash the leader/],
+  ['kill leader', /^Crash the leader/],
+  ['kill node 2', /^Node 2: Crash/],
+  ['put', /^Write a value/],
   ['write', /client request/],
   ['isolate', /^Node \d: Isolate/],
   ['heal', /Heal/],
@@ -95,7 +96,7 @@ test('the palette knows everyday words', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   await page.keyboard.press('Control+k');
-  const palette = page.getByRole('dialog', { name: 'Commands' });
+  const palette = page.getByRole('dialog', { name: 'Search' });
   const field = palette.getByRole('combobox');
   await expect(palette.getByRole('listbox')).toBeVisible();
   const missing: string[] = [];
@@ -105,6 +106,32 @@ test('the palette knows everyday words', async ({ page }) => {
     if (!first.some((name) => command.test(name))) missing.push(`${typed}: ${first.join(' | ')}`);
   }
   expect(missing).toEqual([]);
+});
+
+test('Learn has the search, which opens a scenario and an identifier, and Back returns to Learn', async ({ page }) => {
+  await page.goto('./#learn');
+  await page.getByRole('banner').getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('combobox').fill('torn wirte');
+  await page.getByRole('option', { name: /^Scenario: Torn write/ }).click();
+  await expect(page.getByRole('button', { name: 'Scenario: Torn write' })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeVisible();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('RejectHint');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#log-repair\?step=169/);
+  await expect(page.getByRole('button', { name: /^Scenario: Log repair/ })).toBeVisible();
+});
+
+test('the gallery finds etcd’s identifiers', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash');
+  await page.keyboard.press('a');
+  await gallery(page).getByRole('textbox').fill('proposeC');
+  await gallery(page)
+    .getByRole('region', { name: 'Other results' })
+    .getByRole('button', { name: /^proposeC/ })
+    .click();
+  await expect(page).toHaveURL(/#inside-raftexample/);
 });
 
 test('a new cluster runs as etcd does at one press', async ({ page }) => {

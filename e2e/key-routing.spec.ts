@@ -119,7 +119,7 @@ function closeAndPress(page, key) {
 
 for (const [dialog, key] of [
   ['Scenarios', 'a'],
-  ['Commands', 'Control+k'],
+  ['Search', 'Control+k'],
 ]) {
   test(`a shortcut works right after Esc has closed ${dialog}`, async ({ page }) => {
     await open(page, SCREENS['the laboratory']);

@@ -9,7 +9,7 @@ const frameIs = (page: Page, step: number) => expect(page.locator('[data-settled
 
 async function openPalette(page: Page): Promise<void> {
   await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog', { name: 'Commands' }).getByRole('listbox')).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Search' }).getByRole('listbox')).toBeVisible();
 }
 
 /** As the journeys write a key. */
@@ -206,7 +206,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await page.keyboard.press('Escape');
     await expect(page.getByRole('region', { name: 'Presentation' })).toHaveCount(0);
     await page.keyboard.press('Control+k');
-    await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: 'Search' })).toBeVisible();
     await page.keyboard.press('Escape');
     await press('1');
     await page.keyboard.press('Escape');
@@ -237,7 +237,7 @@ test('every key of the map does what the map says', async ({ page }) => {
 test('the palette finds every command and does it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=40');
-  const palette = page.getByRole('dialog', { name: 'Commands' });
+  const palette = page.getByRole('dialog', { name: 'Search' });
   await openPalette(page);
   const options = palette.getByRole('option');
   expect(await options.count()).toBeGreaterThan(60);
@@ -254,8 +254,8 @@ test('the palette finds every command and does it', async ({ page }) => {
   await expect(page.getByRole('tabpanel', { name: 'Text' })).toBeVisible();
 
   await openPalette(page);
-  await page.keyboard.type('no such thing');
-  await expect(palette.getByRole('status')).toHaveText('No matching command');
+  await page.keyboard.type('zzzzqq');
+  await expect(palette.getByRole('status')).toHaveText('No results');
   await page.keyboard.press('Enter');
   await expect(palette).toBeVisible();
 });
@@ -268,7 +268,7 @@ test('keys typed while the palette loads are kept, and none of them runs as a sh
   await page.keyboard.type('previous evx');
   await page.keyboard.press('Backspace');
   await page.keyboard.press('Enter');
-  const palette = page.getByRole('dialog', { name: 'Commands' });
+  const palette = page.getByRole('dialog', { name: 'Search' });
   await expect(palette.getByRole('combobox')).toHaveValue('previous ev');
   await expect(palette.getByRole('option')).toHaveCount(0);
   release();

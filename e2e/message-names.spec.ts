@@ -18,7 +18,7 @@ test('the View menu and the command palette switch message names, and the choice
   await expect(message(page, 'MsgVote')).toHaveCount(1);
 
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'Find a command' }).fill('Message names: Paper');
+  await page.getByRole('combobox', { name: 'Search for' }).fill('Message names: Paper');
   await page.keyboard.press('Enter');
   await expect(message(page, 'RequestVote')).toHaveCount(1);
   expect(await stored(page)).toBe('paper');

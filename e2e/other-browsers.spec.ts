@@ -53,7 +53,7 @@ function keyDown(target: Locator, init: KeyboardEventInit): Promise<boolean> {
 test('Option types its character in a text field, and keys of an input method run nothing', async ({ page }) => {
   await new ClusterPage(page).open('#leader-crash?step=60');
   await keyDown(page.locator('body'), { key: 'л', code: 'KeyK', ctrlKey: true });
-  const palette = page.getByRole('dialog', { name: 'Commands' });
+  const palette = page.getByRole('dialog', { name: 'Search' });
   const field = palette.locator('input');
   expect(await keyDown(field, { key: '|', code: 'KeyL', altKey: true, shiftKey: true }), 'French').toBe(true);
   expect(await keyDown(field, { key: '#', code: 'Digit3', altKey: true }), 'British').toBe(true);

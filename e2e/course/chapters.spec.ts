@@ -72,7 +72,7 @@ test('the palette finds why a new leader appends a no-op', async ({ page }) => {
   await new ClusterPage(page).settled();
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill('no-op');
-  await page.keyboard.press('Enter');
+  await page.getByRole('option', { name: /^Course: Why a new leader/ }).click();
   await expect(page.getByRole('heading', { name: 'Why a new leader appends a no-op' })).toBeInViewport();
   await expect(page.locator('[data-picture="no-op"] img')).toBeInViewport();
 });

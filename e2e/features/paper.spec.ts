@@ -17,7 +17,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox', { name: 'Find a command' }).fill('New cluster');
+  await page.getByRole('combobox', { name: 'Search for' }).fill('New cluster');
   await page.keyboard.press('Enter');
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('paper');
   await expect(page.getByRole('checkbox', { name: /PreVote/i })).toHaveCount(0);

@@ -60,6 +60,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^ui\/course\/slides\/pasted-text\.ts$/, may: ['papaparse'] },
   { of: /^ui\/controls\/anchored\.ts$/, may: ['react', '@floating-ui/dom'] },
   { of: /^ui\/(pictures\/embedded-fonts|stage\/ring\/overlay\/overlay-worker)\.ts$/, may: ['@fontsource-variable/'] },
+  { of: /^ui\/controls\/search\//, may: ['minisearch', 'stemmer'] },
   { of: /^ui\/controls\/editor\//, may: [...UI, ...EDITOR] },
   // Through the layer's index, the worker would carry the simulator and every preset.
   { of: /^ui\/stage\/given\/history-worker\.ts$/, may: ['#scenario/possible', '#sim'] },

@@ -47,7 +47,7 @@ export interface FeatureScreen extends ScreenRoute {
   readonly parent?: string;
   /** The page of the manual about the screen: its file name in docs/, without `.md`. The default is the parent's page. */
   readonly manual?: string;
-  /** What the screen holds. With this, the command palette offers the screen, which must then open without parameters. */
+  /** What the screen holds. With this, the search offers the screen, which must then open without parameters. */
   readonly listedAs?: Label;
   /** Earlier releases kept this screen in the tab's storage, not in the address. Returns the destination that a stored value means. */
   readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };
@@ -112,7 +112,7 @@ export interface ExperimentSlides {
   readonly destinationOf: (experiment: string) => Promise<Destination>;
 }
 
-/** A term that the command palette finds, and that opens a run. */
+/** A term that the search finds, and that opens a run. */
 export interface SearchEntry {
   readonly name: string;
   /** Other identifiers that find it. */
@@ -152,7 +152,7 @@ export interface ScreenFeature {
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
   /** Adds sentences and marks to the description of a step. It has priority over the built-in topics. */
   readonly topic?: Topic;
-  /** Loaded with the command palette. */
+  /** Loaded with the search. */
   readonly searchEntries?: () => Promise<readonly SearchEntry[]>;
   readonly figures?: readonly FeatureFigure[];
   readonly experimentSlides?: () => Promise<ExperimentSlides>;

@@ -68,6 +68,12 @@ export class PresetSource {
     return { title, summary, scenes: names.map((name) => this.#translate(name, '', language)[0]) };
   }
 
+  /** Returns the text of each scene, without playing the file. */
+  sceneNotes(language: string): readonly string[] {
+    const scenes = [...this.#text.matchAll(/^ {2}(?:\w.*: )?beat "([^"]*)": (.*)/gm)];
+    return scenes.map(([, name = '', note = '']) => this.#translate(name, note, language)[1]);
+  }
+
   /** Returns the run with `seed`, or with the preset's own. Throws if the preset needs `options.program` and that is missing. */
   scenario(seed: number | undefined, options: RunOptions = {}): Scenario {
     const head = this.head();

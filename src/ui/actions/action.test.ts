@@ -9,7 +9,14 @@ import { ACTION_IDS, SHORTCUTS } from './shortcuts.ts';
 
 function contextOf(session, node, allows = () => true) {
   const state = session.store.getState();
-  return { session, state, frame: session.frame(state.cursor), node, allows, page: { canSkipToOutcome: () => true } };
+  return {
+    session,
+    state,
+    frame: session.frame(state.cursor),
+    node,
+    allows,
+    page: { isGradedLessonOpen: () => false, canSkipToOutcome: () => true },
+  };
 }
 
 async function electedCluster() {

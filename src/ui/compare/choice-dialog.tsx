@@ -9,14 +9,14 @@ import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { MenuItem } from '../controls/menu.tsx';
-import type { Matches } from '../controls/question-search.ts';
 import type { DialogProps } from '../feature.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useAllowsComparison } from '../state/open-lesson.ts';
 import { branchName } from './branches/branch-name.ts';
 import { CompareDialog } from './branches/compare-dialog.tsx';
 import styles from './choice-dialog.module.css';
-import { type ChoiceGroup, choicesFor, matchingChoices } from './choices.ts';
+import { matchingChoices } from './choice-search.ts';
+import { type ChoiceGroup, choicesFor } from './choices.ts';
 import { canShowBranch, compareWithBranch, openComparison } from './open.ts';
 import { openRule } from './open-rule.ts';
 
@@ -29,7 +29,13 @@ interface Result {
   readonly open: () => Promise<void>;
 }
 
-export type Search = (query: string, session: Session, text: Catalogue) => Matches<Result>;
+interface Results {
+  readonly items: readonly Result[];
+  /** No result matches the whole query. */
+  readonly isPartial: boolean;
+}
+
+export type Search = (query: string, session: Session, text: Catalogue) => Results;
 
 /** `part` is the position of a branch that the user has already chosen. */
 export function ChoiceDialog({ part, onClose, search }: DialogProps & { readonly search: Search }): ReactNode {

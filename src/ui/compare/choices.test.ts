@@ -4,7 +4,8 @@ import { sampleOf } from '#testkit/sample';
 import { SAME_CHANGE } from '#view/step';
 import { EN } from '#view/text';
 import { sideTitles } from '../state/side-titles.ts';
-import { choicesFor, matchingChoices, switchOfRule } from './choices.ts';
+import { matchingChoices } from './choice-search.ts';
+import { choicesFor, switchOfRule } from './choices.ts';
 import { compare, openCompared, outcomesOf, playedFile, scenarioOf } from './comparison.testkit.ts';
 
 const choicesAt = async (fragment) => choicesFor(EN, (await openCompared({ fragment })).session);

@@ -3,7 +3,6 @@ import { type CatalogueRule, changesFor, readVersus, ruleWithSwitch, type Scenar
 import { type ClusterSetup, type CommandType, DEFAULT_SETUP, followsRaft } from '#sim';
 import { SEARCHED_BREAKS, switchBreak } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
-import { everydayWords, findAnswers } from '../controls/search.ts';
 import { labelOfCommand, optionTitle, ruleTitle, type TitledRun } from '../state/side-titles.ts';
 
 export type ChoiceGroup = keyof Catalogue['compare']['groups'];
@@ -72,20 +71,6 @@ function rules(text: Catalogue, cluster: ClusterSetup): readonly Choice[] {
 /** The rule about leases is broken only in a cluster that reads by lease and lacks CheckQuorum. */
 function leaseOptions({ leaseReads, checkQuorum }: ClusterSetup): string {
   return `${leaseReads ? '' : '; leaseReads on'}${checkQuorum ? '; checkQuorum off' : ''}`;
-}
-
-/** Also searches `versus`, which has the names that files use, such as `preVote`. */
-export function matchingChoices(text: Catalogue, choices: readonly Choice[], query: string): readonly Choice[] {
-  const wordsOfRule = ({ subject = '' }: Choice): string => {
-    const words = ruleWithSwitch(subject)?.[text.language];
-    return words === undefined ? '' : `${words.title} ${words.keywords}`;
-  };
-  const findable = choices.map((choice) => ({
-    choice,
-    name: choice.title,
-    more: [choice.about, choice.versus, wordsOfRule(choice)].join(' '),
-  }));
-  return findAnswers(findable, query, { ...everydayWords(text.top.synonyms), groups: [] }).map(({ choice }) => choice);
 }
 
 function options(text: Catalogue, scenario: Scenario): readonly Choice[] {

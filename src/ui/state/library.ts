@@ -16,16 +16,9 @@ export function scenarioWords({ screen, language }: Catalogue, name: string): Pr
 export interface Listed extends PresetWords {
   readonly id: string;
   readonly chapter: ChapterName;
-  /** To be found by (top/search.ts). */
-  readonly name: string;
-  readonly more: string;
 }
 
 /** All presets, by chapter. */
 export function listedScenarios(text: Catalogue): readonly Listed[] {
-  return LISTED_PRESETS.map(({ id, chapter }) => {
-    const words = scenarioWords(text, id);
-    const more = [words.summary, text.library.chapters[chapter], ...words.scenes].join(' · ');
-    return { id, chapter, ...words, name: words.title, more };
-  });
+  return LISTED_PRESETS.map(({ id, chapter }) => ({ id, chapter, ...scenarioWords(text, id) }));
 }

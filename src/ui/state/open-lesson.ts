@@ -61,6 +61,10 @@ export function allowsFreePlay({ kind, host }: OpenLesson): boolean {
   return kind !== 'decide' && host?.onAnswer === undefined;
 }
 
+export function isGradedLessonOpen(): boolean {
+  return openedLesson()?.host?.onAnswer !== undefined;
+}
+
 /** A comparison would give away the answer of a challenge, a decision or a graded question. */
 export function allowsComparison(lesson: OpenLesson | null): boolean {
   return lesson === null || (lesson.kind !== 'challenges' && allowsFreePlay(lesson));

@@ -16,6 +16,8 @@ const ROWS = Object.values(ETCD_NAMES).flat();
 const SHOWN_AS: Readonly<Record<string, string>> = {
   raftexample: 'PUT answers',
   StateProbe: 'Probe',
+  RejectHint: 'rejects',
+  maybeTriggerSnapshot: 'has taken a snapshot',
   StateReplicate: 'Replicate',
   Inflights: 'window',
   abortLeaderTransfer: 'aborted',

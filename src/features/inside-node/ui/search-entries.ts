@@ -1,4 +1,4 @@
-/** etcd's names in the command palette. */
+/** etcd's names in the search. */
 import type { SearchEntry } from '#ui/feature.ts';
 import { NAMES_EN } from '../text/en/names.ts';
 import { NAMES_ZH } from '../text/zh/names.ts';

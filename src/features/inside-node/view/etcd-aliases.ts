@@ -1,4 +1,4 @@
-/** Further identifiers that the command palette finds. Each leads to the picture of one of etcd's names. */
+/** Further identifiers that the search finds. Each leads to the picture of one of etcd's names. */
 import type { EtcdName } from './etcd-names.ts';
 import { LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS, type SourceRow } from './source.ts';
 
@@ -19,7 +19,7 @@ const FUNCTIONS: Partial<Record<Name, readonly string[]>> = {
   'raftLog.committed': ['maybeCommit'],
   commitC: ['publishEntries'],
   appliedIndex: ['entriesToApply', 'appliedTo'],
-  StateProbe: ['RejectHint', 'findConflictByTerm', 'MaybeDecrTo'],
+  RejectHint: ['findConflictByTerm', 'MaybeDecrTo'],
   MaxUncommittedEntriesSize: ['increaseUncommittedSize', 'reduceUncommittedSize'],
   MsgUnreachable: ['ReportUnreachable'],
   tickc: ['node.Tick'],
@@ -39,7 +39,8 @@ const FUNCTIONS: Partial<Record<Name, readonly string[]>> = {
   confChangeC: ['ProposeConfChange', 'EntryConfChange'],
   ApplyConfChange: ['switchToConfig'],
   errorC: ['raftNode.stop', 'stopHTTP', 'writeError', 'node.Stop'],
-  MsgSnap: ['maybeSendSnapshot', 'maybeTriggerSnapshot'],
+  maybeTriggerSnapshot: ['CreateSnapshot', 'snapCount'],
+  MsgSnap: ['maybeSendSnapshot'],
   'Ready.Snapshot': ['handleSnapshot', 'raft.restore', 'publishSnapshot', 'recoverFromSnapshot'],
   StartNode: ['Bootstrap', 'startRaft', 'newRaftNode'],
   replayWAL: ['openWAL', 'loadSnapshot'],

@@ -53,6 +53,7 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'MsgStorageAppend', preset: 'async-writes', step: 196, node: 3, substep: 6 },
     { name: 'MsgStorageApply', preset: 'async-writes', step: 244, node: 1, substep: 6 },
     { name: 'StateProbe', preset: 'flow-control', step: 10 },
+    { name: 'RejectHint', preset: 'log-repair', step: 169 },
     { name: 'StateReplicate', preset: 'flow-control', step: 26 },
     { name: 'StateSnapshot', preset: 'flow-control', step: 65 },
     { name: 'Inflights', preset: 'flow-control', step: 47 },
@@ -95,6 +96,7 @@ export const ETCD_NAMES: Readonly<Record<string, readonly EtcdName[]>> = {
     { name: 'stopc', preset: 'inside-raftexample', step: 68 },
   ],
   'Snapshots and starts': [
+    { name: 'maybeTriggerSnapshot', preset: 'inside-snapshot', step: 84 },
     { name: 'MsgSnap', preset: 'two-connections', step: 71, node: 2, substep: 4 },
     { name: 'pipeline', preset: 'two-connections', step: 71, node: 2, substep: 4 },
     { name: 'peer.pick', preset: 'etcd-pipeline', step: 226, node: 3, substep: 3 },

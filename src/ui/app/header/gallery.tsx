@@ -1,20 +1,23 @@
 /** All scenarios in chapters, to be looked through or searched; and the way to a cluster of one's own. */
 
-import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import { CHAPTERS } from '#scenario';
 import { Button } from '../../controls/button.tsx';
 import { Dialog } from '../../controls/dialog.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { everydayWords, findAnswers } from '../../controls/search.ts';
-import { openScenario } from '../../course/search/open-answer.ts';
+import { MenuItem } from '../../controls/menu.tsx';
+import type { Answer } from '../../course/search/answer-list.ts';
+import { answerLabel } from '../../course/search/answers.ts';
+import { openAnswer, openScenario } from '../../course/search/open-answer.ts';
 import { useWork } from '../../files/work.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { openExampleLogs } from '../../stage/given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../../stage/given/text/index.ts';
-import { type Listed, listedScenarios, scenarioWords } from '../../state/library.ts';
+import { type Listed, scenarioWords } from '../../state/library.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { present } from '../../state/presenting.ts';
 import styles from './gallery.module.css';
+import { useGalleryResults } from './gallery-results.ts';
 import { OpenFileButton, OpenFileStatus } from './open-file.tsx';
 import { ScenarioPicture } from './scenario-picture.tsx';
 
@@ -22,13 +25,12 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
   const session = useSession();
   const text = useText();
   const { library, newCluster, top } = text;
-  const { gallery, synonyms } = top;
+  const { gallery } = top;
   const [typed, setTyped] = useState('');
   const work = useWork();
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
-  const all = useMemo(() => listedScenarios(text), [text]);
-  const found = useMemo(() => findAnswers(all, typed, everydayWords(synonyms)), [all, typed, synonyms]);
+  const { scenarios: found, others, isPartial } = useGalleryResults(typed);
   useEffect(() => {
     // On a phone the keyboard would cover the list.
     if (matchMedia('(pointer: fine)').matches) field.current?.focus();
@@ -41,6 +43,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
   const press = (event: KeyboardEvent) => {
     const [first] = found;
     if (event.key === 'Enter' && typed !== '' && first !== undefined) open(first);
+    else if (event.key === 'Enter' && others.length > 0) list.current?.querySelector('button')?.click();
     else if (event.key === 'ArrowDown') list.current?.querySelector('button')?.focus();
     else return;
     event.preventDefault();
@@ -101,10 +104,41 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
             ))
           : cards(found)}
         <p className={styles.count} role="status">
-          {typed.trim() === '' ? '' : gallery.count(found.length)}
+          {typed.trim() === '' ? '' : isPartial ? text.compare.partialMatch : gallery.count(found.length)}
         </p>
+        <OtherAnswers answers={others} query={typed} onClose={onClose} />
       </div>
     </Dialog>
+  );
+}
+
+interface OtherAnswersProps {
+  readonly answers: readonly Answer[];
+  readonly query: string;
+  readonly onClose: () => void;
+}
+
+/** The results that are not scenarios. */
+function OtherAnswers({ answers, query, onClose }: OtherAnswersProps): ReactNode {
+  const session = useSession();
+  const text = useText();
+  if (answers.length === 0) return null;
+  const open = (answer: Answer): void => {
+    onClose();
+    void openAnswer(session, text, answer);
+  };
+  return (
+    <section aria-label={text.top.gallery.others}>
+      <h3>{text.top.gallery.others}</h3>
+      {answers.map((answer) => (
+        <MenuItem
+          key={`${answer.kind} ${answer.id}`}
+          title={answerLabel(answer, query, text)}
+          about={answer.about}
+          onClick={() => open(answer)}
+        />
+      ))}
+    </section>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The settings of the page, and the ways to Help and to the command palette. */
+/** The settings of the page, and the ways to Help and to the manual. */
 
 import type { ReactNode } from 'react';
 import { MESSAGE_NAMINGS } from '#view/text';
@@ -34,7 +34,7 @@ export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode 
 
 export function SettingsItems({ of }: { readonly of: FeatureScreen }): ReactNode {
   const hasRun = of.showsRun;
-  const { layout, screen, palette, language } = useText();
+  const { layout, screen, language } = useText();
   const keyOf = useWrittenKey();
   return (
     <>
@@ -43,7 +43,6 @@ export function SettingsItems({ of }: { readonly of: FeatureScreen }): ReactNode
         title={layout.menus.manual}
         onClick={() => window.open(`manual/${manualPageOf(of, language)}.html`, '_blank', 'noopener')}
       />
-      {hasRun && <MenuItem title={palette.title} shortcut={keyOf('palette')} onClick={() => openDialog('palette')} />}
       <hr />
       <div className={styles.view}>
         <Choices />

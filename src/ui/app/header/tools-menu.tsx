@@ -17,7 +17,7 @@ const IN_HEADER = ['learn', 'teach'];
 const LISTED = SCREENS.filter(({ name, listedAs, parent }) => listedAs !== undefined && parent === undefined && name !== LAB.screen);
 
 export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): ReactNode {
-  const { layout, language, screen: words } = useText();
+  const { layout, language, palette, screen: words } = useText();
   const isNarrow = useIsNarrow();
   const isStudent = useIsStudentScreen();
   const { tools } = layout.menus;
@@ -31,6 +31,7 @@ export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): React
     >
       {isNarrow && screen.showsRun && !isStudent && (
         <>
+          <MenuItem title={palette.title} onClick={() => openDialog('palette')} />
           <MenuItem title={words.top.present} onClick={present} />
           <MenuItem title={words.top.export} onClick={() => openDialog('export')} />
           <hr />

@@ -13,6 +13,7 @@ import { present } from '../../state/presenting.ts';
 import { LAB_SCREEN, LESSON_SCREEN, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
 import { SafetyMenu } from './safety-menu.tsx';
 import { ScenarioButton } from './scenario-button.tsx';
+import { SearchButton } from './search-button.tsx';
 import { SettingsMenu } from './settings-menu.tsx';
 import { ToolsMenu } from './tools-menu.tsx';
 import styles from './top-bar.module.css';
@@ -48,6 +49,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
       <span className={styles.space} />
       {screen.showsRun && <SafetyMenu />}
       <div className={styles.tools} data-paper="no">
+        {!isStudent && !(isNarrow && screen.showsRun) && <SearchButton screen={screen} />}
         {screen.showsRun && !isStudent && <RunButtons />}
         {isNarrow ? <ToolsMenu screen={screen} /> : <SettingsMenu of={screen} />}
       </div>

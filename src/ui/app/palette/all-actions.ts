@@ -1,26 +1,21 @@
-/** Every action of the page: the shortcuts, and one action for each panel, setting, export, node and scenario. */
+/** Every action of the page: the shortcuts, and one action for each panel, setting, export and node. */
 
 import { navigate } from '#page/route.ts';
 import type { NodeId } from '#raft';
-import { type Frame, leaderOf } from '#sim';
+import type { Frame } from '#sim';
 import { type Catalogue, MESSAGE_NAMINGS } from '#view/text';
 import type { Action } from '../../actions/action.ts';
 import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../../actions/node-actions.ts';
 import { ACTION_IDS, type ActionId, SHORTCUTS } from '../../actions/shortcuts.ts';
 import { FAULT_ACTIONS, STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { setTheme, THEMES } from '../../controls/theme.ts';
-import { openScenario } from '../../course/search/open-answer.ts';
-import type { SearchEntry } from '../../feature.ts';
 import { openExampleLogs } from '../../stage/given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../../stage/given/text/index.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../../state/language/language.ts';
 import { setMessageNaming } from '../../state/language/message-naming.ts';
-import { listedScenarios } from '../../state/library.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
 import { SCREENS } from '../screens/screen-list.ts';
-import { courseSectionActions } from './course-sections.ts';
-import { ruleActions } from './rule-actions.ts';
 
 export interface ListedAction {
   readonly action: Action;
@@ -28,64 +23,36 @@ export interface ListedAction {
   readonly id?: ActionId;
   /** The node that the action is listed for. */
   readonly node?: NodeId;
-  /** The explanation of a search entry. */
-  readonly detail?: string;
-  readonly aliases?: readonly string[];
 }
 
 /** A larger cluster would fill the list. Its selected node has the shortcuts. */
 const MAX_LISTED_NODES = 9;
 
-export function allActions(text: Catalogue, frame: Frame, entries: readonly SearchEntry[] = []): readonly ListedAction[] {
+export function allActions(frame: Frame): readonly ListedAction[] {
   const nodes = frame.nodes.length > MAX_LISTED_NODES ? [] : frame.nodes;
   const ofNode = [...NODE_MENU.flat(), ...MEMBERSHIP_ACTIONS];
-  const role = (node: NodeId) => () => (node === leaderOf(frame)?.id ? text.screen.role.leader : '');
   return [
     ...ACTION_IDS.filter((id) => id !== 'palette').map((id) => ({ id, action: SHORTCUTS[id] })),
     ...[...GENERAL_ACTIONS, ...SETTINGS, ...SHARING].map((action) => ({ action })),
-    ...nodes.flatMap(({ id }) => ofNode.map((action) => ({ node: id, action: { ...action, keywords: role(id) } }))),
-    ...listedScenarios(text).map(
-      ({ id, title, more }): ListedAction => ({
-        action: {
-          label: ({ palette }) => palette.scenario(title),
-          keywords: () => more,
-          changesRun: true,
-          worksWithoutRun: true,
-          run: ({ session }) => openScenario(session, id),
-        },
-      }),
-    ),
-    ...entries.map(
-      ({ name, aliases = [], explanation, open }): ListedAction => ({
-        aliases,
-        detail: explanation[text.language],
-        action: {
-          label: () => name,
-          keywords: ({ language }) => explanation[language],
-          changesRun: true,
-          run: ({ session }) => open(session),
-        },
-      }),
-    ),
-    ...courseSectionActions(text),
-    ...ruleActions(text),
+    ...nodes.flatMap(({ id }) => ofNode.map((action) => ({ node: id, action }))),
   ];
 }
+
+/** The actions for a screen without a run, such as Learn. */
+export function pageActions(): readonly ListedAction[] {
+  return [...SCREEN_ACTIONS, SHORTCUTS.help, ...SETTINGS].map((action) => ({ action }));
+}
+
+const SCREEN_ACTIONS: readonly Action[] = SCREENS.flatMap(({ name, title, listedAs }): Action | [] =>
+  listedAs === undefined
+    ? []
+    : { label: ({ language }) => title[language], keywords: ({ language }) => listedAs[language], run: () => navigate({ screen: name }) },
+);
 
 const GENERAL_ACTIONS: readonly Action[] = [
   ...(['write', 'read', 'crash', 'isolate', 'restart'] as const).map((id) => STAGE_ACTIONS[id]),
   FAULT_ACTIONS.crashFollower,
-  ...SCREENS.flatMap(({ name, title, listedAs }): Action[] =>
-    listedAs === undefined
-      ? []
-      : [
-          {
-            label: ({ language }) => title[language],
-            keywords: ({ language }) => listedAs[language],
-            run: () => navigate({ screen: name }),
-          },
-        ],
-  ),
+  ...SCREEN_ACTIONS,
   { label: ({ newCluster }) => newCluster.open, keywords: ({ newCluster }) => newCluster.openMeans, run: () => openDialog('cluster') },
   {
     label: ({ language }) => LOGS_EDITOR_WORDS[language].logsEditor.name,

@@ -1,48 +1,39 @@
-/** Finds and orders the palette's rows for what is typed. */
-import { type Everyday, everydayWords, type Findable, find, findAnswers } from '../../controls/search.ts';
+/** Merges the commands and the answers that match a query into the one list of the header's search. */
+import type { Match, TextSearch } from '../../controls/search/text-search.ts';
+import type { Answer } from '../../course/search/answer-list.ts';
+import { isNamedBy } from '../../course/search/answers.ts';
 
-export interface Matchable extends Findable {
-  /** The explanation of a search entry; undefined for a command. */
-  readonly detail: string | undefined;
-  readonly aliases: readonly string[];
+export interface CommandRow {
+  /** Rows that give the same command to different nodes share one action. */
+  readonly action: object;
 }
 
-const NO_SYNONYMS: Everyday = { left: [], groups: [] };
+/** A query that asks for an explanation, not for a command. */
+const QUESTION = /^\s*(why|what|when)\s+\S+|为什么.|为何|什么是|是什么/i;
+/** This many answers may come before the commands that match only by a keyword or a synonym. */
+const LEADING_ANSWERS = 3;
 
 /**
- * Commands come before search entries, so that "read" still reads. Only an entry whose whole name is typed comes first.
- * An entry that is found by an alias shows that alias before its name.
+ * A command that the query names comes first, so that typing "crash" and Enter crashes a node. Only an identifier that is spelled out
+ * comes before it. A command is listed near the top for one node only, and for the other nodes at the end.
  */
-export function matches<Row extends Matchable>(rows: readonly Row[], typed: string, synonyms: string): readonly Row[] {
-  const phrase = typed.trim().toLowerCase();
-  const everyday = everydayWords(synonyms);
-  const commands = find(
-    rows.filter(({ detail }) => detail === undefined),
-    typed,
-    everyday,
-  );
-  if (phrase === '') return commands;
-  const all = rows.filter(({ detail }) => detail !== undefined);
-  const entries = findAnswers(all, typed, { ...everyday, groups: [] }).map((row) => ({ row, name: row.name }));
-  const aliases = find(
-    all.flatMap((row) => row.aliases.map((name) => ({ row, name, more: '' }))),
-    typed,
-    NO_SYNONYMS,
-  );
-  const isWhole = ({ name }: { readonly name: string }): boolean => name.toLowerCase() === phrase;
-  // `Put` is the whole name of the function in `kvServer.Put`.
-  const isFunction = ({ name }: { readonly name: string }): boolean => name.toLowerCase().endsWith(`.${phrase}`);
+export function mergedResults<Row extends CommandRow>(
+  query: string,
+  commandSearch: TextSearch<Row>,
+  answers: readonly Match<Answer>[],
+): readonly (Row | Answer)[] {
+  const commands = commandSearch.search(query).filter(({ isComplete }) => isComplete);
+  const distinct = commands.filter((match) => commands.find(({ item }) => item.action === match.item.action) === match);
+  const isQuestion = QUESTION.test(query);
+  const namedCommands = isQuestion ? [] : distinct.filter(({ isLiteral, isInTitle }) => isLiteral && isInTitle);
+  const leadingAnswers = answers.slice(0, LEADING_ANSWERS).filter(({ isLiteral, isPartial }) => isQuestion || (isLiteral && !isPartial));
   const ordered = [
-    ...entries.filter(isWhole),
-    ...commands.map((row) => ({ row, name: row.name })),
-    ...aliases.filter(isWhole),
-    ...aliases.filter(isFunction),
-    ...entries,
-    ...aliases,
+    ...answers.filter(({ item }) => isNamedBy(item, query)),
+    ...namedCommands,
+    ...leadingAnswers,
+    ...distinct,
+    ...answers,
+    ...commands,
   ];
-  const found = new Map<Row, Row>();
-  for (const { row, name } of ordered) {
-    if (!found.has(row)) found.set(row, name === row.name ? row : { ...row, name: `${name} → ${row.name}` });
-  }
-  return [...found.values()];
+  return [...new Set(ordered.map(({ item }) => item))];
 }

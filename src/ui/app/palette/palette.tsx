@@ -1,4 +1,4 @@
-/** The command palette. Its text field is part of the first page, so that nothing typed is lost while the list of actions loads. */
+/** The header's search. Its text field is part of the first page, so that nothing typed is lost while the index loads. */
 
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import frame from '../../controls/dialog.module.css';
@@ -49,7 +49,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
         aria-expanded={hasOptions}
         aria-controls={hasOptions ? 'commands' : undefined}
         aria-activedescendant={activeId}
-        placeholder={palette.find}
+        placeholder={palette.example}
         autoComplete="off"
         value={query.text}
         onChange={(event) => setQuery({ text: event.target.value, moves: 0, isSubmitted: false })}

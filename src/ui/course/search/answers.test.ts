@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { EN, fetchChinese } from '#view/text';
 
-import { findAnswersTo, fullAnswersTo } from './answers.ts';
+import { ALL_CHAPTERS } from '../content/chapters/chapters.ts';
+import { allAnswers } from './answer-list.ts';
+import { findAnswers, fullAnswersTo, withKindFirst } from './answers.ts';
 
 const ZH = await fetchChinese();
 
@@ -9,6 +11,7 @@ test.each([
   ['votes once', 'rule one-vote', EN],
   ['clock skew', 'scenario lease-drift', EN],
   ['commit index persistent', 'section persistence', EN],
+  ['Why does Raft need persistence?', 'section persistence', EN],
   ['时钟 租约', 'scenario lease-drift', ZH],
   ['只投一票', 'rule one-vote', ZH],
 ])('“%s” finds the %s among its first three answers', (query, expected, text) => {
@@ -21,5 +24,48 @@ test('a false belief finds a misconception', () => {
 });
 
 test.each(['leader of the penguin colony orchestra', 'no such thing'])('“%s” has only partial answers', (query) => {
-  expect([findAnswersTo(query, EN).isPartial, fullAnswersTo(query, EN)]).toEqual([true, []]);
+  expect(fullAnswersTo(query, EN)).toEqual([]);
+});
+
+test.each([EN, ZH])('no answer is listed twice, in $language', (text) => {
+  const labels = allAnswers(text, []).map(({ kind, title }) => `${kind} ${title}`);
+  expect(labels.filter((label, place) => labels.indexOf(label) !== place)).toEqual([]);
+});
+
+test.each([EN, ZH])('every section of every chapter is found by its title, in $language', (text) => {
+  const sections = allAnswers(text, []).filter(({ kind }) => kind === 'section');
+  expect(sections).toHaveLength(ALL_CHAPTERS.flatMap(({ parts }) => parts).filter(({ kind }) => kind === 'explanation').length);
+  const isFound = ({ id, title }) => fullAnswersTo(title, text).some((answer) => answer.kind === 'section' && answer.id === id);
+  expect(sections.filter((section) => !isFound(section)).map(({ id }) => id)).toEqual([]);
+});
+
+test.each(['rule', 'scenario'])('a list of the kind %s puts that kind first', (kind) => {
+  expect(withKindFirst(findAnswers('PreVote', EN), kind)[0].item.kind).toBe(kind);
+});
+
+test.each([
+  ['en', 'sharding', 'two-regions'],
+  ['en', 'multi-raft', 'machine-gone'],
+  ['en', 'RequestVote', 'calm-election'],
+  ['en', 'AppendEntries', 'log-replication'],
+  ['en', 'InstallSnapshot', 'follower-far-behind'],
+  ['en', 'kubernetes', 'etcd-put'],
+  ['zh', '分片', 'two-regions'],
+  ['zh', 'RequestVote', 'calm-election'],
+  ['en', 'flow control', 'flow-control'],
+  ['en', 'inflight', 'flow-control'],
+  ['en', 'one-way', 'deaf-leader'],
+  ['en', 'election restriction', 'paper-figure-9'],
+  ['en', 'up-to-date', 'paper-figure-9'],
+  ['en', 'state machine', 'log-replication'],
+  ['en', 'why need prevote', 'disruptive-returner-prevote'],
+  ['en', 'Why is PreVote needed?', 'disruptive-returner-prevote'],
+  ['en', 'what happens if the leader crashes?', 'leader-crash'],
+  ['zh', '为什么需要PreVote？', 'disruptive-returner-prevote'],
+  ['zh', '选举限制', 'paper-figure-9'],
+  ['zh', '单向', 'deaf-leader'],
+  ['zh', '状态机', 'log-replication'],
+])('in %s the scenario list finds “%s”', async (language, typed, id) => {
+  const scenarios = findAnswers(typed, language === 'en' ? EN : ZH).filter(({ item }) => item.kind === 'scenario');
+  expect(scenarios.map(({ item }) => item.id)).toContain(id);
 });

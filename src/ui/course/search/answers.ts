@@ -1,74 +1,81 @@
-/** The search that Compare, the palette and Add a part share. It finds rules, scenarios, misconceptions and sections of the course. */
-import { type CatalogueRule, presetWords } from '#scenario';
+/** The one index that the header's search, the gallery, Compare and Add a part share. */
 import type { Catalogue } from '#view/text';
-import { matchingRules } from '../../compare/rule-search.ts';
-import { type Matches, questionSearch } from '../../controls/question-search.ts';
-import { courseEntries } from '../../files/editing/course-entries.ts';
-import { listedScenarios } from '../../state/library.ts';
-import { ALL_CHAPTERS } from '../content/chapters/chapters.ts';
-import { courseSection } from '../content/chapters/sections.ts';
+import { type Match, TextSearch } from '../../controls/search/text-search.ts';
+import type { SearchEntry } from '../../feature.ts';
+import { type Answer, allAnswers } from './answer-list.ts';
 
-export interface Answer {
-  readonly kind: 'rule' | 'scenario' | 'misconception' | 'section';
-  readonly id: string;
-  readonly title: string;
-  readonly about: string;
+/** An answer that lacks a word of the query is listed if its score is at least this share of the best score. */
+const MIN_SCORE_SHARE = 0.25;
+/** The limit for each kind, so that a list of scenarios is not crowded out by rules. */
+const MAX_ANSWERS_OF_KIND = 16;
+/** A list puts an answer of its own kind first if the answer has at least this share of the best score. */
+const MIN_PREFERRED_SHARE = 0.5;
+/** Among equally good matches, an explanation is more useful than an example, and an identifier is the least useful. */
+const KIND_BOOSTS: Readonly<Record<Answer['kind'], number>> = {
+  section: 1.2,
+  rule: 1.15,
+  misconception: 1.15,
+  scenario: 1,
+  identifier: 0.85,
+};
+const NO_ENTRIES: readonly SearchEntry[] = [];
+
+interface Index {
+  readonly entries: readonly SearchEntry[];
+  readonly search: TextSearch<Answer>;
 }
 
-interface SearchedAnswer extends Answer {
-  readonly keywords: readonly string[];
-  readonly sentences: string;
+const indexes = new WeakMap<Catalogue, Index>();
+
+/** The index is built at the first query, and again if the features' entries have arrived since. */
+function indexFor(text: Catalogue, entries: readonly SearchEntry[]): TextSearch<Answer> {
+  const known = indexes.get(text);
+  if (known?.entries === entries) return known.search;
+  const search = new TextSearch(allAnswers(text, entries), (answer) => ({ ...answer, boost: KIND_BOOSTS[answer.kind] }), text.top.synonyms);
+  indexes.set(text, { entries, search });
+  return search;
 }
 
-const searches = new WeakMap<Catalogue, (query: string) => Matches<Answer>>();
+/** Returns the matches, the best first. An identifier whose name or alias is the whole query comes before all others. */
+export function findAnswers(query: string, text: Catalogue, entries = NO_ENTRIES): readonly Match<Answer>[] {
+  if (query.trim() === '') return [];
+  const matches = indexFor(text, entries).search(query);
+  const minScore = MIN_SCORE_SHARE * (matches[0]?.score ?? 0);
+  const named = matches.filter(({ item }) => isNamedBy(item, query));
+  const aliased = matches.filter(({ item }) => aliasFor(item, query) !== undefined);
+  const listed = [...new Set([...named, ...aliased, ...matches.filter(({ score, isComplete }) => isComplete || score >= minScore)])];
+  return listed.filter(
+    ({ item }, place) => listed.slice(0, place).filter((each) => each.item.kind === item.kind).length < MAX_ANSWERS_OF_KIND,
+  );
+}
 
-/** Rules come first, unless they match only a part of the question and something else matches all of it. */
-export function findAnswersTo(query: string, text: Catalogue): Matches<Answer> {
-  const search =
-    searches.get(text) ?? questionSearch([...scenarios(text), ...misconceptions(text), ...sections(text)], (each) => each, 'coverage');
-  searches.set(text, search);
-  const { items, isPartial } = matchingRules(query, text.language);
-  const rules = items.map((rule) => ruleAnswer(rule, text));
-  const others = search(query);
-  const hasRule = rules.length > 0 && !isPartial;
-  const hasOther = others.items.length > 0 && !others.isPartial;
-  if (hasRule) return { items: [...rules, ...(hasOther ? others.items : [])], isPartial: false };
-  return hasOther ? { items: [...others.items, ...rules], isPartial: false } : { items: [...rules, ...others.items], isPartial: true };
+/** Moves the good matches of one kind to the front. */
+export function withKindFirst(matches: readonly Match<Answer>[], kind: Answer['kind']): readonly Match<Answer>[] {
+  const minScore = MIN_PREFERRED_SHARE * Math.max(...matches.map(({ score }) => score));
+  const hasFullMatch = matches.some(({ isPartial }) => !isPartial);
+  const preferred = matches.filter(({ item, score, isPartial }) => item.kind === kind && score >= minScore && !(isPartial && hasFullMatch));
+  return [...new Set([...preferred, ...matches])];
 }
 
 /** For a list that has its own matches by name, and no room to say that an answer is only partial. */
 export function fullAnswersTo(query: string, text: Catalogue): readonly Answer[] {
-  if (query.trim() === '') return [];
-  const { items, isPartial } = findAnswersTo(query, text);
-  return isPartial ? [] : items;
+  return findAnswers(query, text).flatMap(({ item, isPartial }) => (isPartial ? [] : item));
 }
 
-function ruleAnswer(rule: CatalogueRule, { language }: Catalogue): Answer {
-  return { kind: 'rule', id: rule.id, title: rule[language].title, about: rule[language].consequence };
+export function isNamedBy({ entry }: Answer, query: string): boolean {
+  return entry?.name.toLowerCase() === query.trim().toLowerCase();
 }
 
-function scenarios(text: Catalogue): readonly SearchedAnswer[] {
-  return listedScenarios(text).map(({ id, title, summary, more }) => {
-    const keywords = [id, summary, presetWords(id, 'en')?.title ?? ''];
-    return { kind: 'scenario', id, title, about: summary, keywords, sentences: more };
-  });
+/** Returns the alias that the query spells out. `Put` is enough for `kvServer.Put`. */
+function aliasFor({ entry }: Answer, query: string): string | undefined {
+  return entry?.aliases?.find((alias) => `.${alias.toLowerCase()}`.endsWith(`.${query.trim().toLowerCase()}`));
 }
 
-function misconceptions(text: Catalogue): readonly SearchedAnswer[] {
-  const entries = courseEntries(text, ['misconceptions'], () => {});
-  return entries.map(({ id, title, about }) => ({ kind: 'misconception', id, title, about, keywords: [about], sentences: '' }));
-}
-
-function sections({ course: words, language }: Catalogue): readonly SearchedAnswer[] {
-  return ALL_CHAPTERS.flatMap((chapter) =>
-    chapter.parts
-      .filter(({ kind }) => kind === 'explanation')
-      .map(({ id }): SearchedAnswer => {
-        const { title, problem, rule, reason } = courseSection(id, language);
-        const sentences = [problem, rule, reason].join(' ');
-        const terms = sentences.match(/\*\*.+?\*\*|`.+?`/g) ?? [];
-        const keywords = [...terms, rule, courseSection(id, 'en').title];
-        return { kind: 'section', id, title, about: words.chapters[chapter.id].title, keywords, sentences };
-      }),
-  );
+/** Returns the title with the answer's kind. An identifier that was found by an alias shows that alias before its name. */
+export function answerLabel(answer: Answer, query: string, { compare }: Catalogue): string {
+  const { kind, title } = answer;
+  if (kind === 'rule') return compare.whyRule(title);
+  if (kind !== 'identifier') return compare.found[kind](title);
+  const alias = isNamedBy(answer, query) ? undefined : aliasFor(answer, query);
+  return alias === undefined ? title : `${alias} → ${title}`;
 }

@@ -1,20 +1,27 @@
-/** Gives the dialog of Compare the shared search, which knows the course too. */
-import type { ReactNode } from 'react';
+/** Gives the dialog of Compare the shared search, with rules first. */
+import { type ReactNode, useCallback } from 'react';
 import { ChoiceDialog, type Search } from '../../compare/choice-dialog.tsx';
 import type { DialogProps } from '../../feature.ts';
-import { findAnswersTo } from './answers.ts';
+import { answerLabel, findAnswers, withKindFirst } from './answers.ts';
 import { canOpenAnswer, openAnswer } from './open-answer.ts';
+import { useSearchEntries } from './search-entries.ts';
 
-const search: Search = (query, session, text) => {
-  const { items, isPartial } = findAnswersTo(query, text);
-  const results = items.filter(canOpenAnswer).map((answer) => ({
-    title: answer.kind === 'rule' ? answer.title : text.compare.found[answer.kind](answer.title),
-    about: answer.about,
-    open: () => openAnswer(session, text, answer),
-  }));
-  return { items: results, isPartial };
-};
+const MAX_RESULTS = 10;
 
 export function SearchingChoiceDialog(props: DialogProps): ReactNode {
+  const entries = useSearchEntries(true);
+  const search = useCallback<Search>(
+    (query, session, text) => {
+      const available = findAnswers(query, text, entries).filter(({ item }) => canOpenAnswer(item));
+      const matches = withKindFirst(available, 'rule').slice(0, MAX_RESULTS);
+      const items = matches.map(({ item }) => ({
+        title: item.kind === 'rule' ? item.title : answerLabel(item, query, text),
+        about: item.about,
+        open: () => openAnswer(session, text, item),
+      }));
+      return { items, isPartial: matches.every(({ isPartial }) => isPartial) };
+    },
+    [entries],
+  );
   return <ChoiceDialog {...props} search={search} />;
 }

@@ -4,18 +4,19 @@ import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
 import { openRule } from '../../compare/open-rule.ts';
 import { canCoverPage, coverPage } from '../../state/cover.ts';
-import { openLesson } from '../../state/open-lesson.ts';
+import { allowsComparison, openedLesson, openLesson } from '../../state/open-lesson.ts';
 import { isPresenting } from '../../state/presenting.ts';
 import { ALL_CHAPTERS } from '../content/chapters/chapters.ts';
 import { openChapter } from '../lesson/continue-chapter.tsx';
-import type { Answer } from './answers.ts';
+import type { Answer } from './answer-list.ts';
 
-/** An embed shows only runs. */
+/** An embed shows only runs. A rule or a misconception could give away the answer of a challenge. */
 export function canOpenAnswer({ kind }: Answer): boolean {
-  return canCoverPage() || kind === 'rule' || kind === 'scenario';
+  if ((kind === 'rule' || kind === 'misconception') && !allowsComparison(openedLesson())) return false;
+  return canCoverPage() || (kind !== 'section' && kind !== 'misconception');
 }
 
-export async function openAnswer(session: Session, text: Catalogue, { kind, id }: Answer): Promise<void> {
+export async function openAnswer(session: Session, text: Catalogue, { kind, id, entry }: Answer): Promise<void> {
   switch (kind) {
     case 'rule': {
       const rule = ruleById(id);
@@ -23,6 +24,8 @@ export async function openAnswer(session: Session, text: Catalogue, { kind, id }
     }
     case 'scenario':
       return openScenario(session, id);
+    case 'identifier':
+      return entry?.open(session);
     case 'misconception':
       return openLesson({ kind: 'misconceptions', id });
     case 'section': {

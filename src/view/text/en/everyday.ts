@@ -1,13 +1,11 @@
 /**
- * English: what people type when they search, other than the words that the page uses (docs/terminology.md). Groups of words that mean the same; the
- * first group is left out of what is typed.
+ * English: what people type when they search, other than the words that the page uses (docs/terminology.md). Groups of words that mean the same.
  */
 export const EVERYDAY_EN = [
-  'a, an, the, to, of, in, on, my, i, is, do, does, how, what, can',
   'crash, kill, die, dead, fail, failure, failover, shut down, power, outage, restart, reboot',
   'partition, part, cut, isolate, split brain, disconnect, network, two leaders, netsplit',
   'heal, reconnect, join, repair, fix',
-  'client, write, put, set, store, value, request, propose, etcdctl',
+  'write, client, put, set, store, value, request, propose, etcdctl',
   'read, get, query, linearizable, stale, readindex',
   'pause, freeze, suspend, hang, stall, resume, continue, gc',
   'transfer, leadership, hand over, step down, timeoutnow',
@@ -18,6 +16,7 @@ export const EVERYDAY_EN = [
   'member, membership, voter, learner, machine, server, add, configuration, scale, reconfiguration, confchange',
   'remove, delete',
   'majority, quorum',
+  'persist, durable, stable storage, save',
   'picture, png, svg, image, screenshot, photo, print',
   'video, film, movie, mp4, gif, webm, animation, recording',
   'file, export, save, download, trace, json, csv, import, open, upload',

@@ -79,7 +79,7 @@ export const ACTIONS_EN = {
   inside: 'Look inside the selected node',
   scenarios: 'All scenarios',
   present: 'Present',
-  palette: 'Find a command',
+  palette: 'Search',
   help: 'Keyboard shortcuts',
   deselect: 'Deselect',
   node: 'Select node 1',

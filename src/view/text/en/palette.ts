@@ -1,10 +1,11 @@
-/** English: the command palette. */
+/** English: the header's search. */
 export const PALETTE_EN = {
-  title: 'Commands',
-  find: 'Find a command',
-  nothing: 'No matching command',
-  count: (count: number): string => (count === 1 ? '1 command' : `${count} commands`),
+  title: 'Search',
+  tooltip: (key: string): string => `Search scenarios, rules, the course and commands${key === '' ? '' : ` (${key})`}`,
+  find: 'Search for',
+  example: 'A question, a term or a command',
+  nothing: 'No results',
+  count: (count: number): string => (count === 1 ? '1 result' : `${count} results`),
   panel: (name: string): string => `Panel: ${name}`,
   theme: (name: string): string => `Colours: ${name}`,
-  scenario: (name: string): string => `Scenario: ${name}`,
 };

@@ -12,6 +12,7 @@ export const TOP_EN = {
   gallery: {
     title: 'Scenarios',
     find: 'Find a scenario',
+    others: 'Other results',
     example: 'Try: two leaders, stale read, lost disk',
     count: (count: number) => (count === 0 ? 'No matching scenario' : count === 1 ? '1 scenario' : `${count} scenarios`),
     open: 'Currently open:',

@@ -80,7 +80,7 @@ export const ACTIONS_ZH: Words<typeof ACTIONS_EN> = {
   inside: '查看所选节点的内部',
   scenarios: '全部场景',
   present: '演示',
-  palette: '查找命令',
+  palette: '搜索',
   help: '键盘快捷键',
   deselect: '取消选择',
   node: '选择节点 1',

@@ -1,9 +1,12 @@
 /** The questions are our own wordings of those that students ask in public forums and issue trackers. */
 import { expect, test } from 'vitest';
 import { RULE_CATALOGUE } from '#scenario';
-import { matchingRules } from './rule-search.ts';
+import { EN, fetchChinese } from '#view/text';
+import { findAnswers } from './answers.ts';
 
-const idsFor = (query, language = 'en') => matchingRules(query, language).items.map(({ id }) => id);
+const TEXTS = { en: EN, zh: await fetchChinese() };
+const rulesFor = (query, language = 'en') => findAnswers(query, TEXTS[language]).filter(({ item }) => item.kind === 'rule');
+const idsFor = (query, language = 'en') => rulesFor(query, language).map(({ item }) => item.id);
 
 test.each([
   ['Why does Raft use randomized timeout values?', 'random-timeouts'],
@@ -61,7 +64,7 @@ test.each([
   ['Why are the election timeouts randomized?', false],
   ['maxinfl', false],
 ])('whether “%s” is matched only in part: %s', (question, isPartial) => {
-  expect(matchingRules(question, 'en').isPartial).toBe(isPartial);
+  expect(rulesFor(question).every((match) => match.isPartial)).toBe(isPartial);
 });
 
 test('words that no rule has find nothing', () => {

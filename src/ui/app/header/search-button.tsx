@@ -1,0 +1,40 @@
+/** The header's way to the search. */
+import { type ReactNode, useEffect } from 'react';
+import { useWrittenKey } from '../../actions/keys/bindings.ts';
+import { shortcutOf } from '../../actions/keys/shortcut-of.ts';
+import { Button } from '../../controls/button.tsx';
+import { Icon } from '../../controls/icon.tsx';
+import type { FeatureScreen } from '../../feature.ts';
+import { useText } from '../../session-context.tsx';
+import { openDialog } from '../../state/page-dialogs.ts';
+import styles from './top-bar.module.css';
+
+export function SearchButton({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const { palette } = useText();
+  const key = useWrittenKey()('palette');
+  // A screen with a run listens to all the shortcuts, including this one.
+  useEffect(() => {
+    if (screen.showsRun) return;
+    window.addEventListener('keydown', openOnShortcut);
+    return () => window.removeEventListener('keydown', openOnShortcut);
+  }, [screen]);
+  return (
+    <Button
+      kind="plain"
+      className={styles.search}
+      label={palette.title}
+      title={palette.tooltip(key)}
+      aria-haspopup="dialog"
+      onClick={() => openDialog('palette')}
+    >
+      <Icon name="search" />
+      <span className={styles.word}>{palette.title}</span>
+    </Button>
+  );
+}
+
+function openOnShortcut(event: KeyboardEvent): void {
+  if (shortcutOf(event) !== 'palette') return;
+  event.preventDefault();
+  openDialog('palette');
+}

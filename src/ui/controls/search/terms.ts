@@ -1,0 +1,71 @@
+/** Splits texts and queries into the terms of the search index. */
+import { stemmer } from 'stemmer';
+
+/** Words that say nothing about the subject of a question. */
+const STOP_WORDS = new Set(
+  (
+    'a an and are as at be because been before but by can cannot could did do does doesn don for from happen happens has have how if in ' +
+    'into is isn it its just me must my necessary need needed needs not of on only or raft require required rule s should shouldn so t ' +
+    'than that the their them then there they this to use uses was we what when where which who why will with without would you ' +
+    'about actually algorithm also always anyway correctly each exactly explain i mean means protocol really scenario still vs work works'
+  ).split(' '),
+);
+const CHINESE_STOP_WORDS = /为什么|为何|什么|怎么办|怎么样|怎么|怎样|如何|需要|必须|是否|可以|一个|时候|[的了吗呢是会]/g;
+
+const HAN = /\p{Script=Han}/u;
+const TOKEN = /\p{Script=Han}+|[a-z0-9]+/giu;
+/** The places at which an identifier such as `MsgAppResp` divides into words. */
+const CAMEL_CASE_BOUNDARY = /(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/;
+
+export interface Word {
+  /** The word as it was written, in lower case. */
+  readonly spelling: string;
+  readonly stem: string;
+  /** The stems of an identifier's words. An ordinary word has only its own stem. */
+  readonly parts: readonly string[];
+}
+
+export function isChinese(text: string): boolean {
+  return HAN.test(text);
+}
+
+/** The stem of "settings" would be "set", which is a synonym of "write". */
+function stemOf(word: string): string {
+  return word.toLowerCase() === 'settings' ? 'settings' : stemmer(word);
+}
+
+/** Chinese has no spaces between words, so every two adjacent characters count as a word. */
+function wordsOfToken(token: string): readonly Word[] {
+  if (!isChinese(token)) {
+    const parts = token.split(CAMEL_CASE_BOUNDARY).map(stemOf);
+    return [{ spelling: token.toLowerCase(), stem: stemOf(token), parts }];
+  }
+  const pairs = Array.from({ length: Math.max(1, token.length - 1) }, (_, start) => token.slice(start, start + 2));
+  return pairs.map((pair) => ({ spelling: pair, stem: pair, parts: [pair] }));
+}
+
+/** Returns a function that splits texts into words. It remembers each token, because stemming is the slowest part of indexing. */
+export function wordSplitter(): (text: string) => readonly Word[] {
+  const known = new Map<string, readonly Word[]>();
+  return (text) =>
+    (text.match(TOKEN) ?? []).flatMap((token) => {
+      const words = known.get(token) ?? wordsOfToken(token);
+      known.set(token, words);
+      return words;
+    });
+}
+
+export function withoutStopWords(text: string): string {
+  return text.replace(CHINESE_STOP_WORDS, ' ').replace(TOKEN, (token) => (STOP_WORDS.has(token.toLowerCase()) ? '' : token));
+}
+
+/** Returns a term for every two adjacent English words, so that "split vote" is found as a phrase, and "read index" finds `ReadIndex`. */
+export function phrasesOf(words: readonly Word[]): readonly string[] {
+  const stems = words.flatMap(({ parts }) => parts).filter((stem) => !isChinese(stem));
+  return stems.slice(1).map((stem, previous) => `+${stems[previous]}+${stem}`);
+}
+
+/** Returns the terms under which a word is indexed. Its spelling lets unfinished and misspelled words find it. */
+export function termsOf({ spelling, stem, parts }: Word): readonly string[] {
+  return [...new Set([spelling, stem, ...parts])];
+}

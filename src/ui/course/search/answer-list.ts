@@ -1,0 +1,83 @@
+/** Everything that the search can find, apart from commands. */
+import { presetSource, presetWords, RULE_CATALOGUE } from '#scenario';
+import type { Catalogue, Language } from '#view/text';
+import type { Searchable } from '../../controls/search/text-search.ts';
+import type { SearchEntry } from '../../feature.ts';
+import { courseEntries } from '../../files/editing/course-entries.ts';
+import { listedScenarios } from '../../state/library.ts';
+import { ALL_CHAPTERS, chapterNumber, listedEditionOf } from '../content/chapters/chapters.ts';
+import { courseSection } from '../content/chapters/sections.ts';
+
+export interface Answer extends Searchable {
+  readonly kind: 'rule' | 'scenario' | 'misconception' | 'section' | 'identifier';
+  readonly id: string;
+  /** The line that a list shows below the title. */
+  readonly about: string;
+  /** The feature's entry, if the answer is an identifier. */
+  readonly entry?: SearchEntry;
+}
+
+export function allAnswers(text: Catalogue, entries: readonly SearchEntry[]): readonly Answer[] {
+  return [...sections(text), ...rules(text), ...scenarios(text), ...misconceptions(text), ...identifiers(text, entries)];
+}
+
+/** Chinese questions often use English terms, so an answer is also found by its title in the other language. */
+function otherLanguage(language: Language): Language {
+  return language === 'en' ? 'zh' : 'en';
+}
+
+function rules({ language }: Catalogue): readonly Answer[] {
+  return RULE_CATALOGUE.map((rule) => {
+    const { title, situation, consequence, results, sides } = rule[language];
+    const keywords = [rule.en.keywords, rule[language].keywords].flatMap((list) => list.split(/[,，]/));
+    return {
+      kind: 'rule',
+      id: rule.id,
+      title,
+      about: consequence,
+      keywords: [...new Set(keywords), rule[otherLanguage(language)].title],
+      sentences: [situation, consequence, ...results, sides[1]].join(' '),
+    };
+  });
+}
+
+function scenarios(text: Catalogue): readonly Answer[] {
+  return listedScenarios(text).map(({ id, chapter, title, summary, scenes }) => ({
+    kind: 'scenario',
+    id,
+    title,
+    about: summary,
+    keywords: [id, summary, presetWords(id, otherLanguage(text.language))?.title ?? ''],
+    sentences: [text.library.chapters[chapter], ...scenes, ...(presetSource(id)?.sceneNotes(text.language) ?? [])].join(' '),
+  }));
+}
+
+function misconceptions(text: Catalogue): readonly Answer[] {
+  return courseEntries(text, ['misconceptions'], () => {})
+    .filter(({ id }) => listedEditionOf(id) === id)
+    .map(({ id, title, about }) => ({ kind: 'misconception', id, title, about, keywords: [about], sentences: '' }));
+}
+
+/** A section's keywords are the terms that it sets in bold or as code. */
+function sections({ course: words, language }: Catalogue): readonly Answer[] {
+  return ALL_CHAPTERS.flatMap((chapter) =>
+    chapter.parts
+      .filter(({ kind }) => kind === 'explanation')
+      .map(({ id }): Answer => {
+        const { title, problem, rule, reason } = courseSection(id, language);
+        const chapterTitle = words.chapters[chapter.id].title;
+        const sentences = [problem, rule, reason].join(' ');
+        const terms = new Set(sentences.match(/\*\*.+?\*\*|`.+?`/g));
+        const keywords = [id, chapterTitle, ...terms, rule, courseSection(id, otherLanguage(language)).title];
+        return { kind: 'section', id, title, about: words.inChapter(chapterNumber(chapter), chapterTitle), keywords, sentences };
+      }),
+  );
+}
+
+function identifiers({ language }: Catalogue, entries: readonly SearchEntry[]): readonly Answer[] {
+  return entries.map((entry) => {
+    const { name, aliases = [], explanation } = entry;
+    const about = explanation[language];
+    return { kind: 'identifier', id: name, title: name, about, keywords: [about], sentences: aliases.join(' '), entry };
+  });
+}
