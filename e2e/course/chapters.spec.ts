@@ -2,6 +2,7 @@
 import { sampleOf } from '#testkit/sample';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { presentOwnLecture } from '../support/own-lecture.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -29,8 +30,8 @@ test('every picture of a chapter is drawn, and fits a phone', async ({ page }) =
 test('a picture opens both runs, and Back returns to it', async ({ page }) => {
   await page.goto('./#learn?chapter=commit-rule');
   await expectDrawn(page);
-  const picture = page.locator('[data-picture="commit-rule-counted"]');
-  await picture.getByRole('link', { name: 'Open both runs' }).click();
+  const picture = page.locator('[data-pair="commit-rule"]');
+  await picture.getByRole('link').click();
   await expect(page.locator('[data-part="picture"] div[data-side="1"]').first()).toBeVisible();
   await expect(page.getByRole('main')).toContainText('Leader completeness');
   await new ClusterPage(page).settled();
@@ -45,9 +46,9 @@ for (const [width, height] of [
   test(`a picture opens its story or its run, and leads back to the picture after a reload, at ${width} pixels`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./#learn?chapter=clients');
-    const picture = page.locator('[data-picture="without-read-index"]');
-    await picture.evaluate((figure) => figure.scrollIntoView({ block: 'center' }));
-    await picture.getByRole('link').click();
+    const picture = page.locator('[data-pair="with-read-index"]').getByRole('link');
+    await picture.evaluate((link) => link.scrollIntoView({ block: 'center' }));
+    await picture.click();
     await expect(page.getByRole('main')).toContainText('Node 1 has committed x=1, and is then cut off.');
     await new ClusterPage(page).settled();
     await page.reload();
@@ -93,14 +94,13 @@ test('both pictures of a comparison show what their captions name', async ({ pag
   await expect(page.locator('[data-picture="without-election-restriction"] img')).toHaveAttribute('src', /x%3D2/);
 });
 
-test('a slide shows its rule beside both runs', async ({ page }) => {
+test('a user’s slide shows its rule beside both runs', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await page.goto('./#?screen=present&from=lecture&unit=safety&item=7');
-  await expect(page.getByRole('heading', { name: 'The commit rule' })).toBeVisible();
+  await presentOwnLecture(page, 1);
   await page.keyboard.press('ArrowDown');
   await expectDrawn(page);
   const captions = page.locator('[data-slide] figcaption');
-  await expect(captions).toHaveText([/No node has applied anything/, /node 5 has applied x\s=\s3/]);
+  await expect(captions).toHaveText([/denies its vote/, /has won/]);
   for (const caption of await captions.all()) await expect(caption).toBeInViewport({ ratio: 1 });
 });
 
@@ -146,7 +146,7 @@ test('Back returns to a picture above the activity from which the reader had con
   await page.goto('./#learn?chapter=membership&after=12-restored-backup');
   await expect(page.locator('a[href$="/12-restored-backup"]')).toBeInViewport();
   await expectDrawn(page);
-  const link = page.getByRole('link', { name: 'Open both runs' }).first();
+  const link = page.locator('[data-pair]').getByRole('link');
   await link.click();
   await expect(page).toHaveURL(/versus=/);
   await page.goBack();

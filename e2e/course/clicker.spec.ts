@@ -1,17 +1,12 @@
 /** A lecturer gives the second lecture with only the keys of a clicker. */
 import { ruleById, scenesOfRule } from '#scenario';
+import { presentOwnLecture } from '../support/own-lecture.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
 const LAST_PART = 16;
-const RULES_BY_PART = {
-  2: ['append-only'],
-  4: ['election-restriction', 'last-term'],
-  7: ['own-term-commit'],
-  11: ['saved-term', 'saved-vote'],
-  13: ['fsync'],
-};
+const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8: 'own-term-commit', 12: 'saved-vote' };
 
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
 const partNumber = (page, part) => page.getByText(`Part ${part} of `);
@@ -22,50 +17,85 @@ const expectSituation = (page, id) => expect(headline(page)).toHaveText(scenesOf
 
 /** Describes the stop of a lesson or a text slide, once the run has come to rest there. */
 async function shownStop(page) {
-  await expect(page.locator('[data-stop], [data-slide]').first()).toBeVisible();
+  await expect(page.locator('[data-stop], [data-slide], [data-part="compared-words"]').filter({ visible: true }).first()).toBeVisible();
   await expect(page.locator('[data-settled="false"]')).toHaveCount(0, { timeout: 30_000 });
+  if (page.url().includes('#rule-')) return 'a story';
   return page
     .locator('[data-stop], [data-slide] h2, [data-slide] [aria-current="true"], [data-slide] strong')
     .evaluateAll((all) => all.map((element) => element.dataset.stop ?? element.textContent).join());
 }
 
+async function pageThroughStory(page, id) {
+  for (const scene of scenesOfRule(ruleById(id))) {
+    await expect(headline(page)).toHaveText(headlineOf(scene));
+    await page.keyboard.press('PageDown');
+  }
+}
+
+test('a demonstration ends with its story, and Page Up takes back one press too many', { tag: '@ci' }, async ({ page }) => {
+  await openPart(page, 12);
+  await expect(page.getByText('Which of these has it forgotten?')).toBeVisible();
+  await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('The log survives').first()).toBeVisible();
+  await shownStop(page);
+  await page.keyboard.press('PageDown');
+  await pageThroughStory(page, 'saved-vote');
+  await expect(partNumber(page, 13)).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(headline(page)).toHaveText(scenesOfRule(ruleById('saved-vote')).at(-1).en.headline);
+  await page.reload();
+  await expect(headline(page)).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(partNumber(page, 13)).toBeVisible();
+});
+
+test('a built-in slide shows its picture before its story, which Esc skips', async ({ page }) => {
+  await openPart(page, 10, 'practice');
+  await expect(page.locator('[data-picture="with-read-index"]')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expectSituation(page, 'read-index');
+  await page.keyboard.press('Escape');
+  await expect(partNumber(page, 10)).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(partNumber(page, 11)).toBeVisible();
+});
+
 test('Page Down alone gives the lecture, and shows each of its rules on the way', async ({ page }) => {
   test.setTimeout(600_000);
   await openPart(page, 0);
   await expect(page.getByRole('heading', { name: /^Raft 2/ })).toBeVisible();
+  const told = {};
   for (let part = 1; part <= LAST_PART; part++) {
     while (!(await partNumber(page, part).isVisible())) {
       const before = await shownStop(page);
       await page.keyboard.press('PageDown');
       await expect.poll(() => shownStop(page), { timeout: 40_000, intervals: [100] }).not.toBe(before);
-    }
-    for (const id of RULES_BY_PART[part] ?? []) {
-      for (const scene of scenesOfRule(ruleById(id))) {
-        await page.keyboard.press('PageDown');
-        await expect(headline(page)).toHaveText(headlineOf(scene));
-      }
-      await page.keyboard.press('PageDown');
+      const id = /#rule-([a-z-]+)/.exec(page.url())?.[1];
+      if (id === undefined) continue;
+      told[part - 1] = id;
+      await pageThroughStory(page, id);
       await expect(partNumber(page, part)).toBeVisible();
     }
   }
+  expect(told).toEqual(STORY_AFTER_PART);
   await expect(page.getByRole('heading', { name: 'Summary' })).toBeVisible();
 });
 
 test('a lecturer skips one story or all the others, also after a reload', async ({ page }) => {
-  await openPart(page, 5, 'elections');
-  await expect(partNumber(page, 5)).toBeVisible();
-  for (const id of ['heartbeat-timer', 'step-down']) {
+  await presentOwnLecture(page, 2);
+  for (const id of ['step-down', 'lower-term']) {
     await page.keyboard.press('ArrowRight');
     await expectSituation(page, id);
     await page.reload();
     await expectSituation(page, id);
     await page.keyboard.press('Escape');
-    await expect(partNumber(page, 5)).toBeVisible();
+    await expect(partNumber(page, 2)).toBeVisible();
   }
   for (const [key, part] of [
-    ['ArrowDown', 6],
-    ['PageUp', 5],
-    ['PageDown', 6],
+    ['ArrowDown', 3],
+    ['PageUp', 2],
+    ['PageDown', 3],
   ]) {
     await page.keyboard.press(key);
     await expect(partNumber(page, part)).toBeVisible();
@@ -83,8 +113,7 @@ test('↓ skips to the next proof, and from the last one to the next part', asyn
 
 test('a picture that answers a story appears after that story, or when ↓ skips it', async ({ page }) => {
   const picture = page.locator('[data-picture="without-election-restriction"]');
-  await openPart(page, 4);
-  await expect(partNumber(page, 4)).toBeVisible();
+  await presentOwnLecture(page, 1);
   await expect(picture).toBeHidden();
   await page.keyboard.press('PageDown');
   await expectSituation(page, 'election-restriction');
@@ -92,14 +121,14 @@ test('a picture that answers a story appears after that story, or when ↓ skips
   await expect(picture).toBeVisible();
 
   await page.reload();
-  await expect(partNumber(page, 4)).toBeVisible();
+  await expect(partNumber(page, 1)).toBeVisible();
   await expect(picture).toBeHidden();
   await page.keyboard.press('ArrowDown');
   await expect(picture).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(partNumber(page, 5)).toBeVisible();
+  await expect(partNumber(page, 2)).toBeVisible();
 
-  await page.goto('./#lecture?unit=safety&item=4');
+  await page.goto(`./#lecture?${/lecture=[^&]+/.exec(page.url())[0]}&item=1`);
   await expect(picture).toBeVisible();
 });
 
@@ -146,28 +175,27 @@ test('a presented run offers its rules under More, in which a command can be und
 });
 
 test('Page Up takes back one press too many, into a story and out of it', async ({ page }) => {
-  const scenes = scenesOfRule(ruleById('own-term-commit'));
-  await openPart(page, 7);
-  await expect(partNumber(page, 7)).toBeVisible();
+  const scenes = scenesOfRule(ruleById('election-restriction'));
+  await presentOwnLecture(page, 1);
   await page.keyboard.press('PageDown');
-  await expectSituation(page, 'own-term-commit');
+  await expectSituation(page, 'election-restriction');
   await page.keyboard.press('PageUp');
-  await expect(partNumber(page, 7)).toBeVisible();
+  await expect(partNumber(page, 1)).toBeVisible();
   await expect(page.locator('[data-picture]')).toHaveCount(0);
   for (const scene of scenes) {
     await page.keyboard.press('PageDown');
-    await expect(headline(page)).toHaveText(headlineOf(scene));
+    await expect(headline(page)).toHaveText(scene.en.headline);
   }
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-picture]')).toHaveCount(2);
   for (const scene of scenes.toReversed()) {
     await page.keyboard.press('PageUp');
-    await expect(headline(page)).toHaveText(headlineOf(scene));
+    await expect(headline(page)).toHaveText(scene.en.headline);
   }
-  for (const part of [7, 6]) {
-    await page.keyboard.press('PageUp');
-    await expect(partNumber(page, part)).toBeVisible();
-  }
+  await page.keyboard.press('PageUp');
+  await expect(partNumber(page, 1)).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('heading', { name: 'Voting' })).toBeVisible();
 });
 
 test('a proof keeps its line under a rule, also after a reload', async ({ page }) => {
@@ -195,7 +223,6 @@ for (const [unit, parts] of Object.entries({
     for (const part of parts) {
       await openPart(page, part, unit);
       await expect(partNumber(page, part)).toBeVisible();
-      if ((await page.locator('[data-picture]').count()) === 0) await page.keyboard.press('ArrowDown');
       await expect(page.locator('[data-picture]').first()).toBeVisible();
       const size = await page.locator('[data-slide="slide"]').evaluate((slide) => Number.parseFloat(getComputedStyle(slide).fontSize));
       expect.soft(size, `part ${part}`).toBeGreaterThanOrEqual(20);
@@ -204,15 +231,15 @@ for (const [unit, parts] of Object.entries({
 }
 
 test('Page Up neither opens a skipped story nor skips one that is due', async ({ page }) => {
-  await openPart(page, 4);
+  await presentOwnLecture(page, 1);
   await page.getByRole('link', { name: 'later term wins' }).click();
   await expectSituation(page, 'last-term');
   await page.keyboard.press('PageUp');
-  await expect(partNumber(page, 4)).toBeVisible();
+  await expect(partNumber(page, 1)).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectSituation(page, 'election-restriction');
   await page.keyboard.press('Escape');
-  await expect(partNumber(page, 4)).toBeVisible();
+  await expect(partNumber(page, 1)).toBeVisible();
   await page.keyboard.press('PageUp');
-  await expect(partNumber(page, 3)).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Voting' })).toBeVisible();
 });

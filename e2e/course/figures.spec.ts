@@ -3,6 +3,7 @@ import { expectNoViolation } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 
 const button = (parent, name) => parent.getByRole('button', { name, exact: true });
+const line = (parent, number) => parent.getByRole('button', { name: new RegExp(`^Line ${number} `) });
 const colorOf = (locator) => locator.evaluate((element) => getComputedStyle(element).color);
 const pageHeight = (page) => page.getByRole('main').evaluate((main) => main.scrollHeight);
 
@@ -11,9 +12,9 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#learn?chapter=consensus');
   const proof = page.getByRole('figure', { name: 'Proof: Majorities overlap' });
-  await button(proof, 'Line 1').click();
+  await line(proof, 1).click();
   await expect(proof).toContainText('Not quite. Line 1 is not affected.');
-  await button(proof, 'Line 2').click();
+  await line(proof, 2).click();
   await expect(proof.getByRole('img', { name: 'done, but not all at the first try' })).toBeVisible();
   const height = await pageHeight(page);
 
@@ -101,11 +102,11 @@ test('a proof’s question at the bottom of the screen shows its feedback, and m
   await page.goto('./#learn?chapter=consensus');
   const question = page.getByRole('group', { name: /Which is the first line/ });
   await question.evaluate((group) => group.scrollIntoView({ block: 'end' }));
-  await button(question, 'Line 1').click();
+  await line(question, 1).click();
   const mistake = question.getByText('Not quite.');
   await expect(mistake).toBeInViewport({ ratio: 1 });
-  await expect(button(question, 'Line 1')).toHaveCSS('border-color', await colorOf(mistake));
-  await button(question, 'Line 2').click();
+  await expect(line(question, 1)).toHaveCSS('border-color', await colorOf(mistake));
+  await line(question, 2).click();
   await expect(question.getByRole('link')).toBeInViewport({ ratio: 1 });
 });
 
@@ -120,10 +121,43 @@ test('a double click on the last Next does not replay the run', async ({ page })
   await expect(run).toContainText('1 of 4');
 });
 
-test('a link to a rule’s story has the colour of the chapter’s other links', async ({ page }) => {
-  await page.goto('./#learn?chapter=consensus');
-  const color = await colorOf(page.getByRole('link', { name: 'All chapters' }));
-  await expect(page.getByRole('link', { name: 'See why' }).first()).toHaveCSS('color', color);
+test('a proof asks one question at a time, whose choices quote its lines', async ({ page }) => {
+  await page.goto('./#learn?chapter=commit-rule');
+  const questions = page.getByRole('figure', { name: 'Proof: Leader Completeness' }).getByRole('group');
+  await expect(questions).toHaveCount(1);
+  await expect(line(questions, 5)).toContainText('By the election restriction');
+  await line(questions, 5).dblclick({ delay: 150 });
+  await expect(questions).toHaveCount(2);
+  await expect(questions.first().getByRole('button')).toHaveCount(1);
+  await expect(questions.last().getByRole('button', { pressed: false })).toHaveCount(8);
+});
+
+test('practice keeps its question and its answer under a rule and across a reload', async ({ page }) => {
+  await page.goto('./#learn?chapter=restriction');
+  const practice = page.locator('[data-figure="possible"]');
+  await practice.getByText('Practice: can these').click();
+  await button(practice, 'Another question').click();
+  await practice.getByRole('radio').first().check();
+  await button(practice, 'Submit answer').click();
+  const expectPlace = async () => {
+    await expect(practice.getByRole('heading', { name: 'Question 2' })).toBeVisible();
+    await expect(practice.getByRole('radio').first()).toBeChecked();
+  };
+  await page.locator('a[href="#rule-last-term"]').click();
+  await button(page, 'Back to the chapter').click();
+  await expectPlace();
+  await page.reload();
+  await expectPlace();
+  await practice.getByText('Practice: can these').click();
+  await expect(practice.getByRole('heading')).toBeHidden();
+  await page.reload();
+  await expect(practice).toHaveJSProperty('open', false);
+});
+
+test('Figure 8 strikes out the overwritten copies in both runs', async ({ page }) => {
+  await page.goto('./#learn?chapter=commit-rule&picture=commit-rule');
+  for (const name of ['commit-rule', 'commit-rule-counted'])
+    await expect(page.locator(`[data-picture="${name}"] img`)).toHaveAttribute('src', /%3Elost%3C/, { timeout: 30_000 });
 });
 
 test('the first challenge has no button that crashes the leader', async ({ page }) => {
@@ -133,18 +167,25 @@ test('the first challenge has no button that crashes the leader', async ({ page 
   await expect(page.locator('[data-act="crash"]')).toBeHidden();
 });
 
-test('a pair plays to its pictures, and then stops', async ({ page }) => {
-  await page.goto('./#learn?chapter=commit-rule');
-  // This run's first scene has rows with empty labels, which must not count as loading.
-  await expect(page.locator('[data-figure="unit-figure-8"] img')).toBeAttached({ timeout: 20_000 });
-  const pair = page.locator('[data-pair="commit-rule"]');
-  await button(pair, 'Play both runs').click();
-  await expect(pair.locator('[data-live]')).toHaveCount(2);
-  await expect(pair.getByText('Violated:')).toBeHidden();
-  await expect(pair.getByText('node 5 has applied')).toBeVisible();
-  await expect(page.locator('[data-live]')).toHaveCount(0, { timeout: 30_000 });
-  await expect(pair.getByText('node 5 has applied')).toBeVisible();
-  await expect(pair.getByText('Violated:')).toBeVisible();
+test('a pair tells its story in place, and has one link', { tag: '@ci' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=elections');
+  const pair = page.locator('[data-pair="with-one-vote"]');
+  await button(pair, 'Step by step').click();
+  await expect(pair).toContainText('Node 1 has won term 1 with node 2’s vote.');
+  await expect(pair).toBeInViewport({ ratio: 0.99 });
+  for (const scene of [2, 3, 4]) {
+    await button(pair, 'Next').click();
+    await expect(pair).toContainText(`${scene} of 4`);
+  }
+  await expect(pair).toContainText('Without this rule, term 1 has two leaders.');
+  await expect(pair.getByRole('link')).toHaveCount(1);
+  await expect(page).toHaveURL(/#learn\?chapter=elections$/);
+  await expectNoViolation(page, ['light', 'dark'], 'a story in its chapter', '[data-pair="with-one-vote"]');
+  await button(pair, 'Show how both runs end').click();
+  await expect(pair.getByText('The same run, if a node could vote twice.')).toBeVisible();
+  await expect(pair.getByRole('link')).toHaveAttribute('href', '#rule-one-vote');
 });
 
 test('the presenter’s keys go through the proof before they leave its slide', async ({ page }) => {

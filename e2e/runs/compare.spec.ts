@@ -300,7 +300,7 @@ test.describe('on a phone, a chapter’s comparison', () => {
 
   async function openBoth(page, chapter) {
     await page.goto(`./#learn?chapter=${chapter}`);
-    await page.getByRole('link', { name: 'Open both runs' }).first().tap();
+    await page.locator('[data-pair]').getByRole('link').first().tap();
     await expect(headline(page)).toBeVisible();
     await new ClusterPage(page).settled();
   }

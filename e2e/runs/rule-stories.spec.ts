@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { presetWords, ruleById, scenesOfRule } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { presentOwnLecture } from '../support/own-lecture.ts';
 import { expect, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -158,7 +159,7 @@ test('a second rule returns to the run, also after an undone command in the firs
 });
 
 test('each story of a slide begins with nothing to undo', { tag: '@ci' }, async ({ page }) => {
-  await page.goto('./#?screen=present&from=lecture&unit=safety&item=4');
+  await presentOwnLecture(page, 1);
   const slide = page.getByRole('heading', { name: 'The election restriction' });
   await expect(slide).toBeVisible();
   await page.keyboard.press('ArrowRight');
@@ -224,10 +225,10 @@ test('a scenario over a slide moves to the page’s own session when Present end
 });
 
 test('a chapter’s link begins with the situation, and returns to its place after a reload', async ({ page }) => {
-  await page.goto('./#learn?chapter=commit-rule');
-  const link = page.locator('a[href$="#rule-own-term-commit"]').first();
+  await page.goto('./#learn?chapter=restriction');
+  const link = page.locator('a[href$="#rule-last-term"]').first();
   await link.click();
-  const [situation] = scenesOfRule(ruleById('own-term-commit'));
+  const [situation] = scenesOfRule(ruleById('last-term'));
   await expect(headline(page)).toHaveText(situation.en.headline);
   await page.reload();
   await page.getByRole('button', { name: 'Back to the chapter' }).click();

@@ -4,10 +4,11 @@ import { drillSource, questionsOf, readRoundId, roundSource, runLesson, writeAct
 import { FakeStorage } from '#testkit/page/storage';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { keyOf, sensible } from '#ui/actions/keys/bindings.ts';
-import { ALL_CHAPTERS, COURSE_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
+import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
 import { takePictures } from '#ui/course/content/pictures/pictures.ts';
 import { PROOF_FIGURES } from '#ui/course/content/proofs/figures.ts';
 import { chapterProgress, firstAnswers, placeToContinue, statusOf } from '#ui/course/lesson/chapter-progress.ts';
+import { builtInSource } from '#ui/course/lesson/course-content.ts';
 import { answerKept, editionOfFinish, forgetProgress, isBegun, masteredKinds, nextRound, stepReached } from '#ui/course/lesson/progress.ts';
 import { answerProofQuestion, isSolved } from '#ui/course/lesson/proof-answers.ts';
 import { savedAttempt } from '#ui/course/lesson/stored-attempts.ts';
@@ -17,6 +18,7 @@ import { browserProfile, golden, testFormats } from './released.testkit.ts';
 const PROFILE = JSON.parse(golden('progress-1.3.0.json'));
 const CHAPTER_PROFILES = JSON.parse(golden('chapters-1.3.0.json'));
 const PROOF_PROFILES = JSON.parse(golden('chapters-1.4.0.json'));
+const LATEST_PROFILES = JSON.parse(golden('chapters-1.5.0.json'));
 const PROOF = { kind: 'lessons', id: 'proof-leader-completeness' };
 const PROOF_QUESTIONS = PROOF_FIGURES[PROOF.id].questions;
 const PICTURES = JSON.parse(golden('pictures-1.3.0.json'));
@@ -30,6 +32,15 @@ function loadProgress({ localStorage }) {
 }
 
 afterEach(forgetProgress);
+
+/** What the contents of Learn say about each chapter of the core. */
+function coreOf(progress) {
+  return COURSE_CHAPTERS.slice(0, 6).map((chapter) => {
+    const { done, total } = chapterProgress(progress, chapter);
+    const answers = firstAnswers(progress, activitiesOf(chapter));
+    return `${done === total ? 'done' : `${done} of ${total}`}, ${answers.right}/${answers.total}`;
+  });
+}
 
 function keysOf(source) {
   const { run } = runLesson(source, 'en', WITH_PROGRAMS);
@@ -116,6 +127,34 @@ testFormats([
       };
     },
     means: { open: [], changed: ['proof-leader-completeness/election-restriction'] },
+  },
+  {
+    format: 'a course of 1.5.0 that was left in Figure 8, with only the second question of a proof solved',
+    open() {
+      const progress = loadProgress(LATEST_PROFILES.half);
+      const { chapter, after } = placeToContinue(progress);
+      const { steps } = runLesson(builtInSource('unit-figure-8e'), 'en', WITH_PROGRAMS).run;
+      return {
+        core: coreOf(progress),
+        place: [chapter.id, after],
+        scene: steps[stepReached({ kind: 'lessons', id: 'unit-figure-8e' })].name,
+        solved: PROOF_QUESTIONS.map((question) => isSolved(progress, PROOF.id, question)),
+      };
+    },
+    means: {
+      core: ['done, 1/1', 'done, 2/4', 'done, 0/0', 'done, 1/1', 'done, 0/2', '2 of 6, 1/3'],
+      place: ['commit-rule', 'unit-figure-8'],
+      scene: 'Not committed yet',
+      solved: [false, true, false],
+    },
+  },
+  {
+    format: 'a finished course of 1.5.0',
+    open() {
+      const progress = loadProgress(LATEST_PROFILES.finished);
+      return { core: coreOf(progress), open: ALL_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done') };
+    },
+    means: { core: ['done, 1/1', 'done, 2/4', 'done, 0/0', 'done, 1/1', 'done, 0/2', 'done, 1/6'], open: [] },
   },
   {
     format: 'editions in course progress',

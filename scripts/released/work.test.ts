@@ -67,6 +67,14 @@ testFormats([
     means: JSON.parse(LECTURE_FILE),
   },
   {
+    format: 'closing stories in a lecture file, version 2',
+    async open() {
+      const lecture = readLectureFile(storedText('src/features/create/ui/lecture/golden/lecture-v2-story.json'));
+      return unpackLecture(await packLecture(lecture)).parts.map(({ story }) => story);
+    },
+    means: ['majority', 'read-index'],
+  },
+  {
     format: 'stored lecture, version 1, takes the text of its draft',
     open: () => storedLecture('l1'),
     means: { version: 2, title: 'Monday', parts: [{ type: 'own', id: 'x1', source: 'corrected' }] },

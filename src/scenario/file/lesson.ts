@@ -66,7 +66,7 @@ export interface CourseHead {
 }
 
 /** The concepts and parts of the stage that a lesson can hide, for example until it has explained them. */
-export const HIDDEN = ['terms', 'votes', 'commits', 'logs', 'ring', 'progress'] as const;
+export const HIDDEN = ['terms', 'votes', 'commits', 'logs', 'ring', 'progress', 'values'] as const;
 export type Hidden = (typeof HIDDEN)[number];
 
 /** `n`: the node that is asked about. */

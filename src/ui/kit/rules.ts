@@ -3,4 +3,12 @@ export { openRule } from '../compare/open-rule.ts';
 export { rulesOfPart, rulesOfSlide } from '../course/content/stated-rules.ts';
 export { rulesOnOwnLines, unknownRuleLinks } from '../course/slides/linked-rules.ts';
 export { PartRules, RuleMenu } from '../course/slides/rule-menu.tsx';
-export { finishedStory, leaveStory, passStories, remainingStories, withheldPictures } from '../course/slides/story-progress.ts';
+export {
+  finishedStory,
+  hasFinishedPart,
+  leaveStory,
+  nextStory,
+  passStories,
+  remainingStories,
+  withheldPictures,
+} from '../course/slides/story-progress.ts';

@@ -162,6 +162,11 @@ export function useHidesLogs(): boolean {
   return useStageScene(({ hidden }) => hidden.includes('logs'));
 }
 
+/** True if the picture has nothing but the entries. Their terms are then large, as in the paper's figures. */
+export function showsOnlyEntries(hidden: readonly string[]): boolean {
+  return hidden.includes('ring') && hidden.includes('values');
+}
+
 /** Null outside a challenge. Controls use it to leave out the commands that the challenge forbids. */
 export function useChallengeRule(): ChallengeRule | null {
   return useStageScene(({ challengeRule }) => challengeRule);

@@ -41,6 +41,8 @@ export interface LogContent {
   readonly isStateRequired?: boolean;
   /** The logs are on a slide, whose cells grow as far as the room allows. */
   readonly isSlide?: boolean;
+  /** A cell has its term in large type, beside its command. */
+  readonly hasLargeTerms?: boolean;
   /** The run began with given logs. */
   readonly isGiven?: boolean;
   /** The columns that the step names, the most important first. */
@@ -107,6 +109,7 @@ export interface LogGeometry extends RowSizes, FixedColumns, EntryColumns {
   readonly termFont: number;
   /** A cell has room for "term 2" instead of "t2". */
   readonly spellsTerms: boolean;
+  readonly hasLargeTerms: boolean;
   /** The distance between two cells that are not folded. */
   readonly gap: number;
   /** From index 10 on, every n-th index of the narrowest columns has a label. */
@@ -270,7 +273,8 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
     letters: Math.max(6, Math.floor((12 * textWidth) / (LETTER * fontSize))),
     fontSize,
     termFont,
-    spellsTerms: !rows.isOneLine && termWidth <= column - gap - 4,
+    spellsTerms: !rows.isOneLine && !content.hasLargeTerms && termWidth <= column - gap - 4,
+    hasLargeTerms: content.hasLargeTerms ?? false,
     gap,
     labelEvery: [1, 2, 5, 10].find((every) => every * narrowest >= digitsOf(content.lastIndex) * DIGIT + 3) ?? 10,
   };

@@ -102,6 +102,7 @@ export const CREATE_EN = {
     notes: 'Speaker notes',
     differs: 'Your lesson in Teach differs from the lecture’s copy.',
     update: 'Use the edited lesson',
+    removeStory: (title: string): string => `Remove the closing story: ${title}`,
     editLesson: 'Edit the lesson',
     presentFrom: 'Present from here',
     previous: 'Previous',

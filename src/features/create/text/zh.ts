@@ -96,6 +96,7 @@ export const CREATE_ZH: CreateWords = {
     notes: '演讲者备注',
     differs: '“教学”中的这节课程与讲座里的副本不同。',
     update: '改用修改后的课程',
+    removeStory: (title) => `移除结尾的演示：${title}`,
     editLesson: '编辑课程',
     presentFrom: '从这里开始演示',
     previous: '上一页',

@@ -1,6 +1,7 @@
 /** The generated questions about logs, for practice: no student id, no score, and one after another. */
 import { type ReactNode, useMemo, useState } from 'react';
 import { type Destination, hrefOf, navigate, setRouteParameters, useRoute } from '#page/route.ts';
+import { json, tabValue } from '#page/storage.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -57,29 +58,66 @@ export function PracticeScreen(): ReactNode {
 /** Questions of different kinds can share their logs if they share a seed, and one would then give away the other's answer. */
 const SEEDS_PER_KIND = 1_000;
 
+interface PracticePlace {
+  readonly number: number;
+  /** The submitted answer to that question. */
+  readonly answer?: string | undefined;
+}
+
+type PracticePlaces = Readonly<Partial<Record<QuestionKind, PracticePlace>>>;
+
+function isPlace(found: unknown): boolean {
+  const { number, answer = '' } = Object(found);
+  return Number.isInteger(number) && number > 0 && typeof answer === 'string';
+}
+
+function validPlaces(found: unknown): PracticePlaces {
+  return Object.fromEntries(Object.entries(Object(found)).filter(([, place]) => isPlace(place)));
+}
+
+const KEY = 'flotilla/practice';
+const places = tabValue<PracticePlaces>(KEY, json(validPlaces), {});
+
+/** Keeps its question and its answer for as long as the tab is open. */
 export function ChapterQuestion({ kind }: { readonly kind: QuestionKind }): ReactNode {
-  const [number, setNumber] = useState(1);
-  const seed = QUESTION_KINDS.indexOf(kind) * SEEDS_PER_KIND + number;
-  return <Exercise key={number} kind={kind} number={number} seed={seed} onNext={setNumber} />;
+  const { number, answer } = places.use()[kind] ?? { number: 1 };
+  const goTo = (place: PracticePlace): void => places.set({ ...places.get(), [kind]: place });
+  return (
+    <Exercise
+      key={number}
+      kind={kind}
+      number={number}
+      seed={QUESTION_KINDS.indexOf(kind) * SEEDS_PER_KIND + number}
+      keptAnswer={answer}
+      onAnswer={(given) => goTo({ number, answer: given })}
+      onNext={(next) => goTo({ number: next })}
+    />
+  );
 }
 
 interface ExerciseProps {
   readonly kind: QuestionKind;
   readonly number: number;
   readonly seed?: number;
+  readonly keptAnswer?: string | undefined;
+  readonly onAnswer?: (answer: string) => void;
   readonly onNext: (number: number) => void;
 }
 
-function Exercise({ kind, number, seed = number, onNext }: ExerciseProps): ReactNode {
+function Exercise({ kind, number, seed = number, keptAnswer, onAnswer, onNext }: ExerciseProps): ReactNode {
   const { homework: words, course } = useWords(HOMEWORK_WORDS);
   const question = useMemo(
     () => generateQuestion({ question: kind, nodes: 5, ...(kind === 'entry' && { generator: 2 }) }, seed),
     [kind, seed],
   );
-  const [answer, setAnswer] = useState<string>();
+  const [answer, setAnswer] = useState(keptAnswer);
+  const submit = (given: string): void => {
+    setAnswer(given);
+    onAnswer?.(given);
+  };
   return (
     <>
-      <LogQuestionForm title={words.question.number(`${number}`)} question={question} answer={answer} onAnswer={setAnswer} />
+      <LogQuestionForm title={words.question.number(`${number}`)} question={question} answer={answer} onAnswer={submit} />
       <div className={styles.row}>
         <Button kind={answer === undefined ? 'quiet' : 'strong'} onClick={() => onNext(number + 1)}>
           {course.another}

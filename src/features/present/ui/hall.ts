@@ -24,7 +24,7 @@ import {
   playTo,
   reach,
   stepReached,
-  useCourseRun,
+  useLectureRun,
   useLesson,
   useLessonPace,
 } from '#ui/kit/lesson.ts';
@@ -66,7 +66,7 @@ export function presentedStops({ steps, of }: CourseRun): readonly Place[] {
 /** Presents the open lesson from where it was left. Returns why it cannot be played, if so. */
 export function useHall(): string | undefined {
   const session = useSession();
-  const { run, failure } = useCourseRun(usePresentedLesson());
+  const { run, failure } = useLectureRun(usePresentedLesson());
   useEffect(() => {
     store.setState({ failure });
     return () => store.setState({ failure: undefined });
@@ -179,6 +179,12 @@ export function isTextSlide(): boolean {
 /** `run` is undefined on a slide, and if the lesson has an error. */
 function shownLesson(): State {
   return isTextSlide() ? { run: undefined, at: 0 } : store.getState();
+}
+
+/** True if the next press would leave the lesson. A slide has only one stop. */
+export function isAtLastStop(session: Session): boolean {
+  const { run, at } = shownLesson();
+  return run === undefined || (at === presentedStops(run).length - 1 && session.store.getState().cursor >= restAt(run, at));
 }
 
 /** Waits while a lesson is being opened, so that no key press is lost. */

@@ -5,6 +5,8 @@ interface Presentation {
   /** The time at which it began, in milliseconds. */
   readonly since: number;
   hasHighContrast: boolean;
+  /** The position of the part whose closing story the last press has left. */
+  leftAfterStory?: number | undefined;
 }
 
 let current: Presentation | undefined;

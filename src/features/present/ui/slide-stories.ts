@@ -1,18 +1,38 @@
-/** Shows the stories of the rules that a slide links to, one after the other, before the lecture goes on. */
+/** Shows the stories of a part of a lecture, one after the other, before the lecture goes on. */
 
-import { useEffect, useMemo } from 'react';
-import { currentRoute } from '#page/route.ts';
-import type { CatalogueRule } from '#scenario';
+import { useEffect, useLayoutEffect, useMemo } from 'react';
+import { currentRoute, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
-import { finishedStory, openRule, passStories, remainingStories, withheldPictures } from '#ui/kit/rules.ts';
-import { type DeckPlace, deckPlaceOf, stepPresentedProof } from '#ui/kit/slides.ts';
+import { finishedStory, hasFinishedPart, nextStory, openRule, passStories, remainingStories, withheldPictures } from '#ui/kit/rules.ts';
+import { closingStory, deckPlaceOf, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useComparison } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
+import type { Catalogue } from '#view/text';
+import { isAtLastStop } from './hall.ts';
+import { currentPresentation } from './presentation.ts';
 import type { Road } from './show.ts';
 import { coversSlide } from './story-road.ts';
 
-export function nextStory(place: DeckPlace | undefined): CatalogueRule | undefined {
-  return remainingStories(place)[0];
+/** Opens the next part as soon as a closing story has ended, so that the class does not see the last screen again. */
+function useLeavingAfterStory(): void {
+  const place = deckPlaceOf(useRoute());
+  useLayoutEffect(() => {
+    if (place === undefined || !hasFinishedPart(place)) return;
+    currentPresentation().leftAfterStory = place.position;
+    place.deck.open(place.position + 1);
+  }, [place]);
+}
+
+/** Goes back by one screen. That is the harm of a closing story if the previous press has left it. */
+async function goBack(session: Session, text: Catalogue, road: Road): Promise<void> {
+  const { leftAfterStory } = currentPresentation();
+  currentPresentation().leftAfterStory = undefined;
+  await road.previous(session);
+  const place = deckPlaceOf(currentRoute());
+  const rule = closingStory(place?.deck.parts[place.position]);
+  if (rule === undefined || place?.position !== leftAfterStory) return;
+  await road.ready(session);
+  await openRule(session, text, rule, 'harm');
 }
 
 /** Returns a road that goes through a slide's stories before it follows `road`. */
@@ -22,11 +42,13 @@ export function useSlideStories(road: Road): Road {
   useEffect(() => {
     if (shownRule !== undefined && coversSlide()) passStories([shownRule]);
   }, [shownRule]);
+  useLeavingAfterStory();
   return useMemo(() => {
     const next = async (session: Session): Promise<void> => {
       const route = currentRoute();
       const rule = nextStory(deckPlaceOf(route));
-      if (rule === undefined) return road.next(session);
+      currentPresentation().leftAfterStory = undefined;
+      if (rule === undefined || !isAtLastStop(session)) return road.next(session);
       if (stepPresentedProof(1)) return;
       await openRule(session, text, rule, 'situation');
       // A story that fails to load must not hold up the lecture.
@@ -35,7 +57,7 @@ export function useSlideStories(road: Road): Road {
     // This takes back one press too many. Going further back leaves out the stories.
     const previous = async (session: Session): Promise<void> => {
       const rule = finishedStory(deckPlaceOf(currentRoute()));
-      await (rule === undefined ? road.previous(session) : openRule(session, text, rule, 'harm'));
+      await (rule === undefined ? goBack(session, text, road) : openRule(session, text, rule, 'harm'));
     };
     return { ...road, next, previous };
   }, [road, text]);

@@ -6,7 +6,7 @@ import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
 import { ownLessonId, saidIn } from '#scenario';
 import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
-import { titleOf, useCourseRun } from '#ui/kit/lesson.ts';
+import { titleOf, useLectureRun } from '#ui/kit/lesson.ts';
 import { describeStep, onPresetBeats } from '#ui/kit/run.ts';
 import type { DeckPlace } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
@@ -38,7 +38,7 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
   }, [isInUse]);
   const { id, since } = useMemo(() => ({ id: channelId(), since: currentPresentation().since }), []);
   const nextPart = isInUse ? place?.deck.parts[place.position + 1] : undefined;
-  const { run: nextRun } = useCourseRun(
+  const { run: nextRun } = useLectureRun(
     useMemo(() => (nextPart?.type === 'lesson' ? ownLessonId(nextPart.source, false) : null), [nextPart]),
   );
   const news = (): SpeakerNews => {

@@ -4,13 +4,13 @@ import { type CourseRun, type Place, stopsOf } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '#ui/current-view.ts';
 import { nextTitleOf, titleOf } from '#ui/kit/lesson.ts';
+import { nextStory } from '#ui/kit/rules.ts';
 import { describeStep } from '#ui/kit/run.ts';
 import { type DeckPart, type DeckPlace, lessonStill, type Still, slideLayoutOf } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import type { Catalogue } from '#view/text';
 import { hallScene, presentedStops } from './hall.ts';
 import { beatsOf, upcomingBeat } from './show.ts';
-import { nextStory } from './slide-stories.ts';
 import { coversSlide } from './story-road.ts';
 
 export type Preview = Extract<DeckPart, { text: string }> | { readonly type: 'still'; readonly still: Still };

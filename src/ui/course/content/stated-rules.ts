@@ -1,5 +1,5 @@
 /**
- * The rules of the catalogue that the built-in sections, runs and proofs state, so that each can offer their stories.
+ * The rules of the catalogue that the built-in runs and proofs state, so that each can offer their stories.
  * A run's file cannot list them, because lectures and assignments hold copies of its text.
  */
 import { type CatalogueRule, RULE_CATALOGUE } from '#scenario';
@@ -8,28 +8,6 @@ import { linkedRules } from '../slides/linked-rules.ts';
 import { takePictures } from './pictures/pictures.ts';
 
 type RuleTable = Readonly<Record<string, readonly CatalogueRule['id'][]>>;
-
-/** The rules that a section states although the catalogue assigns them to another section. */
-export const FURTHER_RULES_BY_SECTION: RuleTable = {
-  majorities: ['majority-suffices', 'commit-majority'],
-  roles: ['lower-term'],
-  election: ['one-vote', 'election-restriction'],
-  'election-safety': ['saved-vote', 'saved-term', 'fsync'],
-  replication: ['match-index'],
-  'consistency-check': ['conflicts-only'],
-  'old-leader': ['step-down'],
-  repair: ['consistency-check', 'conflicts-only'],
-  conflicts: ['commit-limit'],
-  'log-matching': ['consistency-check'],
-  restriction: ['last-term'],
-  'last-term': ['election-restriction'],
-  'earlier-terms': ['append-only'],
-  'no-op': ['commit-before-read'],
-  'leader-completeness': ['election-restriction', 'own-term-commit'],
-  persistence: ['fsync'],
-  linearizability: ['serial-numbers'],
-  'read-index': ['no-op'],
-};
 
 /** A demonstration is a run, an experiment or a proof in one of the lectures. */
 export const RULES_BY_DEMONSTRATION: RuleTable = {
@@ -59,7 +37,7 @@ export const RULES_BY_DEMONSTRATION: RuleTable = {
     'own-term-commit',
   ],
   'paper-figure-3': ['one-vote', 'append-only'],
-  'paper-figure-4': ['majority-suffices', 'step-down'],
+  'paper-figure-4': ['majority', 'majority-suffices', 'step-down'],
   'paper-figure-7': ['consistency-check', 'conflicts-only'],
   'paper-figure-8': ['last-term', 'own-term-commit'],
   'proof-election-safety': ['majority', 'one-vote', 'saved-vote'],
@@ -70,7 +48,7 @@ export const RULES_BY_DEMONSTRATION: RuleTable = {
   'unit-election': ['majority-suffices', 'one-vote', 'heartbeat-timer'],
   'unit-figure-8': ['last-term', 'own-term-commit'],
   'unit-figure-8e': ['own-term-commit'],
-  'unit-joint': ['joint-consensus'],
+  'unit-joint': ['joint-consensus', 'join-as-learner'],
   'unit-overlap': ['election-restriction'],
   'unit-partition': ['commit-majority'],
   'unit-read': ['read-index'],
@@ -78,29 +56,26 @@ export const RULES_BY_DEMONSTRATION: RuleTable = {
   'unit-restart': ['saved-vote', 'saved-term', 'fsync'],
   'unit-restriction': ['election-restriction', 'last-term'],
   'unit-retry': ['serial-numbers'],
+  'unit-snapshot': ['snapshot-suffix'],
   'unit-split-vote': ['majority', 'one-vote', 'random-timeouts'],
   'unit-write': ['commit-majority'],
 };
 
-function rulesIn(table: RuleTable, name: string): readonly CatalogueRule[] {
-  return Object.hasOwn(table, name) ? RULE_CATALOGUE.filter(({ id }) => table[name]?.includes(id)) : [];
-}
-
-/** The rules that the section teaches come first. */
-export function rulesOfSection(section: string): readonly CatalogueRule[] {
-  return [...RULE_CATALOGUE.filter(({ course }) => course === section), ...rulesIn(FURTHER_RULES_BY_SECTION, section)];
+function rulesOfDemonstration(name: string): readonly CatalogueRule[] {
+  const ids = Object.hasOwn(RULES_BY_DEMONSTRATION, name) ? RULES_BY_DEMONSTRATION[name] : [];
+  return RULE_CATALOGUE.filter(({ id }) => ids?.includes(id));
 }
 
 /** Returns the rules that a slide links to, and those of the proofs on it. */
 export function rulesOfSlide(text: string): readonly CatalogueRule[] {
-  const ofProofs = takePictures(text).pictures.flatMap(({ name }) => rulesIn(RULES_BY_DEMONSTRATION, name));
+  const ofProofs = takePictures(text).pictures.flatMap(({ name }) => rulesOfDemonstration(name));
   return [...new Set([...linkedRules(text), ...ofProofs])];
 }
 
 /** A run is recognized by its scenario's name, so it has the same rules in a copy of a lecture. */
 export function rulesOfPart(part: DeckPart): readonly CatalogueRule[] {
-  if (part.type === 'experiment') return rulesIn(RULES_BY_DEMONSTRATION, part.experiment);
+  if (part.type === 'experiment') return rulesOfDemonstration(part.experiment);
   if (part.type !== 'lesson') return rulesOfSlide(part.text);
   const [, name = ''] = /^scenario: *(\S+)/m.exec(part.source) ?? [];
-  return rulesIn(RULES_BY_DEMONSTRATION, name);
+  return rulesOfDemonstration(name);
 }

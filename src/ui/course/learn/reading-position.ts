@@ -3,7 +3,7 @@ import { type RefObject, useEffect } from 'react';
 import { currentRoute, onRouteChange } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 
-/** A practice question is closed after a reload, so counting its heading would shift every later index. */
+/** A practice question loads after the chapter, so counting its heading would shift every later index. */
 const LANDMARKS = 'h2, h3:not(details *), [data-figure], [data-picture]';
 
 interface Position {

@@ -1,11 +1,9 @@
 /** A section of a chapter: the problem, the rule in a box, and the reasons, with their pictures, pairs and proofs. */
 import type { ReactNode } from 'react';
-import { ruleAddress } from '#scenario';
 import { useText } from '../../session-context.tsx';
 import type { Chapter, Explanation } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
 import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../content/pictures/pictures.ts';
-import { rulesOfSection } from '../content/stated-rules.ts';
 import { RunPicture } from '../slides/pictures/run-picture.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
 import { LogQuestion } from './figures/log-question.tsx';
@@ -40,20 +38,9 @@ export function Section({ explanation, chapter }: { readonly explanation: Explan
       {prose(problem)}
       <div className={styles.rule}>{prose(rule)}</div>
       {prose(reason)}
-      <RuleStories section={id} />
       {logQuestions.map((kind) => (
         <LogQuestion key={kind} kind={kind} />
       ))}
     </section>
   );
-}
-
-/** Links to the stories of the rules that a section states. */
-function RuleStories({ section }: { readonly section: string }): ReactNode {
-  const { course: words, language } = useText();
-  return rulesOfSection(section).map((rule) => (
-    <p key={rule.id} data-paper="no">
-      <a href={ruleAddress(rule)}>{words.ruleStory(rule[language].title)}</a>
-    </p>
-  ));
 }

@@ -1,7 +1,9 @@
 /** A deck: the parts of a lecture, as Present shows them. The route's data carries the place in it. */
 import type { Route } from '#page/route.ts';
+import { type CatalogueRule, ruleById } from '#scenario';
 
-export type DeckPart = { readonly title: string; readonly notes: string } & (
+/** `story` is the id of the rule whose story follows the part's last screen. */
+export type DeckPart = { readonly title: string; readonly notes: string; readonly story?: string | undefined } & (
   | { readonly type: 'title' | 'slide'; readonly text: string }
   | { readonly type: 'experiment'; readonly experiment: string }
   | { readonly type: 'lesson'; readonly source: string }
@@ -29,4 +31,8 @@ export const RESUME_DECK = Symbol('resume deck');
 export function deckPlaceOf({ data }: Route): DeckPlace | undefined {
   const { host, place } = Object(data);
   return host?.place ?? place;
+}
+
+export function closingStory(part: DeckPart | undefined): CatalogueRule | undefined {
+  return part?.story === undefined ? undefined : ruleById(part.story);
 }

@@ -154,7 +154,7 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
 }
 
 /** Makes the step that a session shows a scene with these points. */
-export function usePointsIn(session: Session | undefined, points: readonly Point[] | undefined): void {
+function usePointsIn(session: Session | undefined, points: readonly Point[] | undefined): void {
   useEffect(() => {
     if (session === undefined || points === undefined) return undefined;
     const point = (frame: FrameNumber): void => stageScene.set(session, { subject: { frame, name: '', points } });

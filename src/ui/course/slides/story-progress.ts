@@ -1,9 +1,12 @@
-/** Tracks which stories of the presented slide are still to come, and which of its pictures wait for them. */
+/**
+ * Tracks which stories of the presented part are still to come. First come those that a slide links to, for which its pictures may wait,
+ * and each of them returns to the slide. The part's closing story comes last, and leads on to the next part.
+ */
 import { create } from 'zustand';
 import { onRouteChange } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
 import { RUN_PICTURES, takePictures } from '../content/pictures/pictures.ts';
-import { type DeckPlace, RESUME_DECK } from './deck.ts';
+import { closingStory, type DeckPlace, RESUME_DECK } from './deck.ts';
 import { storiesOnSlide } from './linked-rules.ts';
 
 interface StoryProgress {
@@ -36,7 +39,19 @@ export function finishedStory(place: DeckPlace | undefined): CatalogueRule | und
   return place && storiesOnSlide(place.deck.parts, place.position).find((rule) => rule === useProgress.getState().finished);
 }
 
-/** Returns the rules after the last one that was passed. A presenter who came backwards is already past them all. */
+/** True if the part's closing story has just been told to its end. */
+export function hasFinishedPart({ deck, position }: DeckPlace): boolean {
+  const { finished } = useProgress.getState();
+  return finished !== undefined && finished === closingStory(deck.parts[position]);
+}
+
+/** Returns the story that is due once the part has shown its last screen. */
+export function nextStory(place: DeckPlace | undefined, passed = useProgress.getState().passed): CatalogueRule | undefined {
+  const closing = closingStory(place?.deck.parts[place.position]);
+  return remainingStories(place, passed)[0] ?? (closing && !passed.includes(closing) ? closing : undefined);
+}
+
+/** Returns the linked rules after the last one that was passed. A presenter who came backwards is already past them all. */
 export function remainingStories(place: DeckPlace | undefined, passed = useProgress.getState().passed): readonly CatalogueRule[] {
   if (place === undefined || place.startsAtEnd) return [];
   const rules = storiesOnSlide(place.deck.parts, place.position);

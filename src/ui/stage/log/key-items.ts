@@ -2,6 +2,7 @@
 
 import type { NodeId } from '#raft';
 import { type Mark, marksOf } from '#view/step';
+import { showsOnlyEntries } from '../../state/stage-scene.ts';
 import type { KeyItem } from './log-legend.tsx';
 
 /** `railed`: the followers with marks for match and next, which need no key if they are labelled in their rows. */
@@ -13,8 +14,8 @@ export function keyItems(
 ): readonly KeyItem[] {
   const rails = marksOf(marks, 'progress').filter(({ node }) => railed.includes(node));
   const uses: readonly (readonly [KeyItem, boolean])[] = [
-    ['unstable', true],
-    ['stable', true],
+    ['unstable', !showsOnlyEntries(hidden)],
+    ['stable', !showsOnlyEntries(hidden)],
     ['committed', !hidden.includes('commits')],
     ['lost', marksOf(marks, 'lost').length > 0],
     ['next', !hasLabels && rails.length > 0],

@@ -156,6 +156,7 @@ function attributesOf(geometry: LogGeometry): Readonly<Record<`data-${string}`, 
   return {
     'data-spares-scrollbar': geometry.tallyHeight >= 3 * TALLY_LINE,
     'data-low-cells': geometry.isOneLine,
+    'data-large-terms': geometry.hasLargeTerms,
     'data-compact': geometry.isCompact,
     'data-content': !geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both',
     'data-lost-place': lostPlace(geometry),

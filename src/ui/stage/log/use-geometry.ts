@@ -19,7 +19,7 @@ import { useView } from '../../current-view.ts';
 import { useText } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
 import { useScenes } from '../../state/scene.ts';
-import { hasChosenMarks, useFocus, useStageScene, useStoryPicture } from '../../state/stage-scene.ts';
+import { hasChosenMarks, showsOnlyEntries, useFocus, useStageScene, useStoryPicture } from '../../state/stage-scene.ts';
 import { FOLD_FROM, SHARED_ROWS } from './columns.ts';
 
 export interface BoxSize {
@@ -68,7 +68,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   // A comparison on a slide has no room for a column that is still empty.
   const awaitsValues = longestWrite > 0 && !(isCompared && slide !== undefined);
   const hasWrites = awaitsValues || tags.some(({ column }) => column === 'values');
-  const hasValues = !isBesideStore && (story?.hasValues ?? (expectsValues || hasWrites));
+  const hasValues = !isBesideStore && !hidden.includes('values') && (story?.hasValues ?? (expectsValues || hasWrites));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
   // From three keys on, the tag needs room for a line such as "+2 more".
   const hasNarrowValues =
@@ -105,20 +105,23 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ log }) => lastIdOf(log).term))),
     lastIndex: axis.last,
     commandLetters,
-    // A shared row of a hundred nodes has a longer count.
-    labelLetters: Math.max(
-      Number(frame.nodes.length >= 100),
-      ...(setup.given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2)),
-    ),
+    labelLetters: labelLetters(step),
     prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
     prefersProgress: !isCompared && isAboutProgress(step, isLaboratory),
     isSlide: slide !== undefined,
+    hasLargeTerms: showsOnlyEntries(hidden),
     isGiven: setup.given !== undefined,
     named,
     finalColumns: story?.columns,
     ...foldingOrder(steps, axis),
   });
+}
+
+/** A shared row of a hundred nodes has a longer count. */
+function labelLetters({ frame, setup }: Step): number {
+  const labels = (setup.given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2));
+  return Math.max(Number(frame.nodes.length >= 100), ...labels);
 }
 
 /** A comparison has half the room, so its no-ops are folded first. */

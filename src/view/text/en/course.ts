@@ -57,8 +57,9 @@ export const COURSE_EN = {
     skip: 'Skip',
     wrong: 'Not quite.',
     open: 'Open in the laboratory',
-    playBoth: 'Play both runs',
-    pause: 'Pause',
+    tellStory: 'Step by step',
+    closeStory: 'Show how both runs end',
+    pair: (rule: string) => `With and without the rule: ${rule}`,
   },
   proof: {
     title: (title: string) => `Proof: ${title}`,

@@ -49,8 +49,9 @@ export const COURSE_ZH: Catalogue['course'] = {
     skip: '跳过',
     wrong: '不对。',
     open: '在实验室中打开',
-    playBoth: '对比播放',
-    pause: '暂停',
+    tellStory: '逐步查看',
+    closeStory: '显示两次运行的结局',
+    pair: (rule) => `有无规则的对比：${rule}`,
   },
   proof: {
     title: (title) => `证明：${title}`,

@@ -14,7 +14,7 @@ import {
 } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
 import { DecisionBoard } from '#ui/kit/decision.ts';
-import { useCourseRun } from '#ui/kit/lesson.ts';
+import { useLectureRun } from '#ui/kit/lesson.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
 import { lessonStill, type Still, StillStage } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
@@ -45,7 +45,7 @@ function fragmentOf({ of }: CourseRun, { scenario, frame, versus, step: { view, 
 }
 
 export function HandoutLesson({ source, partFragment, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {
-  const { run, failure } = useCourseRun(useMemo(() => ownLessonId(source, false), [source]));
+  const { run, failure } = useLectureRun(useMemo(() => ownLessonId(source, false), [source]));
   const [drawn, setDrawn] = useState<readonly Drawn[]>([]);
   const still = useMemo(() => (run && drawn.length < run.steps.length ? lessonStill(run, placeAt(drawn.length)) : undefined), [run, drawn]);
   const onPicture = useCallback(

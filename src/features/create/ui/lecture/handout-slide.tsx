@@ -27,7 +27,7 @@ export function HandoutSlide({ text: whole, position, onDone }: HandoutSlideProp
     <div className={paper.slide} data-pictures={pictures.length}>
       <SlideText text={text} page={page} />
       {rulesOnOwnLines(text).map((rule) => (
-        <RuleOnPaper key={rule.id} rule={rule} page={page} />
+        <RuleOnPaper key={rule.id} rule={rule} />
       ))}
       {proofs.map((proof) => (
         <ProofOnPaper key={proof.name} {...proof} />
@@ -41,8 +41,10 @@ export function HandoutSlide({ text: whole, position, onDone }: HandoutSlideProp
 }
 
 /** A link cannot be followed on paper, so a rule that is a part of the lecture is told in brief, with its address. */
-function RuleOnPaper({ rule, page }: { readonly rule: CatalogueRule; readonly page: string }): ReactNode {
+export function RuleOnPaper({ rule }: { readonly rule: CatalogueRule | undefined }): ReactNode {
+  const page = usePrintedPage();
   const { language, screen } = useText();
+  if (rule === undefined) return null;
   const { situation, consequence } = rule[language];
   const address = page + ruleAddress(rule);
   return (

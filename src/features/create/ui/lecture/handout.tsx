@@ -4,13 +4,13 @@ import { hrefOf, navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { LocalAddress } from '#ui/kit/links.ts';
-import { takePictures } from '#ui/kit/slides.ts';
+import { closingStory, takePictures } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
 import paper from './handout.module.css';
 import { HandoutExperiment } from './handout-experiment.tsx';
 import { HandoutLesson } from './handout-lesson.tsx';
-import { HandoutSlide } from './handout-slide.tsx';
+import { HandoutSlide, RuleOnPaper } from './handout-slide.tsx';
 import type { LectureDeck } from './lecture-parts.ts';
 
 export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
@@ -65,6 +65,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
               />
             )}
             {part.type === 'experiment' && <HandoutExperiment experiment={part.experiment} position={position} onDone={onDone} />}
+            <RuleOnPaper rule={closingStory(part)} />
             {shown.notes && part.notes !== '' && <p className={paper.notes}>{part.notes}</p>}
           </section>
         ))}

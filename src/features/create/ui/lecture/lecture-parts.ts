@@ -31,7 +31,7 @@ export function isUnknown(part: Part): boolean {
 }
 
 function deckPartOf(text: CreateText, part: Part): DeckPart {
-  const common = { title: partTitle(text, part), notes: part.notes ?? '' };
+  const common = { title: partTitle(text, part), notes: part.notes ?? '', story: part.story };
   if (isUnknown(part)) return { ...common, type: 'slide', text: text.create.lecture.unknown };
   if (part.type === 'slide' || part.type === 'experiment') return { ...part, ...common };
   return { ...common, type: 'lesson', source: sourceOf(part) ?? '' };

@@ -16,8 +16,11 @@ export const LECTURE_LIMITS = { parts: 100, title: 80, text: 2_000, characters: 
 /** The most bytes that the JSON of a lecture takes. */
 export const LECTURE_BYTES = 4 * LECTURE_LIMITS.characters;
 
-/** `own` is a copy of the text of the draft `id`. `course` and `preset` name built-in files. `notes` are for the speaker. */
-export type Part = { readonly notes?: string } & (
+/**
+ * `own` is a copy of the text of the draft `id`. `course` and `preset` name built-in files. `notes` are for the speaker.
+ * `story` is the id of a rule whose story ends the part. An unknown id is ignored.
+ */
+export type Part = { readonly notes?: string; readonly story?: string } & (
   | { readonly type: 'own'; readonly id: string; readonly source: string }
   | { readonly type: 'course' | 'preset'; readonly id: string }
   /** `experiment` is the id of a built-in one, or the text of a file. */
@@ -55,9 +58,9 @@ function invalidField(found: unknown): Damage | undefined {
   const field = [1, VERSION].includes(lecture.version) ? ['title', 'text', 'notes'].find((name) => !isText(lecture[name])) : 'version';
   if (field !== undefined || !Array.isArray(lecture.parts)) return { field: field ?? 'parts', part: 0 };
   for (const [at, each] of lecture.parts.entries()) {
-    const part = { notes: '', ...Object(each) };
+    const part = { notes: '', story: '', ...Object(each) };
     const names = PART_FIELDS.get(part.type);
-    const invalid = names === undefined ? 'type' : [...names, 'notes'].find((name) => !isText(part[name]));
+    const invalid = names === undefined ? 'type' : [...names, 'notes', 'story'].find((name) => !isText(part[name]));
     if (invalid !== undefined) return { field: invalid, part: at + 1 };
   }
   return undefined;

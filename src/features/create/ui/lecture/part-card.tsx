@@ -5,7 +5,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem } from '#ui/kit/editing.ts';
-import { TextSlide } from '#ui/kit/slides.ts';
+import { closingStory, type DeckPart, TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
 import { Field } from '../field.tsx';
@@ -117,10 +117,17 @@ export function PartCard({ editing: { lecture, deck, expanded, expand, change },
           onChange={(field, value, isOwnStep) => update({ [field]: value }, isOwnStep ? undefined : `${at} ${field}`)}
         >
           {source !== undefined && <Button onClick={() => editLesson(source)}>{words.lecture.editLesson}</Button>}
+          <ClosingStory part={deck.parts[position]} onRemove={() => update({ story: undefined })} />
         </PartForm>
       )}
     </li>
   );
+}
+
+function ClosingStory({ part, onRemove }: { readonly part: DeckPart | undefined; readonly onRemove: () => void }): ReactNode {
+  const { create, language } = useWords(CREATE_WORDS);
+  const rule = closingStory(part);
+  return rule && <Button onClick={onRemove}>{create.lecture.removeStory(rule[language].title)}</Button>;
 }
 
 interface PartFormProps {

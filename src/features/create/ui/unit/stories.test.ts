@@ -1,63 +1,91 @@
-/** The stories that the built-in lectures and chapters offer, and those that a clicker tells. */
+/** The stories that the built-in lectures offer, and those that a clicker tells. */
 import { expect, test } from 'vitest';
-import { ALL_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
-import { courseSection } from '#ui/course/content/chapters/sections.ts';
 import { PROOF_IDS, RUN_PICTURES, takePictures } from '#ui/course/content/pictures/pictures.ts';
-import { FURTHER_RULES_BY_SECTION, RULES_BY_DEMONSTRATION, rulesOfPart, rulesOfSection } from '#ui/course/content/stated-rules.ts';
-import { remainingStories, withheldPictures } from '#ui/course/slides/story-progress.ts';
+import { RULES_BY_DEMONSTRATION, rulesOfPart } from '#ui/course/content/stated-rules.ts';
+import { closingStory } from '#ui/course/slides/deck.ts';
+import { nextStory, remainingStories, withheldPictures } from '#ui/course/slides/story-progress.ts';
 import { sourceOf } from '../lecture/lecture.ts';
 import { UNIT_LECTURES, unitLecture } from './unit.ts';
 
-const LECTURES = [...UNIT_LECTURES, 'lecture-1', 'lecture-2', 'lab'];
-const SECTIONS = ALL_CHAPTERS.flatMap(({ parts }) => parts.flatMap(({ kind, id }) => (kind === 'explanation' ? id : [])));
+const OLDER_LECTURES = ['lecture-1', 'lecture-2'];
+const LECTURES = [...UNIT_LECTURES, ...OLDER_LECTURES, 'lab'];
 const idsOf = (rules) => rules.map(({ id }) => id);
+const placesIn = (parts) => parts.map((part, position) => ({ part, deck: { parts }, position, startsAtEnd: false }));
 
 function placesOf(name, language = 'en') {
   const lecture = unitLecture(name, language);
-  const parts = [lecture, ...lecture.parts].map((part) => (part.id ? { ...part, type: 'lesson', source: sourceOf(part) } : part));
-  return parts.map((part, position) => ({ part, deck: { parts }, position, startsAtEnd: false }));
+  return placesIn([lecture, ...lecture.parts].map((part) => (part.id ? { ...part, type: 'lesson', source: sourceOf(part) } : part)));
+}
+
+function toldAt(place, passed = []) {
+  const rule = nextStory(place, passed);
+  return rule === undefined ? idsOf(passed) : toldAt(place, [...passed, rule]);
 }
 
 function describeStories(place) {
-  const told = idsOf(remainingStories(place));
+  const told = toldAt(place);
   const offered = idsOf(rulesOfPart(place.part)).filter((id) => !told.includes(id));
-  const lists = Object.entries({ tells: told, offers: offered, withholds: withheldPictures(place) });
+  const lists = Object.entries({ tells: told, offers: offered });
   return lists.flatMap(([verb, names]) => (names.length === 0 ? [] : `${verb} ${names.join(', ')}`)).join('; ') || 'no rule';
 }
 
-test('each part and each section has the stories of the reviewed list', async () => {
+test('each part has the stories of the reviewed list', async () => {
   const parts = LECTURES.flatMap((name) =>
     placesOf(name).map((place) => `${name} ${place.position} (${place.part.title ?? place.part.id}): ${describeStories(place)}`),
   );
-  const sections = SECTIONS.map((id) => `section ${id}: ${idsOf(rulesOfSection(id)).join(', ') || 'no rule'}`);
-  await expect([...parts, ...sections, ''].join('\n')).toMatchFileSnapshot('golden/stories.txt');
+  await expect([...parts, ''].join('\n')).toMatchFileSnapshot('golden/stories.txt');
 });
 
 test.each(LECTURES)('%s has the same stories in Chinese', (name) => {
   expect(placesOf(name, 'zh').map(describeStories)).toEqual(placesOf(name).map(describeStories));
 });
 
-test.each([[UNIT_LECTURES], [['lecture-1', 'lecture-2']]])('a clicker tells no story twice in %j', (names) => {
-  const told = names.flatMap((name) => placesOf(name)).flatMap((place) => idsOf(remainingStories(place)));
-  expect(told).toEqual([...new Set(told)]);
+test.each([[UNIT_LECTURES], [OLDER_LECTURES]])('each of %j tells four stories, as its notes say, and none is told twice', (names) => {
+  const told = names.map((name) => placesOf(name).flatMap((place) => toldAt(place)));
+  expect(told.map(({ length }) => length)).toEqual(names.map(() => 4));
+  expect(told.flat()).toEqual([...new Set(told.flat())]);
 });
 
-test('a picture waits only for its own story, and not on a slide that is reached backwards', () => {
-  const place = placesOf('safety')[11];
+test.each(LECTURES)('no story of %s returns to its slide, and no picture waits', (name) => {
+  expect(placesOf(name).flatMap((place) => [...remainingStories(place), ...withheldPictures(place)])).toEqual([]);
+});
+
+test.each(UNIT_LECTURES)('%s shows a run without a rule only in a story, after a slide has stated the rule', (name) => {
+  const parts = placesOf(name).map(({ part }) => part);
+  const pictures = parts.flatMap(({ text = '' }) => takePictures(text).pictures);
+  expect(pictures.filter((picture) => RUN_PICTURES[picture.name]?.harm)).toEqual([]);
+  const slidesUpTo = (position) => parts.slice(1, position + 1).filter(({ type }) => type === 'slide');
+  const isEarly = (part, position) => part.story && !slidesUpTo(position).flatMap(rulesOfPart).includes(closingStory(part));
+  expect(parts.filter(isEarly)).toEqual([]);
+});
+
+const OWN_SLIDE = {
+  type: 'slide',
+  text: '[term](#rule-saved-term) [vote](#rule-saved-vote) [log](#rule-fsync "optional")\n![Kept](picture:with-saved-vote)',
+};
+
+test('on a user’s slide, a picture waits only for its own story, and not if the slide is reached backwards', () => {
+  const [place] = placesIn([OWN_SLIDE]);
   const [savedTerm, savedVote] = remainingStories(place);
   expect(withheldPictures(place, [savedTerm])).toEqual(['with-saved-vote']);
   expect(withheldPictures(place, [savedVote])).toEqual([]);
   expect(withheldPictures({ ...place, startsAtEnd: true })).toEqual([]);
 });
 
-test.each(SECTIONS)('the section %s offers the rule of each of its pictures', (id) => {
-  const { pictures } = takePictures(Object.values(courseSection(id, 'en')).join('\n'));
-  const pictured = pictures.flatMap(({ name }) => RUN_PICTURES[name]?.answers ?? []);
-  expect(idsOf(rulesOfSection(id))).toEqual(expect.arrayContaining(pictured));
+test('a closing story follows the linked ones, and an unknown one is ignored', () => {
+  const told = ['no-op', 'no-such-rule'].map((story) => toldAt(placesIn([{ ...OWN_SLIDE, story }])[0]));
+  expect(told).toEqual([
+    ['saved-term', 'saved-vote', 'no-op'],
+    ['saved-term', 'saved-vote'],
+  ]);
 });
 
-test('the tables of rules name only sections and demonstrations that exist', () => {
+test('a user’s older copy of a built-in run gains no story', () => {
+  const { story: _story, ...copy } = placesOf('elections')[7].part;
+  expect(toldAt(placesIn([copy])[0])).toEqual([]);
+});
+
+test('the table of rules names only demonstrations that exist', () => {
   const demonstrations = LECTURES.flatMap((name) => placesOf(name)).map(({ part }) => part.id ?? part.experiment);
   expect([...demonstrations, ...PROOF_IDS]).toEqual(expect.arrayContaining(Object.keys(RULES_BY_DEMONSTRATION)));
-  expect(SECTIONS).toEqual(expect.arrayContaining(Object.keys(FURTHER_RULES_BY_SECTION)));
 });

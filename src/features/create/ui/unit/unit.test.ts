@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { questionsOf, runLesson, stopsOf } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { withPlainQuestions } from '#ui/course/content/runs/plain-questions.ts';
 import { SlideText } from '#ui/course/slides/slide-text.tsx';
 import { readLectureFile, sourceOf, writeLectureFile } from '../lecture/lecture.ts';
 import { UNIT_LECTURES, unitLecture } from './unit.ts';
@@ -30,7 +31,7 @@ const played = new Map();
 function runsOf(name, language = 'en') {
   const play = (source) => {
     const result = runLesson(source, language, WITH_PROGRAMS);
-    return result.ok ? result.run : expect.unreachable(`${source.slice(0, 80)}: ${JSON.stringify(result)}`);
+    return result.ok ? withPlainQuestions(result.run, language) : expect.unreachable(`${source.slice(0, 80)}: ${JSON.stringify(result)}`);
   };
   const key = `${name} ${language}`;
   if (!played.has(key))
@@ -73,8 +74,8 @@ test('only the disk and membership run on etcd, and their footer and first scene
   }
 });
 
-test.each(['elections', 'safety'])('%s asks for at least three different decisions of a node', (name) => {
-  expect(new Set(questionsIn(name).flatMap(({ decision }) => decision?.kind ?? [])).size).toBeGreaterThanOrEqual(3);
+test.each(UNIT_LECTURES)('no question of %s replaces the cluster with the decision board', (name) => {
+  expect(questionsIn(name).filter(({ decision }) => decision !== undefined)).toEqual([]);
 });
 
 test.each(UNIT_LECTURES)('%s: no position holds more than half of the right choices', (name) => {

@@ -6,11 +6,12 @@ import { EMPTY_LECTURE, type Lecture, type Part } from '../lecture/lecture.ts';
 /** The lectures that Teach lists. `lecture-1` and `lecture-2` are those of 1.0, and keep their parts for their links. */
 export const UNIT_LECTURES = ['elections', 'safety', 'practice'] as const;
 
-function readPart({ head, text, notes }: UnitSection): Part {
-  if (head.startsWith('#')) return { type: 'slide', title: head.slice(2), text, notes };
+function readPart({ head, text, notes, story }: UnitSection): Part {
+  const common = { notes, ...(story !== undefined && { story }) };
+  if (head.startsWith('#')) return { type: 'slide', title: head.slice(2), text, ...common };
   const [, type, id = ''] = head.split(' ');
-  if (type === 'experiment') return { type, title: text, experiment: id, notes };
-  return { type, id, notes, ...(type === 'own' && { source: unitRunSource(id) }) } as Part;
+  if (type === 'experiment') return { type, title: text, experiment: id, ...common };
+  return { type, id, ...common, ...(type === 'own' && { source: unitRunSource(id) }) } as Part;
 }
 
 /** Names are part of links, so they never change. */

@@ -64,9 +64,9 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     picture: { run: 'unit-election', scene: 'A leader' },
     parts: [
       section('roles'),
+      run('unit-election', '02-election'),
       section('heartbeats'),
       section('election'),
-      run('unit-election', '02-election'),
       round('elections-1'),
       proofStep('election-safety', 'proof-election-safety'),
       run('unit-split-vote', '03-split-vote'),
@@ -117,8 +117,8 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     picture: { run: 'unit-restriction', scene: 'The longest log' },
     parts: [
       section('restriction'),
-      { ...section('last-term'), logQuestions: ['electable', 'possible'] },
       run('unit-restriction', '05-crash'),
+      { ...section('last-term'), logQuestions: ['electable', 'possible'] },
       run('unit-overlap'),
       round('restriction-1'),
       challenge('24-elect-a-short-log'),

@@ -14,7 +14,7 @@ export interface RunPictureSpec {
   readonly answers?: CatalogueRule['id'];
   /** The English name of the scene. By default the run's first step, before the answer to its question. */
   readonly scene?: string;
-  /** The parts and concepts that are left out, as under `hide:`. A picture can also leave out `timers` and `majorities`. */
+  /** The parts and concepts that are left out, as under `hide:`. A picture can also leave out `timers`, `majorities` and `roles`. */
   readonly hide: readonly string[];
   /** In pixels, at `PICTURE_WIDTH`. */
   readonly height: number;
@@ -36,13 +36,14 @@ type Shape = Pick<RunPictureSpec, 'hide' | 'height' | 'points'>;
 const RING: Shape = { hide: ['logs'], height: 240 };
 const logs = (nodes: number, ...points: Point[]): Shape => ({
   hide: ['ring'],
-  height: 70 + 40 * nodes,
+  height: 90 + 40 * nodes,
   ...(points.length > 0 && { points }),
 });
 const figure = (height: number): Shape => ({ hide: ['logs'], height });
 const withoutTerms = (shape: Shape): Shape => ({ ...shape, hide: [...shape.hide, 'terms', 'votes'] });
 const withoutTallies = (shape: Shape): Shape => ({ ...shape, hide: [...shape.hide, 'commits'], height: shape.height - 30 });
 const MEMBERS: Shape = withoutTallies(logs(5, 'members'));
+const FIGURE_8: Shape = { hide: ['ring', 'values', 'commits'], height: 290 };
 const RESTARTED_VOTER: Shape = { ...RING, points: [2, 'votes'] };
 
 const still = (run: string, scene: string, shape: Shape): RunPictureSpec => ({ run, scene, ...shape });
@@ -91,7 +92,7 @@ export const COURSE_PICTURES: Pictures = {
   ...rulePair('saved-vote', RING, 'election-safety'),
   ...rulePair('snapshot-suffix', logs(3), 'leader-completeness'),
   ...rulePair('read-index', RING, 'fresh-reads'),
-  silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'commits', 'timers', 'majorities'], height: 280 })),
+  silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'commits', 'timers', 'majorities', 'roles'], height: 280 })),
   'state-machines': still('paper-figure-1', 'The same log, the same state', figure(300)),
   majority: still('majorities', 'stored', withoutTerms(logs(5))),
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),
@@ -102,9 +103,10 @@ export const COURSE_PICTURES: Pictures = {
   repair: still('repair', 'matched', logs(3)),
   'earlier-term': still('earlier-term', 'copied', withoutTallies(logs(3))),
   'no-op': still('no-op', 'committed', logs(3)),
-  'commit-rule': { ...still('figure-8', 'overwritten', withoutTallies(logs(5))), answers: 'own-term-commit' },
+  'figure-8c': still('unit-figure-8', '(c) On a majority', FIGURE_8),
+  'commit-rule': { ...still('figure-8', 'overwritten', FIGURE_8), answers: 'own-term-commit' },
   'commit-rule-counted': {
-    ...changed('figure-8', 'overwritten', withoutTallies(logs(5)), 'change commit-any-term', 'state-machine-safety'),
+    ...changed('figure-8', 'overwritten', FIGURE_8, 'change commit-any-term', 'state-machine-safety'),
     answers: 'own-term-commit',
   },
   properties: still('paper-figure-3', 'One command for each index', figure(340)),

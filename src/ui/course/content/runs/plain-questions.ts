@@ -1,6 +1,7 @@
-/** Where a lecture's run asks for a node's whole decision on the decision board, its chapter asks one plain question at the same step. */
-import type { DecisionKind, Question } from '#scenario';
+/** Where a run asks for a node's whole decision on the decision board, its chapter and its lecture ask one plain question at the same step. */
+import type { CourseRun, DecisionKind, Question } from '#scenario';
 import type { Language } from '#view/text';
+import { unitRunSource } from '../lectures/files.ts';
 import { QUESTIONS_EN } from './text/en.ts';
 import { QUESTIONS_ZH } from './text/zh.ts';
 
@@ -32,4 +33,18 @@ export function plainQuestion(run: string, language: Language): FigureQuestion |
   if (wording === undefined) return undefined;
   const choices = wording.choices.map(({ text, reply = '' }) => ({ text, reply, node: 0, isRight: reply === '' }));
   return { text: wording.text, choices };
+}
+
+/** An edited copy of a run keeps its decision, because the plain question may no longer be true of it. */
+export function withPlainQuestions<Run extends CourseRun>(run: Run, language: Language): Run {
+  const { name } = run.file;
+  const plain = plainQuestion(name, language);
+  const isEdited = run.of.source !== undefined && run.of.source !== unitRunSource(name);
+  if (plain === undefined || isEdited) return run;
+  const steps = run.steps.map((step) => {
+    if (step.question?.decision === undefined) return step;
+    const { decision: _decision, ...question } = step.question;
+    return { ...step, question: { ...question, ...plain } };
+  });
+  return { ...run, steps };
 }

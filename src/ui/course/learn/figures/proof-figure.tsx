@@ -21,6 +21,9 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
   const progress = useProgress();
   const [selected, select] = useState(1);
   const { title, method, lines } = proofText(id, language);
+  const questions = proofQuestions(id, language);
+  // Each question repeats all the lines as its choices, so only one is open at a time.
+  const openQuestion = questions.find((question) => !isSolved(progress, id, question));
   const isCounted = countedActivities(progress, chapter).some((each) => each.id === id);
   const label = isCounted ? words.proof.title(title) : `${words.proof.title(title)} · ${words.extraPractice}`;
   return (
@@ -37,9 +40,12 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
         </div>
         <ProofLines lines={lines.map(({ text }) => text)} selected={selected} onSelect={select} />
       </div>
-      {proofQuestions(id, language).map((question) => (
-        <LineQuestion key={question.rule} id={id} question={question} />
-      ))}
+      {questions.map(
+        (question) =>
+          (question === openQuestion || isSolved(progress, id, question)) && (
+            <LineQuestion key={question.rule} id={id} question={question} />
+          ),
+      )}
     </figure>
   );
 }
@@ -54,24 +60,27 @@ function LineQuestion({ id, question }: { readonly id: ProofId; readonly questio
   const { rule, story = rule, failingLine, text, explanation } = question;
   const wasSolved = isSolved(useProgress(), id, question);
   const [lastChoice, setLastChoice] = useState<number>();
-  const chosen = lastChoice ?? (wasSolved ? failingLine : undefined);
+  const chosen = wasSolved ? failingLine : lastChoice;
   const isWrong = chosen !== undefined && chosen !== failingLine;
   const feedback = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (lastChoice !== undefined) reveal(feedback.current);
   }, [lastChoice]);
-  const numbers = proofText(id, language).lines.map((_line, at) => at + 1);
-  const choose = (line: number): void => {
+  const lines = proofText(id, language).lines.map(({ brief }, at) => ({ line: at + 1, brief }));
+  const choices = wasSolved ? lines.filter(({ line }) => line === failingLine) : lines;
+  const choose = (event: MouseEvent, line: number): void => {
+    // The right answer moves the next question's choices under the second tap of a double tap.
+    if (event.detail > 1 && lastChoice === undefined) return;
     setLastChoice(line);
     answerProofQuestion(id, question, line);
   };
   return (
     <fieldset className={styles.question}>
       <legend>{screen.sentences([text, words.proof.whichLine])}</legend>
-      <div className={styles.numbers} data-wrong={isWrong}>
-        {numbers.map((line) => (
-          <Button key={line} aria-label={words.proof.line(line)} aria-pressed={line === chosen} onClick={() => choose(line)}>
-            {line}
+      <div className={styles.choices} data-wrong={isWrong}>
+        {choices.map(({ line, brief }) => (
+          <Button key={line} aria-pressed={line === chosen} onClick={(event) => choose(event, line)}>
+            <b>{words.proof.line(line)}</b> <span>{brief}</span>
           </Button>
         ))}
       </div>

@@ -30,6 +30,11 @@ export function useAreDrawnForPaper(names: readonly string[]): boolean {
   return store((drawn) => names.every((name) => keyOf(name) in drawn));
 }
 
+export function useDrawn(name: string): Drawn | undefined {
+  const key = useKeyOf(false)(name);
+  return store((drawn) => drawn[key]);
+}
+
 /** Returns the first of the pictures that has not been drawn for the screen yet. */
 export function useFirstUndrawn(names: readonly string[]): string | undefined {
   const keyOf = useKeyOf(false);

@@ -83,6 +83,7 @@ const CLAIMS = {
   'last-term-ignored': ['leader == 1 and termAt(1, 2) == 1 and committedTerm(2) == 2'],
   'earlier-term': ['leader == 1 and term == 3 and commit == 1', ...[1, 2, 3].flatMap((node) => log(node, 1, 2))],
   'no-op': ['leader == 1 and commit == 3', ...log(1, 1, 2, 3)],
+  'figure-8c': ['leader == 1 and term == 4 and commit == 0', ...log(1, 1, 2, 4), ...log(2, 1, 2), ...log(3, 1, 2), ...log(5, 1, 3)],
   'commit-rule': ['leader == 5 and applied == 0 and termAt(1, 2) == 2', every([2, 3], 'termAt(N, 2) == 3')],
   'commit-rule-counted': [every([1, 5], 'nodes[N].applied == 2'), 'termAt(1, 2) == 2 and termAt(5, 2) == 3'],
   'shared-voter': [

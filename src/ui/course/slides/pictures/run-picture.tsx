@@ -1,12 +1,12 @@
 /** A picture of a run with its caption. It has its size before it is drawn, so that the text around it stays in place. */
 
-import { type CSSProperties, type ReactNode, type Ref, useRef } from 'react';
+import { type CSSProperties, type ReactNode, useRef } from 'react';
 import { Icon } from '../../../controls/icon.tsx';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../content/pictures/pictures.ts';
-import { useDrawing, useFirstUndrawn } from './drawn.ts';
+import { type Drawn, useDrawing, useDrawn, useFirstUndrawn } from './drawn.ts';
 import styles from './run-picture.module.css';
 
 const Easel = lazy(async () => (await import('./easel.tsx')).Easel);
@@ -17,19 +17,27 @@ interface RunPictureProps extends PlacedPicture {
   /** The chapter that shows the picture. Its run then offers the way back. */
   readonly chapter?: string;
   readonly isForPaper?: boolean;
-  /** Receives the box of the image, in which its run can play. */
-  readonly imageRef?: Ref<HTMLDivElement>;
 }
 
-export function RunPicture({ name, caption, page, chapter, isForPaper = false, imageRef }: RunPictureProps): ReactNode {
+/** A rule opens over the chapter, and needs no way back. Any other fragment has a query, because it names a step. */
+function fragmentOf(name: string, drawn: Drawn | undefined, chapter: string | undefined): string | undefined {
+  const needsWayBack = chapter !== undefined && RUN_PICTURES[name]?.rule === undefined;
+  return drawn?.fragment && drawn.fragment + (needsWayBack ? `&chapter=${chapter}&picture=${name}` : '');
+}
+
+/** Returns the link from a chapter to a picture's run. Undefined until the picture has been drawn. */
+export function usePictureFragment(name: string, chapter: string): string | undefined {
+  return fragmentOf(name, useDrawn(name), chapter);
+}
+
+export function RunPicture({ name, caption, page, chapter, isForPaper = false }: RunPictureProps): ReactNode {
   const { course, screen } = useText();
   const spec = RUN_PICTURES[name] as RunPictureSpec;
   const figure = useRef<HTMLElement>(null);
   const { key, drawn, hasEasel, onDrawn } = useDrawing(name, figure, isForPaper);
   const violated = spec.harm?.violates;
-  // A rule opens over the chapter, and needs no way back. Any other fragment has a query, because it names a step.
-  const origin = chapter === undefined || spec.rule !== undefined ? '' : `&chapter=${chapter}&picture=${name}`;
-  const href = page === undefined || drawn?.fragment === undefined ? undefined : page + drawn.fragment + origin;
+  const fragment = fragmentOf(name, drawn, chapter);
+  const href = page === undefined || fragment === undefined ? undefined : page + fragment;
   return (
     <figure
       ref={figure}
@@ -42,11 +50,11 @@ export function RunPicture({ name, caption, page, chapter, isForPaper = false, i
         <p className={styles.harm}>
           <Icon name="alert" size={16} />
           <span>
-            {course.picture.withoutRule} {violated && <span data-violated="">{course.picture.violated(screen.property[violated])}</span>}
+            {course.picture.withoutRule} {violated && course.picture.violated(screen.property[violated])}
           </span>
         </p>
       )}
-      <div ref={imageRef} className={styles.image}>
+      <div className={styles.image}>
         {drawn?.image !== undefined && <img src={drawn.image} alt="" />}
         {drawn !== undefined && drawn.image === undefined && course.picture.failed}
       </div>

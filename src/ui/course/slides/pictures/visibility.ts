@@ -32,7 +32,6 @@ export function useIsDue(figure: Figure): boolean {
 interface Live {
   readonly isLive: boolean;
   readonly start: () => void;
-  readonly stop: () => void;
 }
 
 /** A figure also stops when it leaves the window. */
@@ -45,5 +44,5 @@ export function useLive(figure: Figure): Live {
     observer.observe(figure.current);
     return () => observer.disconnect();
   }, [figure, isLive, stop]);
-  return { isLive, start: () => setLive(true), stop };
+  return { isLive, start: () => setLive(true) };
 }

@@ -11,6 +11,8 @@ import { ProofLines } from './lines.tsx';
 import { setProofStepper } from './presented.ts';
 import styles from './slide.module.css';
 
+const MOST_LINES_IN_LARGE_TYPE = 5;
+
 interface ProofSlideProps {
   /** Each caption is the claim that its figure proves. */
   readonly proofs: readonly PlacedPicture[];
@@ -55,7 +57,7 @@ export function ProofSlide({ proofs, presentedFrom }: ProofSlideProps): ReactNod
   const { id, caption, line, question } = stops[at] as Stop;
   const { title, claim, lines } = proofText(id, language);
   return (
-    <div className={styles.proof}>
+    <div className={styles.proof} data-short={lines.length <= MOST_LINES_IN_LARGE_TYPE}>
       <header>
         <h3>{words.named(title)}</h3> {caption || claim}
       </header>
