@@ -90,7 +90,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   // Nobody has pressed anything: it plays by itself, and says what to do when all is quiet.
   await told(/Node \d wins with a majority of the votes/);
   for (const key of '++') await page.keyboard.press(key);
-  await told(/Five nodes have elected a leader\. Try crashing it\./);
+  await told(/The small tokens are heartbeats.*Try crashing it\./);
   await expect(page.locator('[data-kind="strong"]', { hasText: 'Crash the leader' })).toHaveCount(1);
   await expect(page.getByRole('button', { name: 'Next scene' })).toBeVisible();
   await expect(story.getByRole('button', { name: 'Start the course' })).toBeVisible();

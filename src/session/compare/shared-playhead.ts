@@ -193,7 +193,7 @@ export class SharedPlayhead {
   pace(wanted: VirtualTime, isCalm: boolean, seconds: number): VirtualTime {
     const [first, second] = this.frames();
     const now = this.secondNow();
-    const reach = this.#pacer.advance(second, now, seconds, this.#stores[1].getState().headlineLetters);
+    const reach = this.#pacer.advance(second, now, seconds, this.#stores[1].getState());
     this.#paced = reach;
     if (reach.calm || this.#alignment.delayAt(0, first) === undefined) return wanted;
     const own = this.#first.player.now() + (reach.time - now);

@@ -1,5 +1,5 @@
 /** At Auto speed, time stands still for a moment at each decisive event, so that the picture shows what the headline says. */
-import { type FrameNumber, type Happening, MOMENTS, type Moment, type MomentType, type VirtualTime } from '#sim';
+import { type FrameNumber, MOMENTS, type Moment, type MomentType, type VirtualTime } from '#sim';
 
 /** Seconds for which time stands still. */
 export const HOLD_SECONDS = 1.5;
@@ -12,17 +12,6 @@ const REPETITION = { most: 2, seconds: 30 };
 
 /** A cluster of more than `nodes` nodes holds only at moments of this weight, such as a win or a crash. */
 const LARGE_CLUSTER = { nodes: 9, weight: 5 };
-
-export interface HoldPoint {
-  readonly frame: FrameNumber;
-  readonly time: VirtualTime;
-}
-
-/** The events of a moment share one hold. A write is lost only with its last copy, so a repair of several logs also holds at its end. */
-function pointsOf(moment: Moment): readonly HoldPoint[] {
-  const last = moment.parts.at(-1) as Happening;
-  return moment.type === 'repair' && last.frame > moment.frame ? [moment, last] : [moment];
-}
 
 /** Invariant: no frame up to `#passed` is held again, and a hold is under way only while `#secondsLeft` is above 0. */
 export class Holds {
@@ -43,20 +32,20 @@ export class Holds {
     this.#recent = [];
   }
 
-  /** Returns the first point in these moments at which time will stand still. */
-  next(moments: readonly (Moment | null | undefined)[], nodeCount: number): HoldPoint | undefined {
-    const held = moments.flatMap((moment) => (moment && this.#deservesHold(moment, nodeCount) ? pointsOf(moment) : []));
+  /** Returns the first of these moments at which time will stand still. The events of a moment share one hold. */
+  next(moments: readonly (Moment | null | undefined)[], nodeCount: number): Moment | undefined {
+    const held = moments.flatMap((moment) => (moment && this.#deservesHold(moment, nodeCount) ? moment : []));
     return held.find(({ frame }) => frame > this.#passed);
   }
 
-  /** Begins a hold if the playhead has just reached a point of its moment. `time` is that of the frame shown. */
+  /** Begins a hold if the playhead has just reached its moment. `time` is that of the frame shown. */
   arrive(moment: Moment | null, cursor: FrameNumber, time: VirtualTime, nodeCount: number): void {
-    const point = this.next([moment], nodeCount);
-    if (moment === null || point === undefined || point.frame > cursor) return;
+    const due = this.next([moment], nodeCount);
+    if (due === undefined || due.frame > cursor) return;
     this.#passed = cursor;
-    if (point.time !== time) return;
+    if (due.time !== time) return;
     this.#secondsLeft = HOLD_SECONDS;
-    if (point.frame === moment.frame) this.#recent = [...this.#recent, { type: moment.type, age: 0 }];
+    this.#recent = [...this.#recent, { type: due.type, age: 0 }];
   }
 
   pass(seconds: number): void {

@@ -3,11 +3,12 @@
  * between moments. It stands still at each decisive event, and does not reach the next moment before the current headline has been shown
  * for its minimum time.
  */
-import { crossing, type FrameNumber, lastAtMost, MOMENTS, type Moment, speedAt, type VirtualTime } from '#sim';
+import { crossing, type FrameNumber, lastAtMost, type Moment, speedAt, type VirtualTime } from '#sim';
 import { type Narration, NO_NARRATION } from '../state/narration.ts';
+import { HeadlineAge } from './headline-age.ts';
 import { Holds } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
-import { RecentMoments } from './recent-moments.ts';
+import { readingSeconds, type ShownText } from './reading-time.ts';
 
 /** The top speed before the first moment, in minimum election timeouts per second. It is low so that the timers can be watched. */
 const FIRST_TOP = 1;
@@ -28,7 +29,7 @@ const PRELUDE = { moments: 6, seconds: 4 };
 const RECENT_FLIGHTS = 4;
 
 /** A headline does not expire within this many seconds of the next one, because the sentence between them could not be read. */
-const SHORTEST_GAP = 1.5;
+const SHORTEST_GAP = 3.5;
 
 /** The consequences of the last moment, such as the messages that announce a commit, travel slowly for this many flights. */
 const CONSEQUENCE_FLIGHTS = 1.5;
@@ -36,20 +37,23 @@ const CONSEQUENCE_FLIGHTS = 1.5;
 /** The playhead stops this many microseconds after a held event, so that rounding cannot leave it just before. */
 const JUST_AFTER = 0.5;
 
-/** A reader needs `start` seconds to find a headline, and reads `rate` letters a second. No headline stops playback for more than `most`. */
-const READING = { start: 0.6, rate: 18, most: 3.8 };
-
 /** Where the playhead may go: no further than `time`, and not beyond frame `most`, since several frames may have one time. */
 interface Reach {
   readonly time: VirtualTime;
   readonly most: FrameNumber;
 }
 
+type Tempo = Pick<Narration, 'leap' | 'isPast' | 'isPrelude' | 'calm'>;
+
 export class Pacer {
   readonly #lookahead: Lookahead;
   #moment: Moment | null = null;
   /** Seconds for which the current headline has been shown. */
   #shownSeconds = 0;
+  /** The length of that headline. Another length means another headline, also within one moment. */
+  #headlineLetters = 0;
+  /** The moment's own headline has had its time. A state or an outcome may have taken its place since. */
+  #wasRead = false;
   #leap = { micros: 0, left: 0 };
   #isPast = false;
   /** The frame of the first scene; 0 if there is none. */
@@ -59,7 +63,7 @@ export class Pacer {
   #playedFrom: FrameNumber = 0;
   /** Playback will stop by itself at a coming frame, such as a scene. */
   #hasDestination = false;
-  readonly #recent = new RecentMoments();
+  readonly #age = new HeadlineAge();
   readonly #holds = new Holds();
 
   constructor(lookahead: Lookahead) {
@@ -72,13 +76,14 @@ export class Pacer {
     this.#leap = { micros: 0, left: 0 };
     this.#moment = this.#at(cursor);
     this.#shownSeconds = 0;
+    this.#wasRead = false;
     this.#isPast = false;
     this.#playedFrom = cursor;
-    this.#recent.clear();
+    this.#age.clear();
     this.#holds.restart(cursor, this.#moment);
     this.#held(this.#moment, cursor);
     const latest = this.#moment?.parts.findLast(({ frame }) => frame <= cursor);
-    if (latest !== undefined && now - latest.time > RECENT_FLIGHTS * this.#lookahead.pace().flight) this.#recent.expire();
+    if (latest !== undefined && now - latest.time > RECENT_FLIGHTS * this.#lookahead.pace().flight) this.#age.expire();
   }
 
   /** Call it when playback starts after a pause. */
@@ -88,8 +93,8 @@ export class Pacer {
 
   /** Notes the moment that is shown, and returns the part of the narration that says what is held. */
   #held(moment: Moment | null, cursor: FrameNumber): Pick<Narration, 'moment' | 'heldSince' | 'playedFrom' | 'isStill'> {
-    if (moment !== null) this.#recent.show(moment, cursor);
-    return { moment, heldSince: this.#recent.since(), playedFrom: this.#playedFrom, isStill: this.#holds.isHolding() };
+    if (moment !== null) this.#age.show(moment, cursor);
+    return { moment, heldSince: this.#age.heldSince(), playedFrom: this.#playedFrom, isStill: this.#holds.isHolding() };
   }
 
   setFirstScene(firstScene: FrameNumber): void {
@@ -101,7 +106,7 @@ export class Pacer {
   }
 
   /** Returns how far the playhead may move in `seconds` of real time, and the narration for that stretch. */
-  advance(cursor: FrameNumber, now: VirtualTime, seconds: number, headlineLetters = 0): Reach & Narration {
+  advance(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText = {}): Reach & Narration {
     const known = this.#lookahead.look(now);
     const prelude = this.#prelude(cursor);
     if (prelude > 0) {
@@ -109,52 +114,65 @@ export class Pacer {
       return { ...NO_NARRATION, time, most: this.#firstScene, leap: prelude, isPast: true, isPrelude: true };
     }
     const moment = this.#at(cursor);
-    if (isSame(moment, this.#moment)) this.#shownSeconds += seconds;
-    else {
-      this.#shownSeconds = 0;
-      this.#isPast = false;
-    }
-    this.#moment = moment;
     const [next, after] = this.#comingAfter(cursor);
-    const unread = moment === null ? 0 : Math.max(0, holdOf(moment, headlineLetters) - this.#shownSeconds);
+    const unread = this.#read(moment, shownText, seconds);
     const pace = this.#lookahead.pace();
     const back = now - Math.max(moment?.time ?? this.#began, 0);
     const coming = moment?.parts.find(({ frame }) => frame > cursor) ?? next;
     const isComingSoon = coming !== undefined && crossing(pace, back + coming.time - now, back) < SHORTEST_GAP;
-    this.#recent.pass(seconds, isComingSoon);
+    this.#age.pass(seconds, isComingSoon || unread > 0 || moment?.type === 'no-majority');
     this.#holds.pass(seconds);
     this.#holdIfDue(moment, cursor);
     const held = this.#held(moment, cursor);
     if (held.isStill) return { time: now, most: cursor, ...held, ...this.#leapOf(0, seconds), isPrelude: false, calm: false };
-    const slow = speedAt(pace, 0, 0);
     const isKnown = next !== undefined || known >= now + 2 * pace.election;
-    if (next === undefined && isKnown) {
-      const quiet = this.#lookahead.quietAfter(cursor);
-      const isHurrying = this.#hasDestination && unread === 0;
-      const idle = isHurrying ? Math.max(0, Math.min(back, now - this.#began) - TO_SCENE.heartbeats * pace.heartbeat) : 0;
-      const leap = unread === 0 && quiet > 2 * pace.election ? quiet : 0;
-      const hasConsequences = moment !== null && leap === 0 && back < CONSEQUENCE_FLIGHTS * pace.flight;
-      const speed = hasConsequences ? slow : Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
-      // A moment may lie just beyond what is known.
-      const skipped = Math.min(TO_SCENE.growth * idle * seconds, pace.election);
-      return {
-        ...this.#upToHold({ time: now + speed * seconds + skipped, most: Number.MAX_SAFE_INTEGER }, [moment]),
-        ...held,
-        ...this.#leapOf(Math.max(leap, idle), seconds),
-        isPrelude: false,
-        calm: unread === 0 && leap === 0 && !isHurrying,
-      };
-    }
+    if (next === undefined && isKnown) return { ...held, ...this.#afterLastMoment(cursor, now, seconds, unread > 0) };
     // What is not known yet may be near.
     const ahead = (next?.time ?? known) - now;
     const top = moment === null ? FIRST_TOP : undefined;
-    const natural = speedAt(pace, back, ahead, top);
+    const isReadingOutcome = unread > 0 && this.#wasRead && next === undefined;
+    const natural = isReadingOutcome ? speedAt(pace, 0, 0) : speedAt(pace, back, ahead, top);
     const speed = unread === 0 ? natural : natural * Math.min(1, crossing(pace, back + ahead, back, top) / unread);
     const time = now + speed * seconds;
-    const leap = this.#leapOf(speed > LEAP * slow && next !== undefined ? back + ahead : 0, seconds);
+    const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
     const most = unread > 0 ? next?.frame : after?.frame;
     const reach = this.#upToHold({ time, most: (most ?? Number.MAX_SAFE_INTEGER) - 1 }, [moment, next]);
     return { ...reach, ...held, ...leap, isPrelude: false, calm: false };
+  }
+
+  /** Advances where no further moment is to come. `isReading`: the text, which may be an outcome by now, needs more time. */
+  #afterLastMoment(cursor: FrameNumber, now: VirtualTime, seconds: number, isReading: boolean): Reach & Tempo {
+    const pace = this.#lookahead.pace();
+    const back = now - Math.max(this.#moment?.time ?? this.#began, 0);
+    const quiet = this.#lookahead.quietAfter(cursor);
+    const isHurrying = this.#hasDestination && this.#wasRead;
+    const idle = isHurrying ? Math.max(0, Math.min(back, now - this.#began) - TO_SCENE.heartbeats * pace.heartbeat) : 0;
+    const leap = this.#wasRead && quiet > 2 * pace.election ? quiet : 0;
+    const hasConsequences = this.#moment !== null && leap === 0 && back < CONSEQUENCE_FLIGHTS * pace.flight;
+    const isSlow = hasConsequences || (isReading && this.#wasRead);
+    const slow = speedAt(pace, 0, 0);
+    const speed = isSlow ? slow : Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
+    // A moment may lie just beyond what is known.
+    const skipped = isReading ? 0 : Math.min(TO_SCENE.growth * idle * seconds, pace.election);
+    return {
+      ...this.#upToHold({ time: now + speed * seconds + skipped, most: Number.MAX_SAFE_INTEGER }, [this.#moment]),
+      ...this.#leapOf(isReading ? 0 : Math.max(leap, idle), seconds),
+      isPrelude: false,
+      calm: this.#wasRead && leap === 0 && !isHurrying,
+    };
+  }
+
+  /** Lets `seconds` of reading pass, and returns the seconds that the text still needs. */
+  #read(moment: Moment | null, shownText: ShownText, seconds: number): number {
+    const { headlineLetters = 0 } = shownText;
+    const isSameMoment = isSame(moment, this.#moment);
+    this.#shownSeconds = isSameMoment && headlineLetters === this.#headlineLetters ? this.#shownSeconds + seconds : 0;
+    this.#moment = moment;
+    this.#headlineLetters = headlineLetters;
+    const unread = Math.max(0, readingSeconds(moment, shownText) - this.#shownSeconds);
+    this.#isPast &&= isSameMoment;
+    this.#wasRead = unread === 0 || (this.#wasRead && isSameMoment);
+    return unread;
   }
 
   /** Shortens a reach so that the playhead stops exactly at the next hold in these moments. */
@@ -220,12 +238,6 @@ export class Pacer {
     this.#isPast ||= micros > 0;
     return { leap: this.#leap.left > 0 ? this.#leap.micros : 0, isPast: this.#isPast };
   }
-}
-
-/** Returns the seconds for which a moment's headline stays at least. */
-function holdOf({ type }: Moment, letters: number): number {
-  const least = MOMENTS[type].hold;
-  return least === 0 ? 0 : Math.max(least, Math.min(READING.most, READING.start + letters / READING.rate));
 }
 
 function placeOf(moments: readonly Moment[], cursor: FrameNumber): number {

@@ -43,6 +43,7 @@ export interface PlayOptions {
   readonly byMeaning?: boolean;
   readonly tempo?: number;
   readonly headlineLetters?: number;
+  readonly introductionLetters?: number;
   /** The frame of the first scene. */
   readonly from?: FrameNumber;
   /** All scenes, at which the step buttons stop too. */
@@ -414,12 +415,13 @@ export class Player {
 
   /** One animation frame of play: the playhead flows, but never past an event that has not happened yet; time waits for machines. */
   #tick(realMillis: number): void {
-    const { status, speed, byMeaning, tempo, telling, headlineLetters } = this.#store.getState();
+    const state = this.#store.getState();
+    const { status, speed, byMeaning, tempo, telling } = state;
     if (!this.#isPlaying() || status !== 'ready') return;
     const seconds = pictureOf(realMillis) * tempo;
     const led = this.partner?.lead(seconds);
     if (led !== undefined) this.#frameLimit = Number.MAX_SAFE_INTEGER;
-    const reach = byMeaning && led === undefined ? this.#pacer.advance(this.cursor(), this.#now, seconds, headlineLetters) : undefined;
+    const reach = byMeaning && led === undefined ? this.#pacer.advance(this.cursor(), this.#now, seconds, state) : undefined;
     if (reach !== undefined) this.#frameLimit = reach.most;
     const paced = reach && (this.partner?.pace(reach.time, reach.calm, seconds) ?? reach.time);
     const wanted = led ?? paced ?? advance(this.#now, realMillis, speed);

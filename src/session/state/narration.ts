@@ -4,7 +4,7 @@ import type { FrameNumber, Moment, VirtualTime } from '#sim';
 export interface Narration {
   /** The latest moment at or before the frame shown. */
   readonly moment: Moment | null;
-  /** The frame of the oldest moment that was news in the last few seconds; null once the headline of `moment` has expired. */
+  /** The frame of `moment`; null once its headline has expired. */
   readonly heldSince: FrameNumber | null;
   /** Time stands still at a decisive event, whose paused picture is shown. */
   readonly isStill: boolean;

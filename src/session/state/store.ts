@@ -82,6 +82,8 @@ export interface SessionState {
   readonly tempo: number;
   /** The length of the headline that playback shows. The page reports it, and it decides how long the headline stays. */
   readonly headlineLetters?: number;
+  /** The length of an introduction that must be read under that headline. */
+  readonly introductionLetters?: number;
   /** What takes long to open, and how far it is, in frames; null = nothing. `Session.pause` leaves it. */
   readonly opening: Opening | null;
   /** At constant speed: virtual microseconds shown in one real second; 10_000 = "1 s shows 10 ms". */

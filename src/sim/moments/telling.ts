@@ -21,6 +21,11 @@ const TOGETHER: Partial<Record<MomentType, number>> = {
 /** Each a moment of its own, however near. */
 const ALONE: ReadonlySet<MomentType> = new Set<MomentType>(['violation', 'win', 'write', 'commit', 'typed', 'configuration', 'stop']);
 
+/** A headline names all rival candidates, and a write is lost only with its last copy. */
+const TOLD_AT_END: ReadonlySet<MomentType> = new Set<MomentType>(['candidate', 'repair']);
+/** The headline is about the first of these, and the tally counts the others. */
+const COUNTED: ReadonlySet<MomentType> = new Set<MomentType>(['vote', 'store']);
+
 /** So many flights pass in half a second near a moment: a group that is complete by then is told with its last one. */
 const AT_ONCE = 0.4;
 /** A headline that stands for less than this part of its time is not worth it. */
@@ -62,7 +67,8 @@ function together(happenings: readonly Happening[], { flight }: Pace): readonly 
 
 function momentOf(parts: readonly Happening[], atOnce: VirtualTime): Moment {
   const [first, last] = [parts[0] as Happening, parts.at(-1) as Happening];
-  const { frame, time } = last.time - first.time <= atOnce ? last : first;
+  const isToldAtEnd = TOLD_AT_END.has(first.type) || (!COUNTED.has(first.type) && last.time - first.time <= atOnce);
+  const { frame, time } = isToldAtEnd ? last : first;
   return { type: first.type, frame, time, parts };
 }
 
@@ -96,11 +102,19 @@ function inBrief(moments: readonly Moment[], { flight }: Pace): readonly Moment[
 function withRoom(moments: readonly Moment[], pace: Pace): readonly Moment[] {
   const told: Moment[] = [];
   for (const moment of moments) {
-    while (isCrowded(told.at(-1), moment, pace) && weightOf(told.at(-1) as Moment) <= Math.min(MINOR, weightOf(moment) - 1)) told.pop();
-    if (isCrowded(told.at(-1), moment, pace) && weightOf(moment) <= MINOR) continue;
+    const givesWay = (last: Moment): boolean => isMinor(told.at(-2), last) && weightOf(last) < weightOf(moment);
+    while (isCrowded(told.at(-1), moment, pace) && givesWay(told.at(-1) as Moment)) told.pop();
+    if (isCrowded(told.at(-1), moment, pace) && isMinor(told.at(-1), moment)) continue;
     told.push(moment);
   }
   return told;
+}
+
+/** The first vote of an election and the first copy of a write are decisive, however soon they follow. */
+function isMinor(previous: Moment | undefined, moment: Moment): boolean {
+  const isFirstVote = previous?.type === 'candidate' && moment.type === 'vote';
+  const isFirstCopy = previous?.type === 'write' && moment.type === 'store';
+  return weightOf(moment) <= MINOR && !isFirstVote && !isFirstCopy;
 }
 
 function isCrowded(last: Moment | undefined, next: Moment, pace: Pace): boolean {

@@ -1,6 +1,6 @@
 /** Tells which kind of text playback at Auto speed shows. The narration and Pause both ask, so that Pause shows what the text describes. */
 import type { SessionState } from '#session';
-import type { Frame } from '#sim';
+import { type ClusterSetup, type Frame, paceOf } from '#sim';
 
 type Telling = SessionState['telling'];
 
@@ -9,8 +9,14 @@ export function isQuiet({ calm, heldSince, moment }: Telling): boolean {
   return calm || heldSince === null || moment?.type === 'no-majority';
 }
 
-/** True once the latest event's headline has given way to a sentence about the cluster's state. */
-export function isHeadlineOver({ calm, heldSince, isPast }: Telling, { nodes }: Frame): boolean {
-  const isLeaderless = nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
-  return heldSince === null || calm || (isPast && isLeaderless);
+/**
+ * True once the latest event's headline has given way to a sentence about the cluster's state. An outcome can be known as late as two
+ * heartbeats after that event. The headline stays until then, because a sentence in between could not be read.
+ */
+export function isHeadlineOver({ calm, heldSince, moment, playedFrom }: Telling, frame: Frame, setup: ClusterSetup): boolean {
+  if (moment === null || (heldSince === null && moment.frame < playedFrom)) return true;
+  if (heldSince !== null && !calm) return false;
+  const { heartbeat, flight } = paceOf(setup);
+  const { time } = moment.parts.findLast((part) => part.frame <= frame.number) ?? moment;
+  return frame.time - time > 2 * heartbeat + flight;
 }

@@ -25,6 +25,7 @@ import { useSessionState } from '../session-context.tsx';
 import { useSession } from './context/use-session.ts';
 import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
+import { isHeadlineOver } from './playback-headline.ts';
 import { scenesOf, useScenes } from './scene.ts';
 import { shownFrame } from './shown-frame.ts';
 import { type StageScene, stageScene, useFocus, useIsQuestionOpen, useStageScene } from './stage-scene.ts';
@@ -142,8 +143,9 @@ const NO_MARKS: readonly Mark[] = [];
 /** While playback holds a headline about a majority, returns the marks of the step in which that majority was reached. */
 export function useMajorityMarks(): readonly Mark[] {
   const session = useSession();
-  const reachedAt = useSessionState(({ playing, byMeaning, cursor, telling: { moment, calm, heldSince } }) => {
-    if (!playing || !byMeaning || calm || heldSince === null || moment === null) return undefined;
+  const reachedAt = useSessionState(({ playing, byMeaning, cursor, telling }) => {
+    const { moment } = telling;
+    if (!playing || !byMeaning || moment === null || isHeadlineOver(telling, session.frame(cursor), session.setup())) return undefined;
     const isAboutMajority = moment.type === 'win' || moment.type === 'commit' || moment.type === 'term-commit';
     const stillLeads = nodeOf(session.frame(cursor).nodes, moment.parts[0]?.node ?? 0)?.state === 'StateLeader';
     return isAboutMajority && stillLeads ? moment.frame : undefined;

@@ -32,6 +32,17 @@ function sizeOf(text: string, { fontSize, term }: MessageName): Size {
   return { width: textWidth(text, fontSize) + (hasPlate ? 12 : 2), height: fontSize + (hasPlate ? 8 : 3) };
 }
 
+/** Takes the first free place that no `token` covers on its way along one of the `lanes`. */
+export function placeNameBesideLanes(space: Space, name: WantedName, lanes: readonly Segment[], token: Size): PlacedName | undefined {
+  const places = name.places.map((candidates) => (size: Size) => [...candidates(size)].filter((area) => isBesideLanes(area, lanes, token)));
+  return placeName(space, { ...name, places }, []);
+}
+
+export function isBesideLanes(area: Area, lanes: readonly Segment[], token: Size): boolean {
+  const grown = { ...area, width: area.width + token.width, height: area.height + token.height };
+  return !lanes.some((lane) => crosses(grown, lane));
+}
+
 /** Takes the first free place. It lies on none of the `lines`, unless there is no other. */
 export function placeName(space: Space, name: WantedName, lines: readonly Segment[]): PlacedName | undefined {
   const { key, fontSize, term } = name;

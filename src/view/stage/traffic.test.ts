@@ -84,10 +84,22 @@ test('during playback a broadcast is named at once, and its name stands still', 
   const [traffic, layout] = [new Traffic(), layoutFor([range(1, 5)], 956, 465)];
   const [first, later] = [0, 3_000].map((delay) => {
     show(traffic, layout, { ...frame, flights }, frame.time + delay, 'running');
-    return traffic.laneNames(nodeSpace(layout), undefined);
+    return traffic.laneNames(nodeSpace(layout));
   });
   expect(first.map(({ text }) => text)).toEqual(['AppendEntries: x=1']);
   expect(later).toEqual(first);
+});
+
+test.each(STAGES)('on a stage of %i by %i, no token of a broadcast passes over its name', (width, height) => {
+  const frame = firstBroadcast(busyFrames(5));
+  const flights = frame.flights.filter(({ message }) => message.type === 'MsgApp').slice(0, 4);
+  const [traffic, layout] = [new Traffic(), layoutFor([range(1, 5)], width, height)];
+  for (let now = frame.time; now < flights[0].due; now += 500) {
+    const tokens = show(traffic, layout, { ...frame, flights }, now, 'running').map(({ trip, pose }) => ({ ...pose, ...trip.token }));
+    const names = traffic.laneNames(nodeSpace(layout));
+    expect(names).toHaveLength(1);
+    expect(tokens.filter((token) => intersect(token, names[0]))).toEqual([]);
+  }
 });
 
 function waitingTravellers(layout: StageLayout, count: number) {

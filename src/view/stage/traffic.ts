@@ -4,11 +4,11 @@
  * The messages that wait for the user stay in their places during playback, until one of them leaves or another joins them.
  */
 
-import { groups, sum } from 'd3';
+import { groups, max, sum } from 'd3';
 import { placeCounter } from './annotations.ts';
 import type { DrawnCause } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
-import { type PlacedName, placeName, type WantedName } from './message-names.ts';
+import { isBesideLanes, type PlacedName, placeName, placeNameBesideLanes, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
 import { coveredAreas, isLabelled, isWaitingTraveller, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
 import type { Area, Size, Space } from './space.ts';
@@ -45,6 +45,9 @@ const NAME_APART = 9;
 /** During playback, further names would pile up under the tokens. */
 const MOST_LANE_NAMES = 2;
 
+/** During playback, a name stands at the first of these parts of its lanes that has room. */
+const NAME_PARTS = [0.5, 0.7, 0.3];
+
 /** A glide ends within this many pixels of its spot. */
 const SETTLED = 0.3;
 
@@ -55,6 +58,8 @@ export class Traffic {
   #queue = '';
   /** The names of playback by key; undefined for one that found no room. */
   #laneNames = new Map<string, PlacedName | undefined>();
+  /** The names while time last stood still, until it runs again. */
+  #namesAtRest: readonly PlacedName[] = [];
 
   /** Takes the travellers at the current time. `space` holds the nodes and their labels, and `counter` if its place is reserved. */
   update(space: Space, travellers: readonly Traveller[], pace: Pace, counter?: Area): Overflow | undefined {
@@ -121,7 +126,7 @@ export class Traffic {
     }
   }
 
-  /** For a paused step, places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
+  /** While time stands still, places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
   names(space: Space, cause: DrawnCause | undefined, counter?: Area): readonly PlacedName[] {
     this.#laneNames.clear();
     const tracks = [...this.#tracks.values()].filter(({ isCrowded }) => !isCrowded);
@@ -137,27 +142,32 @@ export class Traffic {
     const ofNews = wanted.filter(({ isRoutine }) => !isRoutine).map((name) => placeName(free, name, lanes));
     // Heartbeats are not named while something more important has no room for its name.
     const routine = ofNews.includes(undefined) ? [] : wanted.filter(({ isRoutine }) => isRoutine);
-    return [ofCause, ...ofNews, ...routine.map((name) => placeName(free, name, lanes))].filter((name) => name !== undefined);
+    const placed = [ofCause, ...ofNews, ...routine.map((name) => placeName(free, name, lanes))];
+    this.#namesAtRest = placed.filter((name) => name !== undefined);
+    return this.#namesAtRest;
   }
 
-  /** During playback, a name is placed once, beside the middle of its lane. It stays there until its messages have arrived. */
-  laneNames(space: Space, cause: DrawnCause | undefined): readonly PlacedName[] {
+  /** While time runs, a name is placed once, where no token will pass. It stays there until its messages have arrived. */
+  laneNames(space: Space): readonly PlacedName[] {
     const tracks = [...this.#tracks.values()];
     const named = tracks.filter(({ traveller, spot }) => traveller.name !== undefined && spot.look === 'sign');
-    const midway = named.map((track): Track => ({ ...track, spot: { part: 0.5, aside: 0, look: 'sign' } }));
-    const broadcasts = groups(midway, ({ traveller }) => traveller.name?.key).flatMap(([, each]) => wantedName(each, []) ?? []);
-    const oldest = broadcasts.slice(0, MOST_LANE_NAMES);
-    const wanted = cause?.name === undefined ? oldest : [cause.name, ...oldest];
+    const alongLanes = NAME_PARTS.flatMap((part) => named.map((track): Track => ({ ...track, spot: { part, aside: 0, look: 'sign' } })));
+    const broadcasts = groups(alongLanes, ({ traveller }) => traveller.name?.key).flatMap(([, each]) => wantedName(each, []) ?? []);
+    const lanes = tracks.map(({ traveller }) => traveller.line);
+    const tokens = tracks.map(({ traveller }) => traveller.token);
+    const largestToken = { width: max(tokens, ({ width }) => width) ?? 0, height: max(tokens, ({ height }) => height) ?? 0 };
+    const wanted = broadcasts.slice(0, MOST_LANE_NAMES);
     const known = new Map([...this.#laneNames].filter(([key]) => wanted.some((name) => name.key === key)));
     for (const name of wanted.filter(({ key }) => !known.has(key))) {
       const free = space.fork();
       for (const area of known.values()) if (area !== undefined) free.take(area);
       for (const { traveller, spot } of tracks) if (spot.look !== 'sign') free.take(spotArea(traveller, spot));
-      if (cause?.line !== undefined && name !== cause.name) free.takeLine(cause.line);
-      const lanes = named.map(({ traveller }) => traveller.line);
-      known.set(name.key, placeName(free, name, lanes));
+      const atRest = this.#namesAtRest.find(({ key }) => key === name.key);
+      const canStay = atRest !== undefined && free.isFree(atRest) && isBesideLanes(atRest, lanes, largestToken);
+      known.set(name.key, canStay ? atRest : placeNameBesideLanes(free, name, lanes, largestToken));
     }
     this.#laneNames = known;
+    this.#namesAtRest = [];
     return [...known.values()].filter((name) => name !== undefined);
   }
 

@@ -14,7 +14,7 @@ const frames = [run.head, run.head];
 function told(text: Catalogue, ...commands: readonly Command[]): string {
   const parts = commands.map((command) => ({ type: 'network', frame: 1, time: 0, node: 3, other: 0, term: 1, command }) as Happening);
   const moment: Moment = { type: 'network', frame: 1, time: 0, parts };
-  return momentHeadline({ frame: (number) => frames[number] ?? run.head }, moment, 1, text);
+  return momentHeadline({ frame: (number) => frames[number] ?? run.head }, moment, text);
 }
 
 const link = { type: 'link', from: 2, to: 1, both: false } as const;

@@ -26,7 +26,7 @@ function momentsOf(id: string) {
   const run = narratedRun(DEFAULT_SETUP, frames);
   return moments.all().map((moment) => ({
     type: moment.type,
-    told: (text: Catalogue) => momentHeadline(run, moment, frames.length - 1, text),
+    told: (text: Catalogue) => momentHeadline(run, moment, text),
   }));
 }
 
@@ -98,16 +98,15 @@ test('the headline between events says who leads, and forecasts nothing', () => 
   expect(settled(...[1, 2, 3, 4, 5].map(crash)).state).toBe(EN.story.state.down);
 });
 
-test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: later votes do not change the headline of the first', (id) => {
+test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: the headline of the votes is about the first one', (id) => {
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
   const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
   const run = narratedRun(scenario.cluster, frames);
   const votes = run.moments().filter(({ type }) => type === 'vote');
   expect(votes.length).toBeGreaterThan(0);
   for (const moment of votes) {
-    const [first, last] = [moment.frame, moment.parts.at(-1).frame].map((cursor) => momentHeadline(run, moment, cursor, EN));
-    expect(first).toMatch(new RegExp(`votes? for node ${moment.parts[0].other}$`));
-    expect(last).toBe(first);
+    const [{ frame, node, other }] = moment.parts;
+    expect([moment.frame, momentHeadline(run, moment, EN)]).toEqual([frame, `Node ${node} votes for node ${other}`]);
   }
 });
 

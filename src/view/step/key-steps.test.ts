@@ -5,7 +5,7 @@ import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { EN } from '../text/en.ts';
 import { linesOf, lostWriteHeadline, momentHeadline, stepAt } from './index.ts';
-import { lostWriteBefore } from './replication/lost-write.ts';
+import { lostWriteIn } from './replication/lost-write.ts';
 import { Demonstration, narratedRun, referencedNodes } from './stories.testkit.ts';
 
 const PAPER = { algorithm: 'paper' };
@@ -95,22 +95,21 @@ describe.each([{}, PAPER])('%o', (options) => {
     expect(textAt(demo.run, demo.world.step().number)).toContain(`Node ${leader} sent the message before it went down.`);
   });
 
+  const lossIn = ({ run, frame }) => run.moments().flatMap((moment) => lostWriteIn(run, moment, frame.number) ?? [])[0];
+
   test('the entries that overwrite a lost write are seen in flight at the stop before', () => {
     const demo = settled(options);
     demo.loseWrite();
-    const loss = demo.run.frame(lostWriteBefore(demo.run, demo.frame.number));
+    const loss = demo.run.frame(lossIn(demo));
     const before = demo.run.frame(demo.run.keyEvents().stopBefore(loss.number));
     expect(before.flights.map(({ id }) => id)).toContain(loss.event.flight.id);
   });
 
-  test('a lost write stays in the headline until something new happens', () => {
+  test('playback holds at the step that discards a write', () => {
     const demo = settled(options);
     demo.loseWrite();
-    demo.pressUntil(({ calls }) => calls[0].status !== 'pending');
-    const loss = lostWriteBefore(demo.run, demo.frame.number);
-    expect(lostWriteHeadline(demo.run, loss, EN)).toBe('x=8 is discarded.');
-    demo.write('10');
-    expect(lostWriteBefore(demo.run, demo.frame.number)).toBeUndefined();
+    expect(lostWriteHeadline(demo.run, lossIn(demo), EN)).toBe('x=8 is discarded');
+    expect(demo.run.moments().map(({ frame }) => frame)).toContain(lossIn(demo));
   });
 
   test('later copies do not change the headline of the first', () => {
@@ -120,9 +119,8 @@ describe.each([{}, PAPER])('%o', (options) => {
     demo.write('7');
     demo.pressUntil(({ nodes }) => nodes.some(({ term }) => term > leaderOf({ nodes }).term));
     const moment = demo.run.moments().find(({ type }) => type === 'store');
-    const [first, later] = [moment.frame, demo.frame.number].map((cursor) => momentHeadline(demo.run, moment, cursor, EN));
-    expect(first).toMatch(/^Nodes? \d( and \d)? stores? x=7$/);
-    expect(later).toBe(first);
+    expect(moment.parts.length).toBeGreaterThan(1);
+    expect(momentHeadline(demo.run, moment, EN)).toBe(`Node ${moment.parts[0].node} stores x=7`);
   });
 });
 

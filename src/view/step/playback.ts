@@ -2,19 +2,13 @@
 
 import type { FrameNumber, Happening, Moment } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
+import { discardedHeadline, discardedWrites } from './replication/discarded.ts';
 import type { NarratedRun } from './run.ts';
-import { eventSentences } from './step-text.ts';
 import { TOPICS } from './topics.ts';
 
-/** Later votes and copies are counted by the tally, and do not change the headline. */
-export function isCounted({ type }: Moment): boolean {
-  return type === 'vote' || type === 'store';
-}
-
-/** Returns the headline of a moment's steps up to `cursor`. */
-export function momentHeadline(run: NarratedRun, moment: Moment, cursor: FrameNumber, text: Catalogue): string {
-  const until = isCounted(moment) ? moment.frame : cursor;
-  const parts = moment.parts.filter(({ frame }, position) => position === 0 || frame <= until);
+/** Returns the headline of a moment. Later events of its kind do not change it, because the picture and its tally count them. */
+export function momentHeadline(run: NarratedRun, moment: Moment, text: Catalogue): string {
+  const parts = moment.parts.filter(({ frame }, position) => position === 0 || frame <= moment.frame);
   const [first, last] = [parts[0] as Happening, parts.at(-1) as Happening];
   const ids = [...new Set(parts.map(({ node }) => node))].sort((a, b) => a - b);
   const summarize = (run.topics ?? TOPICS).map(({ summaries }) => summaries?.[moment.type]).find(Boolean);
@@ -23,5 +17,5 @@ export function momentHeadline(run: NarratedRun, moment: Moment, cursor: FrameNu
 
 /** Returns the headline of the write that was discarded at `step`. */
 export function lostWriteHeadline(run: NarratedRun, step: FrameNumber, text: Catalogue): string {
-  return eventSentences(run.frame(step), run.frame(step - 1), text).headline;
+  return discardedHeadline(text, discardedWrites(run.frame(step), run.frame(step - 1))) ?? '';
 }

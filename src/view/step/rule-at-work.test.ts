@@ -18,6 +18,11 @@ test('one sentence stays for a whole election, and one for a whole write', () =>
   ]);
 });
 
+test('a crash explains the timers only if it leaves the cluster without a leader', () => {
+  expect(rulesIn('leader-crash', ['crash'])[0].rule).toBe('Without a leader’s heartbeats, the followers’ election timers run down.');
+  expect(rulesIn('follower-far-behind', ['crash']).map(({ rule }) => rule)).toEqual([undefined]);
+});
+
 test('a write in a joint configuration has no sentence', () => {
   const joint = rulesIn('joint-consensus', ['write']).filter(
     ({ run, moment }) => run.frame(moment.frame).nodes[moment.parts[0].node - 1].conf.votersOutgoing.length > 0,

@@ -1,18 +1,34 @@
 /** The sentence under a headline of playback that states the rule at work. It stays the same throughout an election or a write. */
-import { entryAt, followsRaft, type Moment, type MomentType, nodeOf } from '#sim';
+import { entryAt, type Frame, followsRaft, type Moment, type MomentType, nodeOf } from '#sim';
+import { groupsOf } from '../network/partition.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { NarratedRun } from './run.ts';
 
 const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>(['candidate', 'vote', 'refusal', 'split-vote', 'win']);
-const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit']);
+const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit', 'term-commit']);
 
-/** Returns undefined unless the sentence is true of this run, which must follow Raft's rules and have one set of several voters. */
-export function ruleAtWork(run: NarratedRun, moment: Moment, { story }: Catalogue): string | undefined {
-  const [first] = moment.parts;
+/** Returns undefined unless the sentence is true of this run, which must follow Raft's rules. */
+export function ruleAtWork(run: NarratedRun, moment: Moment, text: Catalogue): string | undefined {
   const setup = run.setup();
+  if (!followsRaft(setup) || setup.logs !== undefined) return undefined;
+  const frame = run.frame(moment.frame);
+  if (moment.type === 'crash') return leavesNoLeader(moment, frame) ? text.story.rule.timers : undefined;
+  if (moment.type === 'partition') return groupsOf(frame.nodes.length, frame.links).length > 1 ? text.story.rule.partition : undefined;
+  return majorityRule(run, moment, text);
+}
+
+/** True if a leader has crashed, no other node leads, and some follower's timer is running. */
+function leavesNoLeader({ parts }: Moment, { nodes }: Frame): boolean {
+  const running = nodes.filter(({ health, paused }) => health === 'up' && !paused);
+  const hasTimer = running.some(({ state, promotable }) => state === 'StateFollower' && promotable);
+  return parts.some(({ other }) => other > 0) && hasTimer && running.every(({ state }) => state !== 'StateLeader');
+}
+
+/** The sentences of an election and of a write need one set of several voters. */
+function majorityRule(run: NarratedRun, moment: Moment, { story }: Catalogue): string | undefined {
+  const [first] = moment.parts;
   const isElection = OF_ELECTIONS.has(moment.type);
-  if (first === undefined || !(isElection || OF_WRITES.has(moment.type)) || !followsRaft(setup) || setup.logs !== undefined)
-    return undefined;
+  if (first === undefined || !(isElection || OF_WRITES.has(moment.type))) return undefined;
   const { nodes } = run.frame(first.frame);
   const own = nodeOf(nodes, first.node);
   const isVoter = moment.type === 'vote' || moment.type === 'refusal';

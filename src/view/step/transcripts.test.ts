@@ -35,7 +35,7 @@ function transcriptOf(id) {
     return [`${number} ${headline}`, ...[...others, ...changes].map((line) => `    ${line}`)];
   });
   const moments = run.moments().filter(({ frame }) => frame <= last);
-  const playback = moments.map((moment) => `${moment.frame} ${momentHeadline(run, moment, moment.frame, EN)}`);
+  const playback = moments.map((moment) => `${moment.frame} ${momentHeadline(run, moment, EN)}`);
   return `${[...lines, '', 'Playback', ...playback].join('\n')}\n`;
 }
 

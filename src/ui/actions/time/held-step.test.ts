@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openDesk } from '#testkit/session/session';
-import { lostWriteBefore } from '#view/step';
+import { lostWriteIn } from '#view/step';
 import { heldStep } from './held-step.ts';
 
 /** Plays at Auto speed with steady writes, and heals a partition so that the old leader's write is discarded. */
@@ -12,7 +12,10 @@ async function playToDiscardedWrite() {
   await session.act({ type: 'heal-all' });
   session.setPlay({ byMeaning: true });
   session.play();
-  const loss = () => lostWriteBefore(session, session.store.getState().cursor);
+  const loss = () => {
+    const { telling, cursor } = session.store.getState();
+    return telling.moment === null ? undefined : lostWriteIn(session, telling.moment, cursor);
+  };
   for (let frames = 0; frames < 2_000 && loss() === undefined; frames += 1) await desk.pass(16);
   return { ...desk, loss: loss() };
 }

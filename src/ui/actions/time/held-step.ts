@@ -1,7 +1,7 @@
 /** The step to which Pause returns, so that the text is not about a heartbeat. */
 import type { Session, SessionState } from '#session';
 import type { FrameNumber } from '#sim';
-import { isCounted, lostWriteBefore, type NarratedRun } from '#view/step';
+import { lostWriteIn, type NarratedRun } from '#view/step';
 import { isHeadlineOver, isQuiet } from '../../state/playback-headline.ts';
 
 /**
@@ -16,9 +16,7 @@ export function heldStep(session: Session, run: NarratedRun): FrameNumber | unde
 }
 
 function headlineStep(session: Session, telling: SessionState['telling'], cursor: FrameNumber): FrameNumber | undefined {
-  const { moment, heldSince } = telling;
-  if (moment === null || heldSince === null) return undefined;
-  const loss = lostWriteBefore(session, cursor, heldSince);
-  if (loss !== undefined || isHeadlineOver(telling, session.frame(cursor))) return loss;
-  return isCounted(moment) ? moment.frame : moment.parts.findLast(({ frame }) => frame <= cursor)?.frame;
+  const { moment } = telling;
+  if (moment === null || isHeadlineOver(telling, session.frame(cursor), session.setup())) return undefined;
+  return lostWriteIn(session, moment, cursor) ?? moment.frame;
 }

@@ -8,7 +8,6 @@ import { useFrame, useSessionState, useText } from '../../session-context.tsx';
 import { useIsUprightPhone } from '../../state/layout.ts';
 import { useScene } from '../../state/scene.ts';
 import { eventOf, explanationOf } from './explanation.ts';
-import { useIntroduction } from './introduction.ts';
 import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
 import { RemedyButton } from './outcome/remedy-button.tsx';
@@ -18,7 +17,7 @@ import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
-import { isHolding, type ShownNarration, useNarration } from './use-narration.ts';
+import { isHolding, type ShownNarration, useIntroduction, useNarration } from './use-narration.ts';
 import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to stay on one line. */
@@ -98,7 +97,7 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
   const skipped = since === undefined || frame.manual !== undefined ? narration.skipped : undefined;
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
   const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration);
-  const introduction = useIntroduction();
+  const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, playing || since !== undefined ? idea : undefined);
   const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
   const showsSkipped = !playing && idea === undefined && skipped !== undefined;

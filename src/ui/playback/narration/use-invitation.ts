@@ -1,10 +1,10 @@
 /** The invitation to a newcomer, while a healthy cluster plays on, and at the last scene of the first election. */
-import { openingScenario } from '#scenario';
 import { leaderOf } from '#sim';
 import { type Invitation, invitation, type OutcomeText } from '#view/step';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { randomFaults } from '../../state/random-faults.ts';
 import { useScene } from '../../state/scene.ts';
+import { isFirstVisit } from './introduction.ts';
 import { isHolding } from './use-narration.ts';
 
 /** `outcome` is the one that the narration shows. Without one, a cluster counts as healthy only if it has a leader and no fault. */
@@ -15,7 +15,7 @@ export function useInvitation(outcome: OutcomeText | undefined): Invitation | un
   const isCalm = useSessionState((state) => isHolding(state) && state.telling.calm);
   const hasRandomFaults = randomFaults.useValue().isOn;
   const { scene, next } = useScene(frame.number);
-  const isUntouchedOpening = useSessionState(({ name, acts, byMeaning }) => name === openingScenario().name && acts === 0 && byMeaning);
+  const isUntouchedOpening = useSessionState((state) => isFirstVisit(state) && state.byMeaning);
   const isAtEnd = isUntouchedOpening && scene?.frame === frame.number && next === undefined;
   if (!(isCalm || isAtEnd) || hasRandomFaults) return undefined;
   const isFaultless = frame.links.length === 0 && frame.nodes.every(({ health, paused }) => health === 'up' && !paused);
@@ -23,9 +23,8 @@ export function useInvitation(outcome: OutcomeText | undefined): Invitation | un
   if (!isHealthy) return undefined;
   // A new command is in the scenario before the playhead reaches it.
   const done = session.scenario().acts.filter(({ after }) => after < frame.number);
-  return invitation(
-    text,
-    frame,
-    done.map(({ command }) => command),
-  );
+  const commands = done.map(({ command }) => command);
+  const idea = invitation(text, frame, commands);
+  // The introduction ends here, while heartbeats are all that moves.
+  return isCalm && isUntouchedOpening ? { ...idea, text: text.story.introduction.heartbeats } : idea;
 }

@@ -1,25 +1,18 @@
 /** Chooses the headline and the reason above the picture. */
 
 import { useEffect, useMemo } from 'react';
-import { openingScenario } from '#scenario';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { lettersOf } from '#view/drawing';
-import {
-  lostWriteBefore,
-  lostWriteHeadline,
-  momentHeadline,
-  type OutcomeText,
-  ruleAtWork,
-  type StepSentences,
-  stateText,
-} from '#view/step';
-import { sentenceOf, withReferences } from '#view/text';
-import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
-import { isHeadlineOver, isQuiet } from '../../state/playback-headline.ts';
+import type { OutcomeText, StepSentences } from '#view/step';
+import { sentenceOf } from '#view/text';
+import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { isQuiet } from '../../state/playback-headline.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
 import { type Substep, useSubstep } from '../../state/substep.ts';
+import { type Introduction, introductionAt, isFirstVisit } from './introduction.ts';
+import { playbackNarration } from './playback-narration.ts';
 
 export interface ShownNarration extends StepSentences {
   /** The step that "Why?" explains; 0 if the text is about no event. */
@@ -31,24 +24,34 @@ export function isHolding({ playing, byMeaning }: SessionState): boolean {
   return playing && byMeaning;
 }
 
-const OPENING_NAME = openingScenario().name;
-
-/** True in the run of a first visit, until the user gives a command. */
-export function isFirstVisit({ name, acts }: SessionState): boolean {
-  return name === OPENING_NAME && acts === 0;
-}
-
-/** Returns the sentences of the step shown. During playback that is a headline alone, which stays for as long as it takes to read. */
+/** Returns the sentences of the step shown. During playback, a headline stays for as long as it takes to read. */
 export function useNarration(): ShownNarration {
   const session = useSession();
   const narration = useSentences();
   const isHeld = useSessionState(isHolding);
-  // An outcome follows a headline that has been read. With the outcome's length, that headline would count as unread and return.
-  const headlineLetters = isHeld && narration.outcome === undefined ? lettersOf(narration.headline.text) : undefined;
+  const introductionLetters = useIntroduction()?.letters ?? 0;
+  const headlineLetters = isHeld ? lettersOf(narration.headline.text) : undefined;
   useEffect(() => {
     if (headlineLetters !== undefined) session.setPlay({ headlineLetters });
   }, [session, headlineLetters]);
+  useEffect(() => {
+    session.setPlay({ introductionLetters });
+    return () => session.setPlay({ introductionLetters: 0 });
+  }, [session, introductionLetters]);
   return narration;
+}
+
+/** Returns the introduction of a first visit, while it plays. With reduced motion, that run waits at its start. */
+export function useIntroduction(): Introduction | undefined {
+  const text = useText();
+  const isAtStart = useFrame().time === 0;
+  const isEtcd = useSetup().algorithm === undefined;
+  const moment = useSessionState((state) => {
+    if (!isEtcd || !isFirstVisit(state)) return undefined;
+    if (!isHolding(state)) return isAtStart ? null : undefined;
+    return state.telling.calm ? undefined : state.telling.moment;
+  });
+  return moment === undefined ? undefined : introductionAt(moment, text);
 }
 
 function useSentences(): ShownNarration {
@@ -70,22 +73,16 @@ function useSentences(): ShownNarration {
   const isTeaching = useStageScene(({ isLesson, isAsking, isGuided }) => isLesson || isAsking || isGuided);
   const isFirstRun = useSessionState(isFirstVisit);
   const mayStateRule = !isTeaching && !isFirstRun;
-  const about = (state: string): ShownNarration => ({ headline: sentenceOf(state), step: 0 });
-  if (isOpening) return about(text.story.state.opening);
+  if (isOpening) return { headline: sentenceOf(text.story.state.opening), step: 0 };
   if (held === undefined) {
     const shown = withSubstep(sentences ?? step.sentences(text), substep);
     const isBrief = playing && step.scene === undefined && shown.outcome === undefined;
     return { ...(isBrief ? { headline: shown.headline } : shown), step: step.frame.number };
   }
-  if (held.isPrelude) return about(text.story.state.prelude);
-  if (sentences?.outcome !== undefined)
+  if (sentences?.outcome !== undefined && !held.isPrelude)
     return { headline: sentences.headline, reason: sentences.outcome.now, outcome: withoutEvent(sentences.outcome), step: 0 };
-  const loss = held.heldSince === null ? undefined : lostWriteBefore(run, current.number, held.heldSince);
-  if (loss !== undefined) return { headline: sentenceOf(lostWriteHeadline(run, loss, text)), step: loss };
-  if (held.moment === null || isHeadlineOver(held, current)) return about(stateText(text, current));
-  const headline = sentenceOf(momentHeadline(run, held.moment, current.number, withReferences(text)));
-  const rule = mayStateRule ? ruleAtWork(run, held.moment, text) : undefined;
-  return { headline, reason: rule === undefined ? undefined : sentenceOf(rule), step: step.frame.number };
+  const narration = playbackNarration(run, held, current, text);
+  return mayStateRule ? narration : { ...narration, reason: undefined };
 }
 
 /** The outcome that playback shows is that of a recent step, whose event is over. */

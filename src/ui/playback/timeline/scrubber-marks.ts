@@ -21,9 +21,7 @@ export function useAllMarks(): readonly AnyMark[] {
   return useMemo(() => {
     const happened = moments.flatMap((moment) => {
       const mark = markOf(moment, text);
-      return mark === undefined
-        ? []
-        : [{ ...mark, name: momentHeadline(narratedRun(session), moment, session.store.getState().head, text) }];
+      return mark === undefined ? [] : [{ ...mark, name: momentHeadline(narratedRun(session), moment, text) }];
     });
     const words = timeline.marks;
     const own = bookmarks.map(({ frame, name }) => ({

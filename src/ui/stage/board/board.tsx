@@ -16,6 +16,7 @@ import styles from './board.module.css';
 import { boxStyle } from './box-style.ts';
 import { Divider } from './divider.tsx';
 import { Lagging } from './lagging.tsx';
+import { useFadeIn } from './use-fade-in.ts';
 import { usePlan } from './use-plan.ts';
 
 export interface BoardProps {
@@ -38,7 +39,8 @@ export function Board(props: BoardProps): ReactNode {
   const { place, hasDivider, panel, diagram } = props;
   // The static picture of the first visit has the board's size, so the board can be drawn at once.
   const [box, size] = useBox(place === 'main' ? document.getElementById('first-picture') : null);
-  const { plan, glides } = usePlan(props, size);
+  const { plan, transition } = usePlan(props, size);
+  useFadeIn(box, transition === 'fade' ? plan : undefined);
   const hasRows = plan?.layout?.rows !== undefined;
   useReportRows(hasRows);
   return (
@@ -47,7 +49,7 @@ export function Board(props: BoardProps): ReactNode {
       className={styles.board}
       data-part="board"
       data-form={hasRows ? 'rows' : 'ring'}
-      data-glides={glides}
+      data-glides={transition === 'glide'}
       data-scrolls={plan !== undefined && plan.height > size.height}
     >
       {plan?.grounds.map((ground, position) => (

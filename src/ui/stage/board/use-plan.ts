@@ -1,7 +1,16 @@
 /** Collects what the arrangement of the stage depends on, and keeps the plan until one of those changes. */
 import { useContext, useMemo, useRef } from 'react';
 import { TALLY_LINE } from '#view/log';
-import { hasPanelColumn, insetHeight, MOST_IN_BANDS, planStage, type Size, type StageContent, type StagePlan } from '#view/stage';
+import {
+  hasPanelColumn,
+  insetHeight,
+  isUprightStage,
+  MOST_IN_BANDS,
+  planStage,
+  type Size,
+  type StageContent,
+  type StagePlan,
+} from '#view/stage';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
 import { useSides } from '../../state/sides.ts';
@@ -18,8 +27,11 @@ const INSET_LOGS = { width: 250, height: 150, large: { width: 440, height: 290 }
 interface PlannedStage {
   /** Undefined while the board is hidden. */
   readonly plan: StagePlan | undefined;
-  /** The plan last changed because the sides or the members did. Only then do nodes glide. */
-  readonly glides: boolean;
+  /**
+   * How the picture reaches a plan that changed because the sides or the members did. It fades where gliding nodes would cross the logs:
+   * on an upright stage, and between a ring and rows.
+   */
+  readonly transition: 'glide' | 'fade' | undefined;
 }
 
 export function usePlan(props: BoardProps, { width, height }: Size): PlannedStage {
@@ -46,12 +58,15 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   const key = JSON.stringify(content);
   const previousKey = useRef<string>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the content.
-  return useMemo(() => {
-    const glides = previousKey.current === key;
+  return useMemo((): PlannedStage => {
+    const isRearranged = previousKey.current === key;
     previousKey.current = key;
     const plan = width > 0 && height > 0 ? planStage({ ...content, sides, mostNodes }) : undefined;
-    hadRows.current = plan?.layout?.rows !== undefined;
-    return { plan, glides };
+    const hasRows = plan?.layout?.rows !== undefined;
+    const fades = hasRows !== hadRows.current || (!hasRows && isUprightStage(content));
+    hadRows.current = hasRows;
+    if (!isRearranged) return { plan, transition: undefined };
+    return { plan, transition: fades ? 'fade' : 'glide' };
   }, [key, sides, mostNodes]);
 }
 

@@ -73,7 +73,7 @@ export const nodeCount = ({ sides }: StageContent): number => sides.flat().lengt
 
 const clamp = (value: number, least: number, most: number): number => Math.round(Math.max(least, Math.min(most, value)));
 
-function isUprightStage({ width, height }: Size): boolean {
+export function isUprightStage({ width, height }: Size): boolean {
   return width <= 1.2 * height || (width < 460 && width <= 1.7 * height);
 }
 

@@ -34,10 +34,10 @@ export const ELECTIONS: Topic = {
   summaries: {
     'pre-candidate': ({ headline, first }) => headline.preCandidate(first.node),
     candidate: ({ headline, ids }) => headline.candidate(ids),
-    vote: ({ headline, ids, first }) => headline.vote(ids, first.other),
+    vote: ({ headline, first }) => headline.vote(first.node, first.other),
     refusal: ({ headline, ids, first }) => headline.refusal(ids, first.other),
     'split-vote': ({ headline, first }) => headline.splitVote(first.term),
-    'no-majority': ({ headline, last }) => headline.noMajority(last.term),
+    'no-majority': ({ headline }) => headline.noMajority,
     win: ({ run, headline, first: { frame, node, other, have, of } }) => {
       // A row of given logs can start as the leader, without an election.
       if (run.frame(frame).event.type === 'boot') return headline.startsAsLeader(node);

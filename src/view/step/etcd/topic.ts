@@ -90,7 +90,7 @@ function oneLine(lines: string): string {
 const commandLine = (line: string): string =>
   oneLine(oneLine(line) === line ? line : line.replace(/etcdctl( +--(endpoints |[\w-]+=)\S+)+/, 'etcdctl …'));
 
-export function outputSummary({ run, headline, last: { frame, node } }: StepGroup): string {
+function outputSummary({ run, headline, last: { frame, node } }: StepGroup): string {
   const output = factOf({ frame: run.frame(frame) }, 'Printed')?.text ?? '';
   return output.startsWith('+-') ? headline.printedTable(node) : headline.printed(node, oneLine(output));
 }

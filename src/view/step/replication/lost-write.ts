@@ -1,22 +1,14 @@
-/** Keeps a discarded write in the headline while the cluster settles after it. */
+/** Finds a discarded write, which takes the headline from the event that discarded it. */
 
-import { type FrameNumber, lastAtMost, type Moment, type MomentType } from '#sim';
+import type { FrameNumber, Moment, MomentType } from '#sim';
 import type { NarratedRun } from '../run.ts';
 import { discardedWrites } from './discarded.ts';
 
-/** The moments in which a write can be discarded, or that follow when logs converge. Any other moment starts a new subject. */
-const CONVERGENCE: ReadonlySet<MomentType> = new Set<MomentType>([
-  ...(['repair', 'step-down', 'installed', 'snapshot-sent', 'mismatch', 'store', 'term-commit', 'compaction', 'gave-up'] as const),
-]);
+/** The moments in which a write can be discarded. */
+const OVERWRITING: ReadonlySet<MomentType> = new Set<MomentType>(['repair', 'step-down', 'installed', 'store']);
 
-/** Returns the frame in which a write was discarded, unless something new has happened between it and `cursor`. Moments before `since` do not count. */
-export function lostWriteBefore(run: NarratedRun, cursor: FrameNumber, since: FrameNumber = 0): FrameNumber | undefined {
-  const moments = run.moments();
-  for (let position = lastAtMost(moments.length, (each) => (moments[each] as Moment).frame, cursor); position >= 0; position -= 1) {
-    const { type, parts, frame: start } = moments[position] as Moment;
-    if (start < since || !CONVERGENCE.has(type)) return undefined;
-    const loss = parts.findLast(({ frame }) => frame <= cursor && discardedWrites(run.frame(frame), run.frame(frame - 1)).length > 0);
-    if (loss !== undefined) return loss.frame;
-  }
-  return undefined;
+/** Returns the last frame of a moment, up to `cursor`, in which a write was discarded. */
+export function lostWriteIn(run: NarratedRun, { type, parts }: Moment, cursor: FrameNumber): FrameNumber | undefined {
+  if (!OVERWRITING.has(type)) return undefined;
+  return parts.findLast(({ frame }) => frame <= cursor && discardedWrites(run.frame(frame), run.frame(frame - 1)).length > 0)?.frame;
 }

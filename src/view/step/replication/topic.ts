@@ -7,7 +7,6 @@ import { commandName } from '../../log/cell-text.ts';
 import { refer } from '../../text/references.ts';
 import { committedAsLeader, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
-import { outputSummary } from '../etcd/topic.ts';
 import { type Mark, marksOf, note, tag } from '../mark.ts';
 import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { narrateAppend, narrateHeartbeat } from './append.ts';
@@ -48,12 +47,9 @@ export const REPLICATION: Topic = {
   ],
   summaries: {
     write: (group) => group.headline.write(writeOf(group), group.first.node),
-    store: (group) => group.headline.store(group.ids, writeOf(group)),
+    store: (group) => group.headline.store(group.first.node, writeOf(group)),
     commit: (group) => group.headline.commit(writeOf(group), group.first.have, group.first.of),
-    writes: (group) => {
-      const committed = group.parts.filter(({ type }) => type === 'commit').length;
-      return committed > 0 || group.last.type !== 'printed' ? group.headline.writes(committed) : outputSummary(group);
-    },
+    writes: ({ headline, first }) => (first.type === 'printed' ? headline.commands : headline.writes),
     'term-commit': ({ headline, first }) => headline.termCommit(first.term),
     mismatch: ({ headline, first }) => headline.mismatch(first.node),
     repair: ({ run, parts, text, headline, ids }) =>

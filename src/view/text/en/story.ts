@@ -79,20 +79,18 @@ export const STORY_EN = {
     read: (node: NodeId) => `${ref.Node(node)} serves a read`,
     retry: (node: NodeId) => `The client retries at ${ref.node(node)}`,
     gaveUp: 'The client request times out',
-    vote: (ids: readonly NodeId[], candidate: NodeId) =>
-      ids.length === 1
-        ? `${ref.Node(ids[0] ?? 0)} votes for ${ref.node(candidate)}`
-        : `${ids.length} nodes vote for ${ref.node(candidate)}`,
+    vote: (node: NodeId, candidate: NodeId) => `${ref.Node(node)} votes for ${ref.node(candidate)}`,
     refusal: (ids: readonly NodeId[], candidate: NodeId) =>
       ids.length === 1
         ? `${ref.Node(ids[0] ?? 0)} denies ${ref.node(candidate)} its vote`
         : `${ids.length} nodes deny ${ref.node(candidate)} their votes`,
     termCommit: (term: Term) => `Term ${term}’s first entry is committed`,
     mismatch: (node: NodeId) => `${ref.Node(node)} fails the log consistency check`,
-    store: (ids: readonly NodeId[], what: string) => `${nodes(ids, 'stores', 'store')} ${what}`,
+    store: (node: NodeId, what: string) => `${ref.Node(node)} stores ${what}`,
     compaction: 'The log is compacted into a snapshot',
-    writes: (committed: number) => (committed > 0 ? `Clients write: ${committed} committed` : 'Clients keep writing'),
-    noMajority: (term: Term) => `Term ${term}: still no leader`,
+    writes: 'Clients keep writing',
+    commands: 'Clients keep sending commands',
+    noMajority: 'Elections have failed repeatedly',
   },
   state: {
     opening: 'Opening the run…',
@@ -111,10 +109,14 @@ export const STORY_EN = {
       `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
     commit: (needed: number, of: number, isEveryone: boolean) =>
       `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
+    timers: 'Without a leader’s heartbeats, the followers’ election timers run down.',
+    partition: 'Only a side with a majority of the voters can elect a leader or commit entries.',
   },
   introduction: {
-    purpose: 'Raft keeps the same log of commands on several servers, so that a service survives when some of them fail.',
+    purpose: 'Raft keeps the same log on several servers, so that a service survives if some fail.',
+    timer: 'The arc around a node is its election timer. When it runs out, the node asks for votes.',
     noOp: 'A new leader first appends a no-op, an entry without a command, and copies it to the other logs.',
+    heartbeats: 'The small tokens are heartbeats, which show that the leader is alive. Try crashing it.',
   },
   try: {
     crash: (voters: number) =>

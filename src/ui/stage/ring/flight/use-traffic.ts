@@ -83,12 +83,13 @@ export function useTraffic(
       });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
       // The user chooses among waiting messages, so they come before the label of the cause.
-      const reservesLabel = isPaused && travellers.every(({ waitingOrder }) => waitingOrder === undefined);
+      const isAtRest = pace !== 'running' || still;
+      const reservesLabel = isAtRest && travellers.every(({ waitingOrder }) => waitingOrder === undefined);
       const next = traffic.update(reservesLabel ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
-      if (isPaused || still) placedNames.current = traffic.names(space, cause, next?.place);
-      else if (isNewPicture) placedNames.current = traffic.laneNames(space, cause);
+      if (isAtRest) placedNames.current = traffic.names(space, cause, next?.place);
+      else if (isNewPicture) placedNames.current = traffic.laneNames(space);
       painted.current = inputs;
     }
     // During a step, a token is named once it has stopped.

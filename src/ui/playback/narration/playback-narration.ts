@@ -1,0 +1,22 @@
+/** Chooses the text that playback shows at Auto speed. */
+import type { SessionState } from '#session';
+import { type Frame, leaderOf } from '#sim';
+import { lostWriteHeadline, lostWriteIn, momentHeadline, type NarratedRun, ruleAtWork, stateText } from '#view/step';
+import { type Catalogue, sentenceOf, withReferences } from '#view/text';
+import { isHeadlineOver } from '../../state/playback-headline.ts';
+import type { ShownNarration } from './use-narration.ts';
+
+/** Returns the text for a frame that has no outcome. Its reason is the rule at work, if one is true of this run. */
+export function playbackNarration(run: NarratedRun, telling: SessionState['telling'], frame: Frame, text: Catalogue): ShownNarration {
+  const { moment, isPrelude } = telling;
+  if (isPrelude) return { headline: sentenceOf(text.story.state.prelude), step: 0 };
+  // The first candidates get their headline together, once the last of them has timed out.
+  const isFirstElection = moment === null && leaderOf(frame) === undefined && frame.nodes.some(({ state }) => state === 'StateCandidate');
+  if (isFirstElection) return { headline: sentenceOf(text.story.state.start), step: 0 };
+  if (moment === null || isHeadlineOver(telling, frame, run.setup())) return { headline: sentenceOf(stateText(text, frame)), step: 0 };
+  const loss = lostWriteIn(run, moment, frame.number);
+  if (loss !== undefined) return { headline: sentenceOf(lostWriteHeadline(run, loss, text)), step: loss };
+  const headline = sentenceOf(momentHeadline(run, moment, withReferences(text)));
+  const rule = ruleAtWork(run, moment, text);
+  return { headline, reason: rule === undefined ? undefined : sentenceOf(rule), step: moment.frame };
+}
