@@ -6,7 +6,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
-import { writeBreakpoint } from '#scenario';
+import { openingScenario, writeBreakpoint } from '#scenario';
 import type { Frame, FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
 import { isLivenessProperty, Stops } from '#sim';
 import type { Run } from '../run/run.ts';
@@ -108,7 +108,10 @@ export class Player {
     const frames = this.#run.frames();
     const { number, time, event } = frames.at(this.cursor());
     const next = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
-    return Math.max(this.restsAt, event.type === 'boot' && Number.isFinite(next) ? Math.max(time, next - LEAD_IN) : time);
+    // A first visit watches the timers run down while it reads the introduction.
+    const { isFirst, name } = this.#store.getState();
+    const leadsIn = event.type === 'boot' && Number.isFinite(next) && !(isFirst && name === openingScenario().name);
+    return Math.max(this.restsAt, leadsIn ? Math.max(time, next - LEAD_IN) : time);
   }
 
   isAtHead(): boolean {

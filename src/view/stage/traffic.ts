@@ -14,7 +14,7 @@ import { coveredAreas, isLabelled, isWaitingTraveller, lookSize, placeMessages, 
 import type { Area, Size, Space } from './space.ts';
 import { overlaps } from './space.ts';
 
-/** `holding`: playback is on, but time stands still for a sentence. */
+/** `holding`: playback is on, but waits for a reader or a node. A hold at a decisive event counts as `paused`. */
 export type Pace = 'paused' | 'holding' | 'running';
 
 interface Track extends PlacedMessage {

@@ -27,11 +27,12 @@ const DECISIVE: readonly EventKind[] = [
   'violation',
 ];
 
-function isSubjectOf(scene: Scene, { id, message }: RunEvent, kind: EventKind | undefined): boolean {
+function isSubjectOf(scene: Scene, { id, message, frame }: RunEvent, kind: EventKind | undefined): boolean {
   const points = scene.points ?? [];
   const pointsAtOtherNodes = points.some((point) => typeof point === 'number') && !points.includes(id);
   if (pointsAtOtherNodes || pointsAt(scene, 'values') || pointsAt(scene, 'client')) return false;
   const pointsAtEntry = points.some((point) => typeof point === 'object' && 'entry' in point);
+  if (frame.event.type === 'command' && !pointsAtEntry) return true;
   const isOfElection = message === undefined ? kind === 'candidate' : messageKind(message.type) === 'vote';
   if (pointsAtEntry && isOfElection) return false;
   if (kind === 'learn-commit') return pointsAt(scene, 'messages');

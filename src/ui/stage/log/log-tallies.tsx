@@ -57,6 +57,9 @@ export function Tallies({ plan, ...props }: TalliesProps & { readonly plan: RowP
   ));
 }
 
+/** Pixels that a single large tally keeps from the last row's labels for match and next. */
+const BELOW_FOOT = 6;
+
 function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; readonly isLast: boolean }): ReactNode {
   const { tallies, frame, grid, playing, hasQuestion, isLast } = props;
   const text = useText();
@@ -80,7 +83,8 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const isCommitted = counted?.of === 'copies' && frame.nodes.some(({ commit }) => commit >= counted.index);
   const hasShortLink = lines.length > 0 && left + widthOfLines(lines.slice(0, 1)) * scale + LINK.long > width;
   const keyTop = isLast && grid.axis.columns > 0 ? keyTopOf(geometry, lines.length, width) : undefined;
-  const style = { width: grid.view.width, height: height + keyHeight, '--aside': `${besideTally}px` } as CSSProperties;
+  const gap = scale > 1 && tallyLines > 1 && lines.length < 2 ? BELOW_FOOT : 0;
+  const style = { width: grid.view.width, height: height + keyHeight, '--aside': `${besideTally}px`, '--gap': `${gap}px` } as CSSProperties;
   return (
     <div className={styles.tallies} style={style}>
       <LargeTallies {...{ lines, frame, width, height, left, scale }} />

@@ -37,6 +37,8 @@ export interface Moment {
   /** Time passes so fast that heartbeats would only flicker. */
   readonly rushing: boolean;
   readonly pace: Pace;
+  /** Playback stands still at a decisive event, and shows its paused picture. */
+  readonly isHeld?: boolean;
   /** Real milliseconds since the previous animation frame; infinite after a jump in time, when nothing should glide. */
   readonly elapsed: number;
   /** Present during playback. Painters then draw on it, and leave the DOM alone. */
@@ -137,7 +139,7 @@ export class Motion {
   #frame(real: number): void {
     this.#handle = 0;
     if (this.#paintArrival(real)) return;
-    const { playing, cursor, region } = this.#session.store.getState();
+    const { playing, cursor, region, byMeaning, telling } = this.#session.store.getState();
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
     const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
@@ -163,7 +165,8 @@ export class Motion {
     if (!this.#hasOverlay) this.overlay.close();
     else if (!hadOverlay) this.#sprites = new Sprites();
     const latest = playing ? shownFrame(this.#session, cursor, region) : undefined;
-    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay: undefined, sprites: this.#sprites, latest, step };
+    const [pace, sprites, isHeld] = [this.#pace, this.#sprites, playing && byMeaning && telling.isStill];
+    const moment: Moment = { now, still, rushing, pace, isHeld, elapsed, overlay: undefined, sprites, latest, step };
     if (this.#hasOverlay) {
       this.#paint({ ...moment, overlay: this.overlay });
       this.overlay.end();

@@ -29,6 +29,10 @@ test('long words take both lines before they are cut', () => {
   expect(placeNote(linesOf(90, 1), [long], SIZES)[0].lines).toEqual([expect.stringMatching(/^transfer.*…$/)]);
 });
 
+test('news is left out where only a stump of it would fit', () => {
+  expect(placeNote(linesOf(44, 1), [words('news', 'was leader')], SIZES)).toEqual([]);
+});
+
 test('a cause makes way along its line for a fault, but not for a lesser fact', () => {
   const cause = words('message', 'vote granted');
   expect(placeNote(linesOf(185, 1), [cause, FAULT], SIZES).map(({ lines }) => lines[0])).toEqual(['vote granted', 'slow disk']);

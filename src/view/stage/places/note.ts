@@ -29,6 +29,8 @@ export type PlacedNoteItem = Area & Form;
 
 type SizedForm = Form & { readonly width: number };
 
+const STUMP_LETTERS = 5;
+
 export function isAmber(tone: NoteTone): boolean {
   return tone === 'message' || tone === 'trigger';
 }
@@ -72,7 +74,10 @@ function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: Label
   const lines = both && wrapText(words, roomIn(both), sizes.font);
   if (both !== undefined && lines?.length === 2) return placeIn(both, wordsForm(tone, lines, sizes));
   if (roomIn(first) < 3 * sizes.font) return undefined;
-  return placeIn(first, wordsForm(tone, [fitText(words, roomIn(first), sizes.font)], sizes));
+  const cut = fitText(words, roomIn(first), sizes.font);
+  // A stump such as "was…" says nothing, but a cause or a fault is recognised by its colour.
+  if (tone === 'news' && 2 * cut.length < words.length && cut.length <= STUMP_LETTERS) return undefined;
+  return placeIn(first, wordsForm(tone, [cut], sizes));
 }
 
 function joined(first: Slot, second: Slot): Slot {

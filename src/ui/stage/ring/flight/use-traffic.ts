@@ -70,7 +70,8 @@ export function useTraffic(
   const [marks] = useState(() => new Map<string, Mark>());
   const painted = useRef<readonly unknown[]>([]);
   usePainter((moment) => {
-    const { still, rushing, pace, elapsed, overlay, step, arriving } = moment;
+    const { still, rushing, elapsed, overlay, step, arriving } = moment;
+    const pace = moment.isHeld ? 'paused' : moment.pace;
     // During a step, messages get their final places at once, and `stepped` moves them there.
     const now = step?.time ?? moment.now;
     const isPaused = pace === 'paused';
@@ -83,12 +84,11 @@ export function useTraffic(
       });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
       // The user chooses among waiting messages, so they come before the label of the cause.
-      const isAtRest = pace !== 'running' || still;
-      const reservesLabel = isAtRest && travellers.every(({ waitingOrder }) => waitingOrder === undefined);
+      const reservesLabel = isPaused && travellers.every(({ waitingOrder }) => waitingOrder === undefined);
       const next = traffic.update(reservesLabel ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
-      if (isAtRest) placedNames.current = traffic.names(space, cause, next?.place);
+      if (isPaused || still) placedNames.current = traffic.names(space, cause, next?.place);
       else if (isNewPicture) placedNames.current = traffic.laneNames(space);
       painted.current = inputs;
     }
