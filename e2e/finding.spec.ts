@@ -134,6 +134,25 @@ test('the gallery finds etcd’s identifiers', async ({ page }) => {
   await expect(page).toHaveURL(/#inside-raftexample/);
 });
 
+test('Inside and Disk open from the view switch on the leader or the selected node, and keep a chosen node', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#inside-write?step=29&view=cluster');
+  const shown = page.getByRole('combobox', { name: 'Node shown' });
+  await cluster.button('Inside view').click();
+  await expect(shown).toHaveValue('3');
+  await shown.selectOption('2');
+  await cluster.button('Disk view').click();
+  await expect(page).toHaveURL(/view=disk:2/);
+  await cluster.button('Cluster view').click();
+  await page.keyboard.press('1');
+  await cluster.button('Disk view').click();
+  await expect(shown).toHaveValue('1');
+
+  await cluster.open('#paper-figure-8');
+  await expect(cluster.button('Cluster view')).toBeVisible();
+  await expect(page.getByRole('button', { name: /^(Inside|Disk) view/ })).toHaveCount(0);
+});
+
 test('a new cluster runs as etcd does at one press', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();

@@ -177,7 +177,7 @@ test('the palette finds a function of the source, and a reload and Back keep the
   await expect(steps(page)).toContainText('Substep 3 of 5');
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('publishEntries');
-  await expect(page.getByRole('option').first()).toContainText('publishEntries → commitC');
+  await expect(page.getByRole('dialog').getByRole('option').first()).toContainText('publishEntries → commitC');
   await page.keyboard.press('Enter');
   await expect(inside(page, 1).locator('[data-channel="commitC"]')).toHaveAttribute('data-lit', 'true');
   await expect(page).toHaveURL(/#inside-raftexample/);

@@ -14,6 +14,11 @@ export function canShowView(session: Session, name: ViewName): boolean {
   return fits && isViewAvailable(name, session.setup());
 }
 
+/** Inside and Disk describe etcd's Raft, so they have nothing to show for another program. */
+export function supportsNodeViews(session: Session): boolean {
+  return session.setup().algorithm === undefined && canShowView(session, 'inside');
+}
+
 /** Returns the view that the lesson or the scenario asks for at a frame, whatever the user has chosen. */
 export function scriptedView(session: Session, frame: FrameNumber = session.store.getState().cursor): StageView {
   const view = stageScene.get(session).view ?? sceneViewAt(session, frame);

@@ -3,4 +3,5 @@ export { pill } from '../stage/ring/flight/flight-shape.ts';
 export { useShowClientRoute } from '../stage/ring/labels/client-route.ts';
 export { NodeShape } from '../stage/ring/node/node-shape.tsx';
 export { termStyle } from '../stage/ring/node/term-style.ts';
+export { NodeChooser } from '../stage/views/node-chooser.tsx';
 export { leaveInside, lookInside, useInside, useLed, walkInside, walkWith } from '../state/inside.ts';

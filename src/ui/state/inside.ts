@@ -1,8 +1,9 @@
 /** Entering and leaving the "Inside a node" view, and stepping through the small steps that it shows. */
 
 import type { NodeId } from '#raft';
-import type { LessonStep, StageView } from '#scenario';
+import { isNodeView, type LessonStep, type StageView } from '#scenario';
 import type { Session } from '#session';
+import { leaderOf } from '#sim';
 import { chooseView, currentView, useView } from '../current-view.ts';
 import { useSessionState } from '../session-context.tsx';
 import { runState, sessionState } from './run-state.ts';
@@ -47,11 +48,15 @@ export function leaveInside(session: Session): void {
   outside.set(session, { view: { name: 'cluster' } });
 }
 
-/** Returns the selected node, else the node of the current event, else the first. */
+/** Returns the node that Inside or Disk already shows, else the selected node, the leader, the node of the current event, or the first. */
 export function nodeToLookInto(session: Session): NodeId {
   const { cursor, selection } = session.store.getState();
-  const { event } = session.frame(cursor);
-  return (selection?.type === 'node' ? selection.node : 0) || (event.type === 'origin' ? 0 : event.node) || 1;
+  const { name, target } = currentView(session);
+  if (isNodeView(name) && target !== undefined) return target;
+  if (selection?.type === 'node') return selection.node;
+  const frame = session.frame(cursor);
+  const nodeOfEvent = frame.event.type === 'origin' ? 0 : frame.event.node;
+  return leaderOf(frame)?.id ?? (nodeOfEvent || 1);
 }
 
 /** Registers the handler of the arrow keys. Returns a function that removes it. */

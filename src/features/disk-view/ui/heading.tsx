@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { NodeView } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { NodeChooser } from '#ui/kit/ring.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
 import { type MachineState, machineFaultsOf, needsDownNode } from '#view/faults';
@@ -41,6 +42,7 @@ export function Heading({ node }: { readonly node: NodeView }): ReactNode {
       </h3>
       <span className={styles.controls} data-needs-page="" data-paper="no">
         {words.storage[storage]}
+        <NodeChooser node={id} />
         <Button data-low="" data-tool={DISK_VIEW.id} onClick={openFaults}>
           {DISK_VIEW.title[text.language]}
         </Button>

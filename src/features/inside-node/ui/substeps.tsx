@@ -5,7 +5,7 @@ import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { lookInside } from '#ui/kit/ring.ts';
+import { lookInside, NodeChooser, useInside } from '#ui/kit/ring.ts';
 import { useNarrateSubstep } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
@@ -29,6 +29,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   const session = useSession();
   const isAsync = useSetup().asyncStorageWrites;
   const follows = useFollows();
+  const node = useInside();
   const isHere = steps.length > 0;
   const playing = useSessionState((state) => state.playing);
   // For a crash or a disk fault, the step's own sentences are more exact.
@@ -39,6 +40,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
   return (
     <section className={styles.substeps} aria-label={words.steps}>
+      <NodeChooser node={node} />
       <div className={styles.count}>
         {heading}
         <span>{count}</span> {!isHere && <ThereButton frame={frame} />}

@@ -129,7 +129,7 @@ function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
           <Tool icon={playing ? 'pause' : 'play'} label={playing ? screen.transport.pause : screen.transport.play} onClick={show.play} />
           <Tool icon="undo" label={present.reset} onClick={show.reset} />
           <ModeSwitch />
-          <ViewSwitch withInside={true} />
+          <ViewSwitch />
         </>
       )}
       <hr />

@@ -1,25 +1,24 @@
 /** The control that switches the main view of the stage. */
-import { isFigureView, isNodeView } from '#scenario';
+import type { ReactNode } from 'react';
+import { isFigureView, isNodeView, type ViewName } from '#scenario';
 import { switchView } from '../../actions/switch-view.ts';
 import { Segmented } from '../../controls/segmented.tsx';
-import { canShowView, scriptedView, useView } from '../../current-view.ts';
+import { scriptedView, supportsNodeViews, useView } from '../../current-view.ts';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { availableViews, mainView } from './view-list.ts';
 
-export function ViewSwitch({ withInside = false }: { readonly withInside?: boolean }) {
+export function ViewSwitch(): ReactNode {
   const session = useSession();
   const text = useText();
   const shown = useView().name;
   // The editor of given logs is none of the listed views.
   const current = useIsEditingLogs() && shown === 'logs' ? shown : mainView(shown).name;
   const scripted = useSessionState(() => scriptedView(session).name);
-  const hasInside = useSessionState(() => canShowView(session, 'inside')) && withInside;
+  const hasNodeViews = useSessionState(() => supportsNodeViews(session));
   // A figure opens from a scene or a link.
-  // Inside and Disk open from a node's menu or inspector. A presentation has room for one more button.
-  const views = availableViews(useSetup()).filter(
-    ({ name }) => !(isNodeView(name) || isFigureView(name)) || name === current || name === scripted || (hasInside && name === 'inside'),
-  );
+  const isOffered = (name: ViewName): boolean => (isNodeView(name) ? hasNodeViews : !isFigureView(name));
+  const views = availableViews(useSetup()).filter(({ name }) => isOffered(name) || name === current || name === scripted);
   return (
     <Segmented
       label={text.views.label}

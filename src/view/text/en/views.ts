@@ -28,6 +28,8 @@ export const VIEWS_EN = {
     dropAll: 'Drop all',
     clickToDeliver: 'Click to deliver',
   },
+  chooseNode: 'Node shown',
+  nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role.toLowerCase()})`,
   showDisk: 'Show the disk',
   lookInside: 'Look inside',
   logs: {

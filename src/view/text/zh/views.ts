@@ -28,6 +28,8 @@ export const VIEWS_ZH: Catalogue['views'] = {
     dropAll: '全部丢弃',
     clickToDeliver: '点击以投递',
   },
+  chooseNode: '显示的节点',
+  nodeWithRole: (node, role) => `节点 ${node}（${role}）`,
   showDisk: '查看磁盘',
   lookInside: '查看内部',
   logs: {
