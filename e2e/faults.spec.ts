@@ -101,7 +101,7 @@ test('every fault of a running machine is made and ended from the page, and what
   const link = page.getByRole('button', { name: /^Link between nodes 1 and 5(,|$)/ });
   await link.click();
   await link.click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^5 → 1 drops/ }).click();
+  await page.getByRole('menuitem', { name: /^Drop by type, 5 → 1/ }).click();
   await page.getByRole('menuitemradio', { name: 'AppendEntries reply', exact: true }).click();
   await cluster.settled();
   await expect(link).toHaveAccessibleName(/drops or holds some message types/);

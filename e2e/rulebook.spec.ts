@@ -24,7 +24,7 @@ async function searchForLong(page: Page): Promise<void> {
   await openSearch(page);
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('10,000,000 events');
   await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('5 min');
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toBeVisible();
   await expect(page.getByText(/[1-9]\d* runs?, [\d,]+ events, [\d,]+ per second/)).toBeVisible();
 }
@@ -98,7 +98,7 @@ test('an easy mutant is found, made small and opened one step before it shows', 
   const cluster = await open(page);
   await openSearch(page);
   await page.getByRole('form').getByLabel('Rules').selectOption({ label: 'One vote per term: votes twice in a term' });
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByText(/^Found after \d+ runs? and [\d,]+ events\./)).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/Shrunk to .+, \d+ steps\./)).toBeVisible();
   await expect(page.getByText(/^Next: “.+” will be violated\./)).toBeVisible();
@@ -147,13 +147,13 @@ test('what is not found is said plainly, with how much was tried', async ({ page
   await page.getByRole('combobox', { name: 'Search for', exact: true }).selectOption('a stale read');
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('100,000 events');
   await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('10 s');
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByText(/^Not found in [\d,]+ events \(\d+ runs\)\. This is not a proof that none exists\./)).toBeVisible({
     timeout: 30_000,
   });
   await page.getByRole('combobox', { name: 'Method', exact: true }).selectOption('exhaustive, up to a bound');
   await page.getByRole('combobox', { name: 'Messages in flight', exact: true }).selectOption('1');
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();
   await expect(
     page.getByText(
       /^No run with up to 2 election timeouts, 1 request, 0 crashes and 1 message in flight at once violates a property: [\d,]+ states explored\./,
@@ -165,6 +165,6 @@ test('what is not found is said plainly, with how much was tried', async ({ page
   await page.getByRole('combobox', { name: 'Messages in flight', exact: true }).selectOption('3');
   await page.getByRole('combobox', { name: 'Crashes', exact: true }).selectOption('1');
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('100,000 states');
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByText(/^No violation in 100,000 states\. The limit was reached/)).toBeVisible({ timeout: 30_000 });
 });

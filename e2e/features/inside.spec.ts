@@ -53,7 +53,7 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
     '13 3',
     '13 1',
   ]);
-  expect(seen).toContain('5 3 The messages are sent first.');
+  expect(seen).toContain('5 3 Node 3: The messages are sent first.');
   // At a scene, its name stays the headline.
   expect(seen).toContain('9 1 Step 9: fsync, then reply');
 

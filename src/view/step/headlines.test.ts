@@ -112,7 +112,7 @@ test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: the headline of 
 
 test('scene counters and vote counts have different forms', () => {
   expect([EN.story.scene(2, 5), EN.present.beat(2, 5)]).toEqual(['Scene 2/5', 'Scene 2/5']);
-  expect([ZH.story.scene(2, 5), ZH.present.beat(2, 5)]).toEqual(['场景 2/5', '场景 2/5']);
+  expect([ZH.story.scene(2, 5), ZH.present.beat(2, 5)]).toEqual(['第 2/5 幕', '第 2/5 幕']);
   expect([0, 1].map((granted) => EN.marks.counted.votes(granted))).toEqual(['0 votes', '1 vote']);
   expect(EN.marks.counted['pre-votes'](2)).toBe('2 pre-votes');
 });

@@ -46,7 +46,7 @@ export const CREATE_ZH: CreateWords = {
   challengeAbout: '挑战以文本编写：“reached:”是目标，“start”之前的步骤设定初始状态，之后的步骤是你的解法。画面显示的是包含该解法的运行。',
   addScene: '添加场景',
   ask: '在此处提问',
-  newScene: (number) => `场景 ${number}`,
+  newScene: (number) => `第 ${number} 幕`,
   sceneAt: (step) => `第 ${step} 步`,
   questionAt: (step, answer) => `第 ${step} 步 · 答案：${answer}`,
   up: (number) => `上移第 ${number} 项`,

@@ -39,6 +39,7 @@ test('a write goes through 13 steps on three nodes: the leader, the follower tha
       "5 3 write",
       "5 3 flush",
       "5 3 flushed",
+      "5 3 advance",
       "6 1 arrive",
       "7 1 append",
       "8 1 ready",

@@ -77,7 +77,7 @@ export function wayOfWrite(
     } else if (!seen.saved && seen.committedBy === 0 && steps[0]?.kind === 'flushed') {
       seen.saved = (frame.nodes[leader - 1]?.durable.last.index ?? 0) >= entry;
       // What a slow disk says later than the followers do would take the story back.
-      if (seen.saved && followers.size === 0) stops.push(...numbered(steps, number, leader, { flushed: 5 }));
+      if (seen.saved && followers.size === 0) stops.push(...numbered(steps, number, leader, { flushed: 5, advance: 5 }));
     }
     if (seen.committedBy > 0 && !seen.answered) {
       const mine = steps.map((step) =>

@@ -18,6 +18,8 @@ export const INSIDE_EN = {
   steps: 'Steps inside the node',
   substep: (place: number, of: number) => `Substep ${place} of ${of}`,
   step: (step: number, of: number) => `Step ${step} of ${of}`,
+  /** The headline of a substep. Following a write moves between nodes whose pictures look alike. */
+  atNode: (node: NodeId, what: string): string => `Node ${node}: ${what}`,
   stepName: (step: number, of: number, what: string) => `Step ${step} of ${of}: ${what}`,
   previous: 'Previous step',
   next: 'Next step',
@@ -86,7 +88,7 @@ export const INSIDE_EN = {
     disk: 'On disk',
   } satisfies Record<Station, string>,
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL', sync: 'fsync' },
-  vote: (term: Term, vote: NodeId) => (vote === 0 ? `saved: term ${term}` : `saved: term ${term}, vote ${vote}`),
+  vote: (term: Term, vote: NodeId, commit: Index) => `saved: term ${term}, ${vote === 0 ? '' : `vote ${vote}, `}commit ${commit}`,
   flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
   compacted: (to: Index) => `snapshot up to ${to}`,
   endsAt: (index: Index) => `← ends at ${index}`,

@@ -14,7 +14,7 @@ const ROWS = ['unstable', 'memory', 'disk'] as const;
 /** Pixels that the label of the hatched area needs. It stands across the two rows that are in memory. */
 const LOST_WIDTH = 98;
 /** Pixels for the synced term and vote, beside the arrow of an fsync. */
-const HARD_STATE_WIDTH = 170;
+const HARD_STATE_WIDTH = 225;
 
 export function Logs({ scene }: { readonly scene: InsideScene }) {
   const { inside: words } = useWords(INSIDE_WORDS);
@@ -52,7 +52,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
       })}
       {hasHardState && (
         <text className={styles.lostText} textAnchor="end" x={disk.x + disk.width - 6} y={disk.y + disk.height / 2} dy="0.35em">
-          {words.vote(scene.synced.term, scene.synced.vote)}
+          {words.vote(scene.synced.term, scene.synced.vote, scene.synced.commit)}
         </text>
       )}
       {free > LOST_WIDTH + (places.isStacked ? 0 : 30) && (

@@ -35,7 +35,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   // For a crash or a disk fault, the step's own sentences are more exact.
   const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
   const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync, reading?.trace) : undefined;
-  useNarrateSubstep(sentence && { headline: sentence.what, reason: sentence.why, isScene });
+  useNarrateSubstep(sentence && { headline: words.atNode(node, sentence.what), reason: sentence.why, isScene });
   const stop = follows ? way?.way.stops[way.at] : undefined;
   const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
   return (

@@ -28,8 +28,8 @@ export interface Travelling {
 }
 
 export interface InsideScene {
-  /** The term and the vote that are synced to disk. */
-  readonly synced: Pick<NodeView['durable'], 'term' | 'vote'>;
+  /** The term, the vote and the commit index that are synced to disk. */
+  readonly synced: Pick<NodeView['durable'], 'term' | 'vote' | 'commit'>;
   readonly places: Places;
   readonly inner: Inner;
   /** This substep has changed the term, the vote or the commit index. */

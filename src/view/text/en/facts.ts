@@ -235,7 +235,7 @@ const MACHINES: Pick<
   OldDiskRestored: ({ records }) => `The disk was restored from an old backup; records missing: ${records}.`,
   DiskLost: () => 'All files are gone.',
   DiskLoaded: ({ files, bytes }) => `A disk was loaded: ${files} ${files === 1 ? 'file' : 'files'}, ${bytes} bytes.`,
-  FlushStarted: ({ id, bytes }) => `Fsync ${id} of ${bytes} bytes started.`,
+  FlushStarted: ({ id, bytes }) => `Fsync ${id} started, for ${bytes} bytes.`,
   Flushed: ({ id }) => `Fsync ${id} completed.`,
   ConfApplied: ({ index, conf }) => `It applied the membership change in entry ${index}: ${members(conf)}.`,
   ConfCancelled: ({ index }) => `It cancelled the membership change in entry ${index}, because it would remove the last voter.`,

@@ -11,7 +11,7 @@ export const FILTER_EN = {
   all: 'every link',
   fate: { through: 'passes', lost: 'is dropped', held: 'is held' } satisfies Record<FilterFate, string>,
   /** In the menu of a link. */
-  loses: (from: NodeId, to: NodeId) => `${from} → ${to} drops`,
-  nothing: 'no type',
+  loses: (from: NodeId, to: NodeId) => `Drop by type, ${from} → ${to}`,
+  nothing: 'none',
   clear: 'Remove all filters',
 };

@@ -100,7 +100,7 @@ export const NOTICES_EN = {
     wayOn: 'The node has been restored. Press Play to continue.',
   },
   'storage-stuck': {
-    text: () => 'The database of a log stopped responding and was abandoned.',
+    text: () => 'The browser’s storage for one node stopped responding.',
     wayOn: 'The node has been restored with a new database. Press Play to continue.',
   },
   'storage-unreadable': {

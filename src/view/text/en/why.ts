@@ -186,7 +186,7 @@ export const WHY_EN = {
       voter: 'It is a voting member',
       voterDetail: 'It is a voter in its own configuration.',
       learnerDetail: 'It is a learner; learners cannot vote or become leader.',
-      strangerDetail: 'It is not a member of its own configuration.',
+      strangerDetail: 'Its own list of members does not include it.',
       snapshotDetail: 'It is installing a snapshot and cannot start an election until it has finished.',
       applied: 'All committed membership changes are applied',
       appliedDetail: 'No membership change is waiting to be applied.',

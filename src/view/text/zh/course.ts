@@ -76,7 +76,7 @@ export const COURSE_ZH: Catalogue['course'] = {
     online: (address) => `各次运行的链接见 ${address}`,
   },
   activities: { lessons: '观察', decide: '做决定', challenges: '自己试试' },
-  questions: (count) => (count === 0 ? '这段运行逐个场景播放。' : `这段运行逐个场景播放，中途会问你 ${count} 个问题。`),
+  questions: (count) => (count === 0 ? '这段运行逐幕播放。' : `这段运行逐幕播放，中途会问你 ${count} 个问题。`),
   extraPractice: '额外练习',
   aboutExtraPractice: '这一轮是选做内容，包含较少见的情形，作业中可能会考到。',
   aboutMisconceptions: '以下是选学内容，每段运行都推翻引号中的说法。',

@@ -45,9 +45,9 @@ const PROBLEMS: Exports['problem'] = {
   'unknown-message': (type) => `未知的消息类型“${type}”。`,
   condition: (said) => said,
   'too-many-steps': (most) => `一个文件最多 ${most} 步。`,
-  'too-many-beats': (most) => `一个文件最多包含 ${most} 个场景（beat）。`,
+  'too-many-beats': (most) => `一个文件最多包含 ${most} 幕（beat）。`,
   'no-such-view': (name) => `此集群没有“${name}”视图，需要设置集群选项“${name.startsWith('figure') ? 'algorithm: paper' : name}”。`,
-  'unused-view': () => '没有场景使用这个视图。请把“view”写在场景之前，或在文件头部写“view:”。',
+  'unused-view': () => '没有哪一幕使用这个视图。请把“view”写在某一幕之前，或在文件头部写“view:”。',
   'half-challenge': (found) => `挑战需要同时包含目标（“reached:”）和“start”步骤，现在缺少“${found}”。`,
   'not-in-challenge': (found) => `挑战中不能使用“${found}”。请把问题和操作指引放在课程中。`,
   'no-command': () => '这条操作指引之后没有命令。请在其后写出学生应执行的命令。',
@@ -96,7 +96,7 @@ const TROUBLES: Exports['trouble'] = {
   'limit-acts': (most) => `一次运行最多 ${most} 条命令。`,
   'no-run': (field) => `该值在运行中无效：${field}。`,
   answers: (count) =>
-    `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
+    `到下一幕时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
   'no-steady-client': (command) => `“${command}”需要持续写入的客户端，而 etcd 服务器和 Region 没有这种客户端。`,
   'no-manual-mode': (command) => `“${command}”属于手动模式，而 etcd 服务器和 Region 没有手动模式。`,
@@ -105,10 +105,10 @@ const TROUBLES: Exports['trouble'] = {
       ? '使用“algorithm: paper”时，“snapshot”需要集群选项“snapshots: on”。'
       : `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。${['conf-change', 'add-machine'].includes(command) ? '如需第 6 节的成员变更，请改用“membership: paper”。' : ''}`,
   'no-decision': (node) =>
-    `从这个问题到下一个场景，节点 ${node} 没有做任何决定。决定题需要“algorithm: paper”、未修改的规则，且该节点没有快照。`,
+    `从这个问题到下一幕，节点 ${node} 没有做任何决定。决定题需要“algorithm: paper”、未修改的规则，且该节点没有快照。`,
   'stale-question': () => '这个问题已与运行不符。请删除后重新提问，或撤销对运行的修改。',
-  'no-explanation': (mark) => `${mark} 只能用在回答自动生成的问题的场景中。请在此写出讲解。`,
-  'no-scene': () => '课程至少需要一个场景或问题。',
+  'no-explanation': (mark) => `${mark} 只能用在回答自动生成的问题的那一幕中。请在此写出讲解。`,
+  'no-scene': () => '课程至少需要一幕或一个问题。',
   'solution-lost': () => '解法达成目标之前，这个条件就已成立。',
   'not-reached': () => '该解法未达成目标。',
   'other-best': (count) => `解法使用的命令数（${count}）与“best”不符。`,
@@ -152,9 +152,9 @@ export const EXPORT_ZH: Exports = {
       '每个步骤占一行，立即执行，或在某一时刻执行：“at 200ms: …”、“after 20ms: …”、“when leader: …”、“step 120: …”。“past 20ms: …”等待该时间之后的第一个事件；“unless leader within 60ms: …”在条件成立时跳过。# 之后是注释。',
     nodes:
       '节点可写编号、leader、follower、follower(2)，或名字：先写“let old = leader”，再写“crash old”；它之后的节点写“let other = next(old)”；条件中可写“when nodes[old].term > 1: …”。消息可写编号、类型、类型加链路“MsgApp 1 -> 2”，或 copy。',
-    expect: '预期可以立即检查，也可以限定截止时刻或时长：“expect leader not old by 2s”。beat 为场景命名：“beat "宕机": 备注”。',
+    expect: '预期可以立即检查，也可以限定截止时刻或时长：“expect leader not old by 2s”。beat 为一幕命名：“beat "宕机": 备注”。',
     views:
-      '文件头部的“view: logs”设置主视图；场景之前的“view logs”从该场景起切换视图。“view logs 10”高亮索引 10；“view etcd 2”和“view inside 2”显示节点 2。视图：',
+      '文件头部的“view: logs”设置主视图；某一幕之前的“view logs”从这一幕起切换视图。“view logs 10”高亮索引 10；“view etcd 2”和“view inside 2”显示节点 2。视图：',
     reference: '在文档中查看完整说明（英文）',
     commands: '命令：',
     claims: 'when 和 expect 可用的条件：',

@@ -10,7 +10,7 @@ export const FILTER_ZH: Words<typeof FILTER_EN> = {
   both: '双向',
   all: '所有链路',
   fate: { through: '通过', lost: '丢弃', held: '拦截' },
-  loses: (from, to) => `${from} → ${to} 丢弃`,
+  loses: (from, to) => `按类型丢弃，${from} → ${to}`,
   nothing: '无',
   clear: '移除所有过滤',
 };

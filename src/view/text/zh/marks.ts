@@ -148,7 +148,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   },
   legend: {
     lost: '划掉的条目',
-    lostMeans: '节点在这一步或上一个场景之后丢失的条目',
+    lostMeans: '节点在这一步或上一幕之后丢失的条目',
     rival: '虚线框',
     rivalMeans: '同一索引上的另一个条目：任期不同',
     tally: '计数',

@@ -58,7 +58,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   },
   'storage-changed': { text: () => '浏览器删除或更改了一个宕机节点的已存储日志。', wayOn: '日志已根据运行重建，运行本身没有变化。' },
   'storage-lost': { text: () => '与浏览器存储的连接已断开。', wayOn: `节点已恢复。${PLAY_ON}` },
-  'storage-stuck': { text: () => '一份日志的数据库不再响应，已弃用。', wayOn: `节点已使用新数据库恢复。${PLAY_ON}` },
+  'storage-stuck': { text: () => '某个节点的浏览器存储没有响应。', wayOn: `节点已使用新数据库恢复。${PLAY_ON}` },
   'storage-unreadable': { text: () => '已存储的日志不是由此版本的 Flotilla 写入的。', wayOn: '日志已根据运行重建。' },
   'other-tab': { text: () => '此集群已在另一个标签页中打开，本标签页为只读。', wayOn: '另一个标签页关闭后，运行将在此继续。' },
   'own-copy': { text: () => '本标签页现在有自己的副本。', wayOn: '你在这里的操作不会影响另一个标签页。' },

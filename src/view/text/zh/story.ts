@@ -119,8 +119,8 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     heal: '恢复网络',
     restart: (node) => `重启${ref.node(node)}`,
   },
-  scene: (place, of) => `场景 ${place}/${of}`,
-  next: '下一场景',
+  scene: (place, of) => `第 ${place}/${of} 幕`,
+  next: '下一幕',
   skipped: {
     since: (step, when, what) => `自第 ${step} 步起经过 ${when}，其间${what}。`,
     heartbeats: '只有心跳',
@@ -131,5 +131,5 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     elections: (count) => `又有 ${count} 次竞选`,
     events: (count) => `有 ${count} 个与之前类似的事件`,
   },
-  nextHint: '播放到下一场景并暂停',
+  nextHint: '播放到下一幕并暂停',
 };

@@ -8,7 +8,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   hint: (title) => `主视图：${title}（按 V 切换）`,
   unknown: (name, known) => `此集群没有“${name}”视图。可用的视图：${known}。`,
   start: '开始',
-  startHint: '播放到下一个场景',
+  startHint: '播放到下一幕',
   fullScreen: '全屏（F）',
   isolate: '隔离领导者',
   restartCrashed: '重启一个宕机的节点',

@@ -85,7 +85,7 @@ const LEADER: Not['leader'] = {
   voter: '它是投票成员',
   voterDetail: '在它自己的配置中，它是投票成员。',
   learnerDetail: '它是学习者：学习者没有投票权，也不能成为领导者。',
-  strangerDetail: '在它自己的配置中，它不是成员。',
+  strangerDetail: '它自己的成员列表中没有它。',
   snapshotDetail: '它正在安装快照，完成之前不能发起选举。',
   applied: '已提交的成员变更均已应用',
   appliedDetail: '没有等待应用的成员变更。',

@@ -13,7 +13,7 @@ export const OVERVIEW_EN = {
   followMeans: (region: number): string => `The ring, the logs and the step buttons now stay with region ${region}`,
   /** An empty key means that the range has no bound there. */
   range: (from: string, to: string): string =>
-    from === '' ? (to === '' ? 'all keys' : `keys before ${to}`) : to === '' ? `${from} and later` : `${from} to before ${to}`,
+    from === '' ? (to === '' ? 'all keys' : `keys before ${to}`) : to === '' ? `${from} and later` : `keys [${from}, ${to})`,
   briefRange: (from: string, to: string): string =>
     from + to === '' ? 'all keys' : from === '' ? `< ${to}` : to === '' ? `≥ ${from}` : `${from}–${to}`,
   up: (available: number, voters: number): string => `${available} of ${voters} up`,
@@ -36,7 +36,7 @@ export const OVERVIEW_EN = {
   },
   morePackets: (count: number): string => (count === 1 ? '+1 packet' : `+${count} packets`),
   regionCount: (count: number): string => (count === 1 ? '1 region' : `${count} regions`),
-  lastOrder: (order: string, outcome: string): string => `Last operator: ${order} (${outcome}).`,
+  lastOrder: (order: string, outcome: string): string => `Last scheduling operation: ${order} (${outcome}).`,
   allAsleep: 'All regions hibernate: no heartbeats are sent.',
   term: (term: Term, vote: NodeId): string => (vote === 0 ? `term ${term}` : `term ${term}, vote ${vote}`),
   last: (index: Index): string => `log to ${index}`,

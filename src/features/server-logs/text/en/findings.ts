@@ -126,7 +126,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
-      `${who} ${was(second)} restarted with --force-new-cluster${second === '' ? '' : ', the first'} at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. A forced cluster lacks the writes that its member had not received.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
+      `${who} ${was(second)} restarted with --force-new-cluster${second === '' ? '' : ', the first'} at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. Any write that had not reached a forced member is missing from its new cluster.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
     advice: ({ who, second, others }) =>
       `Check whether the flag is still in the configuration of ${who}: it acts again at every start.\n${KEEP_APART}${second === '' ? '' : ' Each cluster may hold writes that the others lack.'}${mayHold(others, who)}`,
   },

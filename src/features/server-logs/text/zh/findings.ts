@@ -63,7 +63,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
-      `${who} ${second === '' ? `在 ${at} ` : `自 ${at} 起先后`}以 --force-new-cluster 重启，${second === '' ? '' : '各自'}成为单成员集群，其中没有它尚未收到的写入。${detail === 'behind' ? `它不在期间，${others} 有领导者。` : ''}`,
+      `${who} ${second === '' ? `在 ${at} ` : `自 ${at} 起先后`}以 --force-new-cluster 重启，${second === '' ? '' : '各自'}成为单成员集群，其中没有它尚未收到的写入。${detail === 'behind' ? `该成员离线期间，${others} 有领导者。` : ''}`,
     advice: ({ who, second, others }) =>
       `检查 ${who} 的配置中是否仍有该参数：它在每次启动时都会再次生效。\n${KEEP_APART}${second === '' ? '' : '每个集群都可能有其他集群缺少的写入。'}${mayHold(others, who)}`,
   },

@@ -40,7 +40,7 @@ export const SYNTAX_ZH: SyntaxWords = {
     ask: '提出选择题；后接“: n == leader”则让学生点击节点 n。',
     choice: '选项：“correct”“wrong”或“if 条件”；“: 文字”添加反馈。',
     you: '让学生执行下一条命令。',
-    point: '指出上一个场景的主题，例如节点、条目或消息。',
+    point: '指出上一幕的主题，例如节点、条目或消息。',
     view: '设置后续场景的视图。',
     inside: '当前事件所在节点内部的场景。',
     expect: '检查条件。',
