@@ -19,8 +19,14 @@ function told(page: Page) {
   return page.getByRole('region', { name: 'What just happened' });
 }
 
-/** The candidate, and the first of the nodes that it asks. */
+/** Opens the first request, and returns the candidate and the node that it asks. */
 async function whoAsksWhom(page: Page): Promise<{ from: number; to: number }> {
+  await expect(page.getByRole('button', { name: /^Deliver now/ })).toHaveCount(0);
+  await page
+    .getByRole('tabpanel')
+    .getByRole('button', { name: /^RequestVote/, expanded: false })
+    .first()
+    .click();
   const name =
     (await page
       .getByRole('button', { name: /^Deliver now: RequestVote from/ })
@@ -108,5 +114,6 @@ test('what would happen if: a copy answers, the run stays as it is, and doing it
     await cluster.settled();
   }
   await expect(answers).toHaveCount(1);
+  await answers.getByRole('button').click();
   await expect(answers).toContainText('Grants the vote in term 1.');
 });

@@ -328,12 +328,13 @@ test('groups, inboxes and menus are within reach of assistive technology', async
   await cluster.settled();
   await look('groups');
   await cluster.show('network');
-  const ask = page.getByRole('button', { name: /^What if/ });
-  for (let i = 0; i < 20 && (await ask.count()) === 0; i++) {
+  const messages = page.getByRole('region', { name: /^Messages to node/ }).getByRole('button', { expanded: false });
+  for (let i = 0; i < 20 && (await messages.count()) === 0; i++) {
     await cluster.button('Step: next event').click();
     await cluster.settled();
   }
-  await ask.first().click();
+  await messages.filter({ hasText: 'from' }).first().click();
+  await page.getByRole('button', { name: /^What if/ }).click();
   await expect(page.getByText(/^Processing time/)).toBeVisible();
   await look('an inbox');
   await link(page, 1, 2).focus();

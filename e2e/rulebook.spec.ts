@@ -12,6 +12,7 @@ async function open(page: Page, fragment = ''): Promise<ClusterPage> {
 }
 
 const rule = (page: Page, name: string) => page.getByRole('listitem', { name, exact: true });
+const openRule = (page: Page, name: string) => rule(page, name).getByRole('heading').click();
 const banner = (page: Page) => page.getByRole('region', { name: 'Deliberate bug:' });
 
 async function openSearch(page: Page): Promise<void> {
@@ -32,6 +33,9 @@ async function searchForLong(page: Page): Promise<void> {
 test('a rule shows its purpose, its count and its last effect, and is found by a word', async ({ page }) => {
   const cluster = await open(page, '#split-vote?step=40');
   const vote = rule(page, 'One vote per term');
+  await expect(vote.getByText(/^Each node votes/)).toBeHidden();
+  await openRule(page, 'One vote per term');
+  await expect(vote.getByText(/^Each node votes/)).toBeVisible();
   await expect(vote).toContainText('Each node votes for at most one candidate in a given term, first-come-first-served.');
   await expect(vote).toContainText('paper §5.2');
   await expect(vote).toContainText('Real-world case: CCF, and Xraft with two leaders in one term.');
@@ -58,6 +62,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   const cluster = await open(page, '#leader-crash?step=60');
   const sound = await cluster.hash();
   await expect(banner(page)).toHaveCount(0);
+  await openRule(page, 'One vote per term');
   await rule(page, 'One vote per term').getByRole('checkbox', { name: /M06$/ }).check();
   await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();
@@ -83,6 +88,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
 
 test('a real bug opens from its rule, and mending the rule makes it harmless', async ({ page }) => {
   const cluster = await open(page);
+  await openRule(page, 'One vote per term');
   await rule(page, 'One vote per term').getByRole('button', { name: 'Watch: Double vote' }).click();
   await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();

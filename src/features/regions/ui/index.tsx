@@ -1,5 +1,6 @@
 /** Many Raft groups on the same nodes: who leads where, and what they share. */
 import { Button } from '#ui/controls/button.tsx';
+import { useView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { REGIONS_WORDS } from '../text/index.ts';
@@ -23,6 +24,8 @@ export function Panel() {
   const frame = useCalmFrame();
   const regions = useRegions(frame);
   const region = useSessionState((state) => state.region);
+  // The Regions view already lists the regions and their members.
+  const isViewShown = useView().name === 'regions';
   const shown = regions.find((each) => each.region === region);
   if (regions.length === 0) {
     return (
@@ -35,7 +38,7 @@ export function Panel() {
   }
   return (
     <section className={styles.panel} aria-label={words.title}>
-      <Members regions={regions} />
+      {!isViewShown && <Members regions={regions} />}
       {frame.placement !== undefined && <Placement frame={frame} placement={frame.placement} />}
       {shown !== undefined && <Split key={shown.region} region={shown} />}
       {shown?.epoch !== undefined && <Move key={`move ${shown.region}`} region={shown} own={frame} />}

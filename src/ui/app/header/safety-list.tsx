@@ -1,4 +1,4 @@
-/** Lists the checked properties with their meanings, the violated ones first. */
+/** Lists the checked properties with one line for each, which opens its meaning. The violated ones come first, and are open. */
 
 import type { PropertyName, Violation } from '#sim';
 import { expectedText, propertyLabel } from '#view/step';
@@ -52,12 +52,14 @@ function Property({ property, violation, onShown }: PropertyProps) {
   return (
     <li className={styles.property} data-broken={violation !== undefined}>
       <Icon name={violation === undefined ? 'check' : 'alert'} size={16} />
-      <div>
-        <strong>{propertyLabel(text, property)}</strong>{' '}
-        <span>
-          {violation === undefined ? top.safety.holds : text.trouble.chip(top.safety.broken(violation.frame), violation.expected)}
-        </span>{' '}
-        {violation !== undefined && <span>{text.faults.where(violation.nodes, violation.term, violation.index)}</span>}
+      <details open={violation !== undefined}>
+        <summary>
+          <strong>{propertyLabel(text, property)}</strong>{' '}
+          <span>
+            {violation === undefined ? top.safety.holds : text.trouble.chip(top.safety.broken(violation.frame), violation.expected)}
+          </span>
+        </summary>
+        {violation !== undefined && <p>{text.faults.where(violation.nodes, violation.term, violation.index)}</p>}
         <p className={styles.muted}>{text.propertyMeans[property]}</p>
         {expected !== undefined && <p>{expected}</p>}
         {violation !== undefined && (
@@ -70,7 +72,7 @@ function Property({ property, violation, onShown }: PropertyProps) {
             {top.safety.showBroken}
           </Button>
         )}
-      </div>
+      </details>
     </li>
   );
 }

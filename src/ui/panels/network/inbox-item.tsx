@@ -1,10 +1,12 @@
-/** One message of an inbox: what it says, what can be done to it, and what would happen if it were delivered now. */
+/** One message of an inbox. Its line opens what it says, what can be done to it, and what would happen if it were delivered now. */
 
+import { useState } from 'react';
 import type { Flight, MessageId } from '#sim';
 import { namedType } from '#view/frame';
 import { messageSentence } from '#view/network';
 import { perform } from '../../actions/perform.ts';
 import { Button } from '../../controls/button.tsx';
+import { Icon } from '../../controls/icon.tsx';
 import { KindChip } from '../../controls/notices/kind-chip.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { WhatIf } from '../../stage/menus/what-if.tsx';
@@ -28,25 +30,30 @@ export function InboxItem({ flight, asked, onAsk }: InboxItemProps) {
   const { inbox: words } = network;
   const now = useFrame().time;
   const selected = useSessionState(({ selection }) => selection?.type === 'message' && selection.message === flight.id);
+  const [isOpen, setOpen] = useState(false);
   const { id, message, status } = flight;
+  const toggle = (): void => {
+    setOpen(!isOpen);
+    if (!isOpen) session.select({ type: 'message', message: id });
+  };
   const state =
     status === 'flying' ? words.due(screen.millis(Math.max(0, flight.due - now))) : words[status === 'held' ? 'held' : 'waiting'];
   return (
     <li className={styles.item} data-status={status} data-selected={selected}>
-      <button
-        type="button"
-        className={styles.what}
-        aria-pressed={selected}
-        onClick={() => session.select({ type: 'message', message: id })}
-      >
+      <button type="button" className={styles.what} aria-expanded={isOpen} onClick={toggle}>
         <KindChip type={namedType(message)} />
         <span className={styles.from}>{words.from(message.from)}</span>
         {flight.copyOf !== 0 && <span className={styles.from}>{words.copy}</span>}
         <span className={styles.due}>{state}</span>
+        <Icon name={isOpen ? 'down' : 'right'} size={14} />
       </button>
-      <p className={styles.says}>{messageSentence(message, text)}</p>
-      <Acts flight={flight} asked={asked} onAsk={onAsk} />
-      {asked && <WhatIf flight={flight} onClose={() => onAsk(0)} />}
+      {isOpen && (
+        <>
+          <p className={styles.says}>{messageSentence(message, text)}</p>
+          <Acts flight={flight} asked={asked} onAsk={onAsk} />
+          {asked && <WhatIf flight={flight} onClose={() => onAsk(0)} />}
+        </>
+      )}
     </li>
   );
 }

@@ -1,6 +1,6 @@
 /** One rule: what it says, where it comes from, what it did in this run up to the step shown, and its broken forms with a switch each. */
 
-import { startTransition, useOptimistic } from 'react';
+import { startTransition, useOptimistic, useState } from 'react';
 import type { BreakId } from '#raft';
 import { realBugOf } from '#scenario';
 import type { CountReport } from '#session';
@@ -27,29 +27,37 @@ export function RuleEntry({ entry, broken, counted }: RuleEntryProps) {
   const { rule, source, breaks } = entry;
   const { title, says } = words.rule[rule];
   const isBroken = breaks.some((id) => broken.includes(id));
+  // The entry must not close under the pointer when the user restores its rule.
+  const [startsOpen] = useState(isBroken);
   return (
     <li className={styles.rule} data-broken={isBroken} aria-label={title}>
-      <h5 className={styles.name}>
-        {title}
-        {isBroken && (
-          <span className={styles.broken}>
-            <Icon name="alert" size={14} />
-            {words.isBroken}
-          </span>
-        )}
-      </h5>
-      <p>{says}</p>
-      <p className={styles.source}>
-        <SourceText ground={{ ...source, rule }} />
-      </p>
-      <Counts rule={rule} isBroken={isBroken} counted={counted} />
-      {breaks.length > 0 && (
-        <ul className={styles.forms} aria-label={words.breakIt}>
-          {breaks.map((id) => (
-            <Form key={id} id={id} broken={broken} />
-          ))}
-        </ul>
-      )}
+      <details open={startsOpen}>
+        <summary>
+          <h5 className={styles.name}>
+            {title}
+            {isBroken && (
+              <span className={styles.broken}>
+                <Icon name="alert" size={14} />
+                {words.isBroken}
+              </span>
+            )}
+          </h5>
+        </summary>
+        <div className={styles.ruleDetails}>
+          <p>{says}</p>
+          <p className={styles.source}>
+            <SourceText ground={{ ...source, rule }} />
+          </p>
+          <Counts rule={rule} isBroken={isBroken} counted={counted} />
+          {breaks.length > 0 && (
+            <ul className={styles.forms} aria-label={words.breakIt}>
+              {breaks.map((id) => (
+                <Form key={id} id={id} broken={broken} />
+              ))}
+            </ul>
+          )}
+        </div>
+      </details>
     </li>
   );
 }
