@@ -62,6 +62,7 @@ test('each message can be held, released, delayed, duplicated, dropped and deliv
   await expect(box.getByText('copy')).toHaveCount(1);
   await act('Drop');
   await expect(box.getByRole('listitem')).toHaveCount(1);
+  await box.getByRole('listitem').getByRole('button', { expanded: false }).click();
   await act('Deliver now');
   await expect(told(page)).toContainText(`Node ${to} votes for node ${from}`);
 });
