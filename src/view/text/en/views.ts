@@ -29,7 +29,7 @@ export const VIEWS_EN = {
     clickToDeliver: 'Click to deliver',
   },
   chooseNode: 'Node shown',
-  nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role.toLowerCase()})`,
+  nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role})`,
   showDisk: 'Show the disk',
   lookInside: 'Look inside',
   logs: {
