@@ -36,7 +36,7 @@ interface State {
 
 const SCREEN = 'lesson';
 /** The data of a route that asks a host to open its lesson again, in Present. */
-const RESUME_PRESENTATION = Symbol('resume presentation');
+export const RESUME_PRESENTATION = Symbol('resume presentation');
 
 const store = create<State>(() => ({ open: null, left: null, isOtherRun: false }));
 

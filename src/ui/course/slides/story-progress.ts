@@ -5,6 +5,7 @@
 import { create } from 'zustand';
 import { onRouteChange } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
+import { RESUME_PRESENTATION } from '../../state/open-lesson.ts';
 import { RUN_PICTURES, takePictures } from '../content/pictures/pictures.ts';
 import { closingStory, type DeckPlace, RESUME_DECK } from './deck.ts';
 import { storiesOnSlide } from './linked-rules.ts';
@@ -20,7 +21,8 @@ const useProgress = create<StoryProgress>(() => ({ passed: [] }));
 
 onRouteChange((route, previous) => {
   const involvesRule = route.covered !== undefined || previous.covered !== undefined;
-  const hasLeftPresent = route.screen !== 'present' && route.data !== RESUME_DECK;
+  const isResuming = route.data === RESUME_DECK || route.data === RESUME_PRESENTATION;
+  const hasLeftPresent = route.screen !== 'present' && !isResuming;
   if (hasLeftPresent || (!involvesRule && route.parameters.item !== previous.parameters.item)) useProgress.setState({ passed: [] }, true);
 });
 

@@ -59,7 +59,7 @@ export const COURSE_EN = {
     open: 'Open in the laboratory',
     tellStory: 'Step by step',
     closeStory: 'Show how both runs end',
-    pair: (rule: string) => `With and without the rule: ${rule}`,
+    pair: 'The same run, with and without the rule',
   },
   proof: {
     title: (title: string) => `Proof: ${title}`,

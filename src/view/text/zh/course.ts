@@ -51,7 +51,7 @@ export const COURSE_ZH: Catalogue['course'] = {
     open: '在实验室中打开',
     tellStory: '逐步查看',
     closeStory: '显示两次运行的结局',
-    pair: (rule) => `有无规则的对比：${rule}`,
+    pair: '同一次运行：有无这条规则的对比',
   },
   proof: {
     title: (title) => `证明：${title}`,

@@ -35,12 +35,11 @@ export function plainQuestion(run: string, language: Language): FigureQuestion |
   return { text: wording.text, choices };
 }
 
-/** An edited copy of a run keeps its decision, because the plain question may no longer be true of it. */
+/** Changes only a lecture's exact copy of a run. An edited copy keeps its decision, because the plain question may no longer be true of it. */
 export function withPlainQuestions<Run extends CourseRun>(run: Run, language: Language): Run {
   const { name } = run.file;
   const plain = plainQuestion(name, language);
-  const isEdited = run.of.source !== undefined && run.of.source !== unitRunSource(name);
-  if (plain === undefined || isEdited) return run;
+  if (plain === undefined || run.of.source !== unitRunSource(name)) return run;
   const steps = run.steps.map((step) => {
     if (step.question?.decision === undefined) return step;
     const { decision: _decision, ...question } = step.question;

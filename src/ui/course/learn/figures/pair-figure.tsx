@@ -17,12 +17,11 @@ interface PairFigureProps {
 }
 
 export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps): ReactNode {
-  const { course: words, language } = useText();
+  const { course: words } = useText();
   const spec = RUN_PICTURES[withoutRule.name] as RunPictureSpec;
-  const rule = ruleById(spec.answers ?? '');
   // The pairs of the paper's figures have no story. Their chapters play the figure just before them.
-  const story = spec.rule && rule;
-  const title = words.figure.pair(rule?.[language].title ?? '');
+  const story = spec.rule && ruleById(spec.rule);
+  const title = words.figure.pair;
   const link = <a href={usePictureFragment(withoutRule.name, chapter)}>{words.figure.open}</a>;
   const figure = useRef<HTMLElement>(null);
   // Undefined until the reader has chosen.
