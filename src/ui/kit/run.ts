@@ -5,6 +5,7 @@ export { playOn, turnStory } from '../actions/time/story.ts';
 export { currentRun, framesOf, openRun } from '../files/current.ts';
 export { useScenario } from '../files/use-scenario.ts';
 export { giveAndPlay, giveCommand } from '../state/allowed-commands.ts';
+export { useCauseFlight } from '../state/cause-flight.ts';
 export { beatsKnown, onPresetBeats, roadNow } from '../state/preset-beats.ts';
 export { useRunIndex } from '../state/run-index.ts';
 export { onScenesChange, useScene, useScenes } from '../state/scene.ts';

@@ -71,8 +71,7 @@ function difference(a: string, b: string, eye: keyof typeof EYES): number {
 }
 
 const ROLES = ['follower', 'candidate', 'leader', 'down'].map((role) => `role-${role}`);
-/** A heartbeat is an append's little sister, a transfer a read's: their glyphs tell them apart. */
-const MESSAGES = ['vote', 'append', 'snapshot', 'read', 'proposal'].map((kind) => `message-${kind}`);
+const MESSAGES = ['vote', 'append', 'snapshot', 'read'].map((kind) => `message-${kind}`);
 
 for (const [theme, selectors] of Object.entries(THEMES)) {
   const all = tokens(selectors);
@@ -90,10 +89,7 @@ for (const [theme, selectors] of Object.entries(THEMES)) {
       ['good', 'surface'],
       ['role-leader-ink', 'role-leader'],
       ...[0, 1, 2, 3, 4, 5, 6].map((slot) => [`term-${slot}-ink`, `term-${slot}`]),
-      ...['vote', 'append', 'heartbeat', 'snapshot', 'read', 'transfer', 'proposal'].map((kind) => [
-        `message-${kind}-ink`,
-        `message-${kind}`,
-      ]),
+      ['subject-ink', 'subject'],
     ];
     for (const [text = '', ground = ''] of pairs) {
       expect(contrast(token(text), token(ground)), `${text} on ${ground}`).toBeGreaterThanOrEqual(4.5);

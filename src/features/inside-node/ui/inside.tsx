@@ -36,7 +36,7 @@ const WITH_WORDS = 720;
 /** The pixels above the letters on the node's tab. */
 const TAB_TOP = 6;
 
-const ARROWHEADS = { quiet: 'var(--line-strong)', lit: 'var(--accent)', fsync: 'var(--role-candidate)' };
+const ARROWHEADS = { quiet: 'var(--line-strong)', lit: 'var(--subject)', fsync: 'var(--ink-muted)' };
 
 export function Inside() {
   const session = useSession();

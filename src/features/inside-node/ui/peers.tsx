@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { lookInside, NodeShape, pill } from '#ui/kit/ring.ts';
+import { lookInside, NodeShape, pill, termStyle } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { messageKind, messageShape, shownRole } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
@@ -174,7 +174,7 @@ function Message({ travelling: { flight, peer, at }, room, height }: MessageProp
     <g
       className={`${styles.message} ${styles.messageColor}`}
       data-kind={messageKind(flight.message.type)}
-      style={{ transform: `translate(${at.x}px, ${at.y}px)` }}
+      style={{ ...termStyle(flight.message.term), transform: `translate(${at.x}px, ${at.y}px)` }}
     >
       <title>{type}</title>
       <path

@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import type { Entry } from '#raft';
 import { useWords } from '#ui/feature-text.ts';
+import { termStyle } from '#ui/kit/ring.ts';
 import { useStep } from '#ui/kit/run.ts';
 import { Shapes } from '#ui/kit/shapes.ts';
 import { useText } from '#ui/session-context.tsx';
 import { word } from '#view/drawing';
-import { messageKind } from '#view/frame';
 import { cellShapes, cellWidth, entryLabel } from '#view/log';
 import { codeWidth } from '#view/stage';
 import { INSIDE_WORDS } from '../text/index.ts';
@@ -74,7 +74,7 @@ export function Chips({ chips, x: left, height }: ChipsProps): ReactNode {
       <g
         key={x}
         className={message === undefined ? parts.chip : `${parts.chip} ${styles.messageColor}`}
-        data-kind={message && messageKind(message)}
+        style={message && termStyle(message.term)}
       >
         <rect x={left + x} y={-height / 2} width={width} height={height} rx={message === undefined ? 4 : height / 2} />
         <text x={left + x + width / 2} dy="0.35em">

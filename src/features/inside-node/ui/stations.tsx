@@ -1,4 +1,4 @@
-/** The parts of a node, with their names in its program. Those that the substep uses have the accent colour. */
+/** The parts of a node, with their names in its program. Those that the substep uses are amber. */
 
 import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';

@@ -9,7 +9,7 @@ export type RowStatus = keyof InsideText['inside']['ready']['status'];
 
 export interface Chip {
   readonly label: string;
-  readonly message?: MessageType | undefined;
+  readonly message?: Message | undefined;
   /** An entry is drawn as its index and its cell. Its label is then only for the Text view. */
   readonly entry?: Entry;
   /** Pixels. The default is the width of the label. */
@@ -97,7 +97,7 @@ function fieldRows(current: ReadyProgress, isAsync: boolean, text: InsideText): 
 }
 
 function messageRow(messages: readonly Message[], isSent: boolean): ReadyRow {
-  const chips = messages.map(({ type, to }) => ({ label: `${type} → ${to}`, message: type }));
+  const chips = messages.map((message) => ({ label: `${message.type} → ${message.to}`, message }));
   const all = row('Messages', chips, isSent ? 'sent' : 'waits');
   const type = messages[0]?.type;
   return messages.length > 1 && messages.every((each) => each.type === type) ? { ...all, summary: `${messages.length} × ${type}` } : all;

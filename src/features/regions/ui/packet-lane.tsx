@@ -2,11 +2,12 @@
 
 import type { CSSProperties } from 'react';
 import type { NodeId } from '#raft';
-import type { Frame } from '#sim';
+import type { Flight, Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
+import { useCauseFlight } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup, useShownTime } from '#ui/session-context.tsx';
 import { averageWidth } from '#view/drawing';
-import { messageKind } from '#view/frame';
+import { termColour } from '#view/frame';
 import { pointsAt, type Scene } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { type GridLayout, isRoutine, type NodeColumn, onTracks, type Packet, packetsAt, packetTitle } from '../view/index.ts';
@@ -57,6 +58,7 @@ export function PacketLane({ frame, packets, columns, layout, scene }: LaneProps
   });
   const placed = onTracks(candidates, tracks);
   const hidden = packets.filter((each) => each.status !== 'delivered' && placed.every(({ packet }) => packet !== each)).length;
+  const cause = useCauseFlight();
   const hasRoomToCount = placed.every(({ left, track }) => track > 0 || left >= layout.label);
   return (
     <div className={styles.lane} style={{ height: layout.lane, fontSize: font }}>
@@ -64,7 +66,7 @@ export function PacketLane({ frame, packets, columns, layout, scene }: LaneProps
         {placed.map(({ packet, from, to, track }) => {
           const inset = Math.sign(to - from) * STAGGER * (tracks - track - 0.4);
           return (
-            <g key={packet.id} style={toneOf(packet)} data-status={packet.status}>
+            <g key={packet.id} style={toneOf(packet, cause)} data-status={packet.status}>
               <path d={`M${from + inset} 0V${layout.lane - (tracks - track - 0.5) * height}H${to - inset}V6`} fill="none" />
               {packet.status === 'lost' ? (
                 <path d={`M${to - inset - 4} 1l8 8m0-8l-8 8`} />
@@ -79,7 +81,7 @@ export function PacketLane({ frame, packets, columns, layout, scene }: LaneProps
         <p
           key={packet.id}
           className={styles.packet}
-          style={{ ...toneOf(packet), left: x, bottom: (tracks - track - 1) * height + 1, width, height: height - 3 }}
+          style={{ ...toneOf(packet, cause), left: x, bottom: (tracks - track - 1) * height + 1, width, height: height - 3 }}
           title={words.packet(packet.from, packet.to, packet.regions.map(names.short).join(', ') || title)}
           data-packet={packet.status}
         >
@@ -101,8 +103,10 @@ function progressOf({ status, sentAt, due }: Packet, now: number): number {
   return status === 'flying' ? Math.max(0, Math.min(1, (now - sentAt) / (due - sentAt))) : 1;
 }
 
-function toneOf({ type, status }: Packet): CSSProperties {
-  const kind = type === 'mixed' ? 'append' : type === 'liveness' ? 'read' : messageKind(type);
+/** The packet that caused the step is amber, and the others have the colour of their term. */
+function toneOf({ from, to, term, status }: Packet, cause: Flight | undefined): CSSProperties {
   const hasFailed = status === 'lost' || status === 'ignored' || status === 'rejected';
-  return { '--tone': hasFailed ? 'var(--violation)' : `var(--message-${kind})` } as CSSProperties;
+  const isCause = status === 'delivered' && from === cause?.message.from && to === cause.message.to;
+  const colour = hasFailed ? 'violation' : isCause ? 'subject' : termColour(term);
+  return { '--tone': `var(--${colour})` } as CSSProperties;
 }

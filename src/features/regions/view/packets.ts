@@ -1,5 +1,5 @@
 /** The packets between the nodes, each with the regions whose messages it carries. */
-import type { MessageType, NodeId } from '#raft';
+import type { MessageType, NodeId, Term } from '#raft';
 import type { Flight, Frame, FrameNumber, VirtualTime } from '#sim';
 import { together } from './together.ts';
 
@@ -9,6 +9,8 @@ export interface Packet {
   readonly to: NodeId;
   /** `mixed`: its messages have several types. */
   readonly type: MessageType | 'mixed' | 'liveness';
+  /** 0 if its messages have different terms, as those of different regions may. */
+  readonly term: Term;
   /** Ascending. A liveness message belongs to no region. */
   readonly regions: readonly number[];
   readonly status: Flight['status'] | 'delivered' | 'ignored' | 'rejected';
@@ -46,10 +48,21 @@ export function packetsAt(
     ),
   ].map(([id, messages]): Packet => {
     const { flight, status } = messages.at(-1) as Carried;
-    const { from, to, type } = flight.message;
+    const { from, to, type, term } = flight.message;
     const regions = [...new Set(messages.map((each) => each.region))].sort((a, b) => a - b);
     const isUniform = messages.every((each) => each.flight.message.type === type);
-    return { id, from, to, type: isUniform ? type : 'mixed', regions, status, sentAt: flight.sentAt, due: flight.due };
+    const hasOneTerm = messages.every((each) => each.flight.message.term === term);
+    return {
+      id,
+      from,
+      to,
+      type: isUniform ? type : 'mixed',
+      term: hasOneTerm ? term : 0,
+      regions,
+      status,
+      sentAt: flight.sentAt,
+      due: flight.due,
+    };
   });
   const rank = ({ status, type, regions, due }: Packet): number =>
     (isRoutine({ status, type }) ? 0 : 8) +
@@ -91,6 +104,7 @@ function livenessPackets({ support, nodes, links, time }: Frame): readonly Packe
           from,
           to,
           type: 'liveness',
+          term: 0,
           regions: [],
           status: isLost ? 'lost' : 'flying',
           sentAt: time,

@@ -3,12 +3,10 @@
 import type { ReactNode } from 'react';
 import type { Entry } from '#raft';
 import type { Flight, Frame, FrameNumber } from '#sim';
-import { namedType } from '#view/frame';
 import { type MessageField, messageFields } from '#view/inspector';
 import { entryLabel } from '#view/log';
 import { CommandButton } from '../../actions/buttons.tsx';
 import { DELAY_MICROS } from '../../actions/network-actions.ts';
-import { KindChip } from '../../controls/notices/kind-chip.tsx';
 import { useSetup, useText } from '../../session-context.tsx';
 import { EntryCellView } from '../../stage/log/entry-cell.tsx';
 import { AskWhatIf } from '../../stage/menus/ask-what-if.tsx';
@@ -16,6 +14,7 @@ import { useMessageNaming } from '../../state/language/message-naming.ts';
 import { useMoreDetail } from '../../state/layout.ts';
 import { useStep } from '../../state/step.ts';
 import { Fact } from './cluster-panel.tsx';
+import { KindChip } from './kind-chip.tsx';
 import styles from './panels.module.css';
 
 interface MessageDetailProps {
@@ -37,7 +36,7 @@ export function MessageDetail({ flight, frame, deliveredIn }: MessageDetailProps
   return (
     <>
       <h3 className={styles.title}>
-        <KindChip type={namedType(message)} />
+        <KindChip message={message} />
         {words.direction(message.from, message.to)}
       </h3>
       <Fields fields={messageFields(message, naming, isEtcd)} />

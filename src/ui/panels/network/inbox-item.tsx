@@ -7,10 +7,10 @@ import { messageSentence } from '#view/network';
 import { perform } from '../../actions/perform.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { KindChip } from '../../controls/notices/kind-chip.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { WhatIf } from '../../stage/menus/what-if.tsx';
 import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { KindChip } from '../inspector/kind-chip.tsx';
 import styles from './inbox-panel.module.css';
 
 /** A person's delay: about one more latency. Microseconds. */
@@ -41,7 +41,7 @@ export function InboxItem({ flight, asked, onAsk }: InboxItemProps) {
   return (
     <li className={styles.item} data-status={status} data-selected={selected}>
       <button type="button" className={styles.what} aria-expanded={isOpen} onClick={toggle}>
-        <KindChip type={namedType(message)} />
+        <KindChip message={message} />
         <span className={styles.from}>{words.from(message.from)}</span>
         {flight.copyOf !== 0 && <span className={styles.from}>{words.copy}</span>}
         <span className={styles.due}>{state}</span>

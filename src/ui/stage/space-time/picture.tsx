@@ -6,6 +6,7 @@ import { isSameShape, type Shape } from '#view/drawing';
 import { type Band, type DiagramEvent, type Direction, eventKey, type Layout, neighbourOf, pictureOf } from '#view/space-time';
 import { shapeElement } from '../../pictures/shapes.tsx';
 import { useSession, useSessionState } from '../../session-context.tsx';
+import { useCauseFlight } from '../../state/cause-flight.ts';
 import { chooseMessage } from '../ring/flight/choose-message.ts';
 import { diagramOptions } from './options.ts';
 import styles from './space-time.module.css';
@@ -34,6 +35,7 @@ export function DiagramPicture({ layout, zoom, start, length, onReveal }: Pictur
   const { grid, diagram, text } = layout;
   const { ground, bands, arrows, events, labels } = useMemo(() => pictureOf(layout, [start, start + length]), [layout, start, length]);
   const causes = useCauses(diagram.to.step);
+  const cause = useCauseFlight()?.id;
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const current = session.keyEvents().at(diagram.to.step)?.decision ?? diagram.to.step;
   const focus = useFocus(layout, onReveal);
@@ -82,7 +84,7 @@ export function DiagramPicture({ layout, zoom, start, length, onReveal }: Pictur
             <ArrowMark
               key={flights[0].id}
               sprite={sprite}
-              isLit={causes?.hasArrow(sprite.subject) || flights.some(({ id }) => id === selected)}
+              isLit={causes?.hasArrow(sprite.subject) || flights.some(({ id }) => id === selected || id === cause)}
             />
           );
         })}

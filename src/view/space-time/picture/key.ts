@@ -75,14 +75,14 @@ function markRows({ items }: Diagram, { spaceTime: { key } }: Catalogue): readon
 function arrowRows(arrow: Arrow, text: Catalogue): readonly KeyRow[] {
   const { key } = text.spaceTime;
   const { message } = arrow.flights[0];
-  const look = arrowLook(arrow);
+  // A colour stands for a term, so the samples are grey.
+  const look = { ...arrowLook(arrow), ink: 'ink-muted' };
   const row = (name: string, shapes: readonly Shape[]): KeyRow => ({ name, shapes, width: SAMPLE });
   if (arrow.to === 'waiting')
     return [row(key.waiting, [filled(roundedRectangle(SAMPLE_BOX, 7), 'surface', { stroke: look.ink, width: 1.4, dash: '3 2' })])];
   if (arrow.to !== 'flying' && arrow.to.type === 'loss')
     return [row(key.lost, [...arrowShapes(LEFT, RIGHT, look, true), ...lossShapes({ x: RIGHT.x - 3, y: 0 })])];
-  if (look.isReply)
-    return arrow.isRoutine || message.reject ? [] : [row(key.reply, arrowShapes(LEFT, RIGHT, { ...look, ink: 'ink-muted' }))];
+  if (look.isReply) return arrow.isRoutine || message.reject ? [] : [row(key.reply, arrowShapes(LEFT, RIGHT, { ...look, isVote: false }))];
   const name = text.messageName(namedType(message));
   const isEmpty = arrow.isRoutine && messageKind(namedType(message)) === 'append';
   return [row(isEmpty ? key.empty(name) : name, arrowShapes(LEFT, RIGHT, look))];

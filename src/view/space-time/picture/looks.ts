@@ -1,7 +1,7 @@
 /** The shapes of the marks, the arrows and the lanes. The key draws the same. None depends on colour alone. */
 import { type Box, hatching, rectangle, roundedRectangle } from '../../drawing/drawing.ts';
 import { filled, type Ink, round, type Shape, stroke } from '../../drawing/shapes.ts';
-import { messageKind, messageShape, termLook } from '../../frame/looks.ts';
+import { messageKind, messageShape, termColour, termLook } from '../../frame/looks.ts';
 import { cellShapes } from '../../log/entry-cell.ts';
 import type { Point } from '../../stage/index.ts';
 import type { Arrow, LaneState, Mark, Tone } from '../model/diagram.ts';
@@ -63,33 +63,37 @@ export interface ArrowLook {
   readonly ink: Ink;
   readonly width: number;
   readonly isReply: boolean;
+  readonly isVote: boolean;
   readonly opacity: number;
 }
 
+/** A message has the colour of its term, as on the ring. A rejection is red. */
 export function arrowLook({ flights: [{ message }], isRoutine }: Arrow): ArrowLook {
-  const { type, entries, reject } = message;
+  const { type, term, entries, reject } = message;
   const isReply = messageShape(type) === 'reply';
+  const isVote = messageKind(type) === 'vote';
   const carries = type === 'MsgSnap' || (type === 'MsgApp' && entries.length > 0);
-  const ink = reject && isReply ? 'violation' : `message-${messageKind(type)}`;
-  if (isRoutine) return { ink, width: 1, isReply, opacity: 0.6 };
-  return { ink, width: carries ? 2.4 : 1.4, isReply, opacity: 1 };
+  const ink = reject && isReply ? 'violation' : termColour(term);
+  if (isRoutine) return { ink, width: 1, isReply, isVote, opacity: 0.6 };
+  return { ink, width: carries ? 2.4 : 1.4, isReply, isVote, opacity: 1 };
 }
 
-/** A request has a solid line and a reply a dashed one. A lost message has no head. */
+/** A request has a solid line and a reply a dashed one. The head is hollow in an election, and a lost message has none. */
 export function arrowShapes(
   from: Point,
   to: Point,
-  { ink, width, isReply, opacity }: ArrowLook,
+  { ink, width, isReply, isVote, opacity }: ArrowLook,
   isLost: boolean = false,
 ): readonly Shape[] {
   const length = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   const unit = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
-  const head = isLost ? 0 : Math.min(length, 5 + 1.6 * width);
+  const head = isLost ? 0 : Math.min(length, (isVote ? 7 : 5) + 1.6 * width);
   const base = { x: to.x - unit.x * head, y: to.y - unit.y * head };
   const line = stroke(linePath(from, base), ink, width, { dash: isReply ? '4 2.5' : undefined, opacity });
   if (isLost) return [line];
   const wing = (side: number): string => `${round(base.x - side * unit.y * head * 0.42)} ${round(base.y + side * unit.x * head * 0.42)}`;
-  return [line, filled(`M${wing(1)}L${round(to.x)} ${round(to.y)}L${wing(-1)}Z`, ink, { opacity })];
+  const outline = `M${wing(1)}L${round(to.x)} ${round(to.y)}L${wing(-1)}Z`;
+  return [line, isVote ? filled(outline, 'surface', { stroke: ink, width: 1.2 }) : filled(outline, ink, { opacity })];
 }
 
 export function lossShapes(point: Point): readonly Shape[] {
