@@ -87,3 +87,11 @@ test('a recording disables what would change the run, and nothing else', async (
     'fork undo redo crash timeout freeze transfer snapshot lasso healAll deliver drop duplicate hold manual deliverAll dropAll',
   );
 });
+
+test('the search does not open over a graded question', async () => {
+  const { session } = await openDesk();
+  const context = contextOf(session);
+  const graded = { ...context, page: { isGradedLessonOpen: () => true } };
+  expect([context, graded].map((each) => actionStatus(SHORTCUTS.palette, each))).toEqual(['enabled', 'not-applicable']);
+  session.dispose();
+});

@@ -12,7 +12,7 @@ import { acrossOf, alongOf, callLines, callShift, callSize, marksOf } from './si
 /** The extent of a mark that has shrunk, and about the largest of any. */
 const SMALL_MARK = 10;
 const MAX_MARK = 110;
-const CLIENT_ARROW = { ink: 'ink-muted', width: 1.2, opacity: 1 } as const;
+const CLIENT_ARROW = { ink: 'ink-muted', width: 1.2, opacity: 1, isVote: false } as const;
 
 export function drawEvents(canvas: Canvas): readonly Sprite<DiagramEvent>[] {
   const isInView = (event: DiagramEvent): boolean => {
