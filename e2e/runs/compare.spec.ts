@@ -316,7 +316,10 @@ test.describe('on a phone, a chapter’s comparison', () => {
 
   test('shows the stale result, and every entry', async ({ page }) => {
     await openBoth(page, 'clients');
-    await page.getByRole('button', { name: 'Outcome' }).tap();
+    for (const scene of [2, 3]) {
+      await page.getByRole('button', { name: 'Next', exact: true }).tap();
+      await page.getByText(`${scene} of 3`, { exact: true }).waitFor();
+    }
     await expect(side(page, 1).locator('[data-mark="client"] text:visible')).toHaveText(['get x', '→ 1, stale']);
     const cellOf = (index) => side(page, 1).locator(`[data-of="3"] [data-index="${index}"][role="gridcell"]`);
     for (const index of [1, 2, 3, 4]) await expect(cellOf(index)).toBeInViewport({ ratio: 1 });

@@ -105,7 +105,7 @@ export const BUILT_IN_FILES: readonly { readonly id: string; readonly play: (scr
       ),
   })),
   ...Object.entries(FURTHER_LESSONS).map(([path, text]) => ({
-    id: path.replace(/.*\/(unit|harm)\/(?:runs\/)?(?:unit-)?(.*)\.raft$/, '$1-$2'),
+    id: `${path.includes('/harm/') ? 'harm' : 'unit'}-${path.replace(/.*\/(?:unit-)?(.*)\.raft$/, '$1')}`,
     play: (screen) =>
       lessonWalk(
         playOnce(path, () => finish(playLesson(text, 'en', WITH_PROGRAMS)).run),
