@@ -208,6 +208,23 @@ test('on the way to the first moment an election timeout takes a second; between
   expect(speedBetween([{ ...win, frame: 10, time: 0 }])).toBeCloseTo(10 * election);
 });
 
+test('a calm cluster stays calm while the lookahead lags', () => {
+  let known = Number.POSITIVE_INFINITY;
+  const pace = { flight: 20_000, election: 1_000_000, heartbeat: 100_000 };
+  const pacer = new Pacer({
+    look: () => known,
+    moments: () => [],
+    pace: () => pace,
+    nodeCount: () => 5,
+    quietAfter: () => 0,
+    timeOf: () => 0,
+  });
+  pacer.begin(10, 0);
+  expect(pacer.advance(10, 0, 0.01).calm).toBe(true);
+  known = pace.election;
+  expect(pacer.advance(10, 1, 0.01).calm).toBe(true);
+});
+
 test('on the way to a distant scene, idle heartbeats are skipped, and the cluster is never called calm', async () => {
   const { beats } = runScenarioFile(readScenarioFile(PRESETS.find(({ id }) => id === 'joint-for-ever').text).file, WITH_PROGRAMS);
   const { session, pass } = await openDesk({ breath, fragment: `#joint-for-ever?step=${beats[1].frame}` });

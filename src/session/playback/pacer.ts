@@ -54,6 +54,7 @@ export class Pacer {
   #headlineLetters = 0;
   /** The moment's own headline has had its time. A state or an outcome may have taken its place since. */
   #wasRead = false;
+  #isCalm = false;
   #leap = { micros: 0, left: 0 };
   #isPast = false;
   /** The frame of the first scene; 0 if there is none. */
@@ -77,6 +78,7 @@ export class Pacer {
     this.#moment = this.#at(cursor);
     this.#shownSeconds = 0;
     this.#wasRead = false;
+    this.#isCalm = false;
     this.#isPast = false;
     this.#playedFrom = cursor;
     this.#age.clear();
@@ -137,7 +139,8 @@ export class Pacer {
     const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
     const most = unread > 0 ? next?.frame : after?.frame;
     const reach = this.#upToHold({ time, most: (most ?? Number.MAX_SAFE_INTEGER) - 1 }, [moment, next]);
-    return { ...reach, ...held, ...leap, isPrelude: false, calm: false };
+    // The lookahead may lag for a few animation frames, which must not make the text blink.
+    return { ...reach, ...held, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
   }
 
   /** Advances where no further moment is to come. `isReading`: the text, which may be an outcome by now, needs more time. */
@@ -154,11 +157,12 @@ export class Pacer {
     const speed = isSlow ? slow : Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
     // A moment may lie just beyond what is known.
     const skipped = isReading ? 0 : Math.min(TO_SCENE.growth * idle * seconds, pace.election);
+    this.#isCalm = this.#wasRead && leap === 0 && !isHurrying;
     return {
       ...this.#upToHold({ time: now + speed * seconds + skipped, most: Number.MAX_SAFE_INTEGER }, [this.#moment]),
       ...this.#leapOf(isReading ? 0 : Math.max(leap, idle), seconds),
       isPrelude: false,
-      calm: this.#wasRead && leap === 0 && !isHurrying,
+      calm: this.#isCalm,
     };
   }
 
@@ -171,6 +175,7 @@ export class Pacer {
     this.#headlineLetters = headlineLetters;
     const unread = Math.max(0, readingSeconds(moment, shownText) - this.#shownSeconds);
     this.#isPast &&= isSameMoment;
+    this.#isCalm &&= isSameMoment;
     this.#wasRead = unread === 0 || (this.#wasRead && isSameMoment);
     return unread;
   }
