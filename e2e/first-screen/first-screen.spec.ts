@@ -24,10 +24,10 @@ async function expectWholeLogs(page) {
 
 test.use({ viewport: LAPTOP });
 
-test('the first screen has 30 controls outside the picture', async ({ page }) => {
+test('the first screen has 33 controls outside the picture', async ({ page }) => {
   await new ClusterPage(page).open('', 'remembered');
   const controls = page.locator(':is(button, a, input, select, summary, [role="slider"]):visible:not([data-part="picture"] *)');
-  await expect(controls).toHaveCount(30);
+  await expect(controls).toHaveCount(33);
 });
 
 for (const viewport of [LAPTOP, PHONE]) {
@@ -62,7 +62,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     const cluster = new ClusterPage(page);
     await cluster.open('#calm-election?step=30', 'learn');
     await cluster.choose('details', 'Rules');
-    await expect(page.getByText(/^A quorum is more than half/)).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('heading', { name: 'Majority quorums' })).toBeInViewport({ ratio: 1 });
     // Only a laptop has room for the logs beside the panel.
     await expect(page.getByRole('grid')).toHaveCount(viewport === PHONE ? 0 : 1);
   });
