@@ -29,6 +29,11 @@ export function goBack(): void {
   history.back();
 }
 
+/** Has the effect of a click on a link to the fragment. */
+export function followFragment(fragment: string): void {
+  location.assign(fragment);
+}
+
 export function reloadPage(): void {
   location.reload();
 }

@@ -24,7 +24,7 @@ export interface Route extends RouteTarget {
   /** The run's part of the address from which this route was read; empty if it named no run. Undefined after `navigate`. */
   readonly linkedRun?: string;
   /** The screen that a rule covers, if one does. */
-  readonly covered?: RouteTarget;
+  readonly covered?: Route;
 }
 
 export interface Destination {

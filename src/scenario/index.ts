@@ -149,6 +149,7 @@ export {
   ruleBetween,
   ruleById,
   ruleName,
+  ruleOfAddress,
   ruleSource,
   ruleWithSwitch,
 } from './rules/catalogue.ts';

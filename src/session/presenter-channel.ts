@@ -26,6 +26,8 @@ export interface SpeakerNews {
   /** In a lecture: the number and title of the part, and its speaker notes. */
   readonly part?: string;
   readonly partNotes?: string;
+  /** `covered`: a story or a scenario is open over the slide. `text`: the slide has no run. */
+  readonly slideState?: 'covered' | 'text' | undefined;
   /** The next slide as JSON, for its picture. */
   readonly preview?: string;
   readonly dark: boolean;
@@ -33,7 +35,11 @@ export interface SpeakerNews {
   readonly since: number;
 }
 
-const SPEAKER_ACTS = ['hello', 'next', 'previous', 'event', 'reset', 'blank'] as const;
+const SPEAKER_ACTS = [
+  'hello',
+  ...(['next', 'previous', 'first', 'last', 'reset', 'event', 'back', 'play'] as const),
+  ...(['close', 'blank', 'ink', 'qr', 'contrast'] as const),
+] as const;
 export type SpeakerAct = (typeof SPEAKER_ACTS)[number];
 
 export interface SpeakerLine<Out> {

@@ -3,6 +3,7 @@
  * Addresses hold the ids, so a released id keeps its runs.
  */
 import type { ClusterSetup } from '#sim';
+import { fragmentParameters, repairFragment } from '../link/repair.ts';
 import { ELECTION_RULES } from './election-rules.ts';
 import { LOG_RULES } from './log-rules.ts';
 import { RULE_PREFIX } from './name.ts';
@@ -43,6 +44,18 @@ export function ruleName({ id }: Pick<CatalogueRule, 'id'>): string {
 /** Returns the fragment that opens the rule at its harm. */
 export function ruleAddress(rule: Pick<CatalogueRule, 'id'>): string {
   return `#${ruleName(rule)}`;
+}
+
+/** The parameters that say where a rule was shown, without changing its runs or adding to them. */
+const PLACE_PARAMETERS = ['step', 'versus', 'versus-step', 'view', 'screen'];
+
+/** Returns the rule whose unchanged pair a fragment opens, at whichever step. With a step but no `versus`, it opens only the first run. */
+export function ruleOfAddress(fragment: string): CatalogueRule | undefined {
+  const [path] = repairFragment(fragment).split('?');
+  const rule = ADDRESSABLE_RULES.find((each) => ruleAddress(each) === path);
+  const parameters = fragmentParameters(fragment);
+  const isPair = parameters.has('versus') ? parameters.get('versus') === rule?.pair.versus : !parameters.has('step');
+  return isPair && [...parameters.keys()].every((name) => PLACE_PARAMETERS.includes(name)) ? rule : undefined;
 }
 
 /** Returns the pair as a scenario file. */

@@ -24,7 +24,7 @@ export function isRuleStated(route: Route): boolean {
  * A story first asks what the node should do. Once the rule has been stated, by its decision or beforehand (`isStated`), the question is what
  * goes wrong without it. Between the scenes, the headline does not anticipate the next one.
  */
-export function ruleHeadline(rule: CatalogueRule, story: StoryPosition | undefined, isStated: boolean, text: Catalogue): Headline {
+export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> | undefined, isStated: boolean, text: Catalogue): Headline {
   const { language, compare: words } = text;
   const { title, consequence, situation } = rule[language];
   const { whatGoesWrong } = words.story;

@@ -1,6 +1,7 @@
 /** Opens a rule over whatever is open, and closes it. */
+import { followFragment } from '#page/address.ts';
 import { currentRoute, LAB, uncoverScreen } from '#page/route.ts';
-import { type CatalogueRule, isRuleName, ruleAddress, ruleById, ruleName, type Scenario } from '#scenario';
+import { type CatalogueRule, isRuleName, ruleAddress, ruleName, ruleOfAddress, type Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
 import { storyOf } from '../state/comparison.ts';
@@ -27,10 +28,12 @@ export async function openRule(session: Session, text: Catalogue, rule: Catalogu
   else session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
 }
 
-/** An unknown id gets the notice of any link that cannot be read. */
-export function openLinkedRule(session: Session, text: Catalogue, id: string): Promise<void> {
-  const rule = ruleById(id);
-  return rule === undefined ? session.openLink(`#rule-${id}`) : openRule(session, text, rule, 'situation');
+/** A link to a changed rule is followed like any link to a run. An unknown id gets the notice of a link that cannot be read. */
+export async function openLinkedRule(session: Session, text: Catalogue, fragment: string): Promise<void> {
+  const rule = ruleOfAddress(fragment);
+  if (rule !== undefined) await openRule(session, text, rule, 'situation');
+  else if (fragment.includes('?')) followFragment(fragment);
+  else await session.openLink(fragment);
 }
 
 async function openInEmbed(session: Session, rule: CatalogueRule): Promise<void> {

@@ -1,21 +1,19 @@
 /** Makes each link to a rule, as on a slide or in a chapter, open the rule's story over the screen. */
 import { useEffect } from 'react';
 import { currentUrl } from '#page/address.ts';
+import { isRuleName } from '#scenario';
 import { useSession, useText } from '../session-context.tsx';
-
-/** A link with a step or another parameter is an ordinary link to a run. */
-const RULE_FRAGMENT = /^#rule-([a-z-]+)$/;
 
 export function useRuleLinks(): void {
   const session = useSession();
   const text = useText();
   useEffect(() => {
     const follow = (event: MouseEvent): void => {
-      const id = linkedRuleId(event);
-      if (id === undefined) return;
+      const fragment = linkedRuleFragment(event);
+      if (fragment === undefined) return;
       event.preventDefault();
       import('./compared-screen.ts')
-        .then(({ openLinkedRule }) => openLinkedRule(session, text, id))
+        .then(({ openLinkedRule }) => openLinkedRule(session, text, fragment))
         .catch(() => session.store.setState({ notice: { code: 'not-fetched', detail: '' } }));
     };
     document.addEventListener('click', follow);
@@ -23,9 +21,9 @@ export function useRuleLinks(): void {
   }, [session, text]);
 }
 
-function linkedRuleId({ target, ctrlKey, metaKey, shiftKey, altKey, defaultPrevented }: MouseEvent): string | undefined {
+function linkedRuleFragment({ target, ctrlKey, metaKey, shiftKey, altKey, defaultPrevented }: MouseEvent): string | undefined {
   const link = target instanceof Element ? target.closest('a') : null;
   if (link === null || link.target !== '' || ctrlKey || metaKey || shiftKey || altKey || defaultPrevented) return undefined;
   const { origin, pathname } = currentUrl();
-  return link.origin === origin && link.pathname === pathname ? RULE_FRAGMENT.exec(link.hash)?.[1] : undefined;
+  return link.origin === origin && link.pathname === pathname && isRuleName(link.hash.slice(1)) ? link.hash : undefined;
 }

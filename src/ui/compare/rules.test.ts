@@ -1,7 +1,7 @@
 /** Rules in a session, the headline of a comparison, and where Outcome stops. */
 
 import { describe, expect, test } from 'vitest';
-import { ADDRESSABLE_RULES, ruleAddress, ruleById, scenesOfRule } from '#scenario';
+import { ADDRESSABLE_RULES, ruleAddress, ruleById, ruleOfAddress, scenesOfRule } from '#scenario';
 import { harmMarks } from '#view/compare';
 import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
@@ -30,6 +30,7 @@ test.each(ADDRESSABLE_RULES)('$id opens at its harm, goes by scene from the star
   for (const { frames, kind } of scenes) {
     expect(numbers(comparison)).toEqual(frames);
     const linked = await openCompared({ fragment: await session.share() });
+    expect(ruleOfAddress(await session.share())).toBe(rule);
     expect([numbers(linked.comparison), linked.comparison.scene()?.kind]).toEqual([frames, kind]);
     await session.stepToKeyEvent(1);
   }

@@ -106,7 +106,8 @@ export async function openScenarioFile(
     await openRun(session, { ...scenario, name }, versus === undefined ? step : file.show, beats, versus);
     // Scenes carry their own views.
     session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
-    say(text.screen.sentences([versus === undefined ? words.opened(step) : text.compare.opened, ...remarks]));
+    // A comparison's headline already says what has opened.
+    say(text.screen.sentences(versus === undefined ? [words.opened(step), ...remarks] : remarks));
   }
   return played;
 }

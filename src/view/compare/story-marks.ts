@@ -15,8 +15,8 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
   const { scene, side, picture, subject } = shown;
   const step = scene.frames[side];
   const run = runs[side];
-  const onTopic = own.filter((mark) => isOnTopic(mark, picture));
-  const marks = [...onTopic, ...storyNotes(shown, run.frame(step), run.setup(), onTopic)];
+  const onTopic = own.filter((mark) => isOnTopic(mark, picture) && !isPassingNote(mark));
+  const marks = withOneNoteEach([...onTopic, ...storyNotes(shown, run.frame(step), run.setup(), onTopic)]);
   switch (scene.kind) {
     case 'situation':
     case 'question':
@@ -38,14 +38,31 @@ export function isOnTopic(mark: Mark, { topics, columns, hasValues }: StoryPictu
   if (mark.concepts?.includes('logs') && columns === 0) return false;
   if (mark.shape === 'tag' && mark.column === 'members') return false;
   if (mark.shape === 'tag' && mark.column === 'values') return hasValues;
+  if (mark.shape === 'tag' && mark.column === 'state' && mark.isProgress) return topics.includes('numbers');
   const isProgress = mark.isProgress === true || mark.shape === 'check' || (mark.shape === 'tag' && mark.column === 'state');
   return !isProgress || topics.includes('progress');
 }
 
-/** A client's label already names the request that has triggered the step. */
+/** Returns true for a note such as "was follower", which a scene is not about. */
+function isPassingNote(mark: Mark): boolean {
+  return mark.shape === 'note' && !mark.isProminent && !mark.concepts?.includes('votes');
+}
+
+/** A story is drawn in rows, which have room for one note each. A prominent note comes first. */
+function withOneNoteEach(marks: readonly Mark[]): readonly Mark[] {
+  const noteOf = (node: NodeId): Mark | undefined => {
+    const notes = marksOf(marks, 'note', node);
+    return notes.find(({ isProminent }) => isProminent) ?? notes[0];
+  };
+  return marks.filter((mark) => mark.shape !== 'note' || mark === noteOf(mark.node));
+}
+
+/** A trigger's label gives way to a new request and to a tally of votes, which say the same in its place. */
 function withoutCause(marks: readonly Mark[]): readonly Mark[] {
-  const hasNewRequest = (node: NodeId): boolean => marksOf(marks, 'request', node).some(({ arrow }) => arrow !== undefined);
-  return marks.filter(({ shape, node }) => shape !== 'cause' && !(shape === 'trigger' && hasNewRequest(node)));
+  const hasOtherLabel = (node: NodeId): boolean =>
+    marksOf(marks, 'request', node).some(({ arrow }) => arrow !== undefined) ||
+    marksOf(marks, 'tally', node).some(({ majority }) => majority.of === 'votes' || majority.of === 'pre-votes');
+  return marks.filter(({ shape, node }) => shape !== 'cause' && !(shape === 'trigger' && hasOtherLabel(node)));
 }
 
 /** Adds the step's delivery if it is missing. A step at which its run has settled is described as an outcome, which has no cause. */

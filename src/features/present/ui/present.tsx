@@ -47,10 +47,9 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   useSlide(lesson === null && place === undefined ? 'playhead' : undefined);
   const isFreePlay = useIsFreePlay();
   const roadOfRun = useComparison()?.story === undefined ? BEATS : STORY;
-  const show = useShow(useSlideStories(lesson === null && place === undefined ? roadOfRun : STOPS));
+  const show = useShow(useSlideStories(lesson === null && place === undefined ? roadOfRun : STOPS), hasRun);
   const speaker = useSpeaker(show, place);
-  // A slide has no run to step through.
-  usePresenterKeys(hasRun ? show : { ...show, event: show.skip, back: show.previous, play: show.next }, speaker.open);
+  usePresenterKeys(show, speaker.open);
   useContrast(show.contrast);
   const still = useStill();
   const root = useRef<HTMLElement>(null);

@@ -61,10 +61,10 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
       {hasRun && !isCompared && <div className={styles.timeline}>{isOwnRun && <Scrubber isSlim />}</div>}
       {/* biome-ignore lint/a11y/useSemanticElements: a row of buttons is not a form's fieldset. */}
       <div className={styles.controls} role="group" aria-label={present.controls}>
-        <Button kind="icon" label={present.previous} onClick={show.previous}>
+        <Button kind="icon" label={present.previous} onClick={show.acts.previous}>
           <Icon name="back" size={22} />
         </Button>
-        <Button kind="icon" label={present.next} onClick={show.next}>
+        <Button kind="icon" label={present.next} onClick={show.acts.next}>
           <Icon name="forward" size={22} />
         </Button>
         <Menu label={present.more} title={present.more} name="present" tone="bare" opensUp face={<Icon name="more" size={22} />}>
@@ -122,21 +122,25 @@ function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
   const playing = useSessionState((state) => state.playing);
   return (
     <>
-      <Tool icon="start" label={present.first} onClick={show.first} />
+      <Tool icon="start" label={present.first} onClick={show.acts.first} />
       {hasRun && (
         <>
-          <Tool icon="next" label={present.event} onClick={show.event} />
-          <Tool icon={playing ? 'pause' : 'play'} label={playing ? screen.transport.pause : screen.transport.play} onClick={show.play} />
-          <Tool icon="undo" label={present.reset} onClick={show.reset} />
+          <Tool icon="next" label={present.event} onClick={show.acts.event} />
+          <Tool
+            icon={playing ? 'pause' : 'play'}
+            label={playing ? screen.transport.pause : screen.transport.play}
+            onClick={show.acts.play}
+          />
+          <Tool icon="undo" label={present.reset} onClick={show.acts.reset} />
           <ModeSwitch />
           <ViewSwitch />
         </>
       )}
       <hr />
-      <Tool icon="ink" label={present.ink} isOn={show.ink} onClick={() => show.turn('ink')} />
-      <Tool icon="qr" label={present.qr} isOn={show.qr} onClick={() => show.turn('qr')} />
-      <Tool icon="contrast" label={present.contrast} isOn={show.contrast} onClick={() => show.turn('contrast')} />
-      <Tool icon="stop" label={present.blank} isOn={show.dark} onClick={() => show.turn('dark')} />
+      <Tool icon="ink" label={present.ink} isOn={show.ink} onClick={show.acts.ink} />
+      <Tool icon="qr" label={present.qr} isOn={show.qr} onClick={show.acts.qr} />
+      <Tool icon="contrast" label={present.contrast} isOn={show.contrast} onClick={show.acts.contrast} />
+      <Tool icon="stop" label={present.blank} isOn={show.dark} onClick={show.acts.blank} />
       <Tool icon="look" label={present.speaker} onClick={onSpeaker} />
       <Tool icon="present" label={views.fullScreen} onClick={toggleFullScreen} />
       <Tool icon="close" label={present.leave} onClick={stopPresenting} />

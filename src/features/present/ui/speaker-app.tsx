@@ -1,15 +1,15 @@
 /** The speaker window: the current slide with its notes, the next slide, and a clock. */
 
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { pageParameter } from '#page/address.ts';
 import { type SpeakerAct, type SpeakerLine, type SpeakerNews, speakerLine } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
 import { PlainShell } from '#ui/kit/app.ts';
-import { latinKey } from '#ui/kit/keyboard.ts';
 import { useText } from '#ui/session-context.tsx';
 import { CardApp } from './card-app.tsx';
+import { actOfKey, type PresenterAct } from './presenter-acts.ts';
 import styles from './speaker.module.css';
 
 // The voting card shares this module, and needs no stage.
@@ -72,18 +72,31 @@ function Speaker() {
         <p className={styles.notes}>{news.next === '' ? words.noNext : news.next}</p>
         {news.preview !== undefined && <NextPicture json={news.preview} />}
       </section>
-      <div className={styles.buttons}>
-        {BUTTONS.map((act) => (
-          <Button key={act} kind={act === 'next' ? 'strong' : 'quiet'} onClick={() => send(act)}>
-            {words.buttons[act]}
-          </Button>
-        ))}
-      </div>
+      <Buttons slideState={news.slideState} send={send} />
     </main>
   );
 }
 
 const BUTTONS = ['previous', 'next', 'event', 'reset', 'blank'] as const;
+
+function Buttons({ slideState, send }: Pick<SpeakerNews, 'slideState'> & { readonly send: (act: SpeakerAct) => void }): ReactNode {
+  const { window: words, backToSlide } = useText().present;
+  const press = (act: PresenterAct) => (event: MouseEvent<HTMLElement>) => {
+    // After a click, Space plays instead of pressing the button again.
+    if (event.detail > 0) event.currentTarget.blur();
+    send(act);
+  };
+  return (
+    <div className={styles.buttons}>
+      {BUTTONS.map((act) => (
+        <Button key={act} kind={act === 'next' ? 'strong' : 'quiet'} onClick={press(act)}>
+          {words.buttons[act === 'event' && slideState === 'text' ? 'skip' : act]}
+        </Button>
+      ))}
+      {slideState === 'covered' && <Button onClick={press('close')}>{backToSlide}</Button>}
+    </div>
+  );
+}
 
 function useNews(): [SpeakerNews | null, (act: SpeakerAct) => void] {
   const [news, setNews] = useState<SpeakerNews | null>(null);
@@ -98,24 +111,14 @@ function useNews(): [SpeakerNews | null, (act: SpeakerAct) => void] {
   return [news, send];
 }
 
-const KEYS: Readonly<Record<string, SpeakerAct>> = {
-  ArrowRight: 'next',
-  PageDown: 'next',
-  ArrowLeft: 'previous',
-  PageUp: 'previous',
-  ArrowDown: 'event',
-  '.': 'blank',
-  b: 'blank',
-  r: 'reset',
-};
-
 function useKeys(send: (act: SpeakerAct) => void): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
-      const act = KEYS[latinKey(event)];
-      if (act === undefined || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+      const act = actOfKey(event);
+      const pressesButton = event.key === ' ' && event.target instanceof HTMLButtonElement;
+      if (act === undefined || pressesButton || event.ctrlKey || event.metaKey || event.altKey) return;
       event.preventDefault();
-      send(act);
+      if (act !== 'ignored') send(act);
     };
     window.addEventListener('keydown', press);
     return () => window.removeEventListener('keydown', press);

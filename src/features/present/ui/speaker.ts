@@ -1,20 +1,23 @@
 /** The presenting page's side of the speaker's window: opens it, tells it where the demonstration is, does what it asks. */
 
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
+import { currentRoute, onRouteChange } from '#page/route.ts';
 import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
 import { ownLessonId, saidIn } from '#scenario';
-import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
+import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerLine, type SpeakerNews } from '#session';
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
 import { titleOf, useLectureRun } from '#ui/kit/lesson.ts';
+import { sceneHeadline } from '#ui/kit/rules.ts';
 import { describeStep, onPresetBeats } from '#ui/kit/run.ts';
-import type { DeckPlace } from '#ui/kit/slides.ts';
+import { type DeckPlace, deckPlaceOf } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useText } from '#ui/session-context.tsx';
 import type { Catalogue } from '#view/text';
-import { hallScene, onHall } from './hall.ts';
+import { hallScene, isTextSlide, onHall } from './hall.ts';
 import { currentPresentation } from './presentation.ts';
 import { currentBeat } from './show.ts';
+import { coversSlide } from './story-road.ts';
 import { upcomingSlide } from './upcoming.ts';
 import type { Show } from './use-show.ts';
 
@@ -27,6 +30,18 @@ interface Speaker {
 }
 
 let wasUsed = false;
+
+/** The line stays open while a story mounts Present again, so that no press is lost and the window does not go blank. */
+let line: SpeakerLine<SpeakerNews | null> | undefined;
+/** Passes the speaker's actions to the Present that is mounted. */
+let obey: (act: SpeakerAct) => void = () => {};
+
+onRouteChange(({ screen }) => {
+  if (screen === 'present') return;
+  line?.send(null);
+  line?.close();
+  line = undefined;
+});
 
 export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
   const session = useSession();
@@ -47,31 +62,27 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
       ...currentSlide(session, text, place),
       next,
       ...(isInUse && preview && { preview: JSON.stringify(preview) }),
+      slideState: slideState(),
       dark: show.dark,
       since,
     };
   };
-  const latest = useRef({ show, news });
-  latest.current = { show, news };
-  const tell = useRef(() => {});
-  useEffect(() => {
-    const line = presenterLine(id, (act) => {
+  const tell = useEffectEvent(() => line?.send(news()));
+  useLayoutEffect(() => {
+    obey = (act) => {
       setInUse(true);
-      obey(act, latest.current.show, tell.current);
-    });
-    tell.current = () => line.send(latest.current.news());
-    const stops = [
-      session.store.subscribe(() => tell.current()),
-      onPresetBeats(session, () => tell.current()),
-      onHall(() => tell.current()),
-    ];
+      if (act === 'hello') line?.send(news());
+      else show.acts[act]();
+    };
+  });
+  useEffect(() => {
+    if (currentRoute().screen === 'present') line ??= presenterLine(id, (act) => obey(act));
+    const stops = [session.store.subscribe(() => tell()), onPresetBeats(session, () => tell()), onHall(() => tell())];
     return () => {
       for (const stop of stops) stop();
-      line.send(null);
-      line.close();
     };
   }, [session, id]);
-  useEffect(() => tell.current());
+  useEffect(() => tell());
   const open = () => {
     const url = currentUrl();
     const lang = languageOfAddress();
@@ -92,37 +103,35 @@ function channelId(): string {
   return id;
 }
 
-function obey(act: SpeakerAct, show: Show, tell: () => void): void {
-  switch (act) {
-    case 'hello':
-      return tell();
-    case 'blank':
-      return show.turn('dark');
-    case 'next':
-    case 'previous':
-    case 'event':
-    case 'reset':
-      return show[act]();
-  }
+function slideState(): SpeakerNews['slideState'] {
+  if (coversSlide()) return 'covered';
+  return isTextSlide() ? 'text' : undefined;
+}
+
+/** During a story, the part is the one that the story covers. */
+function partOfLecture(text: Catalogue): Pick<SpeakerNews, 'part' | 'partNotes'> {
+  const route = currentRoute();
+  const place = deckPlaceOf(route.covered ?? route);
+  const part = place?.deck.parts[place.position];
+  if (place === undefined || part === undefined) return {};
+  const { deck, position } = place;
+  const name = `${text.present.part(position, deck.parts.length - 1)} · ${part.type === 'lesson' ? part.title : deck.title}`;
+  return { part: position === 0 ? '' : name, partNotes: part.notes };
 }
 
 function currentSlide(session: Session, text: Catalogue, place: DeckPlace | undefined): Omit<SpeakerNews, 'next' | 'dark' | 'since'> {
   const { cursor, head } = session.store.getState();
   const part = place?.deck.parts[place.position];
-  const inLecture = place &&
-    part && {
-      part:
-        place.position === 0
-          ? ''
-          : `${text.present.part(place.position, place.deck.parts.length - 1)} · ${part.type === 'lesson' ? part.title : place.deck.title}`,
-      partNotes: part.notes,
-    };
-  const base = { step: cursor, head, question: '', answers: [], ...inLecture };
+  const base = { step: cursor, head, question: '', answers: [], ...partOfLecture(text) };
   const scene = hallScene(session);
   if (part !== undefined && scene === undefined) return { ...base, sentence: '', why: '', beat: part.title, note: '' };
-  const told = storyOf(session)?.comparison.scene()?.[text.language];
-  if (told !== undefined)
-    return { ...base, sentence: told.captions?.[0] ?? '', why: told.captions?.[1] ?? '', beat: told.headline, note: told.detail };
+  const { rule, comparison } = storyOf(session) ?? {};
+  const told = comparison?.scene() ?? comparison?.destination();
+  if (rule !== undefined && told !== undefined) {
+    const [sentence = '', why = ''] = told[text.language].captions ?? [];
+    const { text: beat, detail: note } = sceneHeadline(rule, told, text);
+    return { ...base, sentence, why, beat, note };
+  }
   const shown = describeStep(session, cursor);
   const { headline, reason, event } = shown.sentences(text);
   // The window has places of its own for the scene's name and note.

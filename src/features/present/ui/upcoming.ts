@@ -4,7 +4,7 @@ import { type CourseRun, type Place, stopsOf } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '#ui/current-view.ts';
 import { nextTitleOf, titleOf } from '#ui/kit/lesson.ts';
-import { nextStory } from '#ui/kit/rules.ts';
+import { nextStory, sceneHeadline } from '#ui/kit/rules.ts';
 import { describeStep } from '#ui/kit/run.ts';
 import { type DeckPart, type DeckPlace, lessonStill, type Still, slideLayoutOf } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
@@ -47,7 +47,8 @@ function upcomingScene(session: Session, text: Catalogue): Upcoming {
   const story = storyOf(session);
   if (story !== undefined) {
     const afterHarm = coversSlide() ? text.present.backToSlide : '';
-    return { title: story.comparison.adjacentScene(1)?.[text.language].headline ?? afterHarm };
+    const next = story.comparison.adjacentScene(1);
+    return { title: next && story.rule ? sceneHeadline(story.rule, next, text).text : afterHarm };
   }
   const beat = upcomingBeat(session);
   if (beat === undefined) return { title: '' };

@@ -1,5 +1,6 @@
 /** The presentation's own state and what can be done in it; each act is one function, for keys, buttons and the speaker's window. */
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import { uncoverScreen } from '#page/route.ts';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { freePlayStart } from '#ui/kit/free-play.ts';
@@ -9,10 +10,13 @@ import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
 import { isTextSlide } from './hall.ts';
-import { type KeyAction, KeyQueue } from './key-queue.ts';
+import type { KeyAction } from './key-queue.ts';
+import { discardMoves, type Moves, queueMove, useMoves } from './move-queue.ts';
 import { currentPresentation } from './presentation.ts';
+import type { PresenterAct } from './presenter-acts.ts';
 import type { Road } from './show.ts';
 import { skipAhead } from './slide-stories.ts';
+import { coversSlide } from './story-road.ts';
 
 export interface Show {
   readonly dark: boolean;
@@ -21,25 +25,15 @@ export interface Show {
   readonly contrast: boolean;
   /** Counts the beats gone to; what is drawn over the picture goes with each. */
   readonly page: number;
-  readonly next: () => void;
-  /** On a text slide, goes on without showing its stories, or the rest of its proof. */
-  readonly skip: () => void;
-  readonly previous: () => void;
-  readonly first: () => void;
-  readonly last: () => void;
-  readonly event: () => void;
-  readonly back: () => void;
-  readonly reset: () => void;
-  readonly turn: (what: Overlay) => void;
-  readonly play: () => void;
-  readonly closeOverlays: () => void;
+  readonly acts: Readonly<Record<PresenterAct, () => void>>;
 }
 
-export type Overlay = 'dark' | 'ink' | 'qr' | 'contrast';
+type Overlay = 'dark' | 'ink' | 'qr' | 'contrast';
 
 const NOTHING = { dark: false, ink: false, qr: false };
 
-export function useShow(road: Road): Show {
+/** `hasRun` is false on a slide without a run to step through. */
+export function useShow(road: Road, hasRun: boolean): Show {
   const session = useSession();
   const [over, setOver] = useState({ ...NOTHING, contrast: currentPresentation().hasHighContrast });
   useEffect(() => {
@@ -53,57 +47,84 @@ export function useShow(road: Road): Show {
     return () => document.removeEventListener('fullscreenchange', closeOverlays);
   }, []);
   const beat = useSceneStart(session, page);
-  const [keys] = useState(() => new KeyQueue());
-  useEffect(() => () => keys.discard(), [keys]);
-  const acts = useMemo(() => {
-    const toBeat = (move: KeyAction) => () =>
-      keys.add(async (isWanted) => {
-        setOver((now) => ({ ...now, ...NOTHING }));
-        await move(isWanted);
-        if (!isWanted()) return;
-        if (freePlayStart(session) === undefined) closeSidePanel();
-        setPage((old) => old + 1);
-      });
-    const onRoad = async (move: () => Promise<void>, isWanted: () => boolean): Promise<void> => {
-      await road.ready(session);
-      if (isWanted()) await move();
+  const toggle = (overlay: Overlay) => (): void => setOver((now) => ({ ...now, [overlay]: !now[overlay] }));
+  const closeOverlays = (): void => setOver((now) => ({ ...now, ...NOTHING }));
+  const toBeat =
+    (move: KeyAction): KeyAction =>
+    async (isWanted) => {
+      closeOverlays();
+      await move(isWanted);
+      if (!isWanted()) return;
+      if (freePlayStart(session) === undefined) closeSidePanel();
+      setPage((old) => old + 1);
     };
-    const unlessFree = (scripted: () => Promise<void>, free: KeyAction) =>
-      toBeat(async (isWanted) => {
-        await session.idle();
-        if (isWanted()) await (freePlayStart(session) === undefined ? onRoad(scripted, isWanted) : free(isWanted));
-      });
-    const onOriginal = (move: () => Promise<void>) =>
-      unlessFree(move, (isWanted) => session.backToSlide().then(() => onRoad(move, isWanted)));
-    return {
-      next: unlessFree(
-        () => road.next(session),
-        () => stepOnce(session, 1),
-      ),
-      previous: unlessFree(
-        () => road.previous(session),
-        () => stepOnce(session, -1),
-      ),
-      skip: toBeat((isWanted) => onRoad(async () => (isTextSlide() ? skipAhead() : road.next(session)), isWanted)),
-      first: onOriginal(() => road.first(session)),
-      last: onOriginal(() => road.last(session)),
-      reset: unlessFree(
-        () => road.reset(session, beat.current),
-        () => session.backToSlide(),
-      ),
-      event: () => stepByEvent(session, 1),
-      back: () => stepByEvent(session, -1),
-      play: () => {
-        if (session.store.getState().playing) pauseAtHeadline(session);
-        else playOn(session);
-      },
-      turn: (what: Overlay) => {
-        const change = () => setOver((now) => ({ ...now, [what]: !now[what] }));
-        return what === 'dark' || what === 'contrast' ? keys.add(change) : change();
-      },
-    };
-  }, [session, road, beat, keys]);
-  return { ...over, page, ...acts, closeOverlays: () => setOver((now) => ({ ...now, ...NOTHING })) };
+  useMoves({ ...movesOnRoad(session, road, beat, toBeat), blank: toggle('dark'), contrast: toggle('contrast') });
+  const queued = (name: keyof Moves) => (): void => queueMove(name);
+  const acts: Show['acts'] = {
+    next: queued('next'),
+    previous: queued('previous'),
+    first: queued('first'),
+    last: queued('last'),
+    reset: queued('reset'),
+    event: hasRun ? () => stepByEvent(session, 1) : queued('skip'),
+    back: hasRun ? () => stepByEvent(session, -1) : queued('previous'),
+    play: hasRun ? () => togglePlayback(session) : queued('next'),
+    blank: queued('blank'),
+    contrast: queued('contrast'),
+    ink: toggle('ink'),
+    qr: toggle('qr'),
+    close: over.dark || over.ink || over.qr ? closeOverlays : returnToSlide,
+  };
+  return { ...over, page, acts };
+}
+
+/** `toBeat` adds what every move between scenes does to the screen. In free play, the moves step through the changed run instead. */
+function movesOnRoad(
+  session: Session,
+  road: Road,
+  sceneStart: RefObject<FrameNumber>,
+  toBeat: (move: KeyAction) => KeyAction,
+): Omit<Moves, 'blank' | 'contrast'> {
+  const onRoad = async (move: () => Promise<void>, isWanted: () => boolean): Promise<void> => {
+    await road.ready(session);
+    if (isWanted()) await move();
+  };
+  const unlessFree = (scripted: () => Promise<void>, free: KeyAction): KeyAction =>
+    toBeat(async (isWanted) => {
+      await session.idle();
+      if (isWanted()) await (freePlayStart(session) === undefined ? onRoad(scripted, isWanted) : free(isWanted));
+    });
+  const onOriginal = (move: () => Promise<void>): KeyAction =>
+    unlessFree(move, (isWanted) => session.backToSlide().then(() => onRoad(move, isWanted)));
+  return {
+    next: unlessFree(
+      () => road.next(session),
+      () => stepOnce(session, 1),
+    ),
+    previous: unlessFree(
+      () => road.previous(session),
+      () => stepOnce(session, -1),
+    ),
+    skip: toBeat((isWanted) => onRoad(async () => (isTextSlide() ? skipAhead() : road.next(session)), isWanted)),
+    first: onOriginal(() => road.first(session)),
+    last: onOriginal(() => road.last(session)),
+    reset: unlessFree(
+      () => road.reset(session, sceneStart.current),
+      () => session.backToSlide(),
+    ),
+  };
+}
+
+function togglePlayback(session: Session): void {
+  if (session.store.getState().playing) pauseAtHeadline(session);
+  else playOn(session);
+}
+
+/** The presses that still wait were meant for the story. */
+function returnToSlide(): void {
+  if (!coversSlide()) return;
+  discardMoves();
+  uncoverScreen();
 }
 
 function stepByEvent(session: Session, direction: 1 | -1): void {

@@ -10,6 +10,17 @@ test('a slide links to each rule once, and code, unknown rules and links to a st
   expect(idsOf(linkedRules(text))).toEqual(['fsync', 'learners']);
 });
 
+test('a copied address tells its story like the bare one, also on a line that ends with a space', () => {
+  const link = '[a](#rule-one-vote?step=13&versus=change+vote-twice)';
+  const parts = [`See ${link}.`, `${link} \nMore`, link.replace(')', ' "optional")')].map((text) => ({ text }));
+  expect(parts.map(({ text }) => idsOf(linkedRules(text)))).toEqual([['one-vote'], ['one-vote'], ['one-vote']]);
+  expect(parts.map((_part, position) => idsOf(storiesOnSlide(parts, position)))).toEqual([['one-vote'], ['one-vote'], []]);
+});
+
+test.each(['?versus=voters+5', '?seed=7', '?step=13&versus=change+vote-twice&mark=3'])('a rule with %s is an ordinary run', (query) => {
+  expect(linkedRules(`[a](#rule-one-vote${query})`)).toEqual([]);
+});
+
 test('a later slide repeats a story only if the link has a line of its own', () => {
   const parts = ['See [a](#rule-fsync).', '[a](#rule-fsync) and [b](#rule-no-op)', 'Again:\n[a](#rule-fsync)'].map((text) => ({ text }));
   expect(parts.map((_part, position) => idsOf(storiesOnSlide(parts, position)))).toEqual([['fsync'], ['no-op'], ['fsync']]);

@@ -1,12 +1,12 @@
 /** Finds the rules of the catalogue that slides link to. */
-import { ADDRESSABLE_RULES, type CatalogueRule, ruleAddress } from '#scenario';
+import { type CatalogueRule, ruleOfAddress } from '#scenario';
 import type { DeckPart } from './deck.ts';
 import { linksIn, type SlideLink } from './slide-inline.tsx';
 
-const LINE_WITH_ONLY_A_LINK = /^\[[^\]]+\]\(#[a-z-]+\)$/gm;
+const LINE_WITH_ONLY_A_LINK = /^\[[^\]]+\]\(#[^\s()]+\)[^\S\n]*$/gm;
 
 function rulesOf(links: readonly SlideLink[]): readonly CatalogueRule[] {
-  return [...new Set(links.flatMap(({ target }) => ADDRESSABLE_RULES.find((rule) => ruleAddress(rule) === target) ?? []))];
+  return [...new Set(links.flatMap(({ target }) => ruleOfAddress(target) ?? []))];
 }
 
 /** Returns each rule once, in the order of the links. */
@@ -37,5 +37,5 @@ export function storiesOnSlide(parts: readonly DeckPart[], position: number): re
 /** Returns the targets of links that look like a rule's address, but name no rule. */
 export function unknownRuleLinks(text: string): readonly string[] {
   const addresses = linksIn(text).flatMap(({ target }) => target.match(/^#rule-[^?]*/)?.[0] ?? []);
-  return [...new Set(addresses)].filter((address) => !ADDRESSABLE_RULES.some((rule) => ruleAddress(rule) === address));
+  return [...new Set(addresses)].filter((address) => ruleOfAddress(address) === undefined);
 }

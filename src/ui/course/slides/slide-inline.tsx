@@ -21,7 +21,7 @@ const URL_PART = String.raw`${URL_CHARACTER}|(?!${SENTENCE_RESUMES})[([{]${URL_C
 const ADDRESS = String.raw`https://(?!(?:${URL_PART})*(?:\\\S|[([{]${URL_CHARACTER}+(?:[([{]|$)))(?:${URL_PART})+(?<![,.:;?!'’*|–·])`;
 
 /** The title of a link to a rule whose story the presenter's keys leave out. */
-const OPTIONAL_STORY = String.raw`(?<optional>(?<=\(#rule-[a-z-]+) "optional")`;
+const OPTIONAL_STORY = String.raw`(?<optional>(?<=\(#rule-[^\s()]+) "optional")`;
 
 const MARKUP = new RegExp(
   [

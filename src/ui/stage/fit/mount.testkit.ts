@@ -139,7 +139,7 @@ function LessonStage({ screen, shown }: HostProps): ReactNode {
 /** Animation frames without a change after which the picture is at rest, and the most that it may take. */
 const FRAMES = { unchanged: 3, limit: 600 };
 
-async function untilAtRest(element: HTMLElement, session: Session): Promise<void> {
+export async function untilAtRest(element: HTMLElement, session: Session): Promise<void> {
   let markup = '';
   let unchanged = 0;
   for (let waited = 0; unchanged < FRAMES.unchanged; waited += 1) {

@@ -53,7 +53,7 @@ const LEAST_RING = 224;
 /** The widest ring of a small cluster: its width as a multiple of its height, and the pixels that it may always have. */
 const WIDEST_RING = { aspect: 1.3, least: 500 };
 /** The height of the line for the tally under a ring, and the lowest ring that gives up that room. */
-const TALLY_UNDER_RING = { height: 36, from: 290 };
+export const TALLY_UNDER_RING = { height: 36, from: 290 };
 /** The narrowest stage whose panel is a column, the column's width, the gap before it, and the ring's percentage of the rest. */
 const PANEL_COLUMN = { from: 1_040, share: 0.26, least: 320, most: 460, gap: 8, ringShare: 50 };
 /** The fraction of the height above the diagram. */

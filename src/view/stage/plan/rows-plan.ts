@@ -4,7 +4,7 @@ import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
 import { type Box, plainLayout, type RowColumns, type StageLayout } from '../layout.ts';
 import { type Detail, NODE_SIZE } from '../node-size.ts';
 import type { Size } from '../space.ts';
-import { hasHeadings, heightOf, nodeCount, rowAreas, type StageContent, widthOf } from './areas.ts';
+import { hasHeadings, heightOf, nodeCount, rowAreas, type StageContent, TALLY_UNDER_RING, widthOf } from './areas.ts';
 import { areaOf, bandParts, obstaclesOf, type StagePlan } from './plan.ts';
 import { fitRows, HEADING, type RowPlan, type Strip, stackBands, WALL } from './stack.ts';
 
@@ -65,7 +65,9 @@ export function rowsPlan(content: StageContent): StagePlan {
 /** `isTight`: heads touch, and a band with a heading has no line for tallies. A lone node needs that room for its requests. */
 function stackRows(content: StageContent, isTight: boolean): StagePlan {
   const { sides, place, hasNodes, hasLogs, hasStatus } = content;
-  const { rows: box, panel, diagram } = rowAreas(content);
+  const { rows: whole, panel, diagram } = rowAreas(content);
+  const tally = tallyUnderRows(content, whole);
+  const box = { ...whole, bottom: tally?.top ?? whole.bottom };
   const hasHeading = ({ nodes }: Pick<Strip, 'nodes'>): boolean => sides.length > 1 && nodes.length > 1 && hasHeadings(content);
   const footOf = (band: Pick<Strip, 'nodes'>): number => (isTight && hasHeading(band) ? 0 : (hasLogs ? TALLY_LINE : 0) + PADDING);
   const demands = sides.map((nodes, i) => {
@@ -102,7 +104,14 @@ function stackRows(content: StageContent, isTight: boolean): StagePlan {
     rows: columns,
   };
   const heads = hasNodes ? { nodes, layout } : { nodes: undefined, layout: undefined };
-  return { ...parts, ...heads, height: Math.max(height, content.height), logs, rows, panel, diagram };
+  return { ...parts, ...heads, height: Math.max(height, content.height), logs, rows, panel, diagram, tally };
+}
+
+/** Rows that replace a legible ring without logs keep its line for the step's tally, because a row has room for few labels. */
+function tallyUnderRows({ prefersRows, hasLogs, mostNodes }: StageContent, box: Box): Box | undefined {
+  const top = box.bottom - TALLY_UNDER_RING.height;
+  const hasRoom = top - box.top >= mostNodes * ROOMY_ROW + WALL + 4 * PADDING;
+  return prefersRows && !hasLogs && hasRoom ? { ...box, top } : undefined;
 }
 
 function headDetail(row: number, width: number): Detail {

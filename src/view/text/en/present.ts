@@ -53,6 +53,13 @@ export const PRESENT_EN = {
     noNext: 'This is the last slide.',
     step: (step: number, head: number): string => `Step ${step} of ${head}`,
     alone: 'Presenter mode is off. Press P in the page that opened this window.',
-    buttons: { next: 'Next scene', previous: 'Previous scene', event: 'Next event', reset: 'Reset scene', blank: 'Black screen' },
+    buttons: {
+      next: 'Next scene',
+      previous: 'Previous scene',
+      event: 'Next event',
+      skip: 'Skip ahead',
+      reset: 'Reset scene',
+      blank: 'Black screen',
+    },
   },
 };

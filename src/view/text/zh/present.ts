@@ -56,6 +56,6 @@ export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
     noNext: '已是最后一张幻灯片。',
     step: (step, head) => `第 ${step} 步，共 ${head} 步`,
     alone: '演示模式已关闭。请在打开此窗口的页面中按 P。',
-    buttons: { next: '下一幕', previous: '上一幕', event: '下一个事件', reset: '重置本幕', blank: '黑屏' },
+    buttons: { next: '下一幕', previous: '上一幕', event: '下一个事件', skip: '跳过', reset: '重置本幕', blank: '黑屏' },
   },
 };

@@ -12,7 +12,6 @@ export const COMPARE_EN = {
   ruleGroups: { elections: 'Elections and terms', logs: 'Logs', disks: 'Disks', members: 'Members and clients', etcd: 'What etcd adds' },
   changeRun: 'Change the open run',
   label: 'Comparison',
-  opened: 'The comparison is open.',
   groups: { restore: 'Restore Raft', rules: 'Change a rule', options: 'Change an option', history: 'Change what happened' },
   ruleTable: {
     title: 'The rules',

@@ -11,7 +11,6 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   ruleGroups: { elections: '选举与任期', logs: '日志', disks: '磁盘', members: '成员与客户端', etcd: 'etcd 增加的机制' },
   changeRun: '修改当前的运行',
   label: '对比',
-  opened: '已打开对比。',
   groups: { restore: '恢复 Raft', rules: '改一条规则', options: '改一个选项', history: '改变发生过的事' },
   ruleTable: {
     title: '规则',

@@ -1,0 +1,54 @@
+/** The speaker window has the presentation's keys, and no press is lost while a story opens. */
+import { ruleById, scenesOfRule } from '#scenario';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, test } from '../support/test.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+const [SITUATION, QUESTION, DECISION, HARM] = scenesOfRule(ruleById('one-vote')).map(({ en }) => en.headline);
+const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
+const link = (page) => page.getByRole('link', { name: 'Why?' });
+
+/** Presents a slide whose link is the address that Share gives for a rule. */
+async function presentSlide(page) {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#teach');
+  await cluster.button(/New lecture/).click();
+  await cluster.button(/Add a part/).click();
+  await page.getByRole('searchbox').fill(ruleById('one-vote').en.title);
+  await page.getByRole('dialog').getByRole('button', { name: DECISION }).first().click();
+  await page.getByLabel('Text of the slide').fill('[Why?](#rule-one-vote?step=13&versus=change+vote-twice)');
+  await page.getByLabel('Speaker notes').last().fill('Let the class vote.');
+  await cluster.button('Present from here').click();
+  await expect(link(page)).toBeVisible();
+}
+
+test('the speaker window tells a story, keeps its notes, and closes it', { tag: '@windows' }, async ({ page, context }) => {
+  await presentSlide(page);
+  const opened = context.waitForEvent('page');
+  await page.keyboard.press('n');
+  const speaker = await opened;
+  await expect(speaker.getByRole('button', { name: 'Skip ahead' })).toBeVisible();
+  for (const [key, shown] of [
+    ['Space', SITUATION],
+    ['Space', QUESTION],
+    ['ArrowDown', DECISION],
+    ['ArrowUp', QUESTION],
+    ['End', HARM],
+  ]) {
+    await speaker.keyboard.press(key);
+    await expect(headline(page)).toHaveText(shown);
+    await expect(speaker.getByRole('main')).toContainText(/Part 1 of 1.*Let the class vote\./s);
+  }
+  await speaker.keyboard.press('Escape');
+  await link(page).click();
+  await expect(headline(page)).toHaveText(SITUATION);
+  await speaker.getByRole('button', { name: 'Back to the slide' }).click();
+  await expect(link(page)).toBeVisible();
+});
+
+test('quick presses open a story and reach its harm', async ({ page }) => {
+  await presentSlide(page);
+  for (let press = 0; press < 4; press++) await page.keyboard.press('PageDown');
+  await expect(headline(page)).toHaveText(HARM);
+});
