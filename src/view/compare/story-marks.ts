@@ -1,7 +1,7 @@
 /** Chooses the marks of one side in a scene of a rule's story, so that the picture shows what the sentences name. */
 
 import type { Index, NodeId } from '#raft';
-import { entryAt, type Frame, type FrameNumber, leaderOf, type Pair } from '#sim';
+import { type ClusterSetup, entryAt, type Frame, type FrameNumber, leaderOf, nodeOf, type Pair } from '#sim';
 import { type Mark, marksOf, tag } from '../step/mark.ts';
 import type { NarratedRun } from '../step/run.ts';
 import { stepAt } from '../step/step.ts';
@@ -15,7 +15,7 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
   const { scene, side, picture, subject } = shown;
   const step = scene.frames[side];
   const run = runs[side];
-  const onTopic = own.filter((mark) => isOnTopic(mark, picture) && !isPassingNote(mark));
+  const onTopic = own.filter((mark) => isOnTopic(mark, picture) && !isMinorNote(mark, run.frame(step), run.setup()));
   const marks = withOneNoteEach([...onTopic, ...storyNotes(shown, run.frame(step), run.setup(), onTopic)]);
   switch (scene.kind) {
     case 'situation':
@@ -43,9 +43,10 @@ export function isOnTopic(mark: Mark, { topics, columns, hasValues }: StoryPictu
   return !isProgress || topics.includes('progress');
 }
 
-/** Returns true for a note such as "was follower", which a scene is not about. */
-function isPassingNote(mark: Mark): boolean {
-  return mark.shape === 'note' && !mark.isProminent && !mark.concepts?.includes('votes');
+/** Returns true for a passing note such as "was follower", and for one whose place the words "slow disk" take. */
+function isMinorNote(mark: Mark, { nodes }: Frame, setup: ClusterSetup): boolean {
+  const hasSlowDisk = (nodeOf(nodes, mark.node)?.faults.flushLatency ?? 0) > setup.flushLatency;
+  return mark.shape === 'note' && !mark.isProminent && (mark.isTransient === true || hasSlowDisk);
 }
 
 /** A story is drawn in rows, which have room for one note each. A prominent note comes first. */
