@@ -51,11 +51,11 @@ const PLACE_PARAMETERS = ['step', 'versus', 'versus-step', 'view', 'screen'];
 
 /** Returns the rule whose unchanged pair a fragment opens, at whichever step. With a step but no `versus`, it opens only the first run. */
 export function ruleOfAddress(fragment: string): CatalogueRule | undefined {
-  const [path] = repairFragment(fragment).split('?');
+  const [path, ...pairs] = repairFragment(fragment).split(/[?&]/);
   const rule = ADDRESSABLE_RULES.find((each) => ruleAddress(each) === path);
   const parameters = fragmentParameters(fragment);
   const isPair = parameters.has('versus') ? parameters.get('versus') === rule?.pair.versus : !parameters.has('step');
-  return isPair && [...parameters.keys()].every((name) => PLACE_PARAMETERS.includes(name)) ? rule : undefined;
+  return isPair && pairs.every((pair) => PLACE_PARAMETERS.some((name) => pair.startsWith(`${name}=`))) ? rule : undefined;
 }
 
 /** Returns the pair as a scenario file. */
