@@ -1,6 +1,7 @@
 /** Tells which kind of text playback at Auto speed shows. The narration and Pause both ask, so that Pause shows what the text describes. */
 import type { SessionState } from '#session';
-import { type ClusterSetup, type Frame, paceOf } from '#sim';
+import type { ClusterSetup, Frame } from '#sim';
+import { isSettledAfter } from '#view/step';
 
 type Telling = SessionState['telling'];
 
@@ -10,13 +11,11 @@ export function isQuiet({ calm, heldSince, moment }: Telling): boolean {
 }
 
 /**
- * True once the latest event's headline has given way to a sentence about the cluster's state. An outcome can be known as late as two
- * heartbeats after that event. The headline stays until then, because a sentence in between could not be read.
+ * True once the latest event's headline has given way to a sentence about the cluster's state. It stays until an outcome
+ * would have appeared, because a sentence in between could not be read.
  */
 export function isHeadlineOver({ calm, heldSince, moment, playedFrom }: Telling, frame: Frame, setup: ClusterSetup): boolean {
   if (moment === null || (heldSince === null && moment.frame < playedFrom)) return true;
   if (heldSince !== null && !calm) return false;
-  const { heartbeat, flight } = paceOf(setup);
-  const { time } = moment.parts.findLast((part) => part.frame <= frame.number) ?? moment;
-  return frame.time - time > 2 * heartbeat + flight;
+  return isSettledAfter(moment, frame, setup);
 }

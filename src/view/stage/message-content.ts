@@ -129,7 +129,10 @@ function namesOf(message: Message, { label, lastEntry }: FullContent, { ring }: 
   if (confirmsIndex && !options.hidden?.includes('logs')) return [ring.names.hasEntry(index), ring.names.has(index)];
   const indexes = lastEntry && ring.names.entries(entries[0]?.index ?? 0, entries.at(-1)?.index ?? 0);
   const payload = line ?? ((entries.length === 1 && lastEntry?.label) || indexes);
-  return payload === undefined ? [name] : [ring.names.carrying(name, payload), ...(lastEntry ? [name, payload] : [payload])];
+  if (payload === undefined) return [name];
+  // A token shows its last entry, so a shorter name needs the payload only if there are several.
+  const shorter = entries.length > 1 ? [payload, name] : [name, payload];
+  return [ring.names.carrying(name, payload), ...(lastEntry ? shorter : [payload])];
 }
 
 /** `smallest` is the message's smallest other card. */

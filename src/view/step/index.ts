@@ -18,7 +18,7 @@ export { outcomeAt, outcomeStart } from './outcome/outcome-at.ts';
 export { OUTCOMES, type Outcomes } from './outcome/outcomes.ts';
 export type { RemedyButton } from './outcome/remedy.ts';
 export { keepsCommits } from './outcome/request-text.ts';
-export { lostWriteHeadline, momentHeadline } from './playback.ts';
+export { isSettledAfter, lostWriteHeadline, momentHeadline } from './playback.ts';
 export type { AppendCheck } from './replication/append-check.ts';
 export { playbackTallies } from './replication/copies.ts';
 export { lostText } from './replication/lost-entries.ts';

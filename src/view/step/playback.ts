@@ -1,6 +1,6 @@
 /** Playback at Auto speed shows a group of steps under one headline, which stays long enough to be read. */
 
-import type { FrameNumber, Happening, Moment } from '#sim';
+import { type ClusterSetup, type Frame, type FrameNumber, type Happening, type Moment, paceOf } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { discardedHeadline, discardedWrites } from './replication/discarded.ts';
 import type { NarratedRun } from './run.ts';
@@ -13,6 +13,13 @@ export function momentHeadline(run: NarratedRun, moment: Moment, text: Catalogue
   const ids = [...new Set(parts.map(({ node }) => node))].sort((a, b) => a - b);
   const summarize = (run.topics ?? TOPICS).map(({ summaries }) => summaries?.[moment.type]).find(Boolean);
   return summarize?.({ run, parts, first, last, ids, text, headline: text.story.headline }) ?? '';
+}
+
+/** An outcome can be known as late as two heartbeats after the last event of a moment. True if `frame` is later than that. */
+export function isSettledAfter(moment: Moment, frame: Frame, setup: ClusterSetup): boolean {
+  const { heartbeat, flight } = paceOf(setup);
+  const { time } = moment.parts.findLast((part) => part.frame <= frame.number) ?? moment;
+  return frame.time - time > 2 * heartbeat + flight;
 }
 
 /** Returns the headline of the write that was discarded at `step`. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { EN } from '../text/index.ts';
+import { momentHeadline } from './playback.ts';
 import { presetRun } from './presets.testkit.ts';
 import { ruleAtWork } from './rule-at-work.ts';
 
@@ -21,6 +22,13 @@ test('one sentence stays for a whole election, and one for a whole write', () =>
 test('a crash explains the timers only if it leaves the cluster without a leader', () => {
   expect(rulesIn('leader-crash', ['crash'])[0].rule).toBe('Without a leader’s heartbeats, the followers’ election timers run down.');
   expect(rulesIn('follower-far-behind', ['crash']).map(({ rule }) => rule)).toEqual([undefined]);
+});
+
+test('a leader that steps down without a quorum is not said to have seen a newer term', () => {
+  expect(rulesIn('minority-partition', ['step-down'])[0].rule).toBe('A node that sees a newer term becomes a follower.');
+  const stepDowns = rulesIn('lease-read', ['step-down']);
+  const withoutQuorum = stepDowns.filter(({ run, moment }) => /quorum/.test(momentHeadline(run, moment, EN)));
+  expect(new Set(withoutQuorum.map(({ rule }) => rule))).toEqual(new Set([undefined]));
 });
 
 test('a write in a joint configuration has no sentence', () => {

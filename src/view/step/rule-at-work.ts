@@ -1,7 +1,8 @@
 /** The sentence under a headline of playback that states the rule at work. It stays the same throughout an election or a write. */
-import { entryAt, type Frame, followsRaft, type Moment, type MomentType, nodeOf } from '#sim';
+import { entryAt, type Frame, followsRaft, type Happening, type Moment, type MomentType, nodeOf } from '#sim';
 import { groupsOf } from '../network/partition.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { hasNewerTerm } from './elections/newer-term.ts';
 import type { NarratedRun } from './run.ts';
 
 const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>(['candidate', 'vote', 'refusal', 'split-vote', 'win']);
@@ -14,6 +15,9 @@ export function ruleAtWork(run: NarratedRun, moment: Moment, text: Catalogue): s
   const frame = run.frame(moment.frame);
   if (moment.type === 'crash') return leavesNoLeader(moment, frame) ? text.story.rule.timers : undefined;
   if (moment.type === 'partition') return groupsOf(frame.nodes.length, frame.links).length > 1 ? text.story.rule.partition : undefined;
+  if (moment.type === 'step-down') return hasNewerTerm(run, moment.parts[0] as Happening) ? text.story.rule.newerTerm : undefined;
+  if (moment.type === 'mismatch') return text.story.rule.consistency;
+  if (moment.type === 'repair') return text.story.rule.conflict;
   return majorityRule(run, moment, text);
 }
 

@@ -15,8 +15,7 @@ export function playbackNarration(run: NarratedRun, telling: SessionState['telli
   if (isFirstElection) return { headline: sentenceOf(text.story.state.start), step: 0 };
   if (moment === null || isHeadlineOver(telling, frame, run.setup())) return { headline: sentenceOf(stateText(text, frame)), step: 0 };
   const loss = lostWriteIn(run, moment, frame.number);
-  if (loss !== undefined) return { headline: sentenceOf(lostWriteHeadline(run, loss, text)), step: loss };
-  const headline = sentenceOf(momentHeadline(run, moment, withReferences(text)));
+  const headline = loss === undefined ? momentHeadline(run, moment, withReferences(text)) : lostWriteHeadline(run, loss, text);
   const rule = ruleAtWork(run, moment, text);
-  return { headline, reason: rule === undefined ? undefined : sentenceOf(rule), step: moment.frame };
+  return { headline: sentenceOf(headline), reason: rule === undefined ? undefined : sentenceOf(rule), step: loss ?? moment.frame };
 }

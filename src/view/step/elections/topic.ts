@@ -6,6 +6,7 @@ import { isTraced } from '../programs/trace.ts';
 import type { Topic } from '../topic.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
 import { electionMarks } from './marks.ts';
+import { hasNewerTerm } from './newer-term.ts';
 import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
 import { narrateVoteAnswer, narrateVoteRequest } from './votes.ts';
 
@@ -43,8 +44,10 @@ export const ELECTIONS: Topic = {
       if (run.frame(frame).event.type === 'boot') return headline.startsAsLeader(node);
       return other > 0 ? headline.twoLeaders(node) : headline.win(node, have, of);
     },
-    'step-down': ({ run, headline, first: { frame, node, term } }) =>
-      factOf({ frame: run.frame(frame) }, 'QuorumLost') ? headline.noQuorum(node) : headline.stepDown(node, term),
+    'step-down': ({ run, headline, first }) => {
+      if (hasNewerTerm(run, first)) return headline.stepDown(first.node, first.term);
+      return factOf({ frame: run.frame(first.frame) }, 'QuorumLost') ? headline.noQuorum(first.node) : headline.resigns(first.node);
+    },
     transfer: ({ headline, first: { command, node } }) => headline.transfer(command?.type === 'transfer-leader' ? command.to : node),
   },
 };

@@ -316,7 +316,7 @@ export const REASONS_EN = {
     vote: (ids: readonly NodeId[]) =>
       `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its vote' : 'are writing their votes'} to disk.`,
     entries: (ids: readonly NodeId[]) =>
-      `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its copy' : 'are writing their copies'} to disk.`,
+      `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its log' : 'are writing their logs'} to disk.`,
     other: (ids: readonly NodeId[]) => `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} writing to disk.`,
   },
   onDisk: {

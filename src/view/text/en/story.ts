@@ -48,6 +48,7 @@ export const STORY_EN = {
     candidate: (ids: readonly NodeId[]) => nodes(ids, 'becomes a candidate', 'become candidates'),
     splitVote: (term: Term) => `Split vote: no candidate wins term ${term}`,
     stepDown: (node: NodeId, term: Term) => `${ref.Node(node)} sees term ${term} and steps down`,
+    resigns: (node: NodeId) => `${ref.Node(node)} steps down`,
     noQuorum: (node: NodeId) => `${ref.Node(node)} loses its quorum and steps down`,
     write: (what: string, node: NodeId) => `A client writes ${what} to ${ref.node(node)}`,
     typed: (node: NodeId, line: string) => `At ${ref.node(node)}: ${line}`,
@@ -111,6 +112,9 @@ export const STORY_EN = {
       `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
     timers: 'Without a leader’s heartbeats, the followers’ election timers run down.',
     partition: 'Only a side with a majority of the voters can elect a leader or commit entries.',
+    newerTerm: 'A node that sees a newer term becomes a follower.',
+    consistency: 'A follower accepts entries only if its log has the entry that precedes them.',
+    conflict: 'Where a follower’s log conflicts with the leader’s, the leader’s entries replace its own.',
   },
   introduction: {
     purpose: 'Raft keeps the same log on several servers, so that a service survives if some fail.',
@@ -147,7 +151,7 @@ export const STORY_EN = {
     writes: (count: number) => `${count} more ${count === 1 ? 'write' : 'writes'}`,
     rejections: (count: number) => `${count} more ${count === 1 ? 'rejection' : 'rejections'}`,
     elections: (count: number) => `${count} more ${count === 1 ? 'candidacy' : 'candidacies'}`,
-    events: (count: number) => (count === 1 ? '1 event like an earlier one' : `${count} events like earlier ones`),
+    events: (count: number) => `${count} repeated ${count === 1 ? 'event' : 'events'}`,
   },
   nextHint: 'Play to the next scene and stop there',
 };

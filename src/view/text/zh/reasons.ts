@@ -243,7 +243,7 @@ const REQUESTS = {
   writesMore: () => '它的下一次写盘正在进行。',
   stillWriting: {
     vote: (ids) => tight(`同时，${some(ids)} 正在把投票写入磁盘。`),
-    entries: (ids) => tight(`同时，${some(ids)} 正在把副本写入磁盘。`),
+    entries: (ids) => tight(`同时，${some(ids)} 正在把日志写入磁盘。`),
     other: (ids) => tight(`同时，${some(ids)} 正在写入磁盘。`),
   },
   onDisk: {

@@ -36,6 +36,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     candidate: (ids) => `${nodes(ids)}成为候选人`,
     splitVote: (term) => `选票瓜分：任期 ${term} 无人当选`,
     stepDown: (node, term) => `${ref.node(node)} 发现更高的任期 ${term} 并退位`,
+    resigns: (node) => `${ref.node(node)} 退位`,
     noQuorum: (node) => `${ref.node(node)} 失去多数派并退位`,
     write: (what, node) => `客户端向${ref.node(node)} 写入 ${what}`,
     commit: (what, have, of) => `${what} 已提交${2 * have > of ? '：多数派已存储' : ''}`,
@@ -94,6 +95,9 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
       `领导者得知 ${of} 个${isEveryone ? '节点' : '投票成员'}中有 ${needed} 个已存储新条目后，就会提交它。`,
     timers: '收不到领导者的心跳，跟随者的选举计时器就会逐渐走完。',
     partition: '只有拥有多数投票成员的一侧才能选出领导者或提交条目。',
+    newerTerm: '节点看到更新的任期后，就会成为跟随者。',
+    consistency: '只有日志中已有前一个条目，跟随者才会接受新的条目。',
+    conflict: '跟随者的日志与领导者的日志冲突时，以领导者的条目为准。',
   },
   introduction: {
     purpose: 'Raft 让多台服务器保存同一份命令日志，这样即使其中一些发生故障，服务也能继续。',
