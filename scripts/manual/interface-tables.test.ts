@@ -34,8 +34,10 @@ test('the tables list every shortcut with its action', () => {
 
 test('the table lists every key of Present', () => {
   const names: Readonly<Record<string, string>> = { ' ': 'Space', ArrowDown: '↓', ArrowUp: '↑' };
-  // P is only kept from reaching the page.
-  const handled = matchesIn('src/features/present/ui/use-presenter-keys.ts', /case '(.+)':/g).filter((key) => key !== 'p');
+  const shared = matchesIn('src/features/present/ui/presenter-acts.ts', /^ {2}'?(\w+|.)'?: '\w+',$/gm);
+  const ofWindow = matchesIn('src/features/present/ui/use-presenter-keys.ts', /[{,] (\w): /g);
+  // P is only kept from reaching the page, and Esc has a paragraph of its own.
+  const handled = [...shared, ...ofWindow].filter((key) => key !== 'p' && key !== 'Escape');
   expect(codeIn(INTERFACE, 'Presenter key').toSorted()).toEqual(sortedSet(handled.map((key) => names[key] ?? written(key))));
 });
 

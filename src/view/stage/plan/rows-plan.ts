@@ -104,7 +104,8 @@ function stackRows(content: StageContent, isTight: boolean): StagePlan {
     rows: columns,
   };
   const heads = hasNodes ? { nodes, layout } : { nodes: undefined, layout: undefined };
-  return { ...parts, ...heads, height: Math.max(height, content.height), logs, rows, panel, diagram, tally };
+  const grounds = parts.grounds.map((ground, i) => (tally && i === strips.length - 1 ? { ...ground, bottom: tally.bottom } : ground));
+  return { ...parts, ...heads, grounds, height: Math.max(height, content.height), logs, rows, panel, diagram, tally };
 }
 
 /** Rows that replace a legible ring without logs keep its line for the step's tally, because a row has room for few labels. */
