@@ -2,6 +2,9 @@
 import { currentRoute, onRouteChange, type Route } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 
+/** The data of a route that asks a host to open its lesson again, in Present. */
+export const RESUME_PRESENTATION = Symbol('resume presentation');
+
 interface CoveredStop {
   readonly slide: string;
   readonly stop: number;

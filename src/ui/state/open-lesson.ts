@@ -11,6 +11,7 @@ import { currentRoute, LAB, navigate, onRouteChange, type Route, type RouteParam
 import type { CourseId, LinkedLesson, Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { LessonHost } from '../course/lesson/lesson-host.ts';
+import { RESUME_PRESENTATION } from './covered-stop.ts';
 import { useIsFreePlay } from './free-play.ts';
 import { type StageScene, stageScene } from './stage-scene.ts';
 
@@ -35,8 +36,6 @@ interface State {
 }
 
 const SCREEN = 'lesson';
-/** The data of a route that asks a host to open its lesson again, in Present. */
-export const RESUME_PRESENTATION = Symbol('resume presentation');
 
 const store = create<State>(() => ({ open: null, left: null, isOtherRun: false }));
 
