@@ -180,9 +180,12 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   await moreDetail.check();
   expect(await cluster.share()).not.toContain('layout');
   await cluster.button('Learn').click();
-  await page.getByRole('link', { name: /^Raft in etcd/ }).click();
+  await page.getByRole('link', { name: /^Inside etcd/ }).click();
+  await page.getByRole('link', { name: /A library that does no I\/O/ }).click();
   await page.getByRole('link', { name: /Rejoining with PreVote/ }).click();
-  await cluster.button('Leave the lesson').click();
+  await cluster.button('Back to the chapter').click();
+  await expect(page.getByRole('heading', { name: /A library that does no I\/O/ })).toBeVisible();
+  await page.goto('./#calm-election');
   await page.reload();
   await expect(moreDetail).toBeChecked();
   await page.setViewportSize({ width: 1920, height: 1080 });

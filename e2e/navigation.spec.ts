@@ -141,11 +141,14 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await page.goto(`./${LINKS.preset}`);
   await click(page, 'Learn');
   await expect(page).toHaveTitle('Learn · Flotilla');
-  await page.getByRole('link', { name: /^Raft in etcd/ }).click();
+  await page.getByRole('link', { name: /^Inside etcd/ }).click();
+  await page.getByRole('link', { name: /A library that does no I\/O/ }).click();
   await page.getByRole('link', { name: /The paper and etcd/ }).click();
   await expectOnly(page, 'lesson', 'the lesson');
   await page.goBack();
-  await expect(page.getByRole('heading', { name: 'Raft in etcd' })).toBeVisible();
+  await expect(page.getByRole('link', { name: /The paper and etcd/ })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('heading', { name: 'Inside etcd' })).toBeVisible();
   await page.goBack();
   await expectOnly(page, 'learn', 'Back');
   await page.goBack();

@@ -27,6 +27,22 @@ test('every picture of a chapter is drawn, and fits a phone', async ({ page }) =
   }
 });
 
+test('Inside etcd plays a scenario in its view, and an exercise returns to its chapter', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?part=etcd');
+  await page.getByRole('link', { name: /The etcd server/ }).click();
+  const figure = page.locator('[data-figure="etcd-put"]');
+  await figure.getByRole('button', { name: 'Start' }).click();
+  await expect(figure.locator('[data-live] [data-part="stage"]')).toHaveAttribute('data-view', 'etcd');
+  expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+  const exercise = page.getByRole('link', { name: /Lease-based reads/ });
+  await exercise.click();
+  await page.getByRole('button', { name: 'Back to the chapter' }).click();
+  await expect(exercise).toBeInViewport();
+  await page.getByRole('link', { name: 'All chapters' }).click();
+  await expect(page.getByRole('heading', { name: 'Inside etcd' })).toBeVisible();
+});
+
 test('a picture opens both runs, and Back returns to it', async ({ page }) => {
   await page.goto('./#learn?chapter=commit-rule');
   await expectDrawn(page);

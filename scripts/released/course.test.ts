@@ -4,7 +4,8 @@ import { drillSource, questionsOf, readRoundId, roundSource, runLesson, writeAct
 import { FakeStorage } from '#testkit/page/storage';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { keyOf, sensible } from '#ui/actions/keys/bindings.ts';
-import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
+import { activitiesOf, COURSE_CHAPTERS } from '#ui/course/content/chapters/chapters.ts';
+import { DISK_CHAPTER } from '#ui/course/content/etcd/chapters.ts';
 import { takePictures } from '#ui/course/content/pictures/pictures.ts';
 import { PROOF_FIGURES } from '#ui/course/content/proofs/figures.ts';
 import { chapterProgress, firstAnswers, placeToContinue, statusOf } from '#ui/course/lesson/chapter-progress.ts';
@@ -15,6 +16,8 @@ import { savedAttempt } from '#ui/course/lesson/stored-attempts.ts';
 import { storedProgress } from '#ui/state/stored-progress.ts';
 import { browserProfile, golden, testFormats } from './released.testkit.ts';
 
+/** The chapters that 1.3.0 to 1.5.0 had. */
+const RELEASED_CHAPTERS = [...COURSE_CHAPTERS, DISK_CHAPTER];
 const PROFILE = JSON.parse(golden('progress-1.3.0.json'));
 const CHAPTER_PROFILES = JSON.parse(golden('chapters-1.3.0.json'));
 const PROOF_PROFILES = JSON.parse(golden('chapters-1.4.0.json'));
@@ -84,7 +87,10 @@ testFormats([
     format: 'a finished course of 1.3.0',
     open() {
       const progress = loadProgress(CHAPTER_PROFILES.finished);
-      return { open: ALL_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done'), place: placeToContinue(progress) };
+      return {
+        open: RELEASED_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done'),
+        place: placeToContinue(progress),
+      };
     },
     means: { open: [], place: undefined },
   },
@@ -122,7 +128,7 @@ testFormats([
       answerProofQuestion(PROOF.id, PROOF_QUESTIONS[0], 1);
       const progress = storedProgress.get();
       return {
-        open: ALL_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done'),
+        open: RELEASED_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done'),
         changed: Object.keys(progress).filter((key) => progress[key] !== stored[key]),
       };
     },
@@ -152,7 +158,7 @@ testFormats([
     format: 'a finished course of 1.5.0',
     open() {
       const progress = loadProgress(LATEST_PROFILES.finished);
-      return { core: coreOf(progress), open: ALL_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done') };
+      return { core: coreOf(progress), open: RELEASED_CHAPTERS.filter((each) => chapterProgress(progress, each).status !== 'done') };
     },
     means: { core: ['done, 1/1', 'done, 2/4', 'done, 0/0', 'done, 1/1', 'done, 0/2', 'done, 1/6'], open: [] },
   },

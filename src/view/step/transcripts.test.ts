@@ -13,6 +13,7 @@ const SCENARIOS = [
   ...['follower-far-behind', 'read-index', 'lease-drift', 'exactly-once', 'lucky-crash', 'etcd-put', 'region-split', 'twenty-five'],
   'double-vote',
   'flow-control',
+  'inside-election',
   'raftexample',
   'inside-raftexample',
 ];

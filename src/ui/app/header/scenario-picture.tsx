@@ -10,6 +10,7 @@ const SIGNS: Partial<Record<ChapterName, { readonly name: IconName } | { readonl
   replication: { name: 'logs' },
   snapshots: { path: 'M4 8h12v8H4zM6 5h8M8 2.500h4' },
   reads: { path: 'M2.500 10c3.500-5.300 11.500-5.300 15 0-3.500 5.300-11.500 5.300-15 0ZM10 8a2 2 0 1 0 .01 0Z' },
+  progress: { name: 'logs' },
   disks: { name: 'disk' },
   bugs: { name: 'alert' },
 };

@@ -4,7 +4,7 @@ import { setRouteParameters } from '#page/route.ts';
 import { focusContent, offerFocus } from '../../controls/offer-focus.ts';
 import { ScreenPage } from '../../controls/screens/screen-page.tsx';
 import { useText } from '../../session-context.tsx';
-import { type Activity, type Chapter, COURSE_CHAPTERS, chapterNumber } from '../content/chapters/chapters.ts';
+import { type Activity, type Chapter, chapterAfter, chapterNumber, isEtcdChapter } from '../content/chapters/chapters.ts';
 import { activityIntroduction } from '../content/chapters/sections.ts';
 import { minutesOf } from '../lesson/chapter-minutes.ts';
 import { type ChapterPlace, countedActivities, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
@@ -15,7 +15,7 @@ import { ActivityCard } from './activity-card.tsx';
 import { RunFigure } from './figures/run-figure.tsx';
 import { useReadingPosition } from './reading-position.ts';
 import { Prose, Section } from './section.tsx';
-import { ContinueWithEtcd, ContinueWithSummary } from './ways-on.tsx';
+import { ContinueWithPart, ContinueWithSummary } from './ways-on.tsx';
 
 const PAPER = 'https://raft.github.io/raft.pdf';
 
@@ -51,8 +51,8 @@ export function ChapterPage({ chapter, after, section, picture }: ChapterPagePro
   return (
     <ScreenPage label={words.course}>
       <article ref={article} className={styles.chapter}>
-        <a href="#learn">{words.allChapters}</a>
-        <h2>{words.title(chapterNumber(chapter)?.toString(), words.chapters[chapter.id].title)}</h2>
+        <a href={isEtcdChapter(chapter) ? '#learn?part=etcd' : '#learn'}>{words.allChapters}</a>
+        <h2>{words.title(chapterNumber(chapter).toString(), words.chapters[chapter.id].title)}</h2>
         <p>
           {text.screen.sentences([words.chapters[chapter.id].about, words.takes(minutesOf(chapter))])}{' '}
           {paper !== undefined && (
@@ -81,26 +81,26 @@ export function ChapterPage({ chapter, after, section, picture }: ChapterPagePro
   );
 }
 
-/** A run plays in place, unless the learner left the lesson that it replaces halfway. Rounds and challenges have their own screens. */
+/** A run plays in place, unless the learner left the lesson that it replaces halfway. Other activities have their own screens. */
 function ChapterActivity({ activity, chapter }: { readonly activity: Activity; readonly chapter: Chapter }): ReactNode {
   const { course: words } = useText();
   const progress = useProgress();
   const kind = activity.kind === 'decide' || activity.kind === 'challenges' ? activity.kind : 'lessons';
   const resumes = statusOf(progress, activity) === 'begun' && lessonToResume(progress, activity) !== undefined;
-  if (kind === 'lessons' && !resumes) return <RunFigure activity={activity} />;
+  if (kind === 'lessons' && !resumes && !activity.isExercise) return <RunFigure activity={activity} />;
   const isCounted = countedActivities(progress, chapter).includes(activity);
+  const label = words.activities[activity.isExercise ? 'exercise' : kind];
   return (
     <ul className={styles.list} data-activity="">
-      <ActivityCard of={activity} label={isCounted ? words.activities[kind] : words.extraPractice} />
+      <ActivityCard of={activity} label={isCounted ? label : words.extraPractice} />
     </ul>
   );
 }
 
 function ContinueAfter({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const number = chapterNumber(chapter);
-  if (number === undefined) return <ContinueWithEtcd />;
-  const next = COURSE_CHAPTERS[number];
-  return next === undefined ? <ContinueWithSummary /> : <ContinueChapter place={{ chapter: next }} />;
+  const next = chapterAfter(chapter);
+  if (next !== undefined) return <ContinueChapter place={{ chapter: next }} />;
+  return isEtcdChapter(chapter) ? <ContinueWithPart part="challenges" /> : <ContinueWithSummary />;
 }
 
 interface OptionalActivitiesProps {

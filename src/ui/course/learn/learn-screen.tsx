@@ -9,19 +9,12 @@ import { ScreenPage } from '../../controls/screens/screen-page.tsx';
 import { StoredWork } from '../../files/stored-work.tsx';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
-import {
-  ALL_CHAPTERS,
-  activitiesOf,
-  type Chapter,
-  CORE_CHAPTERS,
-  COURSE_CHAPTERS,
-  chapterNumber,
-  DISK_CHAPTER,
-} from '../content/chapters/chapters.ts';
+import { ALL_CHAPTERS, activitiesOf, type Chapter, CORE_CHAPTERS, COURSE_CHAPTERS, chapterNumber } from '../content/chapters/chapters.ts';
+import { ETCD_CHAPTERS } from '../content/etcd/chapters.ts';
 import { minutesOf } from '../lesson/chapter-minutes.ts';
 import { chapterProgress, firstAnswers, placeToContinue } from '../lesson/chapter-progress.ts';
 import { ContinueChapter, openChapter } from '../lesson/continue-chapter.tsx';
-import { etcdLessons, furtherChallenges } from '../lesson/course-content.ts';
+import { furtherChallenges } from '../lesson/course-content.ts';
 import { CourseCard } from '../lesson/course-list.tsx';
 import styles from '../lesson/learn-screen.module.css';
 import { PracticeCards } from '../lesson/practice-cards.tsx';
@@ -32,7 +25,7 @@ import { ChapterPage } from './chapter-page.tsx';
 import { Miniature } from './figures/miniature.tsx';
 import { ResetProgress } from './reset-progress.tsx';
 import { SummaryPage } from './summary-page.tsx';
-import { ContinueWithEtcd, openSummary, SUMMARY } from './ways-on.tsx';
+import { ContinueWithPart, openSummary, SUMMARY } from './ways-on.tsx';
 
 const FEATURE_SECTIONS = features()
   .all.filter(({ inCourse }) => inCourse)
@@ -43,7 +36,7 @@ const FEATURE_SECTIONS = features()
   }));
 
 /** The values of the parameter `part` that have a page of their own. */
-const FURTHER_PARTS = ['practice', 'etcd', 'challenges', 'programming'] as const;
+const FURTHER_PARTS = ['etcd', 'practice', 'challenges', 'programming'] as const;
 type FurtherPart = (typeof FURTHER_PARTS)[number];
 
 export function LearnScreen(): ReactNode {
@@ -66,7 +59,7 @@ function Contents({ unknownChapter }: { readonly unknownChapter: string | undefi
     <ScreenPage label={words.course} className={styles.course}>
       {unknownChapter !== undefined && <p role="alert">{words.unknownChapter(unknownChapter.slice(0, 60))}</p>}
       <div className={styles.intro}>
-        {place === undefined ? <ContinueWithEtcd /> : <ContinueChapter place={place} isStart={isStart} />}
+        {place === undefined ? <ContinueWithPart part="etcd" /> : <ContinueChapter place={place} isStart={isStart} />}
         <p>{words.about}</p>
       </div>
       <FeatureSections first />
@@ -117,11 +110,10 @@ function FurtherPage({ name }: { readonly name: FurtherPart }): ReactNode {
         </Part>
       )}
       {name === 'etcd' && (
-        <Part name={name} introduction={words.differences.join('\n')}>
-          {etcdLessons().map((of) => (
-            <ActivityCard key={of.id} of={of} />
+        <Part name={name} introduction={words.aboutEtcd}>
+          {ETCD_CHAPTERS.map((chapter) => (
+            <ChapterCard key={chapter.id} chapter={chapter} />
           ))}
-          <ChapterCard chapter={DISK_CHAPTER} />
         </Part>
       )}
       {name === 'challenges' && (
@@ -159,7 +151,7 @@ function Part({ name, introduction, children }: PartProps): ReactNode {
     <section ref={section} aria-label={title}>
       <h2>{title}</h2>
       {introduction !== undefined && (
-        <div className={styles.differences}>
+        <div className={styles.aboutPart}>
           <SlideText text={introduction} />
         </div>
       )}

@@ -11,7 +11,7 @@ import styles from '../lesson/learn-screen.module.css';
 import { ProofLines } from '../slides/proof/lines.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
 import { ruleTable } from './rule-table.ts';
-import { ContinueWithEtcd } from './ways-on.tsx';
+import { ContinueWithPart } from './ways-on.tsx';
 
 export function SummaryPage(): ReactNode {
   const text = useText();
@@ -41,7 +41,7 @@ export function SummaryPage(): ReactNode {
         <p className={styles.address}>{words.summary.online(`${printedPage}#learn?chapter=summary`)}</p>
         <div className={styles.more} data-paper="no">
           <Button onClick={() => window.print()}>{words.summary.print}</Button>
-          <ContinueWithEtcd />
+          <ContinueWithPart part="etcd" />
         </div>
       </article>
     </ScreenPage>

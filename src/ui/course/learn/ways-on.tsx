@@ -20,11 +20,11 @@ export function ContinueWithSummary(): ReactNode {
   );
 }
 
-export function ContinueWithEtcd(): ReactNode {
+export function ContinueWithPart({ part }: { readonly part: 'etcd' | 'challenges' }): ReactNode {
   const { course: words } = useText();
   return (
-    <Button kind="strong" onClick={() => navigate({ screen: 'learn', parameters: { part: 'etcd' } })}>
-      {words.continueWith(words.sections.etcd)}
+    <Button kind="strong" onClick={() => navigate({ screen: 'learn', parameters: { part } })}>
+      {words.continueWith(words.sections[part])}
     </Button>
   );
 }

@@ -1,6 +1,6 @@
 /** Finds the files that Learn lists. */
 import { COURSE, type CourseId, courseFile, PRESETS, readScenarioFile, type ScenarioFile } from '#scenario';
-import { chapterOf, FIRST_ETCD_LESSON, isReplaced } from '../content/chapters/chapters.ts';
+import { chapterOf, isReplaced } from '../content/chapters/chapters.ts';
 import { unitRunSource } from '../content/lectures/files.ts';
 
 /** Returns the source of a run that a chapter takes from the lectures. */
@@ -25,11 +25,6 @@ function readBuiltInFile(id: string): ScenarioFile | undefined {
   if (source === undefined) return courseFile(id);
   const read = readScenarioFile(source);
   return read.ok ? read.file : undefined;
-}
-
-export function etcdLessons(id: string = FIRST_ETCD_LESSON): readonly CourseId[] {
-  const next = courseFile(id)?.course.next;
-  return [{ kind: 'lessons', id }, ...(next === undefined ? [] : etcdLessons(next))];
 }
 
 /** Returns the challenges that no chapter lists or replaces. */

@@ -5,7 +5,7 @@ import type { Searchable } from '../../controls/search/text-search.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { courseEntries } from '../../files/editing/course-entries.ts';
 import { listedScenarios } from '../../state/library.ts';
-import { ALL_CHAPTERS, chapterNumber, listedEditionOf } from '../content/chapters/chapters.ts';
+import { ALL_CHAPTERS, chapterNumber, isEtcdChapter, listedEditionOf } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
 
 export interface Answer extends Searchable {
@@ -69,7 +69,8 @@ function sections({ course: words, language }: Catalogue): readonly Answer[] {
         const sentences = [problem, rule, reason].join(' ');
         const terms = new Set(sentences.match(/\*\*.+?\*\*|`.+?`/g));
         const keywords = [id, chapterTitle, ...terms, rule, courseSection(id, otherLanguage(language)).title];
-        return { kind: 'section', id, title, about: words.inChapter(chapterNumber(chapter), chapterTitle), keywords, sentences };
+        const about = words[isEtcdChapter(chapter) ? 'inEtcdChapter' : 'inChapter'](chapterNumber(chapter), chapterTitle);
+        return { kind: 'section', id, title, about, keywords, sentences };
       }),
   );
 }

@@ -6,14 +6,14 @@ export const COURSE_EN = {
     lessons: 'The core',
     service: 'Beyond the core',
     practice: 'Practice',
-    etcd: 'Raft in etcd',
+    etcd: 'Inside etcd',
     challenges: 'Challenges on etcd’s Raft',
     programming: 'Programming exercises',
     further: 'Go further',
   },
   aboutFurther: {
     practice: 'Make a node’s decisions yourself, and answer generated questions about logs.',
-    etcd: 'See how a widely used store implements Raft, and where it differs from the paper.',
+    etcd: 'A second course, for programmers who know Raft and want to read the source of a widely used store.',
     challenges: 'Take the controls, and steer a cluster towards a goal.',
     programming: 'Work on Raft’s code, and test it in the simulator.',
   },
@@ -39,6 +39,12 @@ export const COURSE_EN = {
     membership: { title: 'Membership changes', about: 'Nodes join and leave while the service runs.' },
     clients: { title: 'Clients and reads', about: 'Each write takes effect once, and no read returns an old value.' },
     disk: { title: 'The disk and fsync', about: 'When an entry really is saved.' },
+    library: { title: 'A library that does no I/O', about: 'The core decides what to do, and the program around it does the work.' },
+    transport: { title: 'raftexample and the transport', about: 'A small program supplies the store, the node loop and the network.' },
+    progress: { title: 'Progress and flow control', about: 'The leader decides how much to send to each follower.' },
+    recovery: { title: 'The WAL, snapshots and recovery', about: 'A node rebuilds its state from its disk, even after a torn write.' },
+    server: { title: 'The etcd server', about: 'Puts, reads, membership changes, watches and leases are built on the log.' },
+    regions: { title: 'Many groups on the same nodes', about: 'Databases such as TiKV run one Raft group for each range of keys.' },
   },
   inPaper: (sections: string) => `In the paper: §${sections}`,
   picture: {
@@ -83,7 +89,7 @@ export const COURSE_EN = {
     print: 'Print or save as PDF',
     online: (address: string) => `The runs are linked at ${address}`,
   },
-  activities: { lessons: 'Watch', decide: 'Decide', challenges: 'Try it yourself' },
+  activities: { lessons: 'Watch', decide: 'Decide', challenges: 'Try it yourself', exercise: 'Exercise' },
   questions: (count: number) =>
     count === 0
       ? 'This run plays one scene at a time.'
@@ -91,17 +97,8 @@ export const COURSE_EN = {
   extraPractice: 'Extra practice',
   aboutExtraPractice: 'This optional round has the rarer cases, which homework may ask.',
   aboutMisconceptions: 'Each of these optional runs disproves the quoted belief.',
-  /** The lines of a slide's text. */
-  differences: [
-    'etcd is a widely used store. Its Raft differs from the rules in Figure 2 of the paper, by which your decisions are marked.',
-    '',
-    '| Subject | Figure 2 | etcd |',
-    '| --- | --- | --- |',
-    '| A new leader | Appends nothing | Appends a no-op entry |',
-    '| A candidate that cannot win | Waits for its timeout | Becomes a follower |',
-    '| After a rejection, nextIndex | Goes back by one | Follows the follower’s hint |',
-    '| After a restart, the commit index | Is 0 | Is read from the disk |',
-  ],
+  aboutEtcd:
+    'etcd is a widely used key-value store, and its Raft library is the basis of several other databases. This course is for a programmer who knows Raft and is about to read that source. Each section explains an engineering problem, shows the solution running, and names the files and functions to read in etcd 3.6.',
   startWith: (title: string) => `Start: ${title}`,
   continueWith: (title: string) => `Continue: ${title}`,
   paperName: 'Paper’s Raft',
@@ -111,7 +108,8 @@ export const COURSE_EN = {
   /** The same, in a narrow header. */
   chapter: 'Chapter',
   /** Beside a section's title in the palette. */
-  inChapter: (number: number | undefined, title: string) => `Learn${number === undefined ? '' : `, chapter ${number}`}: ${title}`,
+  inChapter: (number: number, title: string) => `Learn, chapter ${number}: ${title}`,
+  inEtcdChapter: (number: number, title: string) => `Inside etcd, chapter ${number}: ${title}`,
   unknownChapter: (name: string) => `This version of Flotilla has no chapter “${name}”.`,
   partlyDone: (done: number, of: number) => `${done} of ${of}`,
   finished: 'done',

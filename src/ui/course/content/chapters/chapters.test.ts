@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { COURSE, questionsOf, RULE_CATALOGUE, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { lessonToResume, placeToContinue, statusOf } from '../../lesson/chapter-progress.ts';
-import { builtInFile, builtInSource, etcdLessons, furtherChallenges } from '../../lesson/course-content.ts';
+import { builtInFile, builtInSource, furtherChallenges } from '../../lesson/course-content.ts';
 import type { Progress } from '../../lesson/progress.ts';
+import { DISK_CHAPTER } from '../etcd/chapters.ts';
 import { COURSE_PICTURES, isProofId, PROOF_IDS, pairsIn, takePictures } from '../pictures/pictures.ts';
 import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, listedEditionOf } from './chapters.ts';
 import { activityIntroduction, courseSection } from './sections.ts';
@@ -12,6 +13,9 @@ const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
 const MISCONCEPTIONS = COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions);
 const FILES = [...ALL_CHAPTERS.flatMap(activitiesOf), ...MISCONCEPTIONS].filter(({ kind, id }) => kind !== 'decide' && !isProofId(id));
 const SECTIONS = ALL_CHAPTERS.flatMap(({ parts }) => parts.flatMap(({ kind, id }) => (kind === 'explanation' ? id : [])));
+/** The other chapters of "Inside etcd" run etcd's core, and show a run after each section instead of a picture in it. */
+const isIntroductory = (chapter) => COURSE_CHAPTERS.includes(chapter) || chapter === DISK_CHAPTER;
+const ILLUSTRATED = SECTIONS.filter((id) => ALL_CHAPTERS.filter(isIntroductory).some(({ parts }) => parts.some((part) => part.id === id)));
 
 function sectionText(id, language) {
   const { problem, rule, reason } = courseSection(id, language);
@@ -19,7 +23,7 @@ function sectionText(id, language) {
 }
 
 test('every built-in file is in one list, or is replaced by an activity', () => {
-  const others = [...etcdLessons(), ...furtherChallenges()].map(({ id }) => id);
+  const others = furtherChallenges().map(({ id }) => id);
   const places = (id: string): number => [chapterOf({ id }), others.includes(id), isReplaced(id)].filter(Boolean).length;
   expect(COURSE.map(({ id }) => id).filter((id) => places(id) !== 1)).toEqual([]);
 });
@@ -47,9 +51,17 @@ test.each([...SECTIONS, 'summary-argument'])('%s has the same paragraphs, pictur
   expect(outline('zh')).toEqual(outline('en'));
 });
 
-test.each(SECTIONS)('%s has a problem, a rule, and a picture that a paragraph introduces', (id) => {
-  const { problem, rule, reason } = courseSection(id, 'en');
+test('no two sections have the same id', () => {
+  expect(SECTIONS).toEqual([...new Set(SECTIONS)]);
+});
+
+test.each(SECTIONS)('%s has a problem and a rule', (id) => {
+  const { problem, rule } = courseSection(id, 'en');
   expect([problem, rule]).not.toContain('');
+});
+
+test.each(ILLUSTRATED)('%s has a picture that a paragraph introduces', (id) => {
+  const { reason } = courseSection(id, 'en');
   expect(takePictures(reason).pictures).not.toEqual([]);
   expect(reason).not.toMatch(/^!\[/);
 });
@@ -139,7 +151,8 @@ test('the summary lists only rules that a chapter teaches, and each rule names a
 });
 
 test('only disks and membership, which the paper’s program lacks, run on etcd’s core', () => {
-  const others = FILES.filter(({ id }) => builtInFile(id)?.cluster.algorithm !== 'paper').map(({ id }) => id);
+  const ids = FILES.filter((file) => isIntroductory(chapterOf(file))).map(({ id }) => id);
+  const others = ids.filter((id) => builtInFile(id)?.cluster.algorithm !== 'paper');
   expect(others).toEqual(['unit-direct-switch', 'unit-joint', '28-commit-a-joint-entry', 'unit-disk', '12-restored-backup']);
 });
 

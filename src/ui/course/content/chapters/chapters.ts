@@ -1,6 +1,7 @@
-/** The order of the course: its chapters on the paper's algorithm, and the lessons on etcd's. */
+/** The order of the course: its chapters on the paper's algorithm. Those of the second course are in `../etcd`. */
 import { type CourseId, readRoundId } from '#scenario';
 import type { Catalogue } from '#view/text';
+import { ETCD_CHAPTERS } from '../etcd/chapters.ts';
 import type { ProofId } from '../pictures/pictures.ts';
 
 export type LogQuestionKind = keyof Catalogue['course']['logQuestions'];
@@ -20,6 +21,10 @@ export interface Activity extends CourseId {
   readonly replaces?: string | undefined;
   /** The edition of the course that added it to its chapter; 1 by default. A chapter that was finished earlier does not count it. */
   readonly since?: number;
+  /** A lesson that opens on its own screen, instead of playing in the chapter. */
+  readonly isExercise?: boolean;
+  /** In pixels. Replaces the usual height of a run that plays in the chapter. A taller run has no room for questions. */
+  readonly stageHeight?: number;
 }
 
 export interface Chapter {
@@ -194,23 +199,25 @@ export const CORE_CHAPTERS: readonly Chapter[] = COURSE_CHAPTERS.slice(
   COURSE_CHAPTERS.findLastIndex(({ parts }) => parts.some((part) => 'proof' in part)) + 1,
 );
 
-/** It has no number, and is listed under "Raft in etcd". */
-export const DISK_CHAPTER: Chapter = {
-  id: 'disk',
-  picture: { run: 'unit-disk', scene: 'The power fails' },
-  parts: [section('fsync'), run('unit-disk')],
-  misconceptions: [],
-};
+export const ALL_CHAPTERS: readonly Chapter[] = [...COURSE_CHAPTERS, ...ETCD_CHAPTERS];
 
-export const ALL_CHAPTERS: readonly Chapter[] = [...COURSE_CHAPTERS, DISK_CHAPTER];
-
-/** Returns undefined for a chapter outside the numbered course. */
-export function chapterNumber(chapter: Chapter): number | undefined {
-  return COURSE_CHAPTERS.indexOf(chapter) + 1 || undefined;
+export function isEtcdChapter(chapter: Chapter): boolean {
+  return ETCD_CHAPTERS.includes(chapter);
 }
 
-/** The lessons of "Raft in etcd" begin here, and follow each lesson's `next`. */
-export const FIRST_ETCD_LESSON = '13-the-paper-and-etcd';
+function courseOf(chapter: Chapter): readonly Chapter[] {
+  return isEtcdChapter(chapter) ? ETCD_CHAPTERS : COURSE_CHAPTERS;
+}
+
+/** Each course numbers its chapters from 1. */
+export function chapterNumber(chapter: Chapter): number {
+  return courseOf(chapter).indexOf(chapter) + 1;
+}
+
+/** Returns undefined after the last chapter of a course. */
+export function chapterAfter(chapter: Chapter): Chapter | undefined {
+  return courseOf(chapter)[chapterNumber(chapter)];
+}
 
 export function activitiesOf({ parts }: Chapter): readonly Activity[] {
   return parts.flatMap((part) => (part.kind === 'explanation' ? (part.proof ?? []) : part));

@@ -5,7 +5,7 @@
  */
 import type { Language } from '#view/text';
 
-const FILES = import.meta.glob<string>('./*.md', { query: '?raw', import: 'default', eager: true });
+const FILES = import.meta.glob<string>(['./*.md', '../etcd/*.md'], { query: '?raw', import: 'default', eager: true });
 
 export interface CourseSection {
   readonly title: string;

@@ -6,7 +6,7 @@ import { ALL_CHAPTERS } from '../chapters/chapters.ts';
 import { PLAIN_QUESTIONS, plainQuestion, withPlainQuestions } from './plain-questions.ts';
 
 test('every decision in a watched run has a plain question about what the node really does', () => {
-  const runs = ALL_CHAPTERS.flatMap(({ parts }) => parts).filter(({ kind }) => kind === 'lessons');
+  const runs = ALL_CHAPTERS.flatMap(({ parts }) => parts).filter(({ kind, isExercise }) => kind === 'lessons' && !isExercise);
   const decisions = runs.flatMap(({ id }) => {
     const { run } = runLesson(builtInSource(id), 'en', WITH_PROGRAMS);
     return questionsOf(run).flatMap(({ decision }) => (decision ? [[id, decision.kind]] : []));

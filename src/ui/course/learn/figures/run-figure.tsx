@@ -58,7 +58,7 @@ function questionTexts({ course: words, language }: Catalogue, id: string, file:
 export function RunFigure({ activity }: { readonly activity: Activity }): ReactNode {
   const text = useText();
   const { course: words } = text;
-  const { id } = activity;
+  const { id, stageHeight = STAGE.height } = activity;
   const of = useMemo((): CourseId => ({ kind: 'lessons', id }), [id]);
   const file = useMemo(() => builtInFile(id) as ScenarioFile, [id]);
   const { title, about } = useMemo(() => describeActivity(text, of), [text, of]);
@@ -88,7 +88,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
     </>
   );
   return (
-    <div style={{ '--stage-height': `${STAGE.height}px` } as CSSProperties}>
+    <div style={{ '--stage-height': `${stageHeight}px` } as CSSProperties} data-tall={stageHeight > STAGE.height}>
       <FigureFrame
         ref={element}
         id={id}
@@ -104,7 +104,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
         onNext={next}
         nextLabel={stop === undefined ? (status === 'begun' ? words.goOn : text.views.start) : isHere ? undefined : words.figure.skip}
       >
-        {isNear && <FirstScene id={id} file={file} />}
+        {isNear && <FirstScene id={id} file={file} height={stageHeight} />}
         {run && stop && <LiveRun run={run} stop={stop} jumps={target.by === 'jump'} onArrive={setArrived} />}
       </FigureFrame>
     </div>
@@ -140,9 +140,9 @@ function useStops(of: CourseId, run: CourseRun | undefined): Stops {
   return { stops, target, stop, isHere: stop !== undefined && arrived === stop, setArrived, goTo };
 }
 
-function FirstScene({ id, file }: { readonly id: string; readonly file: ScenarioFile }): ReactNode {
+function FirstScene({ id, file, height }: { readonly id: string; readonly file: ScenarioFile; readonly height: number }): ReactNode {
   const width = useIsPhone() ? PICTURE_WIDTH : STAGE.wide;
-  const spec = useMemo(() => ({ run: id, hide: file.course.hide ?? [], width, height: STAGE.height }), [id, file, width]);
+  const spec = useMemo(() => ({ run: id, hide: file.course.hide ?? [], width, height }), [id, file, width, height]);
   return <Poster spec={spec} />;
 }
 
