@@ -43,6 +43,13 @@ test('Inside etcd plays a scenario in its view, and an exercise returns to its c
   await expect(page.getByRole('heading', { name: 'Inside etcd' })).toBeVisible();
 });
 
+test('a scene in the Inside view shows the outcome of its event, because a chapter has no substeps', async ({ page }) => {
+  await page.goto('./#learn?chapter=library');
+  const figure = page.locator('[data-figure="inside-write"]');
+  await figure.getByRole('button', { name: 'Start' }).click();
+  await expect(figure.locator('[data-live]')).toContainText('Step 5 of 13');
+});
+
 test('a picture opens both runs, and Back returns to it', async ({ page }) => {
   await page.goto('./#learn?chapter=commit-rule');
   await expectDrawn(page);

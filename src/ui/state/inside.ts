@@ -36,6 +36,11 @@ export function useLed(): InsideStep | undefined {
   return useSessionState(({ view }) => view === null) ? step : undefined;
 }
 
+/** Returns true if the reader cannot go through the small steps. */
+export function useIsWatched(): boolean {
+  return useStageScene(({ isWatched }) => isWatched);
+}
+
 export function lookInside(session: Session, node: NodeId): void {
   if (nodeInside(session) === 0) outside.set(session, { view: currentView(session) });
   chooseView(session, { name: 'inside', target: node });

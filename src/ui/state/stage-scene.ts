@@ -92,6 +92,8 @@ export interface StageScene {
   readonly isLesson: boolean;
   /** An author's text leads through the run. */
   readonly isGuided: boolean;
+  /** The run plays in a chapter, where the reader can go only from scene to scene. */
+  readonly isWatched: boolean;
   /** False in rounds of decisions and in graded questions. */
   readonly takesCommands: boolean;
   readonly challengeRule: ChallengeRule | null;
@@ -116,6 +118,7 @@ const PLAIN_SCENE: StageScene = {
   hasLargeLogs: false,
   isLesson: false,
   isGuided: false,
+  isWatched: false,
   takesCommands: true,
   challengeRule: null,
   logsEditor: 'none',

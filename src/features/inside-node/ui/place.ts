@@ -4,7 +4,7 @@ import { useEffect, useMemo, useReducer, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
-import { lookInside, useLed, walkWith } from '#ui/kit/ring.ts';
+import { lookInside, useIsWatched, useLed, walkWith } from '#ui/kit/ring.ts';
 import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { sessionState } from '#ui/state/run-state.ts';
@@ -40,10 +40,11 @@ export function useShown(node: NodeId): Shown {
   const { frame, steps } = event;
   const place = useSessionState(({ substep }) => substep);
   const led = useLed();
-  // A scene's note describes the outcome of its event. Only the opening scene starts at the first step, to be walked through.
+  // A scene's note describes the outcome of its event. Only an opening scene that can be walked through starts at the first step.
+  const isWatched = useIsWatched();
   const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
   const initial =
-    scene > 0
+    scene > 0 || isWatched
       ? Math.max(
           0,
           steps.findLastIndex(({ kind, facts }) => !FOLLOW_UPS.includes(kind) || facts.some(({ type }) => type === 'VoteReceived')),
