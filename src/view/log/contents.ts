@@ -64,6 +64,11 @@ const RECENT = 3;
 /** The longest change of members that a cell is widened for, such as "remove 3". */
 const CHANGE_LETTERS = 8;
 
+/** Counts letters of average width. In a cell's font, two wide ones take the room of three. */
+function cellLetters(label: string): number {
+  return lettersOf(label) + Math.floor((label.match(/[mw]/gi)?.length ?? 0) / 2);
+}
+
 /** Returns the length of the longest label among the last entries of the logs. */
 export function recentCommandLetters(text: Catalogue, { nodes }: Frame, history?: History): number {
   const end = Math.max(...nodes.map(({ log }) => lastIndexOf(log)));
@@ -72,7 +77,7 @@ export function recentCommandLetters(text: Catalogue, { nodes }: Frame, history?
   const recent = [...logs.values()].flatMap(({ buffer, length }) => buffer.slice(Math.max(0, length - RECENT), length));
   return Math.max(
     0,
-    ...recent.map((entry) => lettersOf(entryLabel(text, entry, history, entry.type === 'EntryNormal' ? MAX_LETTERS : CHANGE_LETTERS))),
+    ...recent.map((entry) => cellLetters(entryLabel(text, entry, history, entry.type === 'EntryNormal' ? MAX_LETTERS : CHANGE_LETTERS))),
   );
 }
 

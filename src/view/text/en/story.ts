@@ -118,7 +118,7 @@ export const STORY_EN = {
   },
   introduction: {
     purpose: 'Raft keeps the same log on several servers, so that a service survives if some fail.',
-    timer: 'The arc around a node is its election timer. When it runs out, the node asks for votes.',
+    timer: 'The arc around a node is its election timer. When it runs out, the node requests votes.',
     noOp: 'A new leader first appends a no-op, an entry without a command, and copies it to the other logs.',
     heartbeats: 'The small tokens are heartbeats, which show that the leader is alive. Try crashing it.',
   },
