@@ -6,7 +6,7 @@ import { expect, test } from '../support/test.ts';
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
 const LAST_PART = 16;
-const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8: 'own-term-commit', 12: 'saved-vote' };
+const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8: 'own-term-commit', 14: 'fsync' };
 
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
 const partNumber = (page, part) => page.getByText(`Part ${part} of `);
@@ -33,21 +33,26 @@ async function pageThroughStory(page, id) {
 }
 
 test('a demonstration ends with its story, and Page Up takes back one press too many', { tag: '@ci' }, async ({ page }) => {
-  await openPart(page, 12);
-  await expect(page.getByText('Which of these has it forgotten?')).toBeVisible();
-  await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
-  await page.keyboard.press('PageDown');
-  await expect(page.getByText('The log survives').first()).toBeVisible();
-  await shownStop(page);
-  await page.keyboard.press('PageDown');
-  await pageThroughStory(page, 'saved-vote');
-  await expect(partNumber(page, 13)).toBeVisible();
+  await openPart(page, 14);
+  for (const scene of ['Written, but not yet safe', 'The power fails', 'First fsync, then the reply']) {
+    await expect(page.getByText(scene).first()).toBeVisible();
+    await shownStop(page);
+    await page.keyboard.press('PageDown');
+  }
+  await pageThroughStory(page, 'fsync');
+  await expect(partNumber(page, 15)).toBeVisible();
   await page.keyboard.press('PageUp');
-  await expect(headline(page)).toHaveText(scenesOfRule(ruleById('saved-vote')).at(-1).en.headline);
+  await expect(headline(page)).toHaveText(scenesOfRule(ruleById('fsync')).at(-1).en.headline);
   await page.reload();
   await expect(headline(page)).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(partNumber(page, 13)).toBeVisible();
+  await expect(partNumber(page, 15)).toBeVisible();
+});
+
+test('a question keeps the cluster in sight', async ({ page }) => {
+  await openPart(page, 12);
+  await expect(page.getByText('What is its value of x just after a restart?')).toBeVisible();
+  await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
 });
 
 test('a built-in slide shows its picture before its story, which Esc skips', async ({ page }) => {

@@ -37,13 +37,16 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await expect(page.getByRole('link', { name: /Why replicate.*first try: 1\/3.*2 of 4/ })).toBeVisible();
 });
 
-test('on a phone, the schematic stays in sight and follows the selected line', async ({ page }) => {
+test('on a phone, the schematic covers no line until one is selected, and then stays in sight', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#learn?chapter=commit-rule');
   const proof = page.getByRole('figure', { name: 'Proof: Leader Completeness' });
   const log = proof.locator('[data-log="L"]');
   await expect(log).toHaveText('L’s log????');
-  await proof.getByRole('button', { name: /In the second case/ }).click();
+  const line = proof.getByRole('button', { name: /In the second case/ });
+  await line.evaluate((element) => element.scrollIntoView());
+  await expect(log).not.toBeInViewport();
+  await line.click();
   await expect(log).toHaveText('L’s log…E…Z');
   await expect(log).toBeInViewport({ ratio: 1 });
   await expect(proof.getByRole('listitem')).toHaveCount(8);
@@ -56,14 +59,14 @@ test('a run asks over its own picture, and neither Next nor Back picks an answer
   await page.goto('./#learn?chapter=commit-rule');
   const run = page.getByRole('figure', { name: 'Watch: Figure 8, the other ending' });
   for (const name of ['Start', 'Next']) await button(run, name).click();
-  const choices = run.getByRole('group', { name: /Does node 1 now commit/ });
+  const choices = run.getByRole('group', { name: /Which entries can node 1 now commit/ });
   await choices.waitFor();
   const parts = [run.locator('[data-part="stage"]'), choices, button(run, 'Next')];
   const [picture, answers, next] = await Promise.all(parts.map((part) => part.boundingBox()));
   expect(picture.y + picture.height).toBeLessThanOrEqual(answers.y);
   expect(answers.y + answers.height).toBeLessThanOrEqual(next.y);
   await expect(button(run, 'Next')).toBeDisabled();
-  await button(run, 'No: its term is too old').click();
+  await button(run, 'Neither entry').click();
   await expect(button(run, 'Next')).toBeFocused();
   await button(run, 'Back').dblclick();
   await expect(run.getByText('1 of 4', { exact: true })).toBeVisible();

@@ -307,7 +307,7 @@ test.describe('on a phone, a chapter’s comparison', () => {
 
   test('has whole names, and the words of the first difference stay off the button', async ({ page }) => {
     await openBoth(page, 'membership');
-    const name = page.locator('b', { hasText: 'without joint consensus' });
+    const name = page.locator('b', { hasText: 'several members in one step' });
     expect(await name.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
     const mark = await page.getByText('first difference', { exact: true }).boundingBox();
     const button = await page.getByRole('button', { name: 'First difference' }).boundingBox();

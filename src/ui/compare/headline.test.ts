@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ruleById, scenesOfRule } from '#scenario';
+import { RULE_CATALOGUE, ruleById, scenesOfRule } from '#scenario';
 import { EN } from '#view/text';
 import { isRuleStated, ruleHeadline } from './headline.ts';
 
@@ -14,6 +14,17 @@ test('a story that has not stated its rule asks for the decision, and then for t
 
 test('once the rule is known, the question is what goes wrong without it', () => {
   expect(ruleHeadline(RULE, { told: QUESTION }, true, EN)).toMatchObject({ text: WHAT_GOES_WRONG, label: RULE.en.title });
+});
+
+test('once the rule is known, the first scene names it', () => {
+  expect(ruleHeadline(RULE, { told: SITUATION }, true, EN)).toMatchObject({ text: SITUATION.en.headline, label: RULE.en.title });
+  expect(ruleHeadline(RULE, { told: SITUATION }, false, EN).label).toBeUndefined();
+});
+
+test('once the rule is known, no scene asks for the decision', () => {
+  const headlines = RULE_CATALOGUE.flatMap((rule) => scenesOfRule(rule).map((told) => ruleHeadline(rule, { told }, true, EN)));
+  const questions = headlines.flatMap(({ text, detail }) => [text, detail]).filter((sentence) => sentence.endsWith('?'));
+  expect([...new Set(questions)]).toEqual([WHAT_GOES_WRONG]);
 });
 
 test('on the way to the question, the detail describes the events that are played', () => {

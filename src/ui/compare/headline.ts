@@ -22,24 +22,27 @@ export function isRuleStated(route: Route): boolean {
 
 /**
  * A story first asks what the node should do. Once the rule has been stated, by its decision or beforehand (`isStated`), the question is what
- * goes wrong without it. Between the scenes, the headline does not anticipate the next one.
+ * goes wrong without it. A rule that was stated beforehand is named from the first scene on.
+ * Between the scenes, the headline does not anticipate the next one.
  */
 export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> | undefined, isStated: boolean, text: Catalogue): Headline {
   const { language, compare: words } = text;
   const { title, consequence, situation } = rule[language];
-  const { whatGoesWrong } = words.story;
+  const { whatGoesWrong, showsWhy } = words.story;
   if (story === undefined) return { text: consequence, detail: situation, label: title };
   const { told, destination, isBeforeDecision } = story;
   if (told === undefined) return { text: isBeforeDecision ? words.situation : title, detail: '' };
   const { headline, detail } = told[language];
   switch (told.kind) {
-    case 'situation':
+    case 'situation': {
       // The question's detail describes the events that lead to it.
-      return { text: headline, detail: destination?.[language].detail ?? detail };
+      const events = destination?.[language].detail;
+      return isStated ? { text: headline, detail: events ?? showsWhy, label: title } : { text: headline, detail: events ?? detail };
+    }
     case 'question':
       return isStated ? { text: whatGoesWrong, detail, label: title } : { text: headline, detail };
     case 'decision':
-      return { text: headline, detail: isStated ? detail : whatGoesWrong };
+      return { text: headline, detail: isStated ? '' : whatGoesWrong };
     case 'harm':
       return { text: headline, detail, label: title };
   }

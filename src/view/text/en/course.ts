@@ -96,7 +96,7 @@ export const COURSE_EN = {
       : `This run plays one scene at a time, and stops to ask you ${count === 1 ? 'a question' : `${count} questions`}.`,
   extraPractice: 'Extra practice',
   aboutExtraPractice: 'This optional round has the rarer cases, which homework may ask.',
-  aboutMisconceptions: 'Each of these optional runs disproves the quoted belief.',
+  aboutMisconceptions: 'This part is optional. A short run disproves each quoted belief.',
   aboutEtcd:
     'etcd is a widely used key-value store, and its Raft library is the basis of several other databases. This course is for a programmer who knows Raft and is about to read that source. Each section explains an engineering problem, shows the solution running, and names the files and functions to read in etcd 3.6.',
   startWith: (title: string) => `Start: ${title}`,

@@ -293,7 +293,7 @@ const BREAK: Readonly<Record<BreakId, BreakText>> = {
   M17: { does: 'counts votes from earlier terms' },
   M18: { does: 'accepts several membership changes at once', who: 'etcd' },
   M19: { does: 'uses a new configuration before it is committed', who: 'the Raft thesis itself, corrected by Ongaro in 2015' },
-  M57: { does: 'changes several members without joint consensus' },
+  M57: { does: 'changes several members in one step' },
   M20: {
     does: 'ignores the old configuration in joint consensus',
     who: 'etcd-io/raft (2019) and Zeebe (2026)',

@@ -198,7 +198,7 @@ const BREAK: Rulebook['break'] = {
   M17: { does: '计入旧任期的选票' },
   M18: { does: '同时接受多项成员变更', who: 'etcd' },
   M19: { does: '在新配置提交之前就使用它', who: 'Raft 博士论文本身，Ongaro 于 2015 年更正' },
-  M57: { does: '不经联合共识就变更多个成员' },
+  M57: { does: '一步变更多个成员' },
   M20: { does: '联合共识期间忽略旧配置', who: 'etcd-io/raft（2019）和 Zeebe（2026）' },
   M21: { does: '快照不包含配置', who: 'canonical/raft 和 RethinkDB 2.2.3' },
   M22: { does: '尚未提交当前任期的条目就响应读请求', who: 'etcd（2017）' },

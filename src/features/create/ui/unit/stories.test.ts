@@ -40,9 +40,13 @@ test.each(LECTURES)('%s has the same stories in Chinese', (name) => {
   expect(placesOf(name, 'zh').map(describeStories)).toEqual(placesOf(name).map(describeStories));
 });
 
-test.each([[UNIT_LECTURES], [OLDER_LECTURES]])('each of %j tells four stories, as its notes say, and none is told twice', (names) => {
+test.each([
+  [UNIT_LECTURES, ['Four', 'Four', 'Three']],
+  [OLDER_LECTURES, ['Four', 'Four']],
+])('each of %j tells as many stories as its notes say, and none is told twice', (names, counts) => {
   const told = names.map((name) => placesOf(name).flatMap((place) => toldAt(place)));
-  expect(told.map(({ length }) => length)).toEqual(names.map(() => 4));
+  expect(told.map(({ length }) => ({ 3: 'Three', 4: 'Four' })[length])).toEqual(counts);
+  expect(names.map((name) => /(\w+) parts end with/.exec(unitLecture(name, 'en').notes)[1])).toEqual(counts);
   expect(told.flat()).toEqual([...new Set(told.flat())]);
 });
 

@@ -92,7 +92,7 @@ export const COURSE_PICTURES: Pictures = {
   ...rulePair('saved-vote', RING, 'election-safety'),
   ...rulePair('snapshot-suffix', logs(3), 'leader-completeness'),
   ...rulePair('read-index', RING, 'fresh-reads'),
-  silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'commits', 'timers', 'majorities', 'roles'], height: 280 })),
+  silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'values', 'commits', 'timers', 'majorities', 'roles'], height: 280 })),
   'state-machines': still('paper-figure-1', 'The same log, the same state', figure(300)),
   majority: still('majorities', 'stored', withoutTerms(logs(5))),
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),

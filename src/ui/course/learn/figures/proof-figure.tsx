@@ -1,5 +1,5 @@
 /** A part of the safety proof in its chapter: numbered lines beside a schematic, and questions about where each rule is needed. */
-import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { ruleAddress } from '#scenario';
 import { Button } from '../../../controls/button.tsx';
 import { reveal } from '../../../controls/offer-focus.ts';
@@ -19,7 +19,6 @@ import styles from './proof-figure.module.css';
 export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly chapter: Chapter }): ReactNode {
   const { course: words, language } = useText();
   const progress = useProgress();
-  const [selected, select] = useState(1);
   const { title, method, lines } = proofText(id, language);
   const questions = proofQuestions(id, language);
   // Each question repeats all the lines as its choices, so only one is open at a time.
@@ -34,12 +33,7 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
       </div>
       <p>{method}</p>
       <p className={styles.help}>{words.proof.select}</p>
-      <div className={styles.argument}>
-        <div className={styles.schematic}>
-          <ProofDrawing id={id} line={selected} />
-        </div>
-        <ProofLines lines={lines.map(({ text }) => text)} selected={selected} onSelect={select} />
-      </div>
+      <Argument id={id} lines={lines.map(({ text }) => text)} />
       {questions.map(
         (question) =>
           (question === openQuestion || isSolved(progress, id, question)) && (
@@ -47,6 +41,29 @@ export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly ch
           ),
       )}
     </figure>
+  );
+}
+
+/** The schematic is pinned from the selection of a line until the reader pages on. */
+function Argument({ id, lines }: { readonly id: ProofId; readonly lines: readonly string[] }): ReactNode {
+  const [{ line, isPinned }, setSelection] = useState({ line: 1, isPinned: false });
+  const root = useRef<HTMLDivElement>(null);
+  const select = (chosen: number): void => {
+    setSelection({ line: chosen, isPinned: true });
+    // The pinned schematic must not cover the chosen line.
+    reveal(root.current?.querySelectorAll('li > button')[chosen - 1]);
+  };
+  const unpinOnPaging = ({ key }: KeyboardEvent): void => {
+    if (key === 'PageDown' || key === 'PageUp') setSelection({ line, isPinned: false });
+  };
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the keys that its buttons receive.
+    <div ref={root} className={styles.argument} onKeyDown={unpinOnPaging}>
+      <div className={styles.schematic} data-pinned={isPinned}>
+        <ProofDrawing id={id} line={line} />
+      </div>
+      <ProofLines lines={lines} selected={line} onSelect={select} />
+    </div>
   );
 }
 

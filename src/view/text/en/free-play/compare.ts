@@ -98,6 +98,7 @@ export const COMPARE_EN = {
   },
   situation: 'The situation',
   story: {
+    showsWhy: 'This example shows why the rule is needed.',
     whatGoesWrong: 'What goes wrong without this rule?',
     back: 'Back',
     next: 'Next',

@@ -49,19 +49,19 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-figure-8e': {
-    text: 'Node 3 acknowledges x = 2. Does node 1 now commit that entry?',
+    text: 'Node 3 acknowledges x = 2. Which entries can node 1 now commit?',
     choices: [
-      { text: 'Yes: a majority has it', reply: 'Compare its term with the leader’s term, 4.' },
-      { text: 'No: its term is too old' },
-      { text: 'No: it needs a fourth copy', reply: 'More copies would not help. Look at its term.' },
+      { text: 'Entries 1 and 2', reply: 'Compare their terms with the leader’s term, 4.' },
+      { text: 'Neither entry' },
+      { text: 'Only entry 1', reply: 'Every node has it, but more copies do not help. Look at its term.' },
     ],
   },
   'unit-restart': {
-    text: 'Node 2 crashes and restarts. Which of these has it forgotten?',
+    text: 'Node 2 has applied x = 3. What is its value of x just after a restart?',
     choices: [
-      { text: 'Its vote', reply: 'It saved its vote, or it could vote twice in one term.' },
-      { text: 'Its last log entry', reply: 'It saved that entry before acknowledging it.' },
-      { text: 'Its commit index' },
+      { text: '3, because the entry is in its log', reply: 'The log survives, but node 2 must apply it again.' },
+      { text: '3, because the entry is committed', reply: 'It is committed, but node 2 no longer knows that.' },
+      { text: 'It has none yet' },
     ],
   },
 };
