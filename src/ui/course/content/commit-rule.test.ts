@@ -11,7 +11,7 @@ const WORDS = [
   {
     language: 'en',
     majority: /majorit/i,
-    conclusion: /(?:later|future) leader|cannot be (?:lost|overwritten|forgotten)|(?:it|entry|term) is safe/i,
+    conclusion: /(?:later|future) leader|cannot be (?:lost|overwritten|forgotten)|(?:it|entry|term) is safe\b/i,
     premise: /own term/,
     citation: 'By Leader Completeness',
   },

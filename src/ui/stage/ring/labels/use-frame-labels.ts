@@ -66,7 +66,7 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
     text: useText(),
     setup: useSetup(),
     few: slide !== undefined || isTight(layout),
-    withValues: hidden.includes('logs'),
+    withValues: hidden.includes('logs') && !hidden.includes('values'),
   };
   const requests = useRequests(layout).filter(({ node }) => node >= 1 && node <= layout.places.length);
   const cause = useCauseNote();
