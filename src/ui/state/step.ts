@@ -131,7 +131,8 @@ export function useMarks(): readonly Mark[] {
   return useMemo(() => {
     const transient = isRunning ? [] : marking.marks.filter(({ isTransient }) => isTransient);
     const all = [...transient, ...current.marks.filter(({ isTransient }) => !isTransient)];
-    const newsFrom = kind !== 'step' || marksOf(all, 'request').length === 0 ? 0 : (headlineTime ?? current.newsFrom());
+    const hasResponse = marksOf(all, 'request').some(({ state }) => state !== 'waiting' && state !== 'delayed');
+    const newsFrom = kind !== 'step' || !hasResponse ? 0 : (headlineTime ?? current.newsFrom());
     const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom, current.frame));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
     return (chooseMarks?.(marked) ?? marked).filter(isAllowed);

@@ -164,7 +164,7 @@ export class Traffic {
       for (const { traveller, spot } of tracks) if (spot.look !== 'sign') free.take(spotArea(traveller, spot));
       const atRest = this.#namesAtRest.find(({ key }) => key === name.key);
       const canStay = atRest !== undefined && free.isFree(atRest) && isBesideLanes(atRest, lanes, largestToken);
-      known.set(name.key, canStay ? atRest : placeNameBesideLanes(free, name, lanes, largestToken));
+      known.set(name.key, canStay ? atRest : placeNameBesideLanes(free, { ...name, places: name.places.slice(-1) }, lanes, largestToken));
     }
     this.#laneNames = known;
     this.#namesAtRest = [];

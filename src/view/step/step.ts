@@ -76,15 +76,21 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
     isDetailed,
   };
   let marks: readonly Mark[] | undefined;
+  let newsFrom: VirtualTime | undefined;
+  const findNewsFrom = (): VirtualTime => {
+    if (own.frame.violations.length > 0 || pointsAt(scene, 'client')) return 0;
+    if (outcome !== undefined) return run.frame(outcome.from).time;
+    const told = scene === undefined ? Math.min(context.since, stopsOf(run).skippedBefore(number)?.from ?? number) : (previousScene ?? 0);
+    return Math.min(run.frame(Math.max(0, told)).time + 1, own.frame.time);
+  };
   return {
     ...context,
     kind: run.keyEvents().at(number)?.kind ?? 'routine',
     decision,
+    // Each part of the stage asks for it, and in a large cluster the search is long.
     newsFrom: () => {
-      if (own.frame.violations.length > 0 || pointsAt(scene, 'client')) return 0;
-      if (outcome !== undefined) return run.frame(outcome.from).time;
-      const told = scene === undefined ? Math.min(context.since, stopsOf(run).skippedBefore(number)?.from ?? number) : (previousScene ?? 0);
-      return Math.min(run.frame(Math.max(0, told)).time + 1, own.frame.time);
+      newsFrom ??= findNewsFrom();
+      return newsFrom;
     },
     // Lists of steps need only their sentences.
     get marks(): readonly Mark[] {
