@@ -89,3 +89,40 @@ test('a story’s question emphasises the message that it asks about, and does n
   await expect(page.locator('[data-message][data-dimmed="false"]')).toHaveAccessibleName(/AppendEntries.* 1 to (node )?3/);
   await expect(page.locator('[data-part="board"]')).not.toContainText('stale');
 });
+
+test('during playback, an amber arrow is that of the step drawn, and its hold repaints nothing once it has settled', async ({
+  browser,
+}) => {
+  const page = await (await browser.newContext()).newPage();
+  await page.clock.install();
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=7', 'learn');
+  const seen = await page.evaluateHandle(() => {
+    const state = { arrows: new Set(), changes: 0 };
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (...message) {
+      state.changes += 1;
+      postMessage.apply(this, message);
+    };
+    const root = document.querySelector('[data-frame]');
+    new MutationObserver((records) => {
+      state.changes += records.length;
+      const arrow = document.querySelector('[data-cause-arrow]');
+      if (arrow !== null) state.arrows.add(`${root.dataset.frame}: ${arrow.dataset.causeArrow}`);
+    }).observe(root, { subtree: true, childList: true, attributes: true, characterData: true });
+    return state;
+  });
+  await page.keyboard.press('Space');
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1_000));
+  const winning = page.locator('[data-cause-arrow="1-3"]');
+  for (let waited = 0; waited < 60_000 && (await winning.count()) === 0; waited += 100) await page.clock.runFor(100);
+  await page.clock.runFor(900);
+  const settled = await seen.evaluate(({ changes }) => changes);
+  await page.clock.runFor(400);
+  await expect(winning).toHaveCount(1);
+  expect(await seen.evaluate(({ changes }) => changes)).toBe(settled);
+
+  await page.clock.runFor(500);
+  await expect(winning).toHaveCount(0);
+  expect(await seen.evaluate(({ arrows }) => [...arrows])).toEqual(['8: 3-2', '17: 1-3']);
+});

@@ -18,6 +18,6 @@ test.each([
 });
 
 test('the map in the manual lists the folders from the top down', () => {
-  const [map] = /### The folders of the UI.*?\n## /s.exec(readFileSync('docs/architecture.md', 'utf8'));
+  const [map] = /### The folders of the UI.*?\n##/s.exec(readFileSync('docs/architecture.md', 'utf8'));
   expect(map.match(/(?<=^\| `)\w+/gm)).toEqual(UI_FOLDERS.toReversed());
 });

@@ -98,6 +98,13 @@ test.each([
   expect(vote.stood).toBeLessThan(seconds + 0.6);
 });
 
+test('with an introduction, a first visit starts with full timers', async () => {
+  const { session } = await openDesk({ breath });
+  expect(session.now()).toBeGreaterThan(0);
+  session.setPlay({ introductionLetters: 80 });
+  expect(session.now()).toBe(0);
+});
+
 test('no headline expires just before the next one', async () => {
   const { session, pass } = await openDesk({ breath, fragment: '#leader-crash' });
   session.setPlay({ byMeaning: true });

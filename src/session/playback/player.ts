@@ -6,7 +6,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
-import { openingScenario, writeBreakpoint } from '#scenario';
+import { writeBreakpoint } from '#scenario';
 import type { Frame, FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
 import { isLivenessProperty, Stops } from '#sim';
 import type { Run } from '../run/run.ts';
@@ -109,8 +109,8 @@ export class Player {
     const { number, time, event } = frames.at(this.cursor());
     const next = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
     // A first visit watches the timers run down while it reads the introduction.
-    const { isFirst, name } = this.#store.getState();
-    const leadsIn = event.type === 'boot' && Number.isFinite(next) && !(isFirst && name === openingScenario().name);
+    const { introductionLetters = 0 } = this.#store.getState();
+    const leadsIn = event.type === 'boot' && Number.isFinite(next) && introductionLetters === 0;
     return Math.max(this.restsAt, leadsIn ? Math.max(time, next - LEAD_IN) : time);
   }
 

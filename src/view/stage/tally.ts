@@ -112,10 +112,13 @@ export function halfRow({ against = [], pending, olderTerm }: Majority, { voters
   return tallyRow(words, { dots, goal: { slots: needed, state: olderTerm === undefined ? progress : 'older-term' } });
 }
 
+/** SVG would drop an ordinary space before a name. */
+const NO_BREAK_SPACE = '\u00a0';
+
 /** Returns the slots of all configurations on one line. In a joint configuration, each follows its name. */
 export function namedMeters(majority: Majority, text: Catalogue): TallyLine {
   return namedHalves(majority, text).flatMap((half) => [
-    ...(half.name === '' ? [] : [tallyRow(` ${half.name}`)]),
+    ...(half.name === '' ? [] : [tallyRow(`${NO_BREAK_SPACE}${half.name}`)]),
     halfRow(majority, half, ''),
   ]);
 }
