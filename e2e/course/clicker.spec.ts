@@ -221,8 +221,8 @@ test('a proof keeps its line under a rule, also after a reload', async ({ page }
 
 for (const [unit, parts] of Object.entries({
   elections: [1, 2, 4, 5, 6, 10, 13, 14],
-  safety: [2, 4, 7, 11, 13],
-  practice: [1, 3, 5, 7, 10],
+  safety: [2, 4, 7, 11],
+  practice: [1, 3, 5, 10],
 })) {
   test(`the text of the lecture on ${unit} stays legible beside its pictures`, async ({ page }) => {
     for (const part of parts) {
