@@ -68,15 +68,15 @@ for (const viewport of [LAPTOP, PHONE]) {
   });
 }
 
-test('playback shows the headline alone, and Pause adds the reason', async ({ page }) => {
+test('playback states the rule at work, and Pause shows the step’s own reason', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   await cluster.button('Crash the leader').first().click();
   await expect(narration(page).getByRole('heading')).toHaveText('The leader, node 3, crashes');
   const reason = narration(page).locator('h2 + p > span');
-  await expect(reason).toBeEmpty();
+  await expect(reason).toHaveText(/election timers run down/);
   await cluster.button('Pause').click();
-  await expect(reason).toHaveText(/\w+ \w+/);
+  await expect(reason).toHaveText(/safe on disk/);
 });
 
 test('the laboratory and Present have the same commands, with Restart and Heal only while they apply', async ({ page }) => {

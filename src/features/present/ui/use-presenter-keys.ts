@@ -18,6 +18,8 @@ export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
   const ownKeys: Readonly<Partial<Record<string, () => void>>> = { f: toggleFullScreen, n: openSpeaker, p: ignore };
   useScreenKeys((event) => {
     const act = actOfKey(event);
+    // Esc first closes whatever the page has open, and then reaches the handlers above.
+    if (act === 'close') return undefined;
     if (act !== undefined) return act === 'ignored' ? ignore : show.acts[act];
     const key = latinKey(event).toLowerCase();
     // Shift+F opens Compare, as on every other screen.
