@@ -36,7 +36,7 @@ function loadProgress({ localStorage }) {
 
 afterEach(forgetProgress);
 
-/** What the contents of Learn say about each chapter of the core. */
+/** The status that the contents of Learn give for each chapter of the core. */
 function coreOf(progress) {
   return COURSE_CHAPTERS.slice(0, 6).map((chapter) => {
     const { done, total } = chapterProgress(progress, chapter);

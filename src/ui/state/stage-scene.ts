@@ -25,7 +25,7 @@ export type ChallengeRule = (command: Command) => boolean;
 
 /** The host's choice of marks and messages for a paused run. Without one, the step that is shown decides. */
 export interface StageFocus {
-  /** What the host's sentences describe: one step, the run's outcome, the harm of a violation, or a scene of a rule's story. */
+  /** The subject of the host's sentences: one step, the run's outcome, the harm of a violation, or a scene of a rule's story. */
   readonly kind: 'step' | 'outcome' | 'harm' | 'scene';
   /** The step that the run shows. */
   readonly cursor: FrameNumber;

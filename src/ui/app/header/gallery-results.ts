@@ -1,4 +1,4 @@
-/** What the gallery lists for a query. */
+/** The gallery’s results for a query. */
 import { useMemo } from 'react';
 import type { Answer } from '../../course/search/answer-list.ts';
 import { findAnswers } from '../../course/search/answers.ts';
