@@ -132,7 +132,8 @@ export class Pacer {
     // What is not known yet may be near.
     const ahead = (next?.time ?? known) - now;
     const top = moment === null ? FIRST_TOP : undefined;
-    const isReadingOutcome = unread > 0 && this.#wasRead && next === undefined;
+    // Fast-forward would soon replace the outcome or the state that has followed a headline.
+    const isReadingOutcome = unread > 0 && this.#wasRead && moment !== null;
     const natural = isReadingOutcome ? speedAt(pace, 0, 0) : speedAt(pace, back, ahead, top);
     const speed = unread === 0 ? natural : natural * Math.min(1, crossing(pace, back + ahead, back, top) / unread);
     const time = now + speed * seconds;
