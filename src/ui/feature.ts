@@ -47,7 +47,7 @@ export interface FeatureScreen extends ScreenRoute {
   readonly parent?: string;
   /** The page of the manual about the screen: its file name in docs/, without `.md`. The default is the parent's page. */
   readonly manual?: string;
-  /** What the screen holds. With this, the search offers the screen, which must then open without parameters. */
+  /** A summary of the screen. With this, the search offers the screen, which must then open without parameters. */
   readonly listedAs?: Label;
   /** Earlier releases kept this screen in the tab's storage, not in the address. Returns the destination that a stored value means. */
   readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };

@@ -43,7 +43,7 @@ interface Reach {
   readonly most: FrameNumber;
 }
 
-type Tempo = Pick<Narration, 'leap' | 'isPast' | 'isPrelude' | 'calm'>;
+type Pacing = Pick<Narration, 'leap' | 'isPast' | 'isPrelude' | 'calm'>;
 
 export class Pacer {
   readonly #lookahead: Lookahead;
@@ -145,7 +145,7 @@ export class Pacer {
   }
 
   /** Advances where no further moment is to come. `isReading`: the text, which may be an outcome by now, needs more time. */
-  #afterLastMoment(cursor: FrameNumber, now: VirtualTime, seconds: number, isReading: boolean): Reach & Tempo {
+  #afterLastMoment(cursor: FrameNumber, now: VirtualTime, seconds: number, isReading: boolean): Reach & Pacing {
     const pace = this.#lookahead.pace();
     const back = now - Math.max(this.#moment?.time ?? this.#began, 0);
     const quiet = this.#lookahead.quietAfter(cursor);

@@ -7,7 +7,7 @@ const READING = { start: 0.6, rate: 18, most: 3.8 };
 
 export type ShownText = Pick<SessionState, 'headlineLetters' | 'introductionLetters'>;
 
-export function headlineSeconds(letters: number): number {
+function headlineSeconds(letters: number): number {
   return Math.min(READING.most, READING.start + letters / READING.rate);
 }
 

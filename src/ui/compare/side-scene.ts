@@ -89,7 +89,7 @@ export function SideScenes({ open }: { readonly open: OpenComparison }): null {
   const headline = useStoryHeadline(open, position.story);
   const { sessions } = open.comparison;
   const key = JSON.stringify([position.sides, position.story, position.difference, mapPair(sessions, cursorOf), headline, runNames]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the values that each rendering makes anew.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the values that are new in every render.
   useLayoutEffect(() => {
     for (const side of SIDES) {
       const caption = position.story?.scene?.[language].captions?.[side];

@@ -21,7 +21,7 @@ const INSIDES = features()
 
 /** Milliseconds between two texts while playing: who reads along must come to an end. */
 const PACE = 1_000;
-/** What follows from the state: not said while a lesson or a story asks for it. */
+/** The conclusions from the state. They are left out while a lesson or a story asks for them. */
 const FOLLOWS: readonly SectionName[] = ['next', 'network'];
 
 export function TextPanel(): ReactNode {
