@@ -78,11 +78,19 @@ test('missing paths are found', () => {
   expect(missingPaths(page)).toEqual(['src/none.ts', 'sim/none.ts', 'src/none/*.ts', 'src/NONE.md', 'scripts/none.mjs']);
 });
 
+const SOURCES = filesUnder('src', /\.tsx?$/).map((path) => readFileSync(path, 'utf8'));
+
 test('every page that a screen or a link of the product names exists', () => {
-  const sources = filesUnder('src', /\.tsx?$/).map((path) => readFileSync(path, 'utf8'));
-  const named = sources.flatMap((source) =>
+  const named = SOURCES.flatMap((source) =>
     [...source.matchAll(/ manual: '([a-z-]+)'|<ManualLink page="([a-z-]+)"/g)].map(([, a, b]) => a ?? b),
   );
   expect(named).toContain('guide-homework');
   expect(named.filter((page) => !existsSync(`docs/${page}.md`))).toEqual([]);
+});
+
+test('every section that a link of the product names exists', () => {
+  const links = SOURCES.flatMap((source) => [...source.matchAll(/<ManualLink page="([a-z-]+)" section="([a-z-]+)"/g)]);
+  const markdown = links.map(([, page, section]) => `[link](${page}.md#${section})`);
+  expect(markdown).toContain('[link](cli.md#publish-the-page)');
+  expect(brokenLinks(parsePage('docs/sample.md', `# Links\n\n${markdown.join(' ')}`))).toEqual([]);
 });

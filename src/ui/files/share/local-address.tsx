@@ -20,7 +20,10 @@ export function LocalAddress(): ReactNode {
         <input type="url" value={typed} aria-invalid={isInvalid} onChange={({ target }) => studentAddress.set(target.value || undefined)} />
       </label>
       <p>
-        {isInvalid ? words.invalid : words.hint} <ManualLink page="lessons">{words.publish}</ManualLink>
+        {isInvalid ? words.invalid : words.hint}{' '}
+        <ManualLink page="cli" section="publish-the-page">
+          {words.publish}
+        </ManualLink>
       </p>
     </details>
   );

@@ -1,6 +1,6 @@
 /**
  * Walks the built-in scenes. No text or control may be covered or clipped, and what a scene names must be visible, as must every message
- * in flight. "Checking the scenes" in docs/contributing.md describes the variables and the list of known faults.
+ * in flight. "Checking the scenes" in docs/testing.md describes the variables and the list of known faults.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { commands, page, server } from 'vitest/browser';
