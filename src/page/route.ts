@@ -1,4 +1,5 @@
 /** The page's route: the one value that says which screen is open, and with what. */
+import { createContext, useContext } from 'react';
 import { create } from 'zustand';
 import { browserHistory, currentUrl } from './address.ts';
 import { LAB, type ScreenRoute } from './route-address.ts';
@@ -16,13 +17,17 @@ export function startRouter(screens: readonly ScreenRoute[]): RunAddress {
   return router.runAddress;
 }
 
+/** Set around a screen that stays mounted under a rule. */
+export const CoveredRouteContext = createContext<Route | undefined>(undefined);
+
 /**
- * Returns the route, and renders again when it changes.
+ * Returns the route, and renders again when it changes. A screen that a rule covers keeps its own route.
  *
  * @example const { draft } = useRoute().parameters;
  */
 export function useRoute(): Route {
-  return store();
+  const open = store();
+  return useContext(CoveredRouteContext) ?? open;
 }
 
 export function currentRoute(): Route {

@@ -1,15 +1,15 @@
 /** The page: the screen that the route names, under the header, and the dialogs. */
 
-import { type ReactNode, useEffect } from 'react';
+import { Activity, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { currentRoute, LAB, useRoute } from '#page/route.ts';
+import { CoveredRouteContext, currentRoute, LAB, type Route, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import { ShortcutListener } from '../actions/keys/shortcut-listener.ts';
 import { useRuleLinks } from '../compare/rule-links.ts';
 import { loadRestSoon } from '../controls/loading/lazy.ts';
 import { reloadWhenStuck } from '../controls/loading/reload-when-stuck.ts';
 import type { FeatureScreen } from '../feature.ts';
-import { useSession, useText } from '../session-context.tsx';
+import { SessionContext, useSession, useText } from '../session-context.tsx';
 import { coveringSession } from '../state/cover.ts';
 import { useMoreDetail } from '../state/layout.ts';
 import { useIsOwnRun } from '../state/open-lesson.ts';
@@ -31,6 +31,9 @@ export function App({ session }: { readonly session: Session }): ReactNode {
   return (
     <Shell session={shown}>
       <OpenScreen key={keyOf(shown)} />
+      <SessionContext value={session}>
+        <PageScreen />
+      </SessionContext>
       <Overlays />
     </Shell>
   );
@@ -39,7 +42,7 @@ export function App({ session }: { readonly session: Session }): ReactNode {
 const sessionKeys = new WeakMap<Session, number>();
 let lastSessionKey = 0;
 
-/** A screen's state belongs to one session, so React must mount the screen again for another. */
+/** The state of a screen with a run belongs to one session, so React must mount that screen again for another. */
 function keyOf(session: Session): number | undefined {
   if (!sessionKeys.has(session)) sessionKeys.set(session, ++lastSessionKey);
   return sessionKeys.get(session);
@@ -54,7 +57,7 @@ function OpenScreen(): ReactNode {
   useAutoplay(session);
   useRuleLinks();
   useDocumentTitle(screen);
-  return screen.showsRun ? <StageScreen screen={screen} /> : <PageScreen screen={screen} />;
+  return screen.showsRun && <StageScreen screen={screen} />;
 }
 
 function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
@@ -73,19 +76,38 @@ function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode 
   );
 }
 
-/** A screen without a run. The run waits behind it, paused. */
-function PageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+/**
+ * A screen without a run. The run waits behind it, paused.
+ * Under a rule the screen is hidden and its effects stop, but it keeps its state. A screen with a run keeps its state in its session.
+ */
+function PageScreen(): ReactNode {
   const session = useSession();
+  const open = useRoute();
+  const route = open.covered ?? open;
+  const isCovered = route !== open;
+  const screen = screenNamed(route.screen);
+  const [lastShown, setLastShown] = useState<Route>();
+  if (!isCovered && route !== lastShown) setLastShown(route);
   useEffect(() => {
-    if (session.store.getState().playing) session.pause();
-  }, [session]);
+    if (!screen.showsRun && session.store.getState().playing) session.pause();
+  }, [session, screen]);
+  // After a reload, the covered screen has no state to keep.
+  if (screen.showsRun || (isCovered && route !== lastShown)) return null;
   return (
-    <div className={styles.frame}>
-      <TopBar screen={screen} />
-      <OfflineNotice />
-      <StorageNotice />
-      <ScreenBody screen={screen} />
-    </div>
+    <Activity mode={isCovered ? 'hidden' : 'visible'}>
+      <div className={styles.frame}>
+        {!isCovered && (
+          <>
+            <TopBar screen={screen} />
+            <OfflineNotice />
+            <StorageNotice />
+          </>
+        )}
+        <CoveredRouteContext value={open.covered}>
+          <ScreenBody screen={screen} />
+        </CoveredRouteContext>
+      </div>
+    </Activity>
   );
 }
 

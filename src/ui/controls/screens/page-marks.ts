@@ -32,6 +32,8 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
     return () => {
       turn += 1;
       for (const stop of [...stops, stopSecond]) stop?.();
+      // A screen under a rule stays in the document.
+      for (const name of ['frame', 'head', 'hash', 'second', 'canUndo', 'settled']) delete element.dataset[name];
     };
   }, [session]);
   return root;

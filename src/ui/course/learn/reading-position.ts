@@ -30,7 +30,9 @@ export function useReadingPosition(article: RefObject<HTMLElement | null>, chapt
     if (stored?.chapter === chapter) page.scrollTop += (tops()[stored.index] ?? stored.top) - stored.top;
     const save = (): void => {
       const all = tops();
-      const index = Math.min(all.filter((top) => top < 0).length, all.length - 1);
+      // A hidden landmark, such as a still behind its story, has a top of 0.
+      const below = all.findIndex((top) => top > 0);
+      const index = below === -1 ? all.findLastIndex((top) => top < 0) : below;
       position.set({ chapter, index, top: all[index] ?? 0 });
     };
     const listening = new AbortController();

@@ -92,6 +92,8 @@ export function useOwnSession(opening: Opening | undefined): Session | undefined
       .then(() => isWanted && setOpened({ opening, session }));
     return () => {
       isWanted = false;
+      // The state outlasts this effect if a rule covers the screen.
+      setOpened(undefined);
       session.dispose();
     };
   }, [opening]);
