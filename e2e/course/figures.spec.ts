@@ -191,6 +191,39 @@ test('a pair tells its story in place, and has one link', { tag: '@ci' }, async 
   await expect(pair.getByRole('link')).toHaveAttribute('href', '#rule-one-vote');
 });
 
+test('Figure 8 has a story, which a double click opens and Esc closes', async ({ page }) => {
+  await page.goto('./#learn?chapter=commit-rule&picture=commit-rule');
+  const pair = page.locator('[data-pair="commit-rule"]');
+  await button(pair, 'Step by step').dblclick();
+  await expect(pair).toContainText('1 of 4');
+  expect(await page.evaluate(() => getSelection().toString())).toBe('');
+  await expect(pair.getByRole('link')).toHaveAttribute('href', '#rule-own-term-commit');
+  await page.keyboard.press('Escape');
+  await expect(button(pair, 'Step by step')).toBeFocused();
+  await expect(pair.locator('[data-picture="commit-rule-counted"]')).toBeVisible();
+});
+
+test('a chapter keeps an unsubmitted answer and the scene of its story under a rule', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=restriction');
+  const practice = page.locator('[data-figure="possible"]');
+  await practice.getByText('Practice: can these').click();
+  await practice.getByRole('radio').first().check();
+  const pair = page.locator('[data-pair="with-last-term"]');
+  await button(pair, 'Step by step').click();
+  await button(pair, 'Next').click();
+  await expect(pair).toContainText('2 of 4');
+  for (const goBack of [() => button(page, 'Back to the chapter').click(), () => page.goBack()]) {
+    await pair.getByRole('link').click();
+    await expect(pair).toBeHidden();
+    await expect(page.locator('[data-settled="true"]')).toHaveCount(1);
+    await goBack();
+    await expect(pair.getByText('2 of 4')).toBeVisible();
+    await expect(pair).toBeInViewport({ ratio: 0.9 });
+    await expect(practice.getByRole('radio').first()).toBeChecked();
+  }
+});
+
 test('the presenter’s keys go through the proof before they leave its slide', async ({ page }) => {
   await page.goto('./#?screen=present&from=lecture&unit=safety&item=11');
   await expect(page.getByText('Part 11 of')).toBeVisible();

@@ -1,11 +1,11 @@
 /** Tells a rule's story within a page, in sessions of its own. */
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { type CatalogueRule, ruleAddress } from '#scenario';
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type CatalogueRule, type RuleScene, ruleAddress } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
 import { features } from '../installed-features.ts';
 import { StorySteps } from '../playback/timeline/story-steps.tsx';
 import { SessionContext, useText } from '../session-context.tsx';
-import { useComparison } from '../state/comparison.ts';
+import { storyOf, useComparison } from '../state/comparison.ts';
 import styles from './compare.module.css';
 import { ComparedStage } from './compared-stage.tsx';
 import { comparisonFor } from './controller.ts';
@@ -15,53 +15,67 @@ interface StoryPlayerProps {
   readonly rule: CatalogueRule;
   /** Stands at the start of the row with Back and Next. */
   readonly link?: ReactNode;
-  /** Shown until the story has opened, and if it cannot be loaded. */
-  readonly fallback?: ReactNode;
 }
 
-/** Fills its parent, which must have a height. It begins with the situation. */
-export function StoryPlayer({ rule, link, fallback }: StoryPlayerProps): ReactNode {
+/** Fills its parent, which must have a height. It begins with the situation. The link is there while the story loads, and if it cannot. */
+export function StoryPlayer({ rule, link }: StoryPlayerProps): ReactNode {
   const session = useStorySession(rule);
-  if (session === undefined) return fallback;
-  return (
-    <SessionContext value={session}>
-      <ComparisonLoader />
-      <Story link={link} />
-    </SessionContext>
-  );
-}
-
-function Story({ link }: Pick<StoryPlayerProps, 'link'>): ReactNode {
-  const open = useComparison();
-  if (open === undefined) return null;
   return (
     <div className={styles.player}>
-      <ComparedStage open={open} hasWords isFigure />
+      {session && (
+        <SessionContext value={session}>
+          <ComparisonLoader />
+          <Stages />
+        </SessionContext>
+      )}
       <div className={styles.playerControls}>
         {link}
-        <StorySteps open={open} />
+        {session && (
+          <SessionContext value={session}>
+            <Steps />
+          </SessionContext>
+        )}
       </div>
     </div>
   );
 }
 
-/** Returns undefined until the story shows its situation. */
+function Stages(): ReactNode {
+  const open = useComparison();
+  return open && <ComparedStage open={open} hasWords isFigure />;
+}
+
+function Steps(): ReactNode {
+  const open = useComparison();
+  return open && <StorySteps open={open} />;
+}
+
+/** Returns undefined until the story shows its situation. After a rule has covered the page, it returns to the scene that it had reached. */
 function useStorySession(rule: CatalogueRule): Session | undefined {
   const text = useText();
   const [opened, setOpened] = useState<{ readonly rule: CatalogueRule; readonly session: Session }>();
-  const showSituation = useEffectEvent(async (session: Session): Promise<boolean> => {
+  const reached = useRef<RuleScene['kind']>('situation');
+  const showScene = useEffectEvent(async (session: Session): Promise<boolean> => {
     await session.idle();
     const comparison = await comparisonFor(session, text).catch(() => undefined);
     await comparison?.showStart();
+    while (comparison !== undefined && comparison.scene()?.kind !== reached.current && (await comparison.turnScene(1, false)));
     return comparison?.scene() !== undefined;
   });
   useEffect(() => {
     const address = { read: () => ruleAddress(rule), write: () => {}, push: () => {}, onChange: () => () => {} };
     const session = openEmbeddedSession(features().loadProgram, address);
     let isWanted = true;
-    void showSituation(session).then((isOpen) => isOpen && isWanted && setOpened({ rule, session }));
+    let isShown = false;
+    void showScene(session).then((isOpen) => {
+      isShown = isOpen && isWanted;
+      if (isShown) setOpened({ rule, session });
+    });
     return () => {
+      const comparison = isShown ? storyOf(session)?.comparison : undefined;
+      reached.current = (comparison?.destination() ?? comparison?.scene())?.kind ?? reached.current;
       isWanted = false;
+      setOpened(undefined);
       session.dispose();
     };
   }, [rule]);

@@ -10,7 +10,7 @@ export interface RunPictureSpec {
   readonly run: string;
   /** The picture shows this rule of the catalogue at its harm, which takes the place of `scene`. */
   readonly rule?: CatalogueRule['id'];
-  /** The picture gives away the answer to the question in this rule's story. */
+  /** The picture gives away the answer to the question in this rule's story. A pair of pictures in a chapter offers that story. */
   readonly answers?: CatalogueRule['id'];
   /** The English name of the scene. By default the run's first step, before the answer to its question. */
   readonly scene?: string;
@@ -44,6 +44,8 @@ const withoutTerms = (shape: Shape): Shape => ({ ...shape, hide: [...shape.hide,
 const withoutTallies = (shape: Shape): Shape => ({ ...shape, hide: [...shape.hide, 'commits'], height: shape.height - 30 });
 const MEMBERS: Shape = withoutTallies(logs(5, 'members'));
 const FIGURE_8: Shape = { hide: ['ring', 'values', 'commits'], height: 290 };
+/** The taller rows keep a struck-out entry apart from the log above it. */
+const FIGURE_8_OVERWRITTEN: Shape = { ...FIGURE_8, height: 360 };
 const RESTARTED_VOTER: Shape = { ...RING, points: [2, 'votes'] };
 
 const still = (run: string, scene: string, shape: Shape): RunPictureSpec => ({ run, scene, ...shape });
@@ -104,9 +106,9 @@ export const COURSE_PICTURES: Pictures = {
   'earlier-term': still('earlier-term', 'copied', withoutTallies(logs(3))),
   'no-op': still('no-op', 'committed', logs(3)),
   'figure-8c': still('unit-figure-8', '(c) On a majority', FIGURE_8),
-  'commit-rule': { ...still('figure-8', 'overwritten', FIGURE_8), answers: 'own-term-commit' },
+  'commit-rule': { ...still('figure-8', 'overwritten', FIGURE_8_OVERWRITTEN), answers: 'own-term-commit' },
   'commit-rule-counted': {
-    ...changed('figure-8', 'overwritten', FIGURE_8, 'change commit-any-term', 'state-machine-safety'),
+    ...changed('figure-8', 'overwritten', FIGURE_8_OVERWRITTEN, 'change commit-any-term', 'state-machine-safety'),
     answers: 'own-term-commit',
   },
   properties: still('paper-figure-3', 'One command for each index', figure(340)),

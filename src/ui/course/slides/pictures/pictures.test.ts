@@ -1,7 +1,7 @@
 /** Opens the link of every picture, and checks what its caption claims against the step that the link shows. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { RULE_CATALOGUE, readExpression, runLesson } from '#scenario';
+import { RULE_CATALOGUE, readExpression, ruleById, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openDesk } from '#testkit/session/session';
 import { framesShown, openCompared } from '../../../compare/comparison.testkit.ts';
@@ -84,8 +84,8 @@ const CLAIMS = {
   'earlier-term': ['leader == 1 and term == 3 and commit == 1', ...[1, 2, 3].flatMap((node) => log(node, 1, 2))],
   'no-op': ['leader == 1 and commit == 3', ...log(1, 1, 2, 3)],
   'figure-8c': ['leader == 1 and term == 4 and commit == 0', ...log(1, 1, 2, 4), ...log(2, 1, 2), ...log(3, 1, 2), ...log(5, 1, 3)],
-  'commit-rule': ['leader == 5 and applied == 0 and termAt(1, 2) == 2', every([2, 3], 'termAt(N, 2) == 3')],
-  'commit-rule-counted': [every([1, 5], 'nodes[N].applied == 2'), 'termAt(1, 2) == 2 and termAt(5, 2) == 3'],
+  'commit-rule': ['leader == 5 and applied == 0', ...log(1, 1, 2, 4), every([2, 3], 'termAt(N, 2) == 3')],
+  'commit-rule-counted': [every([1, 5], 'nodes[N].applied == 2'), ...log(1, 1, 2, 4), ...log(5, 1, 3)],
   'shared-voter': [
     every([1, 2, 3], 'nodes[N].last == 2'),
     role(5, 'candidate'),
@@ -138,6 +138,10 @@ test.each(Object.entries(RUN_PICTURES))('%s shows what its caption says', async 
 test('the course takes its pairs from the catalogue, except for Figures 8 and 10', () => {
   const ownPairs = Object.values(COURSE_PICTURES).filter(({ harm, rule }) => harm && !RULE_CATALOGUE.some(({ id }) => id === rule));
   expect(ownPairs.map(({ run }) => run)).toEqual(['figure-8', 'unit-direct-switch']);
+});
+
+test('every pair of the course has a story', () => {
+  expect(Object.values(COURSE_PICTURES).filter(({ harm, answers }) => harm && ruleById(answers) === undefined)).toEqual([]);
 });
 
 test.each(['en', 'zh'])('the texts in %s place every picture, and no unknown one', (language) => {
