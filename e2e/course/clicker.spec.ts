@@ -6,7 +6,7 @@ import { expect, test } from '../support/test.ts';
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
 const LAST_PART = 16;
-const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8: 'own-term-commit', 14: 'fsync' };
+const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8: 'no-op', 14: 'fsync' };
 
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
 const partNumber = (page, part) => page.getByText(`Part ${part} of `);
@@ -55,11 +55,21 @@ test('a question keeps the cluster in sight', async ({ page }) => {
   await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
 });
 
+test('a question keeps its plain wording after Present is left', async ({ page }) => {
+  await openPart(page, 12);
+  const question = page.getByText('What is its value of x just after a restart?').first();
+  await expect(question).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page).not.toHaveURL(/screen=present/);
+  await expect(page.getByRole('button', { name: 'It has none yet' })).toBeVisible();
+  await expect(question).toBeVisible();
+});
+
 test('a built-in slide shows its picture before its story, which Esc skips', async ({ page }) => {
   await openPart(page, 10, 'practice');
   await expect(page.locator('[data-picture="with-read-index"]')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expectSituation(page, 'read-index');
+  await expectSituation(page, 'commit-before-read');
   await page.keyboard.press('Escape');
   await expect(partNumber(page, 10)).toBeVisible();
   await page.keyboard.press('PageDown');

@@ -64,7 +64,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
   'heartbeat-timer': {
     title: 'Heartbeats restart the election timeout',
     keywords: 'empty AppendEntries, reset, timer, idle, periodic, keep alive, authority',
-    sides: ['Raft', 'Heartbeats are ignored'],
+    sides: ['Raft', 'The timeout ignores heartbeats'],
     situation: 'Node 1 won term 1, and nothing has failed. After an idle period, a client sends it x=1.',
     consequence: 'Without this rule, a follower deposes a healthy leader.',
     results: [
@@ -75,7 +75,7 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
   heartbeats: {
     title: 'Heartbeats restart the election timeout',
     keywords: '',
-    sides: ['Raft', 'Heartbeats are ignored'],
+    sides: ['Raft', 'The timeout ignores heartbeats'],
     situation: 'Node 1 won term 1. No client writes, and nothing fails.',
     consequence: 'Without this rule, followers keep deposing a healthy leader.',
     results: [

@@ -54,7 +54,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
   'heartbeat-timer': {
     title: '心跳使选举超时重新计时',
     keywords: '空的 AppendEntries，重置，计时器，空闲，周期',
-    sides: ['Raft', '心跳被忽略'],
+    sides: ['Raft', '心跳不使超时重新计时'],
     situation: '节点 1 赢得了任期 1，没有任何故障。空闲一段时间后，客户端向它发送 x=1。',
     consequence: '没有这条规则，跟随者会推翻正常的领导者。',
     results: ['心跳让跟随者继续等待，节点 1 仍是领导者，并提交了 x=1。', '节点 2 照样超时并赢得任期 2，节点 1 只好拒绝 x=1。'],
@@ -62,7 +62,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
   heartbeats: {
     title: '心跳使选举超时重新计时',
     keywords: '',
-    sides: ['Raft', '心跳被忽略'],
+    sides: ['Raft', '心跳不使超时重新计时'],
     situation: '节点 1 赢得了任期 1。没有客户端写入，也没有故障。',
     consequence: '没有这条规则，跟随者会不断推翻正常的领导者。',
     results: ['心跳让跟随者继续等待，节点 1 仍是任期 1 的领导者。', '跟随者照样超时：不到一秒，集群已进入任期 4。'],

@@ -8,14 +8,14 @@ import { namesLogsView } from '../../stage/board/proportion.ts';
 import { leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
 import { useShowScene } from '../../state/stage-scene.ts';
 import { Challenge } from './challenge.tsx';
-import { useCourseRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
+import { useLectureRun } from './lecture-run.ts';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
 import { Steps } from './steps.tsx';
 
 export function Lesson({ open }: { readonly open: OpenLesson }) {
-  const { run, failure } = useCourseRun(open);
+  const { run, failure } = useLectureRun(open, open.host?.place !== undefined);
   useShowScene({ hasLargeLogs: namesLogsView(run?.steps ?? []) });
   if (failure !== undefined) return <Failure open={open} cause={failure} />;
   if (run === undefined) return null;

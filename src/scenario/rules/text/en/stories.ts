@@ -165,7 +165,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     event: 'Node 4 is about to join with an empty log. Copying is slow, and another node may crash meanwhile.',
     question: 'When should node 4 begin to count in the majority?',
     reactions: [
-      'Node 4 first copies the log as a learner, and then becomes a voter.',
+      'Node 4 first copies the log as a learner (L4), and then becomes a voter.',
       'Node 4 becomes a voter while its log is still empty.',
     ],
   },

@@ -161,7 +161,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     situation: '节点 1 领导着三个节点的集群，它们的日志都相同。',
     event: '节点 4 即将加入，日志还是空的。复制很慢，而其间可能有别的节点崩溃。',
     question: '节点 4 应该从何时起计入多数派？',
-    reactions: ['节点 4 先作为学习者复制日志，然后才成为投票者。', '节点 4 的日志还是空的，就成了投票者。'],
+    reactions: ['节点 4 先作为学习者（L4）复制日志，然后才成为投票者。', '节点 4 的日志还是空的，就成了投票者。'],
   },
   learners: {
     situation: '节点 4 的链路很慢，所以日志还是空的。',

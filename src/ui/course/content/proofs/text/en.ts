@@ -219,7 +219,8 @@ export const PROOF_EN: ProofTexts = {
       },
       {
         text: 'L’s log also contains E. If U is later than T, this follows from Leader Completeness. If U equals T, then by Election Safety L is the very leader that committed E.',
-        brief: 'L also has E, either by Leader Completeness or because L itself committed E.',
+        brief:
+          'L also has E, by Leader Completeness or because L itself committed E. (If a later entry committed E, L has that entry, and so E by Log Matching.)',
         note: 'L also has E at that index',
       },
       {
