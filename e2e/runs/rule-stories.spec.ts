@@ -326,3 +326,21 @@ test('on a phone, the nodes stay in sight above the inspector', async ({ page })
     await expect(page.locator(`[data-mark="node"][data-node="${id}"] g[data-role]`)).toBeInViewport({ ratio: 0.95 });
   }
 });
+
+for (const query of ['', '?screen=present']) {
+  test(`#rule-one-vote${query} does not show its first run alone while its story loads`, async ({ page }) => {
+    await page.addInitScript(() => {
+      const noteLoneRun = () => {
+        // Until any run is open, the stage shows an empty cluster.
+        if (document.body?.textContent.includes('Opening the run…')) return;
+        const nodes = [...document.querySelectorAll('[data-mark="node"]')];
+        if (nodes.some((node) => !node.closest('[data-compared], #first-picture'))) document.documentElement.dataset.loneRun = '';
+      };
+      new MutationObserver(noteLoneRun).observe(document, { childList: true, subtree: true });
+    });
+    await page.goto(`./#rule-one-vote${query}`);
+    await expect(headline(page)).toContainText('Without this rule');
+    await expect(page.locator('[data-compared] [data-mark="node"]').first()).toBeVisible();
+    await expect(page.locator('html')).not.toHaveAttribute('data-lone-run');
+  });
+}

@@ -27,9 +27,21 @@ test('once the rule is known, no scene asks for the decision', () => {
   expect([...new Set(questions)]).toEqual([WHAT_GOES_WRONG]);
 });
 
-test('on the way to the question, the detail describes the events that are played', () => {
+test('on the way to the question, the detail asks the reader to watch', () => {
   const headline = ruleHeadline(RULE, { told: SITUATION, destination: QUESTION }, false, EN);
-  expect(headline).toEqual({ text: SITUATION.en.headline, detail: QUESTION.en.detail });
+  expect(headline).toEqual({ text: SITUATION.en.headline, detail: 'Watch what happens…' });
+});
+
+test.each([true, false])('on the way to a scene, the words of the previous one stay (rule stated: %s)', (isStated) => {
+  for (const rule of RULE_CATALOGUE) {
+    const scenes = scenesOfRule(rule);
+    for (const [position, destination] of scenes.slice(1).entries()) {
+      const { text, detail } = ruleHeadline(rule, { told: scenes[position], destination }, isStated, EN);
+      const left = ruleHeadline(rule, { told: scenes[position] }, isStated, EN);
+      expect(text).toBe(left.text);
+      expect([left.detail, EN.course.watch]).toContain(detail);
+    }
+  }
 });
 
 test.each([

@@ -23,7 +23,7 @@ export function isRuleStated(route: Route): boolean {
 /**
  * A story first asks what the node should do. Once the rule has been stated, by its decision or beforehand (`isStated`), the question is what
  * goes wrong without it. A rule that was stated beforehand is named from the first scene on.
- * Between the scenes, the headline does not anticipate the next one.
+ * While the story plays to a scene, the words of the previous one stay, so that they never describe what is not drawn yet.
  */
 export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> | undefined, isStated: boolean, text: Catalogue): Headline {
   const { language, compare: words } = text;
@@ -35,9 +35,8 @@ export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> 
   const { headline, detail } = told[language];
   switch (told.kind) {
     case 'situation': {
-      // The question's detail describes the events that lead to it.
-      const events = destination?.[language].detail;
-      return isStated ? { text: headline, detail: events ?? showsWhy, label: title } : { text: headline, detail: events ?? detail };
+      const watch = destination && text.course.watch;
+      return isStated ? { text: headline, detail: watch ?? showsWhy, label: title } : { text: headline, detail: watch ?? detail };
     }
     case 'question':
       return isStated ? { text: whatGoesWrong, detail, label: title } : { text: headline, detail };

@@ -1,11 +1,14 @@
 /** The state of a comparison that the rest of the page reads. The folder `compare` has the feature, and loads when one opens. */
 
 import { createContext, useContext } from 'react';
+import { useStore } from 'zustand';
+import { isRuleName } from '#scenario';
 import type { ComparedRuns, Comparison, Session } from '#session';
 import type { FrameNumber, Side } from '#sim';
 import type { NarratedRun } from '#view/step';
+import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
-import { stageScene } from './stage-scene.ts';
+import { stageScene, useStageScene } from './stage-scene.ts';
 
 export interface OpenComparison extends ComparedRuns {
   readonly comparison: Comparison;
@@ -16,6 +19,13 @@ export const comparisonState = sessionState<{ readonly open: OpenComparison | un
 
 export function useComparison(): OpenComparison | undefined {
   return comparisonState.useValue().open;
+}
+
+/** True until a rule's story can be drawn. Its first run is open earlier, but must not be shown: it would give the answer away. */
+export function useIsStoryLoading(): boolean {
+  const isWanted = useStore(useSession().store, ({ name, versus }) => versus !== null && isRuleName(name));
+  const isLesson = useStageScene((scene) => scene.isLesson);
+  return useComparison() === undefined && isWanted && !isLesson;
 }
 
 /** Returns the session's comparison if it tells the story of a rule. */

@@ -3,10 +3,13 @@ import type { Index, NodeId } from '#raft';
 import type { Frame, Violation } from '#sim';
 import { entryAt, nodeOf } from '#sim';
 
+/** These are violated by a reply that comes too early. The entry at the violation's index is sound. */
+const PROPERTIES_OF_REPLIES: readonly Violation['property'][] = ['write-ahead', 'fresh-reads'];
+
 /** True for each node and index at which something is broken. */
 export function brokenAt({ violations, nodes }: Frame): (node: NodeId, index: Index) => boolean {
-  if (violations.length === 0) return () => false;
-  return (id, index) => violations.some((violation) => violation.index === index && isConcerned(violation, nodes, id));
+  const ofEntries = violations.filter(({ property }) => !PROPERTIES_OF_REPLIES.includes(property));
+  return (id, index) => ofEntries.some((violation) => violation.index === index && isConcerned(violation, nodes, id));
 }
 
 function isConcerned({ nodes: by, index }: Violation, nodes: Frame['nodes'], id: NodeId): boolean {

@@ -49,6 +49,12 @@ test('a broken property marks the cell that is missing or wrong, and the committ
   expect(head.nodes.filter(({ id }) => alike(id, index)).map(({ id }) => id)).toEqual([leader]);
 });
 
+test.each(['write-ahead', 'fresh-reads'] as const)('a reply that violates %s marks no cell', (property) => {
+  const { world, leader } = settledRun();
+  const violation = { property, nodes: [leader], term: 1, index: 1, frame: 1, expected: false } as const;
+  expect(brokenAt({ ...world.head, violations: [violation] })(leader, 1)).toBe(false);
+});
+
 test('a sentence shortens a large value of an etcd server, but not its key', () => {
   const key = '/registry/services/endpoints/default/kubernetes';
   expect(commandName(EN, { type: 'put', key, value: 'v'.repeat(10_000) })).toBe(`${key}=${'v'.repeat(63)}…`);

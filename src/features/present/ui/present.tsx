@@ -5,7 +5,7 @@ import { navigate, useRoute } from '#page/route.ts';
 import { ShowLogsButton, useIsFreePlay, useSlide } from '#ui/kit/free-play.ts';
 import { focusContent } from '#ui/kit/screens.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, SlideAnnouncer, TextSlide } from '#ui/kit/slides.ts';
-import { useComparison, useShowScene } from '#ui/kit/stage.tsx';
+import { useComparison, useIsStoryLoading, useShowScene } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
 import { ComparedOr } from './compared-or.tsx';
@@ -72,14 +72,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
         </div>
       )}
       {lesson !== null && failure === undefined && <LessonSlide place={place} />}
-      {lesson === null && hasRun && (
-        <>
-          <ComparedOr>
-            <SceneWords hasSpeakerWindow={speaker.isInUse} />
-          </ComparedOr>
-          <Slide />
-        </>
-      )}
+      {lesson === null && hasRun && <RunSlide hasSpeakerWindow={speaker.isInUse} />}
       {!hasRun && <LinkNotice key={`notice ${place?.position}`} />}
       <Ink key={show.page} on={show.ink} />
       <Laser />
@@ -88,6 +81,16 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
       {show.qr && ((hasVotes && !isFreePlay) || !hasRun ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
     </section>
+  );
+}
+
+function RunSlide({ hasSpeakerWindow }: { readonly hasSpeakerWindow: boolean }): ReactNode {
+  const isStoryLoading = useIsStoryLoading();
+  return (
+    <>
+      <ComparedOr>{!isStoryLoading && <SceneWords hasSpeakerWindow={hasSpeakerWindow} />}</ComparedOr>
+      {isStoryLoading ? <div className={styles.picture} /> : <Slide />}
+    </>
   );
 }
 

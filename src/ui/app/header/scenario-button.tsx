@@ -2,7 +2,7 @@
 import { Icon } from '../../controls/icon.tsx';
 import { useScenario } from '../../files/use-scenario.ts';
 import { useSessionState, useText } from '../../session-context.tsx';
-import { isBeforeDecision, useComparison } from '../../state/comparison.ts';
+import { isBeforeDecision, useComparison, useIsStoryLoading } from '../../state/comparison.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import styles from './top-bar.module.css';
 
@@ -10,7 +10,8 @@ export function ScenarioButton() {
   const { top, subject } = useText().screen;
   const { title: ownTitle, summary } = useScenario();
   const comparison = useComparison();
-  const hidesTitle = useSessionState(() => comparison !== undefined && isBeforeDecision(comparison));
+  const isStoryLoading = useIsStoryLoading();
+  const hidesTitle = useSessionState(() => comparison !== undefined && isBeforeDecision(comparison)) || isStoryLoading;
   const title = hidesTitle ? top.hiddenRule : ownTitle;
   const label = `${top.scenario}: ${title ?? ''}`;
   return (

@@ -16,7 +16,7 @@ import { useIsLargeCluster } from '../../stage/ring/with-ring.tsx';
 import { Stage } from '../../stage/stage.tsx';
 import { mainView } from '../../stage/views/view-list.ts';
 import { useHasWideAside } from '../../state/aside.ts';
-import { useComparison } from '../../state/comparison.ts';
+import { useComparison, useIsStoryLoading } from '../../state/comparison.ts';
 import { useIsFreePlay } from '../../state/free-play.ts';
 import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../../state/layout.ts';
 import { allowsFreePlay, useIsOwnRun, useLesson } from '../../state/open-lesson.ts';
@@ -57,7 +57,9 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   }, [session, layout, lesson]);
   const comparison = useComparison();
   useFollowSelection(comparison?.comparison.sessions[1]);
-  const parts = useParts(mode === 'panels' && !isDeciding, aside !== undefined, comparison !== undefined);
+  const isStoryLoading = useIsStoryLoading();
+  const hasStage = !isDeciding && !isStoryLoading;
+  const parts = useParts(mode === 'panels' && hasStage, aside !== undefined, comparison !== undefined);
   const isLarge = useIsLargeCluster();
   const isFreePlay = useIsFreePlay();
   const isOwnRun = useIsOwnRun();
@@ -69,7 +71,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   );
   const isBarInMoreMenu = isNarrow && embed === undefined && isOwnRun;
   const hasBar = (embed?.controls.length !== 0 || mode === 'panels') && !isBarInMoreMenu && !isDeciding;
-  const hasCaption = comparison === undefined || lesson !== null;
+  const hasCaption = (comparison === undefined && !isStoryLoading) || lesson !== null;
   const bar = hasBar && <StageBar withCommands={withCommands} withPanels={mode === 'panels'} />;
   return (
     <main
@@ -107,7 +109,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
                 timeline={embed !== undefined && (lesson === null || isFreePlay) ? 'buttons' : undefined}
               />
             )}
-            {!isDeciding && comparison === undefined && (
+            {hasStage && comparison === undefined && (
               <Stage
                 panel={!parts.hasSheet && !parts.hasSideColumn && side}
                 diagram={parts.hasDiagram && <SpaceTime />}
@@ -123,7 +125,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
               <Events />
             </div>
           )}
-          {footer}
+          {!isStoryLoading && footer}
           {aside}
         </Throttled>
       )}
