@@ -3,6 +3,7 @@ import type { Term } from '#raft';
 import type { FrameNumber } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import type { Span } from './marks.ts';
 import type { RunIndex, Win } from './run-index.ts';
 
 interface Stretch {
@@ -73,6 +74,15 @@ export function bandWordings(band: TermBand, shown: FrameNumber, gap: number | u
 }
 
 /** Returns the first wording that fits into a band of `width` pixels. */
-export function fittingWording(wordings: readonly string[], width: number): string | undefined {
-  return wordings.find((wording) => textWidth(wording, LABEL_SIZE) + LABEL_MARGIN <= width);
+export function fittingWording(wordings: readonly string[], width: number, fontSize: number = LABEL_SIZE): string | undefined {
+  return wordings.find((wording) => textWidth(wording, fontSize) + LABEL_MARGIN <= width);
+}
+
+/** Returns the room that the bands' plain names take, such as "Term 2". `xOf` gives a frame's place in pixels. */
+export function bandNameSpans(bands: readonly TermBand[], xOf: (frame: FrameNumber) => number, text: Catalogue, fontSize: number): Span[] {
+  return bands.flatMap((band) => {
+    const left = xOf(band.from);
+    const name = fittingWording(bandWordings(band, -1, undefined, text), xOf(band.to) - left, fontSize);
+    return name === undefined ? [] : { left, right: left + textWidth(name, fontSize) + LABEL_MARGIN };
+  });
 }

@@ -38,6 +38,21 @@ test.each([150, 400, 1_000])('on a line of %i pixels, labels stay inside it, abo
   expect(free).toBeLessThanOrEqual(width + 0.01);
 });
 
+test('labels keep the order of their ticks, also at the end of the line', () => {
+  const marks = [mark('act', 95, 'Manual'), mark('act', 99, 'x=8')];
+  for (let width = 400; width <= 1_200; width += 10) {
+    const lefts = placeMarks(marks, 100, width, 16).flatMap(({ labelSpan }) => labelSpan?.left ?? []);
+    expect(lefts).toEqual(lefts.toSorted((a, b) => a - b));
+  }
+});
+
+test('a label avoids reserved room, and its tick stays if there is no other', () => {
+  const room = { fontSize: 14, reserved: [{ left: 0, right: 100 }] };
+  const [inside, beside] = placeMarks([mark('act', 5, 'x=1'), mark('act', 12, 'partition')], 100, 1_000, 16, room);
+  expect(inside.labelSpan).toBeUndefined();
+  expect(beside.labelSpan.left).toBeGreaterThan(100);
+});
+
 test('a label names the command, but no winner', () => {
   expect(labelOf('write', { op: { type: 'put', key: 'x', value: '1' } })).toBe('x=1');
   expect(labelOf('write', { op: { type: 'put', key: 'a rather long key', value: '1' } })).toBe('write');

@@ -21,6 +21,19 @@ export interface PlacedMark<M extends TimelineMark> {
   readonly at: number;
   /** Pixels from the tick to the middle of its label. Undefined if the label does not fit. */
   readonly labelShift: number | undefined;
+  readonly labelSpan: Span | undefined;
+}
+
+/** A stretch of the line, in pixels. */
+export interface Span {
+  readonly left: number;
+  readonly right: number;
+}
+
+interface LabelRoom {
+  readonly fontSize: number;
+  /** The stretches that hold other text. */
+  readonly reserved: readonly Span[];
 }
 
 const LABEL_SIZE = 12;
@@ -98,30 +111,35 @@ export function placeMarks<M extends TimelineMark>(
   end: FrameNumber,
   width: number,
   gap: number,
+  { fontSize, reserved }: LabelRoom = { fontSize: LABEL_SIZE, reserved: [] },
 ): readonly PlacedMark<M>[] {
   const scale = frameScale(end);
   const placed: PlacedMark<M>[] = [];
-  const labels: Span[] = [];
   for (const mark of marks.toSorted(byImportance)) {
     const at = scale(mark.frame);
     if (placed.some((other) => Math.abs(other.at - at) * width < gap)) continue;
-    const span = freeSpan(at * width, textWidth(mark.label, LABEL_SIZE), width, labels);
-    if (span !== undefined) labels.push(span);
-    placed.push({ mark, at, labelShift: span && (span.left + span.right) / 2 - at * width });
+    const isFree = (span: Span): boolean =>
+      reserved.every((other) => precedes(span, other) || precedes(other, span)) && placed.every((other) => keepsOrder(span, at, other));
+    const labelSpan = labelSpans(at * width, textWidth(mark.label, fontSize), width).find(isFree);
+    placed.push({ mark, at, labelSpan, labelShift: labelSpan && (labelSpan.left + labelSpan.right) / 2 - at * width });
   }
   return placed.sort((a, b) => a.mark.frame - b.mark.frame);
 }
 
-interface Span {
-  readonly left: number;
-  readonly right: number;
-}
-
-/** Returns the room for a label above the tick at `x`. The label is centred if possible, and otherwise begins or ends at its tick. */
-function freeSpan(x: number, length: number, width: number, taken: readonly Span[]): Span | undefined {
-  if (length > width) return undefined;
+/** Returns the places for a label above the tick at `x`, best first: centred, beginning at the tick, and ending at it. */
+function labelSpans(x: number, length: number, width: number): readonly Span[] {
+  if (length > width) return [];
   return [x - length / 2, x - LABEL_GAP, x + LABEL_GAP - length]
     .map((wanted) => Math.max(0, Math.min(width - length, wanted)))
-    .map((left) => ({ left, right: left + length }))
-    .find(({ left, right }) => taken.every((other) => right + LABEL_GAP <= other.left || other.right + LABEL_GAP <= left));
+    .map((left) => ({ left, right: left + length }));
+}
+
+/** Labels stand in the order of their ticks. `at` is the place of the tick that `span` would label. */
+function keepsOrder(span: Span, at: number, other: PlacedMark<TimelineMark>): boolean {
+  if (other.labelSpan === undefined) return true;
+  return at < other.at ? precedes(span, other.labelSpan) : precedes(other.labelSpan, span);
+}
+
+function precedes(first: Span, second: Span): boolean {
+  return first.right + LABEL_GAP <= second.left;
 }

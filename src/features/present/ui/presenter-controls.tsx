@@ -61,10 +61,12 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
       {hasRun && !isCompared && <div className={styles.timeline}>{isOwnRun && <Scrubber isSlim />}</div>}
       {/* biome-ignore lint/a11y/useSemanticElements: a row of buttons is not a form's fieldset. */}
       <div className={styles.controls} role="group" aria-label={present.controls}>
-        <Button kind="icon" label={present.previous} onClick={show.acts.previous}>
+        <Button kind="plain" className={styles.step} label={present.previous} onClick={show.acts.previous}>
           <Icon name="back" size={22} />
+          <span>{present.previousLabel}</span>
         </Button>
-        <Button kind="icon" label={present.next} onClick={show.acts.next}>
+        <Button kind="plain" className={styles.step} label={present.next} onClick={show.acts.next}>
+          <span>{present.nextLabel}</span>
           <Icon name="forward" size={22} />
         </Button>
         <Menu label={present.more} title={present.more} name="present" tone="bare" opensUp face={<Icon name="more" size={22} />}>

@@ -6,16 +6,17 @@ import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, RO
 import { useText } from '../../session-context.tsx';
 import { useRunIndex } from '../../state/run-index.ts';
 import styles from './scrubber-lanes.module.css';
-import { Tape } from './tape.tsx';
+import { type SharedLabels, Tape } from './tape.tsx';
 
 interface LanesProps {
   /** The frame at the right end. */
   readonly end: number;
   /** Pixels. */
   readonly width: number;
+  readonly sharedWith?: SharedLabels;
 }
 
-export const ScrubberLanes = memo(function ScrubberLanes({ end, width }: LanesProps) {
+export const ScrubberLanes = memo(function ScrubberLanes({ end, width, sharedWith }: LanesProps) {
   const { lanes: words } = useText().timeline;
   const run = useRunIndex();
   const { lanes, tape, last } = run;
@@ -26,7 +27,7 @@ export const ScrubberLanes = memo(function ScrubberLanes({ end, width }: LanesPr
   const rows = Math.min(lanes.roles.length, ROLE_ROWS + 1) > ROLE_ROWS ? 1 : lanes.roles.length;
   return (
     <div className={styles.lanes} aria-hidden="true">
-      <Tape run={run} scale={frameScale(end)} width={width} />
+      <Tape run={run} scale={frameScale(end)} width={width} sharedWith={sharedWith} />
       <Lane name="roles" word={words.roles} paths={paths.roles} rows={rows} width={width} />
       <Lane name="faults" word={words.faults} paths={paths.faults} rows={FAULT_ROWS} width={width} />
       <Lane name="clients" word={words.clients} paths={paths.calls} rows={CALL_ROWS} width={width} />

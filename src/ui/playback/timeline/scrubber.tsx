@@ -2,9 +2,10 @@
 
 import { type CSSProperties, type FormEvent, memo, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import type { PlacedMark } from '#view/timeline';
-import { lineEnd, placeMarks } from '#view/timeline';
+import { bandNameSpans, frameScale, lineEnd, placeMarks, termBands } from '#view/timeline';
 import { useBox } from '../../controls/use-box.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useRunIndex } from '../../state/run-index.ts';
 import { useIsAsking } from '../../state/stage-scene.ts';
 import styles from './scrubber.module.css';
 import { ScrubberLanes } from './scrubber-lanes.tsx';
@@ -14,15 +15,24 @@ import { useAllMarks } from './scrubber-marks.ts';
 /** Pixels between two marks at least; a mark's target is this wide. */
 const GAP = 16;
 
-/** `isSlim`: without marks, lanes and labels. */
+/** The font size of a slim line, which is read from the back of a room. */
+const SLIM_FONT_SIZE = 14;
+
+interface LineProps {
+  /** In pixels. */
+  readonly width: number;
+  /** The frame at the right end. */
+  readonly end: number;
+}
+
+/** `isSlim`: the commands stand on the bands of the terms, and there are no further lanes. */
 export function Scrubber({ isSlim = false }: { readonly isSlim?: boolean }) {
   const [line, { width }] = useBox();
   const end = useSessionState(({ head }) => lineEnd(head));
   return (
     <div className={styles.scrubber} data-slim={isSlim}>
       <div ref={line} className={styles.line}>
-        {!isSlim && <Marks width={width} end={end} />}
-        <ScrubberLanes end={end} width={width} />
+        {isSlim ? <SlimLine width={width} end={end} /> : <FullLine width={width} end={end} />}
         <Slider end={end} />
       </div>
     </div>
@@ -53,9 +63,38 @@ function Slider({ end }: { readonly end: number }) {
   }, [session, transport]);
 }
 
-const Marks = memo(function Marks({ width, end }: { readonly width: number; readonly end: number }) {
+const FullLine = memo(function FullLine({ width, end }: LineProps): ReactNode {
   const marks = useAllMarks();
   const placed = useMemo(() => placeMarks(marks, end, width, GAP), [marks, end, width]);
+  return (
+    <>
+      <Marks placed={placed} />
+      <ScrubberLanes end={end} width={width} />
+    </>
+  );
+});
+
+/** A win has no mark here, because its band grows darker and names the winner. */
+const SlimLine = memo(function SlimLine({ width, end }: LineProps): ReactNode {
+  const text = useText();
+  const marks = useAllMarks();
+  const run = useRunIndex();
+  const placed = useMemo(() => {
+    const scale = frameScale(end);
+    const reserved = bandNameSpans(termBands(run, run.last.number), (frame) => scale(frame) * width, text, SLIM_FONT_SIZE);
+    const commands = marks.filter(({ type }) => type !== 'leader');
+    return placeMarks(commands, end, width, GAP, { fontSize: SLIM_FONT_SIZE, reserved });
+  }, [marks, run, end, width, text]);
+  const starts = placed.flatMap(({ labelSpan }) => labelSpan?.left ?? []);
+  return (
+    <>
+      <Marks placed={placed} />
+      <ScrubberLanes end={end} width={width} sharedWith={{ fontSize: SLIM_FONT_SIZE, starts }} />
+    </>
+  );
+});
+
+const Marks = memo(function Marks({ placed }: { readonly placed: readonly PlacedMark<AnyMark>[] }): ReactNode {
   const passedCount = useSessionState(({ cursor }) => placed.findLastIndex(({ mark }) => mark.frame <= cursor) + 1);
   const visible = useIsAsking() ? placed.slice(0, passedCount) : placed;
   return (

@@ -12,10 +12,18 @@ interface TapeProps {
   /** Returns the place of a frame on the line, from 0 to 1. */
   readonly scale: (frame: FrameNumber) => number;
   readonly width: number;
+  readonly sharedWith?: SharedLabels | undefined;
+}
+
+/** The other labels that stand on the tape. A band's wording ends before them. */
+export interface SharedLabels {
+  readonly fontSize: number;
+  /** Their left edges in pixels, ascending. */
+  readonly starts: readonly number[];
 }
 
 /** While a question is open, the tape ends at the current step. */
-export function Tape({ run, scale, width }: TapeProps): ReactNode {
+export function Tape({ run, scale, width, sharedWith }: TapeProps): ReactNode {
   const text = useText();
   const isAsking = useIsAsking();
   const until = useSessionState(({ cursor }) => (isAsking ? Math.min(cursor, run.last.number) : run.last.number));
@@ -27,6 +35,11 @@ export function Tape({ run, scale, width }: TapeProps): ReactNode {
     left: (scale(from) - origin) * width,
     width: (scale(to) - scale(from)) * width,
   });
+  const roomIn = ({ from, to }: { readonly from: FrameNumber; readonly to: FrameNumber }): number => {
+    const left = scale(from) * width;
+    const nextLabel = sharedWith?.starts.find((start) => start > left) ?? width;
+    return Math.min(scale(to) * width, nextLabel) - left;
+  };
   return (
     <div className={styles.lane} data-lane="term">
       <span className={styles.name}>{text.timeline.lanes.term}</span>
@@ -41,7 +54,7 @@ export function Tape({ run, scale, width }: TapeProps): ReactNode {
                 <span key={from} className={styles.led} style={place(from, to, scale(band.from))} />
               ))}
               <span className={styles.label} data-topic="terms">
-                {fittingWording(wordings, (scale(band.to) - scale(band.from)) * width)}
+                {fittingWording(wordings, roomIn(band), sharedWith?.fontSize)}
               </span>
             </span>
           );

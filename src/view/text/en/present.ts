@@ -8,6 +8,8 @@ export const PRESENT_EN = {
   leave: 'Exit (Esc)',
   next: 'Next scene (→, Page down)',
   previous: 'Previous scene (←, Page up)',
+  nextLabel: 'Next',
+  previousLabel: 'Previous',
   event: 'Next event (↓)',
   first: 'Start from the first scene (F5)',
   reset: 'Reset this scene (R)',

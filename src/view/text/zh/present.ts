@@ -12,6 +12,8 @@ export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
   leave: '退出（Esc）',
   next: '下一幕（→，Page down）',
   previous: '上一幕（←，Page up）',
+  nextLabel: '下一幕',
+  previousLabel: '上一幕',
   event: '下一个事件（↓）',
   first: '从第一幕开始（F5）',
   reset: '重置当前这一幕（R）',
