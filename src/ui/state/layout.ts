@@ -73,6 +73,8 @@ export const useIsPhone = mediaQuery('(max-width: 699px), (max-width: 899px) and
 /** An upright phone: the narration has no room beside the headline. */
 export const useIsUprightPhone = mediaQuery('(max-width: 599px)');
 
+export const useIsTouchScreen = mediaQuery('(pointer: coarse)');
+
 /** The mode, the speed and Undo fit into the row of playback and commands. */
 export const useHasLongRow = mediaQuery('(min-width: 1270px)');
 

@@ -17,6 +17,7 @@ import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
+import { useManualHint } from './use-manual-hint.ts';
 import { isHolding, type ShownNarration, useIntroduction, useNarration } from './use-narration.ts';
 import { WhyButtons } from './why-buttons.tsx';
 
@@ -94,7 +95,8 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
   const { headline, outcome } = narration;
   const since = outcome?.lines.length ? outcome.since : undefined;
   // In Manual, this line tells the user what to do next.
-  const skipped = since === undefined || frame.manual !== undefined ? narration.skipped : undefined;
+  const manualHint = useManualHint();
+  const skipped = manualHint ?? (since === undefined || frame.manual !== undefined ? narration.skipped : undefined);
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
   const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration);
   const introduction = useIntroduction()?.sentence;

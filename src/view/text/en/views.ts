@@ -27,6 +27,8 @@ export const VIEWS_EN = {
     deliverAll: 'Deliver all',
     dropAll: 'Drop all',
     clickToDeliver: 'Click to deliver',
+    clickHint: 'Click a message to deliver it. To drop it, point at it and click its ×.',
+    tapHint: 'Tap a message to deliver or drop it.',
   },
   chooseNode: 'Node shown',
   nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role})`,

@@ -27,6 +27,8 @@ export const VIEWS_ZH: Catalogue['views'] = {
     deliverAll: '全部投递',
     dropAll: '全部丢弃',
     clickToDeliver: '点击以投递',
+    clickHint: '点击消息即可投递。要丢弃它，请将指针移到消息上，再点击 ×。',
+    tapHint: '轻点一条消息，即可投递或丢弃它。',
   },
   chooseNode: '显示的节点',
   nodeWithRole: (node, role) => `节点 ${node}（${role}）`,
