@@ -32,6 +32,8 @@ export interface Lookahead {
   moments(): readonly Moment[];
   /** Returns the time of a past frame or a known future one. */
   timeOf(frame: FrameNumber): VirtualTime;
+  /** Returns the frame of the scenario's first command after this frame. */
+  commandAfter(frame: FrameNumber): FrameNumber | undefined;
   /** Returns the time between a frame and the next; 0 if the next is not known. */
   quietAfter(frame: FrameNumber): VirtualTime;
   /** Returns true if nothing but heartbeats is under way in this frame and in all known later ones. */
@@ -106,6 +108,11 @@ export class RunLookahead implements Lookahead {
 
   timeOf(frame: FrameNumber): VirtualTime {
     return this.#known().at(frame).time;
+  }
+
+  commandAfter(frame: FrameNumber): FrameNumber | undefined {
+    const act = this.#run.scenario().acts.find(({ after }) => after >= frame);
+    return act && act.after + 1;
   }
 
   quietAfter(frame: FrameNumber): VirtualTime {

@@ -30,6 +30,8 @@ const RECENT_FLIGHTS = 4;
 
 /** A headline does not expire within this many seconds of the next one, because the sentence between them could not be read. */
 const SHORTEST_GAP = 3.5;
+/** It does expire during a wait of more than this many minimum election timeouts, which would leave its picture far behind. */
+const LONG_WAIT = 3;
 
 /** The consequences of the last moment, such as the messages that announce a commit, travel slowly for this many flights. */
 const CONSEQUENCE_FLIGHTS = 1.5;
@@ -121,7 +123,8 @@ export class Pacer {
     const pace = this.#lookahead.pace();
     const back = now - Math.max(moment?.time ?? this.#began, 0);
     const coming = moment?.parts.find(({ frame }) => frame > cursor) ?? next;
-    const isComingSoon = coming !== undefined && crossing(pace, back + coming.time - now, back) < SHORTEST_GAP;
+    const wait = coming === undefined ? Number.POSITIVE_INFINITY : back + coming.time - now;
+    const isComingSoon = wait <= LONG_WAIT * pace.election && crossing(pace, wait, back) < SHORTEST_GAP;
     this.#age.pass(seconds, isComingSoon || unread > 0 || moment?.type === 'no-majority');
     this.#holds.pass(seconds);
     this.#holdIfDue(moment, cursor);
@@ -138,8 +141,9 @@ export class Pacer {
     const speed = unread === 0 ? natural : natural * Math.min(1, crossing(pace, back + ahead, back, top) / unread);
     const time = now + speed * seconds;
     const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
-    const most = unread > 0 ? next?.frame : after?.frame;
-    const reach = this.#upToHold({ time, most: (most ?? Number.MAX_SAFE_INTEGER) - 1 }, [moment, next]);
+    const end = (unread > 0 ? next : after)?.frame ?? Number.MAX_SAFE_INTEGER;
+    const most = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome));
+    const reach = this.#upToHold({ time, most }, [moment, next]);
     // The lookahead may lag for a few animation frames, which must not make the text blink.
     return { ...reach, ...held, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
   }
@@ -159,12 +163,19 @@ export class Pacer {
     // A moment may lie just beyond what is known.
     const skipped = isReading ? 0 : Math.min(TO_SCENE.growth * idle * seconds, pace.election);
     this.#isCalm = this.#wasRead && leap === 0 && !isHurrying;
+    const most = this.#lastFrameOfOutcome(cursor, isReading && this.#wasRead);
     return {
-      ...this.#upToHold({ time: now + speed * seconds + skipped, most: Number.MAX_SAFE_INTEGER }, [this.#moment]),
+      ...this.#upToHold({ time: now + speed * seconds + skipped, most }, [this.#moment]),
       ...this.#leapOf(isReading ? 0 : Math.max(leap, idle), seconds),
       isPrelude: false,
       calm: this.#isCalm,
     };
+  }
+
+  /** Any command ends an outcome, even one that has no headline of its own. So the scenario's next command waits for the reader. */
+  #lastFrameOfOutcome(cursor: FrameNumber, isBeingRead: boolean): FrameNumber {
+    const command = isBeingRead ? this.#lookahead.commandAfter(cursor) : undefined;
+    return command === undefined ? Number.MAX_SAFE_INTEGER : command - 1;
   }
 
   /** Lets `seconds` of reading pass, and returns the seconds that the text still needs. */

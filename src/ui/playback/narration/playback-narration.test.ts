@@ -49,6 +49,13 @@ test('the same holds in random runs', async () => {
   }
 });
 
+test('a headline does not stay through the long wait for the next event', async () => {
+  const shown = await playHeadlines(await openDesk({ breath, fragment: '#minority-partition?step=114' }));
+  const loss = shown.findIndex(({ headline }) => headline === 'x=lost is discarded');
+  expect(shown[loss].seconds).toBeLessThan(4.5);
+  expect(shown[loss + 1].headline).toBe('Node 5 has taken over, and x=lost was discarded.');
+});
+
 test('a first visit leaves time to read each sentence of the introduction as well as its headlines', async () => {
   const shown = await playHeadlines(await openDesk({ breath }), { isFirstVisit: true });
   const { purpose, timer, noOp } = EN.story.introduction;
