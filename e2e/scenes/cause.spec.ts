@@ -116,9 +116,9 @@ test('during playback, an amber arrow is that of the step drawn, and its hold re
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1_000));
   const winning = page.locator('[data-cause-arrow="1-3"]');
   for (let waited = 0; waited < 60_000 && (await winning.count()) === 0; waited += 100) await page.clock.runFor(100);
-  await page.clock.runFor(900);
-  const settled = await seen.evaluate(({ changes }) => changes);
   await page.clock.runFor(400);
+  const settled = await seen.evaluate(({ changes }) => changes);
+  await page.clock.runFor(900);
   await expect(winning).toHaveCount(1);
   expect(await seen.evaluate(({ changes }) => changes)).toBe(settled);
 

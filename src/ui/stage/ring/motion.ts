@@ -62,8 +62,6 @@ const GLIDE = { forwards: 480, backwards: 360, pause: 280 };
 const FLICKER = 250;
 /** Real milliseconds for which time must stand still during playback to count as a hold. */
 const HOLD = 100;
-/** Real milliseconds after the last change by which every token has faded in and glided to its place. */
-const SETTLING = 700;
 /** The most real milliseconds that one animation frame counts for, so that a glide after a rest starts at its beginning. */
 const LONGEST_FRAME = 34;
 
@@ -84,9 +82,8 @@ export class Motion {
   /** When the time shown last changed, in real milliseconds. */
   #moved = 0;
   #pace: Pace = 'paused';
-  /** React has drawn since the last animation frame; and when that last happened, in real milliseconds. */
-  #isChanged = false;
-  #changed = 0;
+  /** The last picture is final: no painter has asked for another, and nothing but the time can change it. */
+  #isSettled = false;
 
   constructor(session: Session) {
     this.#session = session;
@@ -127,7 +124,7 @@ export class Motion {
 
   /** Asks for a picture even during a hold, because something other than the time has changed. */
   repaint(): void {
-    this.#isChanged = true;
+    this.#isSettled = false;
     this.wake();
   }
 
@@ -143,7 +140,10 @@ export class Motion {
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
     const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
-    if (this.#isAtRest(real, playing, target)) return this.wake();
+    if (playing && this.#isSettled && target === this.#shown && cursor === this.#cursor) {
+      this.#drawn = real;
+      return this.wake();
+    }
     const { latency } = this.#session.setup();
     const rushing = playing && ((target - this.#shown) * FLICKER) / Math.max(1, real - this.#drawn) > latency;
     const wasGliding = this.#glide !== undefined;
@@ -167,23 +167,22 @@ export class Motion {
     const latest = playing ? shownFrame(this.#session, cursor, region) : undefined;
     const [pace, sprites, isHeld] = [this.#pace, this.#sprites, playing && byMeaning && telling.isStill];
     const moment: Moment = { now, still, rushing, pace, isHeld, elapsed, overlay: undefined, sprites, latest, step };
-    if (this.#hasOverlay) {
-      this.#paint({ ...moment, overlay: this.overlay });
-      this.overlay.end();
-    }
-    // The elements keep moving until the overlay is on the screen, so that nothing blinks.
-    const wantsMore = !this.overlay.isShown() && this.#paint(this.#hasOverlay ? { ...moment, elapsed: 0 } : moment);
+    // A painter may call `repaint`, so the picture counts as settled before they run.
+    this.#isSettled = isHeld || pace === 'holding';
+    const wantsMore = this.#paintEverywhere(moment);
+    this.#isSettled &&= !wantsMore;
     if (playing || isGliding || wantsMore) this.wake();
   }
 
-  /** While playback stands still, the picture is left as it is once it has settled. */
-  #isAtRest(real: number, playing: boolean, target: VirtualTime): boolean {
-    if (this.#isChanged) this.#changed = real;
-    this.#isChanged = false;
-    const isHolding = playing && this.#pace === 'holding' && target === this.#shown;
-    const isAtRest = isHolding && real - Math.max(this.#moved, this.#changed) > SETTLING;
-    if (isAtRest) this.#drawn = real;
-    return isAtRest;
+  /** Paints on the overlay if there is one. Returns true if the picture needs another animation frame. */
+  #paintEverywhere(moment: Moment): boolean {
+    if (!this.#hasOverlay) return this.#paint(moment);
+    const wantsMore = this.#paint({ ...moment, overlay: this.overlay });
+    this.overlay.end();
+    if (this.overlay.isShown()) return wantsMore;
+    // The elements keep moving until the overlay is on the screen, so that nothing blinks.
+    this.#paint({ ...moment, elapsed: 0 });
+    return true;
   }
 
   /** During an arrival, only its message moves. Returns false if there is none. */

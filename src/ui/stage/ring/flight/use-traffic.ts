@@ -115,8 +115,9 @@ export function useTraffic(
       const arrow = isPaused && at?.isCrowded && trip.trailTo === undefined ? { ...at, opacity: 1, crossed } : undefined;
       drawMark(mark, trip, overlay === undefined ? mark.pose : undefined, arrow);
     }
-    if (overlay !== undefined) paintMarks(overlay, moment, trips, marks, shownNames);
-    return isGliding;
+    if (overlay === undefined) return isGliding;
+    paintMarks(overlay, moment, trips, marks, shownNames);
+    return isGliding || trips.some((trip) => isFading(marks.get(trip.key), trip));
   }, 'messages');
   const register: Register = useCallback(
     (key, part, element) =>
@@ -124,6 +125,10 @@ export function useTraffic(
     [marks],
   );
   return { register, overflow, names };
+}
+
+function isFading(mark: Mark | undefined, { hasArrived }: DrawnTrip): boolean {
+  return mark?.pose !== undefined && (mark.age < LEAVING || (hasArrived && mark.landed < LANDING));
 }
 
 function arrivingPose({ line }: Trip, rest: Pose | undefined, progress: number): Pose {

@@ -78,18 +78,18 @@ function useArc(arc: RefObject<SVGPathElement | null>, { place, look }: ArcPlace
   usePainter((moment) => {
     const { overlay, sprites, elapsed } = moment;
     const group = arc.current?.parentElement;
-    if (!group) return;
+    if (!group) return false;
     const hasMoved = rest.current.place.x !== place.x || rest.current.place.y !== place.y;
     rest.current = { place, millis: hasMoved ? 0 : rest.current.millis + elapsed };
     const isOnOverlay = overlay !== undefined && rest.current.millis >= MOVING;
     // During playback a moving node keeps one arc, so that the element does not change between events.
     if (isOnOverlay) draw(arc.current, { d: '' });
     else if (overlay === undefined || !arc.current?.getAttribute('d')) draw(arc.current, { d: pathAt(moment) });
-    if (!isOnOverlay) return;
-
+    if (!isOnOverlay) return overlay !== undefined;
     overlay.paint(
       sprites.get(look, () => readSprite(group, ':scope > path:not([data-track])')),
       { x: place.x, y: place.y, d: pathAt(moment) },
     );
+    return false;
   });
 }
