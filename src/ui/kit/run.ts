@@ -11,4 +11,4 @@ export { useRunIndex } from '../state/run-index.ts';
 export { onScenesChange, useScene, useScenes } from '../state/scene.ts';
 export { describeStep, useStep } from '../state/step.ts';
 export { useNarrateSubstep } from '../state/substep.ts';
-export { useDescribeView } from '../state/view-description.ts';
+export { useAreLinesShown, useDescribeView } from '../state/view-description.ts';

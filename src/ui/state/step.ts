@@ -117,11 +117,13 @@ export function useIsTimeRunning(): boolean {
 
 /** Returns the marks to draw. The transient ones, such as the amber arrow, leave as soon as time runs on. */
 export function useMarks(): readonly Mark[] {
+  const session = useSession();
   const focus = useFocus();
   const isRunning = useIsTimeRunning();
   // A paused comparison can mark an earlier step, at which its harm occurred.
   const markedStep = useSessionState(({ playing }) => (playing ? undefined : focus?.markedStep));
-  const [current, marking] = [useStep(), useStep(markedStep)];
+  const current = useStep();
+  const marking = markedStep === undefined ? current : describeStep(session, markedStep);
   const isAllowed = useMarkFilter();
   const ofMajority = useMajorityMarks();
   const headlineTime = useSessionState(({ playing, byMeaning, telling }) =>
@@ -130,7 +132,8 @@ export function useMarks(): readonly Mark[] {
   const { node = 0, chooseMarks, kind = 'step' } = focus ?? {};
   return useMemo(() => {
     const transient = isRunning ? [] : marking.marks.filter(({ isTransient }) => isTransient);
-    const all = [...transient, ...current.marks.filter(({ isTransient }) => !isTransient)];
+    const lasting = current.marks.filter(({ isTransient }) => !isTransient);
+    const all = [...transient, ...(isRunning ? lasting.map((mark) => mark.whileRunning ?? mark) : lasting)];
     const hasResponse = marksOf(all, 'request').some(({ state }) => state !== 'waiting' && state !== 'delayed');
     const newsFrom = kind !== 'step' || !hasResponse ? 0 : (headlineTime ?? current.newsFrom());
     const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom, current.frame));
@@ -151,8 +154,8 @@ export function useMajorityMarks(): readonly Mark[] {
     const stillLeads = nodeOf(session.frame(cursor).nodes, moment.parts[0]?.node ?? 0)?.state === 'StateLeader';
     return isAboutMajority && stillLeads ? moment.frame : undefined;
   });
-  const step = useStep(reachedAt);
-  return reachedAt === undefined ? NO_MARKS : step.marks;
+  const isDetailed = useMoreDetail();
+  return reachedAt === undefined ? NO_MARKS : describeStep(session, reachedAt, isDetailed).marks;
 }
 
 /** Returns a test for the marks that the scene and its question allow. */

@@ -16,6 +16,23 @@ export function useViewDescription(): ViewDescription | undefined {
   return shown.useValue().description;
 }
 
+const textView = sessionState({ isOpen: false });
+
+/** For the Text view. Returns the lines of the view's description. */
+export function useViewLines(): readonly string[] | undefined {
+  const session = useSession();
+  useLayoutEffect(() => {
+    textView.set(session, { isOpen: true });
+    return () => textView.set(session, { isOpen: false });
+  }, [session]);
+  return useViewDescription()?.lines;
+}
+
+/** A view whose lines take long to write may leave them out while this is false. */
+export function useAreLinesShown(): boolean {
+  return textView.useValue().isOpen;
+}
+
 export function useDescribeView(description: ViewDescription | undefined): void {
   const session = useSession();
   const key = JSON.stringify(description);

@@ -100,6 +100,8 @@ export type Mark = Shape & {
   readonly legend?: (text: Catalogue) => readonly [name: string, meaning: string];
   /** It belongs to this step's event alone. Playback shows it only while time stands still, because it would flicker otherwise. */
   readonly isTransient?: boolean;
+  /** The plain mark that replaces this emphasised one while time runs. */
+  readonly whileRunning?: Mark;
   /** It is left out while a lesson's question is open. */
   readonly revealsAnswer?: boolean;
   /** It is part of the leader's progress table, which a slide shows only if its scene points at it. */

@@ -25,7 +25,8 @@ export interface Step extends MarkContext {
   /** Returns the time from which the step tells what has happened: since the previous stop or scene, or all that its outcome sums up. */
   readonly newsFrom: () => VirtualTime;
   readonly marks: readonly Mark[];
-  readonly sentences: (text: Catalogue) => StepSentences;
+  /** Playback skips nothing, so `isPlaying` leaves out what the step buttons skip. */
+  readonly sentences: (text: Catalogue, isPlaying?: boolean) => StepSentences;
 }
 
 export interface StepSentences {
@@ -102,8 +103,8 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
       ];
       return marks;
     },
-    sentences: (text) => {
-      const own = sentencesOf(run, context, described, text);
+    sentences: (text, isPlaying = false) => {
+      const own = sentencesOf(run, context, described, text, isPlaying);
       const summed = outcome && run.outcomes?.addTo(run, own, outcome, isKey || isDetailed, isDetailed, text);
       if (summed?.outcome === undefined || !consequence?.discardsGivenWrite) return summed ?? own;
       const headline = sentenceOf(keyEventSentences(run, consequence.step, withReferences(text)).headline);
@@ -117,6 +118,7 @@ function sentencesOf(
   { frame, previous, scene, event, subject, isDetailed }: MarkContext,
   described: FrameNumber,
   text: Catalogue,
+  isPlaying: boolean,
 ): StepSentences {
   const tagged = withReferences(text);
   const own =
@@ -126,7 +128,7 @@ function sentencesOf(
   const named = subject.region === undefined ? own.headline : tagged.events.inRegion(subject.region, own.headline);
   const headline = isStartingPoint(frame) ? text.story.state.start : named;
   const hint = scene === undefined ? manualHint(frame, text) : undefined;
-  const skipped = hint ?? (isDetailed ? undefined : skippedText(run, frame, text));
+  const skipped = hint ?? (isDetailed || isPlaying ? undefined : skippedText(run, frame, text));
   const optional = (sentence: string | undefined): Sentence | undefined => (sentence ? sentenceOf(sentence) : undefined);
   if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
   const eventText = isDetailed || !scene.note ? sentences({ text }, headline, own.reason) : headline;

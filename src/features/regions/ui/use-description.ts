@@ -1,7 +1,7 @@
 /** Describes the Regions view to the Text view and the live region. */
 import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { useDescribeView } from '#ui/kit/run.ts';
+import { useAreLinesShown, useDescribeView } from '#ui/kit/run.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { markTexts } from '#view/step';
 import { REGIONS_WORDS } from '../text/index.ts';
@@ -26,7 +26,8 @@ export function useDescription({ frame, overview, request, packets, hasSyncs }: 
   const previous = session.frame(Math.max(0, frame.number - 1));
   const syncs = hasSyncs ? syncLines(trafficOf(session), previous, frame, text) : [];
   const sent = packetLines(packets, text);
-  const lines = [...markTexts(request === undefined ? [] : [request], text), ...overviewLines(overview, text), ...syncs, ...sent];
+  const regions = useAreLinesShown() ? overviewLines(overview, text) : [];
+  const lines = [...markTexts(request === undefined ? [] : [request], text), ...regions, ...syncs, ...sent];
   const event = frame.regions?.[shown - 1]?.event;
   const disk = event === undefined || event.type === 'origin' ? undefined : syncs[event.node - 1];
   const brief = [summary && describeRegion(summary, text), disk, sent[0]];

@@ -10,7 +10,7 @@ import { SessionContext, useSession, useSessionState, useSetup, useText } from '
 import { useComparison } from '../../state/comparison.ts';
 import { useFocus, useIsQuestionOpen, useStageScene } from '../../state/stage-scene.ts';
 import { useMarkFilter, useMarks, useStep } from '../../state/step.ts';
-import { useViewDescription } from '../../state/view-description.ts';
+import { useViewLines } from '../../state/view-description.ts';
 import styles from './text-panel.module.css';
 
 /** What happens inside a node. */
@@ -84,7 +84,7 @@ function RunText(): ReactNode {
 
 /** Returns the description of the view. During playback it changes only with the rest of the text. */
 function useDrawnLines(cursor: FrameNumber): readonly string[] | undefined {
-  const lines = useViewDescription()?.lines;
+  const lines = useViewLines();
   const version = useSessionState((state) => state.playing) ? cursor : lines;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version decides when the lines are taken.
   return useMemo(() => lines, [version]);

@@ -67,7 +67,7 @@ function useSentences(): ShownNarration {
   const chosenRegion = useSessionState((state) => state.chosenRegion);
   const showsStep = held === undefined || outcomeStep !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: what a step has skipped depends on the chosen region.
-  const sentences = useMemo(() => (showsStep ? step.sentences(text) : undefined), [step, text, showsStep, chosenRegion]);
+  const sentences = useMemo(() => (showsStep ? step.sentences(text, playing) : undefined), [step, text, playing, showsStep, chosenRegion]);
   const substep = useSubstep();
   // The rule could answer a question, or use a concept that a lesson has not introduced. A first visit has its own sentences.
   const isTeaching = useStageScene(({ isLesson, isAsking, isGuided }) => isLesson || isAsking || isGuided);

@@ -69,6 +69,7 @@ function stateTag(peer: ProgressView, change: ProgressEdge | undefined, windowSi
     return tag(id, 'state', (text) => [transition(text), text.stage.progress.reason[change.reason], ...pause(text)], {
       ...common,
       tone: 'subject',
+      whileRunning: stateTag(peer, undefined, windowSize),
       brief: (text) => [`→ ${nameOf(text)}`, nameOf(text)],
     });
   }
