@@ -6,8 +6,8 @@ export type { Happenings, RulebookEntry, RuleGroup } from './rulebook.ts';
 export {
   brokenText,
   brokenTitles,
-  findRules,
   REGION_EXAMPLES,
+  RULEBOOK,
   SEARCHED_BREAKS,
   stampOf,
   switchBreak,

@@ -5,7 +5,7 @@ import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
 import { bugReports } from './bug-reports.ts';
 import { eventRate, hitName, nextText } from './counterexample.ts';
-import { brokenText, findRules, RULEBOOK, stampOf, switchBreak, upTo, withBrokenRules } from './rulebook.ts';
+import { brokenText, RULEBOOK, stampOf, switchBreak, upTo, withBrokenRules } from './rulebook.ts';
 
 const entries = RULEBOOK.flatMap((group) => group.entries);
 
@@ -25,16 +25,6 @@ test('what happened is counted up to a frame, that one included', () => {
     { count: 3, last: 7 },
     { count: 9, last: 20 },
   ]);
-});
-
-test('a rule is found by its words, by its name, and by the number of a broken form', () => {
-  const found = (wanted: string) => findRules(EN, wanted).flatMap((group) => group.entries.map(({ rule }) => rule));
-  expect(found('')).toHaveLength(entries.length);
-  expect(found('mayVote')).toEqual(['mayVote']);
-  expect(found('m31')).toEqual(['mayAutoLeave']);
-  expect(found('14370')).toEqual(['countedMatch']);
-  expect(found('cloudflare quorum')).toEqual(['mayStayLeader']);
-  expect(findRules(EN, 'no such thing')).toEqual([]);
 });
 
 test('a form is switched on and off, in place of another form of the same rule', () => {
@@ -67,7 +57,6 @@ test('a real case links to its upstream issue or commit, and can be found by it'
   expect(bugReports('M15')).toEqual([{ label: 'etcd-io/etcd#14370', url: 'https://github.com/etcd-io/etcd/issues/14370' }]);
   expect(bugReports('M07').map(({ url }) => url)).toEqual(['https://github.com/etcd-io/raft/commit/76f1249']);
   expect(bugReports('M03')).toEqual([]);
-  expect(findRules(EN, '14370').flatMap(({ entries }) => entries.map(({ rule }) => rule))).toEqual(['countedMatch']);
 });
 
 test('a hit says what will be broken, or what it was that was looked for', () => {

@@ -5,7 +5,6 @@ import { BREAKS } from '#raft';
 import type { ClusterSetup, FrameNumber } from '#sim';
 import { lastAtMost } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
-import { bugReports } from './bug-reports.ts';
 import type { Reference } from './references.ts';
 import { RULE_REFERENCES } from './references.ts';
 
@@ -85,23 +84,6 @@ export function upTo(
 ): { readonly count: number; readonly last: FrameNumber | undefined } {
   const place = lastAtMost(frames.length, (at) => frames[at] as number, frame);
   return { count: totals[place] ?? 0, last: frames[place] };
-}
-
-/** The rules whose text has all the words of `wanted`, or whose number it is; all of them for an empty text. */
-export function findRules({ rulebook }: Catalogue, wanted: string): typeof RULEBOOK {
-  const words = wanted
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '');
-  if (words.length === 0) return RULEBOOK;
-  const fits = ({ rule, breaks }: RulebookEntry) => {
-    const { title, says } = rulebook.rule[rule];
-    const forms = breaks.map((id) => `${id} ${rulebook.break[id].does} ${rulebook.break[id].who ?? ''}`);
-    const reports = breaks.flatMap(bugReports).map(({ label }) => label);
-    const all = [rule, title, says, ...forms, ...reports].join(' ').toLowerCase();
-    return words.every((word) => all.includes(word));
-  };
-  return RULEBOOK.map(({ group, entries }) => ({ group, entries: entries.filter(fits) })).filter(({ entries }) => entries.length > 0);
 }
 
 /** One form of a rule on or off. Of two forms of one rule only one can be on. */

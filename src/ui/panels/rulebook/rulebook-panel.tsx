@@ -1,8 +1,8 @@
 /** The rulebook: every rule that makes Raft safe, what it decided in this run, its broken forms, and a search for what goes wrong without it. */
 import { useState } from 'react';
-import { findRules } from '#view/rulebook';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
+import { findRules } from './find-rules.ts';
 import { RuleEntry } from './rule-entry.tsx';
 import styles from './rulebook.module.css';
 import { SearchSection } from './search-section.tsx';
