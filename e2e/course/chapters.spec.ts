@@ -47,7 +47,19 @@ test('a scene in the Inside view shows the outcome of its event, because a chapt
   await page.goto('./#learn?chapter=library');
   const figure = page.locator('[data-figure="inside-write"]');
   await figure.getByRole('button', { name: 'Start' }).click();
-  await expect(figure.locator('[data-live]')).toContainText('Step 5 of 13');
+  await expect(figure.locator('[data-live] [data-field="Entries"]')).toHaveAttribute('data-tone', 'busy');
+  await expect(figure.locator('[data-live]')).not.toContainText(/step \d/i);
+});
+
+test('on a phone, the figure of raftexample fits the window, and its curl line is plain text', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?chapter=transport');
+  const figure = page.locator('[data-figure="inside-raftexample"]');
+  await figure.getByRole('button', { name: 'Start' }).click();
+  await expect(figure.locator('[data-live] code')).toContainText('curl');
+  await expect(figure.locator('[data-live] textarea')).toHaveCount(0);
+  await expect(figure.locator('[data-live] svg').getByText('On disk')).toBeInViewport({ ratio: 0.99 });
+  expect((await figure.boundingBox()).height).toBeLessThanOrEqual((await page.getByRole('main').boundingBox()).height);
 });
 
 test('a picture opens both runs, and Back returns to it', async ({ page }) => {

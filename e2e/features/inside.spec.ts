@@ -25,37 +25,27 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
   await inside(page).focus();
 
   const seen: string[] = [];
-  for (let press = 0; press < 40 && !seen.at(-1)?.startsWith('13 1'); press += 1) {
-    await expect(steps(page)).toContainText(/Step \d+ of 13/);
+  for (let press = 0; press < 40 && !seen.at(-1)?.startsWith('13d'); press += 1) {
+    await expect(steps(page)).toContainText(/Step \d+[a-z]? of 13/);
     const what = await narration(page).getByRole('heading').textContent();
-    const [, step] = /Step (\d+) of 13/.exec((await steps(page).textContent()) ?? '') ?? [];
+    const [, step] = /Step (\d+[a-z]?) of 13/.exec((await steps(page).textContent()) ?? '') ?? [];
     const [, node] = /node (\d)/.exec((await inside(page).getAttribute('aria-label')) ?? '') ?? [];
     seen.push(`${step} ${node} ${what}`);
     await expect(narration(page).getByRole('status')).toContainText(what);
+    await expect(narration(page).getByText(`Inside node ${node}`)).toBeVisible();
+    await expect(narration(page)).not.toContainText(/Scene \d/);
     await page.keyboard.press('ArrowRight');
     await expect(narration(page).getByRole('heading')).not.toHaveText(what ?? '');
     await cluster.settled();
   }
   const told = seen.map((each) => each.split(' ').slice(0, 2).join(' '));
-  expect([...new Set(told)]).toEqual([
-    '1 3',
-    '2 3',
-    '3 3',
-    '4 3',
-    '5 3',
-    '6 1',
-    '7 1',
-    '8 1',
-    '9 1',
-    '10 3',
-    '11 3',
-    '12 3',
-    '13 3',
-    '13 1',
-  ]);
-  expect(seen).toContain('5 3 Node 3: The messages are sent first.');
+  expect(told.join(', ')).toBe(
+    '1 3, 2 3, 3 3, 4 3, 5a 3, 5b 3, 5c 3, 5d 3, 5e 3, 6 1, 7 1, 8 1, 9a 1, 9b 1, 9c 1, 9d 1, 10 3, 11 3, 12 3, 13a 3, 13b 3, 13c 1, 13d 1',
+  );
+  expect(seen.find((each) => each.startsWith('5e'))).toContain('Advance');
+  expect(seen).toContain('5a 3 Node 3: The messages are sent first.');
   // At a scene, its name stays the headline.
-  expect(seen).toContain('9 1 Step 9: fsync, then reply');
+  expect(seen).toContain('9d 1 The follower syncs, then replies');
 
   // The first step again, and out.
   await steps(page).getByRole('button', { name: 'Step 1 of 13' }).click();
@@ -108,7 +98,7 @@ test('a preset opens inside its node with the scene’s text and start button, a
   const cluster = new ClusterPage(page);
   await cluster.open('#inside-write', 'learn');
   await expect(steps(page)).toContainText('Step 1 of 13');
-  await expect(narration(page).getByRole('heading')).toHaveText('Steps 1 to 5: the leader');
+  await expect(narration(page).getByRole('heading')).toHaveText('The leader receives a write');
   await expect(cluster.button('Start')).toBeVisible();
   const [label, diskRow] = await Promise.all(
     ['power failure', 'On disk'].map((text) => inside(page).locator('svg').getByText(text).boundingBox()),
@@ -183,6 +173,15 @@ test('the palette finds a function of the source, and a reload and Back keep the
   await expect(page).toHaveURL(/#inside-raftexample/);
   await page.goBack();
   await expect(steps(page)).toContainText('Substep 3 of 5');
+});
+
+test('a small phone shows the whole node, from its tab to the row of its WAL', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const address of ['#inside-write', '#inside-restart?step=108']) {
+    await new ClusterPage(page).open(address, 'learn');
+    await expect(inside(page).locator('rect[data-inside-node]')).toBeInViewport({ ratio: 0.99 });
+    await expect(inside(page).locator('svg').getByText('On disk')).toBeInViewport({ ratio: 0.99 });
+  }
 });
 
 test.describe('on a phone', () => {

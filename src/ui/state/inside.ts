@@ -41,6 +41,14 @@ export function useIsWatched(): boolean {
   return useStageScene(({ isWatched }) => isWatched);
 }
 
+/** Returns true if Inside shows its own counter. It then replaces the numbers of the scene and of the run's step. */
+export function useCountsSubsteps(): boolean {
+  const isInside = useInside() > 0;
+  const isLed = useLed() !== undefined;
+  const isOnSlide = useStageScene(({ slide }) => slide !== undefined);
+  return isInside && !isLed && !isOnSlide;
+}
+
 export function lookInside(session: Session, node: NodeId): void {
   if (nodeInside(session) === 0) outside.set(session, { view: currentView(session) });
   chooseView(session, { name: 'inside', target: node });

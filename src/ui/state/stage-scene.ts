@@ -92,7 +92,7 @@ export interface StageScene {
   readonly isLesson: boolean;
   /** An author's text leads through the run. */
   readonly isGuided: boolean;
-  /** The run plays in a chapter, where the reader can go only from scene to scene. */
+  /** The stage takes no input: it is a still picture, or plays from scene to scene in a chapter. */
   readonly isWatched: boolean;
   /** False in rounds of decisions and in graded questions. */
   readonly takesCommands: boolean;

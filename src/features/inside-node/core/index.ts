@@ -8,4 +8,4 @@ export { type Loop, loopDuring, type ReadyProgress, withSilentReadys } from './l
 export { LoopLog, type LoopReading } from './loop-log.ts';
 export type { ReplacedLog } from './replaced-log.ts';
 export { type SmallStep, STEP_KINDS, type StepKind } from './step.ts';
-export { type Stop, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
+export { type Stop, stopName, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';

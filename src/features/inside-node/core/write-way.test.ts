@@ -4,7 +4,7 @@ import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { extendInsides, type Insides, smallSteps } from './index.ts';
-import { WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
+import { stopName, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
 
 interface Played {
   readonly insides: Insides;
@@ -56,6 +56,11 @@ test('a write goes through 13 steps on three nodes: the leader, the follower tha
       "13 1 apply",
     ]
   `);
+});
+
+test('every stop of a write has a name of its own', () => {
+  const [way] = waysIn('inside-write').ways;
+  expect(way.stops.map((stop) => stopName(way, stop)).join(' ')).toBe('1 2 3 4 5a 5b 5c 5d 5e 6 7 8 9a 9b 9c 9d 10 11 12 13a 13b 13c 13d');
 });
 
 test('in every preset a way goes forward in time, and its steps do not go back', () => {

@@ -26,6 +26,14 @@ export interface WriteWay {
 
 export const WRITE_STEPS = 13;
 
+/** Names a stop by its step. Stops that share a step also get a letter, as in "5b", so that no two stops have the same name. */
+export function stopName({ stops }: WriteWay, stop: Stop): string {
+  const sharing = stops.filter(({ number }) => number === stop.number);
+  if (sharing.length === 1) return `${stop.number}`;
+  const letter = String.fromCharCode('a'.charCodeAt(0) + sharing.indexOf(stop));
+  return `${stop.number}${letter}`;
+}
+
 /** Frames in which a write is looked for; one that takes longer has no way to be shown. */
 const LONGEST = 2_000;
 

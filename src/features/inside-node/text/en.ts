@@ -17,10 +17,10 @@ export const INSIDE_EN = {
   more: (count: number) => `+${count}`,
   steps: 'Steps inside the node',
   substep: (place: number, of: number) => `Substep ${place} of ${of}`,
-  step: (step: number, of: number) => `Step ${step} of ${of}`,
+  step: (step: string, of: number): string => `Step ${step} of ${of}`,
   /** The headline of a substep. Following a write moves between nodes whose pictures look alike. */
   atNode: (node: NodeId, what: string): string => `Node ${node}: ${what}`,
-  stepName: (step: number, of: number, what: string) => `Step ${step} of ${of}: ${what}`,
+  stepName: (step: number, of: number, what: string) => `Substep ${step} of ${of}: ${what}`,
   previous: 'Previous step',
   next: 'Next step',
   follow: 'Follow the write',

@@ -16,7 +16,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   substep: (place, of) => `子步骤 ${place}/${of}`,
   step: (step, of) => `第 ${step} 步，共 ${of} 步`,
   atNode: (node, what) => `节点 ${node}：${what}`,
-  stepName: (step, of, what) => `第 ${step} 步，共 ${of} 步：${what}`,
+  stepName: (step, of, what) => `子步骤 ${step}/${of}：${what}`,
   previous: '上一步',
   next: '下一步',
   follow: '跟踪这次写入',

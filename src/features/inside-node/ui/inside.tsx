@@ -7,7 +7,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { leaveInside, termStyle, useInside, useLed } from '#ui/kit/ring.ts';
+import { leaveInside, termStyle, useInside, useIsWatched, useLed } from '#ui/kit/ring.ts';
 import { useDescribeView } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
@@ -69,6 +69,7 @@ export function Inside() {
     if (now === undefined) leaveInside(session);
   }, [session, now]);
   const isLed = useLed() !== undefined;
+  const isWatched = useIsWatched();
   useEffect(() => {
     // The ring is hidden now, so a node that was opened by keyboard loses the focus.
     const hasLostFocus = document.activeElement === document.body && navigator.userActivation?.isActive;
@@ -99,7 +100,7 @@ export function Inside() {
           </div>
         )}
       </div>
-      {isLed ? name : <Substeps shown={{ ...shown, at }} way={way} walk={walk} heading={name} />}
+      {isLed || isWatched ? name : <Substeps shown={{ ...shown, at }} way={way} walk={walk} heading={name} />}
     </section>
   );
 }

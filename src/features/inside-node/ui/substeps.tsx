@@ -5,10 +5,10 @@ import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { lookInside, NodeChooser, useInside } from '#ui/kit/ring.ts';
+import { lookInside, NodeChooser, useCountsSubsteps, useInside } from '#ui/kit/ring.ts';
 import { useNarrateSubstep } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
+import { stopName, WRITE_STEPS, type WriteWay } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
 import { follow, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
@@ -37,13 +37,14 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync, reading?.trace) : undefined;
   useNarrateSubstep(sentence && { headline: words.atNode(node, sentence.what), reason: sentence.why, isScene });
   const stop = follows ? way?.way.stops[way.at] : undefined;
-  const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
+  const count = way && stop ? words.step(stopName(way.way, stop), WRITE_STEPS) : words.substep(at + 1, steps.length);
+  const hasCount = useCountsSubsteps();
   return (
     <section className={styles.substeps} aria-label={words.steps}>
       <NodeChooser node={node} />
       <div className={styles.count}>
         {heading}
-        <span>{count}</span> {!isHere && <ThereButton frame={frame} />}
+        <span>{isHere ? hasCount && count : words.elsewhere}</span> {!isHere && <ThereButton frame={frame} />}
       </div>
       <div className={styles.walk} data-moves-run="">
         {way === undefined || stop === undefined ? (
@@ -90,7 +91,7 @@ function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
 function WayDots({ way: { stops }, at }: { readonly way: WriteWay; readonly at: number }) {
   const session = useSession();
   const { inside: words } = useWords(INSIDE_WORDS);
-  const names = Array.from({ length: WRITE_STEPS }, (_, i) => words.step(i + 1, WRITE_STEPS));
+  const names = Array.from({ length: WRITE_STEPS }, (_, i) => words.step(`${i + 1}`, WRITE_STEPS));
   const stopOf = (i: number) => stops.find(({ number }) => number === i + 1);
   return (
     <Dots

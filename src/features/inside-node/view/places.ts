@@ -48,9 +48,9 @@ const SIZES = [
   { from: 1_240, left: 30, right: 210, pad: 18, core: 270, channels: 100, between: 36, transport: 170, names: 220, column: 76 },
 ] as const;
 
-/** Returns the least height of the picture. A lower stage scrolls. */
+/** Returns the least height of the picture, which fits a phone's window of 390 by 664 pixels. A lower stage scrolls. */
 export function minHeight(width: number): number {
-  return width < SIZES[1].from ? 350 : 256;
+  return width < SIZES[1].from ? 337 : 256;
 }
 
 /** The height above the minimum from which the bars are drawn, and at which the parts stop growing. */
@@ -81,7 +81,7 @@ export function placesIn(
   const top = grown(29, 0.03);
   const transportX = right - size.transport;
   const loopX = left + size.core + size.channels;
-  const api = { x: left, y: top, width: size.core || (width < 385 ? 84 : 100), height: grown(20, isStacked ? 0.2 : 0.15) };
+  const api = { x: left, y: top, width: size.core || (width < 385 ? 84 : 100), height: grown(20, 0.15) };
   const loop = {
     x: loopX,
     y: bottomOf(api) + grown(16, 0.07),
@@ -89,12 +89,12 @@ export function placesIn(
     height: grown(111, isStacked ? 0.35 : 0.46),
   };
   const core = isStacked
-    ? { x: left, y: bottomOf(loop) + 22, width: right - left, height: grown(72, 0.06) }
+    ? { x: left, y: bottomOf(loop) + grown(18, 0.02), width: right - left, height: grown(67, 0.08) }
     : { ...loop, x: left, width: size.core };
   const storeX = isStacked ? rightOf(api) + 11 : loopX;
   const transportY = roomy && peers <= 2 ? loop.y : top;
   const transport = { x: transportX, y: transportY, width: size.transport, height: bottomOf(loop) - transportY };
-  const logs = bottomOf(core) + grown(19, 0.04);
+  const logs = bottomOf(core) + grown(isStacked ? 17 : 19, 0.04);
   const row = grown(18, 0.07);
   const log = (line: number): Box => ({ x: left, y: logs + line * row, width: right - left, height: row });
   const bar = (line: number): Box => ({ ...log(0), y: logs + 3 * row + 2 + line * barHeight, height: barHeight });
@@ -109,7 +109,12 @@ export function placesIn(
     isStacked,
     fontSize: roomy ? 14 : 12,
     heading,
-    frame: { x: size.left, y: 14, width: width - size.left - size.right, height: logs + 3 * row + 2 * barHeight + grown(5, 0.03) - 14 },
+    frame: {
+      x: size.left,
+      y: 14,
+      width: width - size.left - size.right,
+      height: logs + 3 * row + 2 * barHeight + grown(isStacked ? 4 : 5, 0.03) - 14,
+    },
     stations: {
       api,
       store: { ...api, x: storeX, width: rightOf(loop) - storeX },

@@ -1,7 +1,9 @@
 /** One curl line with its response. It shows the run's latest request, unless the user is writing another. */
 import { type ReactNode, type SyntheticEvent, useState } from 'react';
+import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { useIsWatched } from '#ui/kit/ring.ts';
 import { giveCommand } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { handleLine, responseLine } from '../core/api.ts';
@@ -19,6 +21,26 @@ interface Draft {
 }
 
 export function Bar(): ReactNode {
+  return useIsWatched() ? <LatestRequest /> : <CommandLine />;
+}
+
+/** A picture takes no input, so it shows the request and its response as plain text. */
+function LatestRequest(): ReactNode {
+  const { http } = useFrame();
+  const { curl: words } = useWords(RAFTEXAMPLE_WORDS);
+  return (
+    <div className={styles.latest}>
+      <code>{http && `$ ${curlLine(http)}`}</code>
+      <samp>{http && responseText(http, words)}</samp>
+    </div>
+  );
+}
+
+function responseText(http: NonNullable<Frame['http']>, words: (typeof RAFTEXAMPLE_WORDS)['en']['curl']): string {
+  return responseLine(http) ?? (http.endedIn === undefined ? words.blocked : words.aborted);
+}
+
+function CommandLine(): ReactNode {
   const session = useSession();
   const frame = useFrame();
   const { faithful } = useSetup();
@@ -33,8 +55,7 @@ export function Bar(): ReactNode {
     if (draft?.error !== undefined) setDraft(undefined);
   }
   const line = draft?.line ?? curlLine(http ?? EXAMPLE);
-  const silence = http?.endedIn === undefined ? words.blocked : words.aborted;
-  const response = draft === undefined ? http && (responseLine(http) ?? silence) : draft.error;
+  const response = draft === undefined ? http && responseText(http, words) : draft.error;
 
   const send = async (event: SyntheticEvent): Promise<void> => {
     event.preventDefault();

@@ -104,7 +104,7 @@ export function useOwnSession(opening: Opening | undefined): Session | undefined
 export function useStillScene({ step, scenes, hidden, layout, secondPoints }: Still, hidesAnswer: boolean): Partial<StageScene> {
   usePointsIn(useComparison()?.comparison.sessions[1], secondPoints);
   const isAsking = hidesAnswer && step.question !== undefined;
-  return { ...useStepScene({ step, scenes }), hidden, isAsking, slide: layout, isLesson: true };
+  return { ...useStepScene({ step, scenes }), hidden, isAsking, slide: layout, isLesson: true, isWatched: true };
 }
 
 export function StillStage({ still, onPicture }: StillStageProps): ReactNode {

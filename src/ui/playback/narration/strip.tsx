@@ -5,6 +5,7 @@ import { lettersOf } from '#view/drawing';
 import type { Invitation, OutcomeText } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
+import { useCountsSubsteps, useInside } from '../../state/inside.ts';
 import { useIsUprightPhone } from '../../state/layout.ts';
 import { useScene } from '../../state/scene.ts';
 import { eventOf, explanationOf } from './explanation.ts';
@@ -87,7 +88,7 @@ interface StepTextProps {
 }
 
 function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps): ReactNode {
-  const { story } = useText();
+  const { story, views } = useText();
   const playing = useSessionState((state) => state.playing);
   const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
   const frame = useFrame();
@@ -103,7 +104,9 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
   const reason = explanationOf(narration, playing || since !== undefined ? idea : undefined);
   const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
   const showsSkipped = !playing && idea === undefined && skipped !== undefined;
-  const position = [scene && story.scene(place, of), showsSkipped ? skipped : since, isLeaping && story.state.fastForward];
+  const inside = useInside();
+  const where = useCountsSubsteps() ? views.insideNode(inside) : scene && story.scene(place, of);
+  const position = [where, showsSkipped ? skipped : since, isLeaping && story.state.fastForward];
   return (
     <>
       <p className={styles.scene} data-sentence={showsSkipped}>

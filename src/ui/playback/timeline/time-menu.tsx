@@ -7,6 +7,7 @@ import { useWrittenKey } from '../../actions/keys/bindings.ts';
 import { TIME_ACTIONS } from '../../actions/time-actions.ts';
 import { Menu, MenuItem } from '../../controls/menu.tsx';
 import { useFrame, useSessionState, useShownTime, useText } from '../../session-context.tsx';
+import { useCountsSubsteps } from '../../state/inside.ts';
 import { StepByKind } from './step-by-kind.tsx';
 import styles from './transport.module.css';
 
@@ -48,9 +49,10 @@ function Position(): ReactNode {
   const frame = useFrame();
   const looking = useSessionState((state) => state.lookingFor);
   const now = useShownTime(frame);
+  const hasOtherCounter = useCountsSubsteps();
   return (
     <span className={styles.position}>
-      <span>
+      <span className={hasOtherCounter ? 'hidden-text' : undefined}>
         {screen.transport.step} <span className="number">{frame.number}</span>
       </span>{' '}
       <small>{looking === null ? screen.millis(now) : time.lookingFor(looking)}</small>

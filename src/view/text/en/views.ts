@@ -32,6 +32,7 @@ export const VIEWS_EN = {
   },
   chooseNode: 'Node shown',
   nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role})`,
+  insideNode: (node: NodeId): string => `Inside node ${node}`,
   showDisk: 'Show the disk',
   lookInside: 'Look inside',
   logs: {

@@ -32,6 +32,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   },
   chooseNode: '显示的节点',
   nodeWithRole: (node, role) => `节点 ${node}（${role}）`,
+  insideNode: (node) => `节点 ${node} 内部`,
   showDisk: '查看磁盘',
   lookInside: '查看内部',
   logs: {

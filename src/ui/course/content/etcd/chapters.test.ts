@@ -22,8 +22,8 @@ const progressIs = (follower, state) => (frame) =>
 /** By run and scene: expressions, or functions of the frame. */
 const CLAIMS = {
   'inside-write': {
-    'Steps 1 to 5: the leader': 'inflight(3, 0, "MsgApp") == 2 and nodes[3].durable == 1',
-    'Step 9: fsync, then reply': anyNode('inflight(N, 3, "MsgAppResp") == 1 and nodes[N].durable == 2'),
+    'The leader receives a write': 'inflight(3, 0, "MsgApp") == 2 and nodes[3].durable == 1',
+    'The follower syncs, then replies': anyNode('inflight(N, 3, "MsgAppResp") == 1 and nodes[N].durable == 2'),
   },
   'async-writes': { 'Committed before the leader’s fsync': 'nodes[leader].commit > nodes[leader].durable' },
   'inside-election': {

@@ -3,8 +3,6 @@ import type { Activity, Chapter, Explanation } from '../chapters/chapters.ts';
 
 /** In pixels. These runs use views that need more room than the ring and the logs. */
 const STAGE_HEIGHT = 440;
-/** In pixels. raftexample's line for `curl` stands above its view. */
-const CURL_HEIGHT = 70;
 
 const section = (id: string): Explanation => ({ kind: 'explanation', id });
 const scenario = (id: string): Activity => ({ kind: 'lessons', id, stageHeight: STAGE_HEIGHT });
@@ -45,7 +43,7 @@ export const ETCD_CHAPTERS: readonly Chapter[] = [
     picture: { run: 'two-connections', scene: 'A follower is down' },
     parts: [
       section('raftexample'),
-      { ...scenario('inside-raftexample'), stageHeight: STAGE_HEIGHT + CURL_HEIGHT },
+      scenario('inside-raftexample'),
       section('streams'),
       scenario('etcd-pipeline'),
       section('snapshot-connection'),

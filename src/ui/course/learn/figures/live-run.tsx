@@ -54,7 +54,7 @@ function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
   }, [isHere, target, stop, onArrive]);
   return (
     <Described hasLogs={!shown.hidden.includes('logs')}>
-      <WithScene scene={{ ...scene, isWatched: true }}>
+      <WithScene scene={scene}>
         <Stage />
       </WithScene>
     </Described>
