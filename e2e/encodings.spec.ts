@@ -72,7 +72,7 @@ test('the leader’s table shows a snapshot on its way, and lights the edge that
   const belief = page.getByRole('region', { name: 'Follower progress at node 2' });
   const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
   await expect(row).toContainText(/sending, \d+ %/);
-  await expect(belief.getByRole('img', { name: /^matchIndex \d+, sent up to \d+, last entry \d+$/ })).toHaveCount(4);
+  await expect(belief.getByRole('cell', { name: /match \d+ · next \d+/ })).toHaveCount(4);
   await cluster.button('Back: previous event').click();
   await expect(belief.getByRole('img', { name: 'Node 3 from Replicate to Snapshot: compacted.' })).toBeVisible();
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lastIndexOf } from '#sim';
 import { lastTwo, settledRun, until } from '#testkit/sim/run';
 import { leadersOf } from '../frame/election.ts';
 import { progressTable } from './progress.ts';
@@ -12,8 +13,7 @@ test('a leader’s table has a row for every follower, with match never beyond w
   expect(table?.stale).toBe(false);
   for (const row of table?.rows ?? []) {
     expect(row.match).toBeLessThan(row.next);
-    expect(row.matchAt).toBeLessThanOrEqual(row.sentAt);
-    expect(row.sentAt).toBeLessThanOrEqual(1);
+    expect(row.next - 1).toBeLessThanOrEqual(lastIndexOf(node.log));
   }
 });
 

@@ -1,11 +1,11 @@
 /**
- * What a leader believes of each peer (thesis 10.2, etcd's Progress): the numbers of the match-to-next rail, what is on the way, and which
+ * What a leader believes of each peer (thesis 10.2, etcd's Progress): its match and next indexes, what is on the way, and which
  * edge between Probe, Replicate and Snapshot this event took.
  */
 
 import type { EntryId, Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, NodeView } from '#sim';
-import { DEFAULT_SETUP, lastIndexOf, nodeOf } from '#sim';
+import { DEFAULT_SETUP, nodeOf } from '#sim';
 import { partOf } from '../drawing/part.ts';
 import { leaderForecast } from '../network/forecast.ts';
 
@@ -23,10 +23,6 @@ export interface ProgressRow {
   readonly inflight: number;
   readonly full: boolean;
   readonly pendingSnapshot: Index;
-  /** Places on the rail, 0..1 of the leader's log: how far it is known to match, how far it has been sent, what the pending snapshot covers. */
-  readonly matchAt: number;
-  readonly sentAt: number;
-  readonly snapshotAt: number;
   /** How far (0..1) a snapshot is on its way; undefined: none is. */
   readonly sending: number | undefined;
   /** The rejection that this event has brought from it: no entry at `index`; try behind `hint`. */
@@ -37,8 +33,6 @@ export interface ProgressRow {
 
 export interface ProgressTable {
   readonly leader: NodeView;
-  readonly last: Index;
-  readonly commitAt: number;
   readonly rows: readonly ProgressRow[];
   /** True when a leader of a higher term is up: this one does not know yet. */
   readonly stale: boolean;
@@ -77,16 +71,11 @@ export function progressTable(
   setup: ClusterSetup = DEFAULT_SETUP,
 ): ProgressTable | undefined {
   if (node.health !== 'up' || node.state !== 'StateLeader') return undefined;
-  const last = lastIndexOf(node.log);
-  const start = node.log.snapshot.index;
-  const rail = (index: Index) => partOf(index, start, Math.max(last, start + 1));
   const before = nodeOf(previous?.nodes, node.id);
-  const rows = node.progress.filter((progress) => progress.id !== node.id).map((progress) => rowOf(frame, node, progress, before, rail));
+  const rows = node.progress.filter((progress) => progress.id !== node.id).map((progress) => rowOf(frame, node, progress, before));
   const stale = frame.nodes.some((other) => other.health === 'up' && other.state === 'StateLeader' && other.term > node.term);
   return {
     leader: node,
-    last,
-    commitAt: rail(node.commit),
     rows,
     stale,
     cutOff: leaderForecast(frame, setup, node) === 'cannot-commit',
@@ -94,13 +83,7 @@ export function progressTable(
   };
 }
 
-function rowOf(
-  frame: Frame,
-  leader: NodeView,
-  progress: ProgressView,
-  before: NodeView | undefined,
-  rail: (index: Index) => number,
-): ProgressRow {
+function rowOf(frame: Frame, leader: NodeView, progress: ProgressView, before: NodeView | undefined): ProgressRow {
   const { id, state, match, next, pendingSnapshot } = progress;
   const was = before?.state === 'StateLeader' && before.term === leader.term ? before.progress.find((each) => each.id === id) : undefined;
   return {
@@ -114,9 +97,6 @@ function rowOf(
     inflight: progress.inflight,
     full: progress.inflightFull,
     pendingSnapshot,
-    matchAt: rail(match),
-    sentAt: rail(next - 1),
-    snapshotAt: rail(pendingSnapshot),
     sending: sendingOf(frame, leader.id, id),
     rejected: rejectedOf(frame, leader.id, id),
     from: was === undefined || was.state === state ? undefined : was.state,

@@ -16,17 +16,16 @@ export function fitting(wordings: readonly string[], room: number): string {
   return wordings.find((each) => lettersOf(each) <= room) ?? wordings.at(-1) ?? '';
 }
 
-/** Lists the members of a configuration, such as `1 2 3 + 3 4 5`, from the longest wording to the shortest. */
+/** Lists the members of a configuration, such as `1 2 3 + 3 4 5`, from the longest wording to the shortest. Only the first names learners. */
 export function memberWordings({ marks }: Catalogue, { voters, votersOutgoing, learners }: ConfState): readonly string[] {
   if (voters.length === 0) return [marks.noMembers];
   const sets = [votersOutgoing, voters].filter(({ length }) => length > 0);
   const spaced = sets.map((ids) => ids.join(' ')).join(' + ');
-  const withLearners = (members: string, gap: string): string => (learners.length === 0 ? members : `${members} L${learners.join(gap)}`);
-  const hasSingleDigits = [...sets.flat(), ...learners].every((id) => id < 10);
+  const hasSingleDigits = sets.flat().every((id) => id < 10);
   return [
     learners.length === 0 ? spaced : `${spaced}, ${marks.learners(learners)}`,
-    withLearners(spaced, ' '),
-    hasSingleDigits ? withLearners(sets.map((ids) => ids.join('')).join('+'), '') : marks.voterCount(new Set(sets.flat()).size),
+    spaced,
+    hasSingleDigits ? sets.map((ids) => ids.join('')).join('+') : marks.voterCount(new Set(sets.flat()).size),
   ];
 }
 
@@ -36,6 +35,7 @@ function changeWordings(text: Catalogue, entry: Entry, conf: ConfState): readonl
   const members = memberWordings(text, conf);
   if (conf.votersOutgoing.length > 0) return [...members.map(words.jointOf), words.joint];
   const [change, ...others] = changesIn(entry) ?? [];
+  if (change === undefined && conf.learners.length > 0) return [words.leaveJoint, text.stage.cell.config];
   if (change === undefined || others.length > 0) return members;
   const id = change.nodeId;
   switch (change.type) {

@@ -23,7 +23,7 @@ export interface LogContent {
   readonly snapshotColumns?: number | undefined;
   /** The columns of tags that the run needs, with the width of their texts at 12 pixels. */
   readonly tags: Partial<Record<TagColumn, number>>;
-  /** `reserved`: the columns of numbers have room of their own. `spare`: they may only replace empty slots. */
+  /** `reserved`: the commit index has a column of its own. `spare`: columns for commit, next and match may replace empty slots. */
   readonly numbers?: 'reserved' | 'spare' | undefined;
   readonly highestTerm: number;
   readonly lastIndex: number;
@@ -145,7 +145,7 @@ const SCROLLBAR = 10;
 /** The width of a snapshot's block with room for its text. */
 const SNAPSHOT = 76;
 /** The width that each column at the end of a row must leave to the entries. */
-const MIN_ENTRIES = { values: 56, members: 100, state: 170, numbers: 200 };
+const MIN_ENTRIES = { values: 56, members: 100, state: 170 };
 /** The lowest row. Logs that are lower still scroll. */
 const MIN_ROW = 16;
 const READABLE_ROW = 20;
@@ -359,7 +359,8 @@ function fixedColumns(width: number, { cell }: RowSizes, content: LogContent): F
     tags[column] = clamp(room, 40, wanted);
     free -= tags[column];
   }
-  const numbers = content.numbers === 'reserved' ? numbersWithin(free - MIN_ENTRIES.numbers) : [];
+  const hasCommit = content.numbers === 'reserved' && free - MIN_ENTRIES.state >= NUMBER_COLUMN;
+  const numbers: FixedColumns['numbers'] = hasCommit ? ['commit'] : [];
   free -= numbers.length * NUMBER_COLUMN;
   const hasSnapshots = content.snapshotColumns === 0 && free >= SNAPSHOT + MIN_ENTRIES.values + END_GAP;
   return { names, snapshots: hasSnapshots ? SNAPSHOT : 0, stats: width - names - free, isCompact, tags, tagFont, numbers };

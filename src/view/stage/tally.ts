@@ -77,9 +77,7 @@ function isSavingVote({ of, pending }: Majority, { have }: Half): boolean {
 
 function countText(majority: Majority, half: Half & { readonly name: string }, text: Catalogue): string {
   const { of, index } = majority;
-  // The logs may show copies that the leader has not heard of yet.
-  const counted = of === 'copies' ? text.marks.knownCopies : text.marks.counted[of];
-  const count = isSavingVote(majority, half) ? text.marks.savingVote : counted(half.have.length, index);
+  const count = isSavingVote(majority, half) ? text.marks.savingVote : text.marks.counted[of](half.have.length, index);
   return text.marks.tally(half.name, count, neededText(half, text));
 }
 

@@ -171,6 +171,12 @@ test.each([
   );
 });
 
+test('an entry that leaves a joint configuration with a learner is named in words', () => {
+  const entry = { term: 1, index: 5, type: 'EntryConfChangeV2', data: undefined };
+  const history = { configurationOf: () => ({ voters: [1, 3, 4], votersOutgoing: [], learners: [2] }) };
+  expect([14, 6].map((room) => entryLabel(EN, entry, history, room))).toEqual(['leave joint', 'config']);
+});
+
 test('a change of progress is marked with its cause, also without a scene', () => {
   const { run } = presetRun('flow-control');
   const state = marksOf(stepAt({ ...run, scenes: [] }, 56).marks, 'tag', 3).find(({ column }) => column === 'state');

@@ -47,10 +47,10 @@ test('a scene at a key event adds its sentence and marks its subject', () => {
   expect(marksOf(step.marks, 'halo')).toMatchObject([{ node: 1 }]);
 });
 
-test('a scene at a routine event marks nothing, and says how much time has passed', () => {
+test('a scene at a routine event marks nothing, and has only its own text', () => {
   const steps = stepsOf(['when agreed: wait', 'after 900ms: beat "Idle": A note.'], FIRST);
   expect(steps.filter(({ kind, frame }) => kind === 'routine' && frame.event.type === 'timer')).toHaveLength(1);
-  expect(textOf(steps.at(-1))).toMatch(/^Idle A note\. Since step \d+: 8\d\d.* ms, with only heartbeats\.$/);
+  expect(textOf(steps.at(-1))).toBe('Idle A note.');
   expect(steps.at(-1).marks.filter(({ isTransient }) => isTransient)).toEqual([]);
 });
 

@@ -36,7 +36,7 @@ export interface StepSentences {
   readonly reason?: Sentence | undefined;
   /** At a scene, the sentence of its event if that is a key event. At an outcome, the sentence of the last event. */
   readonly event?: Sentence | undefined;
-  /** The time and the events that the step buttons skip on their way here; in manual mode, what the user can do next. */
+  /** The time and the events that the step buttons skip on their way here, except at a scene; in manual mode, what the user can do next. */
   readonly skipped?: string | undefined;
   /** Set at an outcome. If it has lines, they include `reason` and `event`. */
   readonly outcome?: OutcomeText | undefined;
@@ -132,7 +132,7 @@ function sentencesOf(
   const optional = (sentence: string | undefined): Sentence | undefined => (sentence ? sentenceOf(sentence) : undefined);
   if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
   const eventText = isDetailed || !scene.note ? sentences({ text }, headline, own.reason) : headline;
-  return { headline: sentenceOf(scene.name), reason: optional(scene.note), event: event && optional(eventText), skipped };
+  return { headline: sentenceOf(scene.name), reason: optional(scene.note), event: event && optional(eventText) };
 }
 
 function skippedText(run: NarratedRun, { number, time, regions }: Frame, { story, screen }: Catalogue): string | undefined {

@@ -83,12 +83,16 @@ function disk(node: NodeView, now: VirtualTime, { textView: words, screen }: Cat
   return [{ text: words.disk(last.index, term, vote), lines }, { text: words.values([...node.pairs]) }];
 }
 
-function beliefs(node: NodeView, { algorithm }: ClusterSetup, { textView: words, followerProgress }: Catalogue): readonly TextLine[] {
+function beliefs(
+  node: NodeView,
+  { algorithm }: ClusterSetup,
+  { textView: words, followerProgress, views }: Catalogue,
+): readonly TextLine[] {
   const others = node.progress.filter(({ id }) => id !== node.id);
   if (node.state !== 'StateLeader' || node.health !== 'up' || others.length === 0) return [];
   const lines = others.map(({ id, state, match, next, paused, recentActive }) => {
     const more = [...(paused ? [followerProgress.paused] : []), ...(recentActive ? [] : [followerProgress.inactive])];
-    return { text: words.believed(id, algorithm === undefined ? followerProgress.state[state] : undefined, match, next, more.join(', ')) };
+    return { text: words.believed(id, algorithm === undefined ? views.logs.states[state] : undefined, match, next, more.join(', ')) };
   });
   return [{ text: words.believes, lines }];
 }

@@ -1,6 +1,8 @@
 /** The checked properties: a chip that says whether all hold, and the list of them. */
 
-import { propertyLabel, violatesSafety } from '#view/step';
+import type { Violation } from '#sim';
+import { violatesSafety } from '#view/step';
+import type { Catalogue } from '#view/text';
 import { Icon } from '../../controls/icon.tsx';
 import { Menu } from '../../controls/menu.tsx';
 import { useSetup, useText } from '../../session-context.tsx';
@@ -9,6 +11,13 @@ import { useIsDesktop, useIsNarrow } from '../../state/layout.ts';
 import { useShownFrame } from '../../state/shown-frame.ts';
 import { SafetyList } from './safety-list.tsx';
 import styles from './top-bar.module.css';
+
+/** Readers know the safety properties by name. For a liveness property, the chip says what has happened instead. */
+function violationText({ screen, story }: Catalogue, violation: Violation): string {
+  const name = screen.property[violation.property];
+  if (violatesSafety(violation)) return screen.top.violated(name);
+  return screen.top.ofLiveness(story.headline.violation(violation.property, name));
+}
 
 export function SafetyMenu() {
   const text = useText();
@@ -24,9 +33,8 @@ export function SafetyMenu() {
   if (isCompared) return null;
   // A program can fail its check without violating a property. "No violation" beside that failure would mislead.
   if (first === undefined && setup.code?.verdict !== undefined) return null;
-  const state =
-    first === undefined ? screen.top.safe : text.trouble.chip(screen.top.violated(propertyLabel(text, first.property)), first.expected);
-  const chip = broken === 0 ? state : screen.top.rulesBroken(state, broken);
+  const withoutViolation = broken === 0 ? screen.top.safe : screen.top.safeDespite(broken);
+  const chip = first === undefined ? withoutViolation : text.trouble.chip(violationText(text, first), first.expected);
   const verdict = first === undefined ? screen.top.safe : screen.top.unsafe;
   return (
     <Menu

@@ -5,13 +5,14 @@ import type { NodeId } from '#raft';
 import { leadersOf } from '#view/frame';
 import type { ProgressRow, ProgressTable } from '#view/inspector';
 import { progressTable } from '#view/inspector';
+import type { Catalogue } from '#view/text';
 import { EtcdOnly } from '../../controls/etcd-only.tsx';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { WindowSlots } from '../../stage/log/row-end.tsx';
 import { useShownFrame } from '../../state/shown-frame.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import styles from './panels.module.css';
 import { ProgressMachine } from './progress-machine.tsx';
-import { ProgressRail } from './progress-rail.tsx';
 import { useScrollOnRequest } from './scroll-on-request.ts';
 
 /** Renders nothing unless the node is a leader. */
@@ -25,7 +26,6 @@ export function FollowerProgress({ node }: { readonly node: NodeId }): ReactNode
 
 function LeaderTable({ table }: { readonly table: ProgressTable }) {
   const { followerProgress: words, stage } = useText();
-  const { columns } = words;
   const section = useScrollOnRequest('leader');
   const title = words.of(table.leader.id);
   return (
@@ -37,23 +37,9 @@ function LeaderTable({ table }: { readonly table: ProgressTable }) {
         <ProgressMachine table={table} />
       </EtcdOnly>
       <table className={styles.table}>
-        <thead>
-          <tr>
-            <th scope="col">{columns.node}</th>
-            <EtcdOnly>
-              <th scope="col">{columns.state}</th>
-            </EtcdOnly>
-            <th scope="col">{columns.match}</th>
-            <th scope="col">{columns.next}</th>
-            <th scope="col">{columns.rail}</th>
-            <EtcdOnly>
-              <th scope="col">{columns.inflight}</th>
-            </EtcdOnly>
-          </tr>
-        </thead>
         <tbody>
           {table.rows.map((row) => (
-            <BeliefRow key={row.id} row={row} table={table} />
+            <FollowerRow key={row.id} row={row} leader={table.leader.id} />
           ))}
         </tbody>
       </table>
@@ -61,84 +47,55 @@ function LeaderTable({ table }: { readonly table: ProgressTable }) {
   );
 }
 
-const SIGNS = { StateProbe: '?', StateReplicate: '▶▶', StateSnapshot: '▣' } as const;
-
-function BeliefRow({ row, table }: { readonly row: ProgressRow; readonly table: ProgressTable }) {
-  const { followerProgress: words } = useText();
-  const { progress } = useText().stage;
+/** Uses the words of the logs' progress column, and adds the details that the column has no room for. */
+function FollowerRow({ row, leader }: { readonly row: ProgressRow; readonly leader: NodeId }): ReactNode {
+  const text = useText();
+  const { marks, views, stage } = text;
   const session = useSession();
+  const { maxInflightMsgs } = useSetup();
   const selected = useSessionState(({ selection }) => selection?.type === 'node' && selection.node === row.id);
-  const notes = [
-    row.paused && row.state !== 'StateSnapshot' ? (row.full ? progress.full : progress.paused) : '',
-    row.active ? '' : words.inactive,
-    row.learner ? words.learner : '',
-    row.sending === undefined ? '' : progress.sending(Math.round(row.sending * 100)),
-  ].filter((note) => note !== '');
+  const { id, state, rejected } = row;
   return (
-    <>
-      <tr data-selected={selected} data-changed={row.from !== undefined}>
-        <th scope="row" className="number">
-          <button type="button" className={styles.role} onClick={() => session.select({ type: 'node', node: row.id })}>
-            {row.id}
-          </button>
-        </th>
+    <tr data-selected={selected}>
+      <th scope="row" className="number">
+        <button type="button" className={styles.role} onClick={() => session.select({ type: 'node', node: id })}>
+          {id}
+        </button>
+      </th>
+      <td>
         <EtcdOnly>
-          <td>
-            <span className={styles.belief_state} data-state={row.state}>
-              <span aria-hidden="true">{SIGNS[row.state]} </span>
-              {row.state === 'StateSnapshot' ? words.sending(row.pendingSnapshot) : words.state[row.state]}
-            </span>
-            {notes.length > 0 && <span className={styles.note}>{notes.join(', ')}</span>}
-          </td>
+          <strong className={styles.progressState}>
+            {row.full && <WindowSlots used={row.inflight} size={maxInflightMsgs} />}
+            {views.logs.states[state]}
+          </strong>{' '}
         </EtcdOnly>
-        <td className="number">{row.match}</td>
-        <td className="number">{row.next}</td>
-        <td>
-          <ProgressRail row={row} commit={table.commitAt} name={words.rail(row.match, row.next, table.last)} />
-        </td>
+        {marks.matchAndNext(row.match, row.next)}
         <EtcdOnly>
-          <td>
-            <Inflights row={row} />
-          </td>
+          <span className={styles.note}>{notesOn(text, row, maxInflightMsgs).join(' · ')}</span>
         </EtcdOnly>
-      </tr>
-      {(row.paused || !row.active) && (
-        <tr data-continues>
-          <td />
-          <td colSpan={5}>
-            <WhyNotButton question={{ type: 'not-sending', node: table.leader.id, to: row.id }} />
-          </td>
-        </tr>
-      )}
-      {row.rejected !== undefined && (
-        <tr data-continues>
-          <td colSpan={6}>
-            <span className={styles.note}>
-              {progress.rejected(row.id, row.rejected.index, row.rejected.hint.index, row.rejected.hint.term, row.next)}
-            </span>
-          </td>
-        </tr>
-      )}
-    </>
+        {rejected !== undefined && (
+          <span className={styles.note}>
+            {stage.progress.rejected(id, rejected.index, rejected.hint.index, rejected.hint.term, row.next)}
+          </span>
+        )}
+        {(row.paused || !row.active) && (
+          <div>
+            <WhyNotButton question={{ type: 'not-sending', node: leader, to: id }} />
+          </div>
+        )}
+      </td>
+    </tr>
   );
 }
 
-/** Most blocks that are drawn; a larger window is a number. */
-const BLOCKS = 8;
-
-function Inflights({ row }: { readonly row: ProgressRow }) {
-  const { followerProgress: words } = useText();
-  const all = useSetup().maxInflightMsgs;
-  if (row.state === 'StateSnapshot') return <span aria-hidden="true">–</span>;
-  return (
-    <span className={styles.inflight} data-full={row.full}>
-      <span className={styles.window} aria-hidden="true">
-        {Array.from({ length: Math.min(BLOCKS, all) }, (_, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: places of a window have no other name.
-          <i key={i} data-used={i < row.inflight} />
-        ))}
-      </span>
-      <span className="number">{words.inflightOf(row.inflight, all)}</span>
-    </span>
-  );
+function notesOn({ followerProgress: words, marks, stage }: Catalogue, row: ProgressRow, windowSize: number): readonly string[] {
+  const notes = [
+    row.paused && marks.paused[row.state],
+    row.inflight > 0 && words.inFlight(row.inflight, windowSize),
+    row.state === 'StateSnapshot' && words.sending(row.pendingSnapshot),
+    row.sending !== undefined && stage.progress.sending(Math.round(row.sending * 100)),
+    !row.active && words.inactive,
+    row.learner && words.learner,
+  ];
+  return notes.filter((note) => note !== false);
 }

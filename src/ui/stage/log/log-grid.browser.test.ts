@@ -62,8 +62,8 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
         }
         const leader = leaderOf(frame);
         const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
-        drawn.push([...rows[i].lastElementChild.children].slice(0, 3).map(({ textContent }) => textContent));
-        own.push([`${node.commit}`, `${progress?.next ?? ''}`, `${progress?.match ?? ''}`]);
+        drawn.push([rows[i].lastElementChild.firstElementChild.textContent, rows[i].querySelector('[data-part="progress"]')?.textContent]);
+        own.push([`${node.commit}`, progress && `match ${progress.match} · next ${progress.next}`]);
         if (progress !== undefined) seen.progress += 1;
       }
       expect(drawn, `seed ${seed}, frame ${frame.number}`).toEqual(own);

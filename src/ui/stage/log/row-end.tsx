@@ -60,7 +60,7 @@ export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly line
 /** The most slots of a window that are drawn. */
 const MOST_SLOTS = 8;
 
-function WindowSlots({ used, size }: NonNullable<MarkOf<'tag'>['window']>): ReactNode {
+export function WindowSlots({ used, size }: NonNullable<MarkOf<'tag'>['window']>): ReactNode {
   return (
     <span className={styles.window} data-part="window">
       {Array.from({ length: Math.min(size, MOST_SLOTS) }, (_, slot) => (
@@ -148,8 +148,9 @@ export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
         if (column === 'state') return <Progress key={column} {...{ tag, progress, geometry }} />;
         const shown =
           hasTwoLines(geometry) || lines.length < 2 ? lines : [`${tag?.brief?.(text)[0] ?? lines[0]}${column === 'values' ? '…' : ''}`];
+        const isEnlarged = column === 'members' && shown.length === 1;
         return (
-          <span key={column} style={{ width: tags[column], fontSize: column === 'members' ? membersFont(geometry) : undefined }}>
+          <span key={column} style={{ width: tags[column], fontSize: isEnlarged ? membersFont(geometry) : undefined }}>
             {tag && <Tag tag={tag} lines={shown} />}
           </span>
         );
@@ -185,10 +186,12 @@ function Progress({ tag, progress, geometry }: ProgressProps): ReactNode {
   const numbers = wordings.slice(0, tag === undefined ? 2 : 1).find(fits);
   const joined = states.join(', ');
   const joinsStates = numbers !== undefined && mostLines === 2 && tag?.window === undefined && fits(joined);
-  const lines = joinsStates && tag ? [joined] : states.slice(0, mostLines);
+  // With More detail, which adds the column of commit indexes, the numbers matter more than a state's reason.
+  const keepsNumbers = numbers !== undefined && geometry.numbers.length > 0 && (mostLines > 1 || tag?.tone === undefined);
+  const lines = joinsStates && tag ? [joined] : states.slice(0, keepsNumbers ? mostLines - 1 : mostLines);
   return (
     <span className={styles.progress} style={{ width }} data-wide={width >= LONG_TITLE_FROM}>
-      {tag && <Tag tag={tag} lines={lines} />}
+      {tag && lines.length > 0 && <Tag tag={tag} lines={lines} />}
       {numbers !== undefined && lines.length < mostLines && <span data-part="progress">{numbers}</span>}
     </span>
   );

@@ -1,7 +1,7 @@
 /** The marks within a log row: the leader's progress, an arriving AppendEntries, and the snapshot. */
 
 import type { ReactNode } from 'react';
-import type { Index } from '#raft';
+import type { Index, Term } from '#raft';
 import type { History } from '#sim';
 import { letterWidth } from '#view/drawing';
 import {
@@ -141,38 +141,44 @@ function Request({ mark, grid, history, hasName }: CheckProps): ReactNode {
   const { leader, prevLogIndex, prevLogTerm, entries = [] } = mark.check;
   const { geometry, view } = grid;
   const shown = entries.filter(({ index }) => isInSight(grid, index));
-  const cells = [
-    ...(isInSight(grid, prevLogIndex) ? [{ index: prevLogIndex, term: prevLogTerm, label: text.marks.previous }] : []),
-    ...shown.map((entry) => ({ ...entry, label: entryLabel(text, entry, history, geometry.letters) })),
-  ];
-  if (cells.length === 0) return null;
-  const whole = spanOf(grid, cells[0]?.index ?? 0, cells.at(-1)?.index ?? 0);
+  const hasPrevious = isInSight(grid, prevLogIndex);
+  if (!hasPrevious && shown.length === 0) return null;
+  const whole = spanOf(grid, hasPrevious ? prevLogIndex : (shown[0]?.index ?? 0), shown.at(-1)?.index ?? prevLogIndex);
   const fontSize = Math.min(laneFont(geometry), Math.max(12, geometry.fontSize - 3));
+  const fitsCell = (words: string, index: Index): boolean => codeWidth(words, fontSize) + 2 < spanOf(grid, index, index).width;
+  const fitsBefore = (words: string): boolean => textWidth(words, fontSize) + 10 < whole.left - view.left - geometry.names;
+  const roomAfter = Math.min(geometry.width, view.left + view.width) - whole.left - whole.width;
+  // The word "previous" stands in the cell of the previous entry, or else in front of it.
+  const previousTerm = `t${prevLogTerm}`;
+  const namedTerm = `${text.marks.previous} ${previousTerm}`;
+  const previousText = [namedTerm, previousTerm].find((words) => fitsCell(words, prevLogIndex));
+  const hasPrefix = hasName && hasPrevious && previousText !== namedTerm && fitsBefore(text.marks.previous);
   const name = text.marks.requestFrom(text.messageName('MsgApp'), leader);
-  const needed = textWidth(name, fontSize) + 10;
-  const side =
-    whole.left - view.left - geometry.names > needed
-      ? 'before'
-      : Math.min(geometry.width, view.left + view.width) - whole.left - whole.width > needed
-        ? 'after'
-        : undefined;
+  const side = !hasPrefix && fitsBefore(name) ? 'before' : roomAfter > textWidth(name, fontSize) + 10 ? 'after' : undefined;
+  const cell = (index: Index, term: Term, label: string, termName?: string): ReactNode => {
+    const { left, width } = spanOf(grid, index, index);
+    return (
+      width > 0 && (
+        <EntryCellView
+          key={index}
+          form="line"
+          cell={{ term, label: fitsCell(`t${term} ${label}`, index) ? label : '', state: 'stored' }}
+          termName={termName}
+          style={{ left: left - whole.left, width }}
+          data-previous={index === prevLogIndex}
+        />
+      )
+    );
+  };
   return (
     <span className={styles.request} style={{ ...whole, fontSize }} title={`${name} · ${mark.describe(text)}`} aria-hidden="true">
-      {cells.map(({ index, term, label }) => {
-        const { left, width } = spanOf(grid, index, index);
-        const words = codeWidth(`t${term} ${label}`, fontSize) + 2 < width ? label : '';
-        return (
-          width > 0 && (
-            <EntryCellView
-              key={index}
-              form="line"
-              cell={{ term, label: words, state: 'stored' }}
-              style={{ left: left - whole.left, width }}
-              data-previous={index === prevLogIndex}
-            />
-          )
-        );
-      })}
+      {hasPrevious && cell(prevLogIndex, prevLogTerm, '', previousText)}
+      {shown.map((entry) => cell(entry.index, entry.term, entryLabel(text, entry, history, geometry.letters)))}
+      {hasPrefix && (
+        <em data-side="prefix" data-topic="terms">
+          {text.marks.previous}
+        </em>
+      )}
       {hasName && side !== undefined && <em data-side={side}>{name}</em>}
     </span>
   );

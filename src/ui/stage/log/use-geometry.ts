@@ -82,14 +82,15 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
-  const hasNumbers = box.width >= PROGRESS_FROM[isLaboratory ? 'laboratory' : 'other'] && !isDetailed && setup.logs === undefined;
+  const isWide = box.width >= PROGRESS_FROM[isLaboratory || isDetailed ? 'laboratory' : 'other'];
+  const hasNumbers = isWide && (isDetailed || setup.logs === undefined);
   const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? stateWidth(step, box) : TAG_WIDTH.match;
   const hasProgress =
     slide === undefined &&
     (story === undefined || wantsNumbers) &&
     !showsViolation &&
     !hidden.includes('progress') &&
-    (hasStates || (isLaboratory && !isDetailed));
+    (hasStates || isLaboratory || (isDetailed && place === 'main'));
   return logGeometry(place, box, {
     rowSizes: plan?.sizes,
     hasHeads,

@@ -119,11 +119,9 @@ function snapshotMarks({ text }: Context, { frame, after }: NodeChange): readonl
 function configurationMarks({ text }: Context, { before, after }: NodeChange): readonly Mark[] {
   if (before.conf === after.conf || !isLeader(before) || after.health !== 'up') return [];
   const [old] = memberWordings(text, before.conf);
-  const [long = '', short = ''] = memberWordings(text, after.conf);
+  const [long = ''] = memberWordings(text, after.conf);
   if (old === long) return [];
-  const name = (members: string): string => `${text.marks.columns.members} ${members}`;
+  const name = `${text.marks.columns.members} ${long}`;
   const isCounted = after.conf.voters.length > 9;
-  return [
-    { type: 'word', text: isCounted ? text.marks.voterCount(after.conf.voters.length) : name(short), tone: 'plain', says: name(long) },
-  ];
+  return [{ type: 'word', text: isCounted ? text.marks.voterCount(after.conf.voters.length) : name, tone: 'plain', says: name }];
 }

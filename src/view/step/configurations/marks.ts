@@ -3,6 +3,7 @@
 import type { ConfState } from '#raft';
 import { hasChangeAfter, leaderOf, type NodeView, nodeOf, roleOf } from '#sim';
 import { fitting, memberWordings } from '../../log/contents.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
 import { type Mark, note, tag } from '../mark.ts';
 import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
@@ -29,13 +30,21 @@ export function configurationMarks({ frame, event, scene, setup }: MarkContext):
   const isChanging = leader !== undefined && (leader.conf.votersOutgoing.length > 0 || hasChangeAfter(leader.log, leader.applied));
   if (changed === undefined && !isChanging && !running.some(differs) && !pointsAt(scene, 'members')) return notes;
   const tags = running.map(({ id, conf }) =>
-    tag(id, 'members', (text) => [fitting(memberWordings(text, conf), LETTERS)], {
+    tag(id, 'members', (text) => memberLines(text, conf), {
       tone: id === changed ? 'subject' : undefined,
       describe: (text) => text.marks.uses(id, memberWordings(text, conf)[0] ?? ''),
       legend: ({ marks }) => [marks.columns.members, marks.legend.membersMean],
     }),
   );
   return [...notes, ...tags];
+}
+
+/** Returns the voters, and a second line if there are learners. */
+function memberLines(text: Catalogue, conf: ConfState): readonly string[] {
+  const { learners } = conf;
+  const voters = fitting(memberWordings(text, { ...conf, learners: [] }), LETTERS);
+  if (learners.length === 0) return [voters];
+  return [voters, learners.length === 1 ? text.marks.learners(learners) : text.marks.learnerCount(learners.length)];
 }
 
 /** Every step compares the configurations of all nodes, and they rarely change. */

@@ -10,14 +10,13 @@ export const MARKS_EN = {
   counted: {
     votes: (count: number) => `${count} ${count === 1 ? 'vote' : 'votes'}`,
     'pre-votes': (count: number) => `${count} ${count === 1 ? 'pre-vote' : 'pre-votes'}`,
-    copies: (count: number, index: Index) => `entry ${index}: ${count} known`,
+    copies: (count: number, index: Index) => `entry ${index}: ${counted(count, 'known copy', 'known copies')}`,
     confirmations: (count: number) => `still leader? ${count} yes`,
     contacts: (count: number) => `${count} active`,
   },
   /** The name of a tally, for where its count has no room. */
   entry: (index: Index) => `entry ${index}`,
   subjects: { votes: 'votes', 'pre-votes': 'pre-votes', confirmations: 'read', contacts: 'active' },
-  knownCopies: (count: number, index: Index) => `entry ${index}: ${count} known ${count === 1 ? 'copy' : 'copies'}`,
   /** The tally under the logs. Its `counts` replace the `sentences` where those have no room. */
   largeTally: {
     sentences: {
@@ -79,7 +78,7 @@ export const MARKS_EN = {
   indexes: (first: number, sign: string, second: number) => `index ${first} ${sign} ${second}`,
   comparison: (candidate: NodeId, voter: NodeId, what: string) =>
     `The last entries of nodes ${candidate} and ${voter} are compared: ${what}.`,
-  previous: 'previous',
+  previous: 'previous:',
   requestFrom: (name: string, node: NodeId) => `${name} from ${node}`,
   noEntry: (index: Index) => `no entry ${index}`,
   paused: { StateProbe: 'awaits reply', StateReplicate: 'window full', StateSnapshot: 'awaits result' },
@@ -106,6 +105,7 @@ export const MARKS_EN = {
     remove: (node: NodeId) => `remove ${node}`,
     removeBrief: (node: NodeId) => `rm ${node}`,
     joint: 'joint',
+    leaveJoint: 'leave joint',
     jointOf: (members: string) => `joint ${members}`,
   },
   match: (match: Index) => `match ${match}`,
@@ -119,6 +119,7 @@ export const MARKS_EN = {
   uses: (node: NodeId, what: string) => `Node ${node} uses the configuration ${what}`,
   noMembers: 'none yet',
   learners: (ids: readonly NodeId[]) => `${ids.length === 1 ? 'learner' : 'learners'} ${ids.join(' ')}`,
+  learnerCount: (count: number): string => `${count} learners`,
   voterCount: (count: number) => `${count} voters`,
   restarted: 'restarted',
   resumed: 'resumed',
@@ -175,7 +176,7 @@ export const MARKS_EN = {
       StateReplicate: 'The leader knows where their logs match, so it sends new entries without waiting for replies.',
       StateSnapshot: 'The leader has discarded entries that this follower needs, so it sends a snapshot instead.',
     },
-    membersMean: 'the voters of the configuration that the node uses; + joins old and new, L marks learners',
+    membersMean: 'the voters of the configuration that the node uses; + joins the old and the new voters',
   },
   lost: (node: NodeId, entries: string) => `Node ${node} has lost ${entries}.`,
   lostEntry: (index: Index, term: number, command: string) => `entry ${index} of term ${term}${command && ` (${command})`}`,

@@ -67,7 +67,7 @@ export const SCREEN_EN = {
     present: 'Present',
     seed: 'Seed',
     anotherSeed: 'Random seed',
-    rulesBroken: (state: string, rules: number) => `${state}, ${rules === 1 ? 'one rule' : `${rules} rules`} broken`,
+    safeDespite: (rules: number): string => `No violation yet, with ${rules === 1 ? 'one rule' : `${rules} rules`} broken`,
     safe: 'No violation',
     unsafe: 'Violation',
     violated: (property: string) => `Violated: ${property}`,

@@ -67,8 +67,6 @@ export const STAGE_EN = {
   },
   progress: {
     cutOff: 'This leader cannot reach a majority: new entries cannot be committed.',
-    paused: 'paused until the next reply',
-    full: 'paused: too many messages in flight',
     sending: (percent: number) => `sending, ${percent} %`,
     rejected: (id: NodeId, index: Index, last: Index, term: Term, next: Index) =>
       `${id}: rejected ${index}; hint ${last}${term > 0 ? ` @t${term}` : ''}. nextIndex is now ${next}.`,

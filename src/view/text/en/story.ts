@@ -26,6 +26,14 @@ const BROKEN: Partial<Record<PropertyName, string>> = {
   'one-vote': 'A node has voted twice in one term',
   'fresh-reads': 'A read is served at an outdated index',
   'exactly-once': 'A write has taken effect twice',
+  'pre-vote-binds-nobody': 'A pre-vote changed a term',
+  'timeouts-vary': 'An election timeout did not vary',
+  'quorum-heard': 'The leader did not step down',
+  'transfer-is-quiet': 'A write was accepted during a transfer',
+  'joint-is-left': 'Joint consensus did not end',
+  'answers-are-heeded': 'The leader did not resend entries',
+  'campaigns-after-split': 'No election followed a split',
+  'sleeps-complete': 'A region hibernated too early',
 };
 
 export const STORY_EN = {

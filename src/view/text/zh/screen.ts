@@ -172,7 +172,7 @@ export const SCREEN_ZH: Screen = {
     present: '演示',
     seed: '种子',
     anotherSeed: '随机种子',
-    rulesBroken: (state, rules) => `${state}，已破坏 ${rules} 条规则`,
+    safeDespite: (rules) => `已破坏 ${rules} 条规则，尚无违规`,
     unsafe: '有违规',
     safe: '无违规',
     violated: (property) => `违反：${property}`,

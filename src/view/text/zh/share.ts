@@ -6,7 +6,7 @@ import type { SHARE_EN } from '../en/share.ts';
 export const SHARE_ZH: Words<typeof SHARE_EN> = {
   title: '分享当前步骤',
   text: '该链接会打开同一次运行的同一步。',
-  lesson: { title: '分享本课程', text: '该链接会从头打开本课程，包含其中的场景和问题。', option: '打开整个课程，而不只是当前步骤' },
+  lesson: { title: '分享本课程', text: '该链接会从头打开本课程，包含其中的每一幕和每个问题。', option: '打开整个课程，而不只是当前步骤' },
   challenge: {
     title: '分享本挑战',
     text: '该链接会打开本挑战及其目标。链接中的命令会被重放，并按该目标检查。',

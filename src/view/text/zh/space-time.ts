@@ -44,7 +44,7 @@ export const SPACE_TIME_ZH: Words<typeof SPACE_TIME_EN> = {
     loss: (link, percent) => `${link} 丢包 ${percent}%`,
     link: (link) => `链路 ${link}`,
     drops: (link, messages) => `${link} 丢弃 ${messages}`,
-    holds: (link, messages) => `${link} 扣留 ${messages}`,
+    holds: (link, messages) => `${link} 暂缓投递 ${messages}`,
     newNode: '新节点',
     disk: (node, micros) => `磁盘 ${node} 耗时 ${short(micros)}`,
     everyLink: '所有链路',

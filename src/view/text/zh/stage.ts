@@ -61,8 +61,6 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
   },
   progress: {
     cutOff: '该领导者无法联系多数派：新条目无法提交。',
-    paused: '暂停，等待响应',
-    full: '暂停：传输中的消息过多',
     sending: (percent) => `发送中，${percent} %`,
     rejected: (id, index, last, term, next) =>
       `${id}：拒绝 ${index}；提示 ${last}${term > 0 ? ` @t${term}` : ''}。nextIndex 改为 ${next}。`,

@@ -18,6 +18,14 @@ const BROKEN: Partial<Record<PropertyName, string>> = {
   'one-vote': '一个节点在同一任期投了两次票',
   'fresh-reads': '读请求使用了过时的索引',
   'exactly-once': '一次写入生效了两次',
+  'pre-vote-binds-nobody': '预投票改变了任期',
+  'timeouts-vary': '选举超时没有随机变化',
+  'quorum-heard': '领导者没有退位',
+  'transfer-is-quiet': '转移领导权期间接受了写入',
+  'joint-is-left': '联合共识没有结束',
+  'answers-are-heeded': '领导者没有重发条目',
+  'campaigns-after-split': '分裂之后没有立即选举',
+  'sleeps-complete': 'Region 过早休眠',
 };
 
 export const STORY_ZH: Words<typeof STORY_EN> = {

@@ -27,7 +27,7 @@ export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
     lost: (name) => `${name}，丢失`,
     delivered: (name) => `${name}，已送达`,
     rejected: (name) => `${name}：拒绝`,
-    held: (name) => `${name}，被扣留`,
+    held: (name) => `${name}，暂缓投递`,
     waiting: (name) => `${name}，等待中`,
     ignored: (name) => `${name}，被忽略`,
   },

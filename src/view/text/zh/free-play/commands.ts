@@ -14,7 +14,7 @@ export const COMMANDS_ZH: Words<typeof COMMANDS_EN> = {
   onMessage: {
     deliver: (message) => `投递 ${message}`,
     drop: (message) => `丢弃 ${message}`,
-    hold: (message) => `扣留 ${message}`,
+    hold: (message) => `暂缓投递 ${message}`,
     release: (message) => `放行 ${message}`,
     delay: (message) => `延迟 ${message}`,
     duplicate: (message) => `复制 ${message}`,
