@@ -56,6 +56,7 @@ test('on a phone, the figure of raftexample fits the window, and its curl line i
   await page.goto('./#learn?chapter=transport');
   const figure = page.locator('[data-figure="inside-raftexample"]');
   await figure.getByRole('button', { name: 'Start' }).click();
+  await figure.getByRole('button', { name: 'Next' }).click();
   await expect(figure.locator('[data-live] code')).toContainText('curl');
   await expect(figure.locator('[data-live] textarea')).toHaveCount(0);
   await expect(figure.locator('[data-live] svg').getByText('On disk')).toBeInViewport({ ratio: 0.99 });

@@ -25,7 +25,7 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
   await inside(page).focus();
 
   const seen: string[] = [];
-  for (let press = 0; press < 40 && !seen.at(-1)?.startsWith('13d'); press += 1) {
+  for (let press = 0; press < 40; press += 1) {
     await expect(steps(page)).toContainText(/Step \d+[a-z]? of 13/);
     const what = await narration(page).getByRole('heading').textContent();
     const [, step] = /Step (\d+[a-z]?) of 13/.exec((await steps(page).textContent()) ?? '') ?? [];
@@ -34,6 +34,7 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
     await expect(narration(page).getByRole('status')).toContainText(what);
     await expect(narration(page).getByText(`Inside node ${node}`)).toBeVisible();
     await expect(narration(page)).not.toContainText(/Scene \d/);
+    if (step === '13d') break;
     await page.keyboard.press('ArrowRight');
     await expect(narration(page).getByRole('heading')).not.toHaveText(what ?? '');
     await cluster.settled();
