@@ -7,10 +7,12 @@ const STOP_WORDS = new Set(
     'a an and are as at be because been before but by can cannot could did do does doesn don for from happen happens has have how if in ' +
     'into is isn it its just me must my necessary need needed needs not of on only or raft require required rule s should shouldn so t ' +
     'than that the their them then there they this to use uses was we what when where which who why will with without would you ' +
-    'about actually algorithm also always anyway correctly each exactly explain i mean means protocol really scenario still vs work works'
+    'about actually algorithm also always anyway between correctly each exactly explain forever i mean means protocol really scenario ' +
+    'still vs work works'
   ).split(' '),
 );
-const CHINESE_STOP_WORDS = /为什么|为何|什么|怎么办|怎么样|怎么|怎样|如何|需要|必须|是否|可以|一个|时候|[的了吗呢是会]/g;
+const STOP_PHRASES =
+  /step.by.step|哪里|哪些|区别|机制|原理|实现|为什么|为何|什么|怎么办|怎么样|怎么|怎样|如何|需要|必须|是否|可以|一个|时候|[的了吗呢是会]/gi;
 
 const HAN = /\p{Script=Han}/u;
 const TOKEN = /\p{Script=Han}+|[a-z0-9]+/giu;
@@ -56,7 +58,7 @@ export function wordSplitter(): (text: string) => readonly Word[] {
 }
 
 export function withoutStopWords(text: string): string {
-  return text.replace(CHINESE_STOP_WORDS, ' ').replace(TOKEN, (token) => (STOP_WORDS.has(token.toLowerCase()) ? '' : token));
+  return text.replace(STOP_PHRASES, ' ').replace(TOKEN, (token) => (STOP_WORDS.has(token.toLowerCase()) ? '' : token));
 }
 
 /** Returns a term for every two adjacent English words, so that "split vote" is found as a phrase, and "read index" finds `ReadIndex`. */

@@ -58,17 +58,18 @@ function misconceptions(text: Catalogue): readonly Answer[] {
     .map(({ id, title, about }) => ({ kind: 'misconception', id, title, about, keywords: [about], sentences: '' }));
 }
 
-/** A section's keywords are the terms that it sets in bold or as code. */
+/** A section's keywords are the terms that it sets in bold or as code. The very first section also answers where to begin. */
 function sections({ course: words, language }: Catalogue): readonly Answer[] {
   return ALL_CHAPTERS.flatMap((chapter) =>
     chapter.parts
       .filter(({ kind }) => kind === 'explanation')
-      .map(({ id }): Answer => {
+      .map(({ id }, position): Answer => {
         const { title, problem, rule, reason } = courseSection(id, language);
         const chapterTitle = words.chapters[chapter.id].title;
         const sentences = [problem, rule, reason].join(' ');
         const terms = new Set(sentences.match(/\*\*.+?\*\*|`.+?`/g));
-        const keywords = [id, chapterTitle, ...terms, rule, courseSection(id, otherLanguage(language)).title];
+        const opening = chapter === ALL_CHAPTERS[0] && position === 0 ? words.openingKeywords : [];
+        const keywords = [id, chapterTitle, ...terms, ...opening, rule, courseSection(id, otherLanguage(language)).title];
         const about = words[isEtcdChapter(chapter) ? 'inEtcdChapter' : 'inChapter'](chapterNumber(chapter), chapterTitle);
         return { kind: 'section', id, title, about, keywords, sentences };
       }),

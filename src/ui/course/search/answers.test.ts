@@ -12,6 +12,9 @@ test.each([
   ['clock skew', 'scenario lease-drift', EN],
   ['commit index persistent', 'section persistence', EN],
   ['Why does Raft need persistence?', 'section persistence', EN],
+  ['leader electon step by step', 'scenario calm-election', EN],
+  ['does the log just grow forever', 'section snapshots', EN],
+  ['raft 入门 从哪里开始学', 'section problem', ZH],
   ['时钟 租约', 'scenario lease-drift', ZH],
   ['只投一票', 'rule one-vote', ZH],
 ])('“%s” finds the %s among its first three answers', (query, expected, text) => {

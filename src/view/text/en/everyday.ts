@@ -42,7 +42,7 @@ export const EVERYDAY_EN = [
   'one-way, deaf, asymmetric, direction',
   'up-to-date, restriction, completeness',
   'state machine, applies, applied, apply',
-  'snapshot, compact, compaction, installsnapshot, msgsnap',
+  'snapshot, compact, compaction, log grows, installsnapshot, msgsnap',
   'bug, broken, violation, unsafe, error, jepsen, counterexample',
   'new cluster, create, size, nodes, own',
 ].join('; ');
