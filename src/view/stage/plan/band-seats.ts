@@ -74,6 +74,7 @@ function roomiestRing(box: Box, count: number, detail: Detail): readonly Point[]
   const tight = [...sides, flat.side].map((side) => ringWith(flat, side));
   return (
     roomy.find((ring) => isLegible(ring, detail, LABELLED_LINK, below + LANE)) ??
+    tight.find((ring) => isLegible(ring, detail, LABELLED_LINK)) ??
     tight.find((ring) => isLegible(ring, detail)) ??
     ringWith(flat, flat.side)
   );
