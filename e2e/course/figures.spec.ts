@@ -191,13 +191,15 @@ test('a pair tells its story in place, and has one link', { tag: '@ci' }, async 
   await expect(pair.getByRole('link')).toHaveAttribute('href', '#rule-one-vote');
 });
 
-test('Figure 8 has a story, which a double click opens and Esc closes', async ({ page }) => {
+test('Figure 8 has a story, which a double click opens, → turns and Esc closes', async ({ page }) => {
   await page.goto('./#learn?chapter=commit-rule&picture=commit-rule');
   const pair = page.locator('[data-pair="commit-rule"]');
   await button(pair, 'Step by step').dblclick();
   await expect(pair).toContainText('1 of 4');
   expect(await page.evaluate(() => getSelection().toString())).toBe('');
   await expect(pair.getByRole('link')).toHaveAttribute('href', '#rule-own-term-commit');
+  await page.keyboard.press('ArrowRight');
+  await expect(pair).toContainText('2 of 4');
   await page.keyboard.press('Escape');
   await expect(button(pair, 'Step by step')).toBeFocused();
   await expect(pair.locator('[data-picture="commit-rule-counted"]')).toBeVisible();

@@ -1,7 +1,8 @@
 /** Tells a rule's story within a page, in sessions of its own. */
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { type CatalogueRule, type RuleScene, ruleAddress } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
+import { turnStory } from '../actions/time/story.ts';
 import { features } from '../installed-features.ts';
 import { StorySteps } from '../playback/timeline/story-steps.tsx';
 import { SessionContext, useText } from '../session-context.tsx';
@@ -15,11 +16,14 @@ interface StoryPlayerProps {
   readonly rule: CatalogueRule;
   /** Stands at the start of the row with Back and Next. */
   readonly link?: ReactNode;
+  /** While the focus is in this element, ← and → turn the scenes. */
+  readonly frame?: RefObject<HTMLElement | null>;
 }
 
 /** Fills its parent, which must have a height. It begins with the situation. The link is there while the story loads, and if it cannot. */
-export function StoryPlayer({ rule, link }: StoryPlayerProps): ReactNode {
+export function StoryPlayer({ rule, link, frame }: StoryPlayerProps): ReactNode {
   const session = useStorySession(rule);
+  useArrowKeys(frame, session);
   return (
     <div className={styles.player}>
       {session && (
@@ -48,6 +52,21 @@ function Stages(): ReactNode {
 function Steps(): ReactNode {
   const open = useComparison();
   return open && <StorySteps open={open} />;
+}
+
+function useArrowKeys(frame: RefObject<HTMLElement | null> | undefined, session: Session | undefined): void {
+  useEffect(() => {
+    const element = frame?.current;
+    if (!element || session === undefined) return undefined;
+    const turn = (event: KeyboardEvent): void => {
+      const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+      if (hasModifier || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
+      event.preventDefault();
+      void turnStory(session, event.key === 'ArrowLeft' ? -1 : 1);
+    };
+    element.addEventListener('keydown', turn);
+    return () => element.removeEventListener('keydown', turn);
+  }, [frame, session]);
 }
 
 /** Returns undefined until the story shows its situation. After a rule has covered the page, it returns to the scene that it had reached. */

@@ -41,7 +41,7 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
       </div>
       {isTold && story && (
         <div className={styles.story} data-paper="no">
-          <StoryPlayer rule={story} link={link} />
+          <StoryPlayer rule={story} link={link} frame={figure} />
         </div>
       )}
       <div className={styles.sides}>

@@ -4,6 +4,7 @@ import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useRef, u
 import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn, stopsOf } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
+import { reveal } from '../../../controls/offer-focus.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
 import { useIsPhone } from '../../../state/layout.ts';
@@ -75,8 +76,13 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
     keepFirstTry(of, stop?.step ?? 0, isRight, undefined);
     if (isRight) goTo({ at: target.at + 1, by: 'answer' });
   };
+  const begin = (): void => {
+    // The caption is at the figure's top, which may be above the window.
+    reveal(element.current);
+    start();
+  };
   const next = (): void => {
-    if (stop === undefined) start();
+    if (stop === undefined) begin();
     else if (!isHere) goTo({ at: target.at, by: 'jump' });
     else goTo({ at: (target.at + 1) % stops.length, by: 'play' });
   };
