@@ -63,6 +63,7 @@ export class RecordedSession implements AnySession {
       moments: () => frames.moments(),
       pace: () => pace,
       nodeCount: () => frames.last().nodes.length,
+      commandAfter: () => undefined,
       quietAfter: (number) => frames.quietAfter(number),
       timeOf: (number) => frames.at(number).time,
     });
