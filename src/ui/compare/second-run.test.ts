@@ -55,18 +55,42 @@ function play(seed: number, options: Options, steps: readonly Step[]): PlayedRun
 
 const firstLeaderOf = ({ scenario, frames }: PlayedRun): number | undefined => leaderOf(frames[scenario.acts[0].after])?.id;
 
+/** Returns the leader that reaches a majority just before a command. These runs have only crashes and two-way cuts. */
+function reachingLeader({ scenario, frames }: PlayedRun, position: number): number | undefined {
+  const frame = frames[scenario.acts[position].after];
+  const leader = leaderOf(frame);
+  if (leader === undefined) return undefined;
+  const isCut = (id: number): boolean => frame.links.some(({ from, to, cut }) => cut && from === leader.id && to === id);
+  const reached = frame.nodes.filter(({ id, health, term }) => health === 'up' && term <= leader.term && !isCut(id));
+  return 2 * reached.length > frame.nodes.length ? leader.id : undefined;
+}
+
+/** Plays the steps, but a write to the first run's leader goes to this run's leader. `leftOut` is the position of a step to omit. */
+function playWithLeaders(first: PlayedRun, options: Options, steps: readonly Step[], leftOut?: number): PlayedRun {
+  const kept = steps
+    .map((step, position) => ({ ...step, isForLeader: step.kind === 'write' && step.node === reachingLeader(first, position) }))
+    .filter((_, position) => position !== leftOut);
+  let run = play(first.scenario.seed, options, kept);
+  for (const [position, step] of kept.entries()) {
+    const leader = step.isForLeader ? reachingLeader(run, position) : undefined;
+    if (leader === undefined || leader === step.node) continue;
+    step.node = leader;
+    run = play(first.scenario.seed, options, kept);
+  }
+  return run;
+}
+
 /** Writes out the run that the user means. It reads nothing from the second run. */
 function reference(first: PlayedRun, options: Options, steps: readonly Step[], versus: string): PlayedRun {
-  const { seed } = first.scenario;
-  if (versus.startsWith('without ')) return play(seed, options, steps.toSpliced(Number(versus.split(' ')[1]) - 1, 1));
+  if (versus.startsWith('without ')) return playWithLeaders(first, options, steps, Number(versus.split(' ')[1]) - 1);
   const changes = versus.split('; ').map((change) => /^(\w+) ?(.*)$/.exec(change).slice(1));
   const changed = { ...options, ...Object.fromEntries(changes) };
-  const plain = play(seed, changed, steps);
+  const plain = playWithLeaders(first, changed, steps);
   const [wanted, elected] = [first, plain].map(firstLeaderOf);
   const isRuleOrTiming = /^(brokenRules|change|electionSpread|heartbeatTick|loss|flushLatency)\b/.test(versus);
   if (isRuleOrTiming || wanted === undefined || elected === undefined || elected === wanted) return plain;
   const firstTimeouts = idsOf(changed).map((id) => (id === wanted ? 150 : 299));
-  const staged = play(seed, { ...changed, firstTimeouts: firstTimeouts.join(' ') }, steps);
+  const staged = playWithLeaders(first, { ...changed, firstTimeouts: firstTimeouts.join(' ') }, steps);
   return firstLeaderOf(staged) === wanted ? staged : plain;
 }
 
