@@ -68,7 +68,7 @@ function sections({ course: words, language }: Catalogue): readonly Answer[] {
         const chapterTitle = words.chapters[chapter.id].title;
         const sentences = [problem, rule, reason].join(' ');
         const terms = new Set(sentences.match(/\*\*.+?\*\*|`.+?`/g));
-        const opening = chapter === ALL_CHAPTERS[0] && position === 0 ? words.openingKeywords : [];
+        const opening = chapter === ALL_CHAPTERS[0] && position === 0 ? [words.openingKeywords] : [];
         const keywords = [id, chapterTitle, ...terms, ...opening, rule, courseSection(id, otherLanguage(language)).title];
         const about = words[isEtcdChapter(chapter) ? 'inEtcdChapter' : 'inChapter'](chapterNumber(chapter), chapterTitle);
         return { kind: 'section', id, title, about, keywords, sentences };

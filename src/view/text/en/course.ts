@@ -110,7 +110,7 @@ export const COURSE_EN = {
   /** Beside a section's title in the palette. */
   inChapter: (number: number, title: string) => `Learn, chapter ${number}: ${title}`,
   /** What a newcomer may type into the search to find the start of the course. */
-  openingKeywords: ['introduction', 'beginner', 'basics', 'getting started learning'],
+  openingKeywords: 'introduction, beginner, basics, getting started learning',
   inEtcdChapter: (number: number, title: string) => `Inside etcd, chapter ${number}: ${title}`,
   unknownChapter: (name: string) => `This version of Flotilla has no chapter “${name}”.`,
   partlyDone: (done: number, of: number) => `${done} of ${of}`,
