@@ -38,6 +38,12 @@ test('a reload keeps the substep', async () => {
   expect(reloaded.store.getState()).toMatchObject({ cursor: 29, substep: { frame: 29, at: 3 } });
 });
 
+test('a shared link opens at the same substep', async () => {
+  const { session } = await openDesk({ fragment: IN_A_SUBSTEP });
+  const { session: opened } = await openDesk({ fragment: await session.share() });
+  expect(opened.store.getState()).toMatchObject({ cursor: 29, substep: { frame: 29, at: 3 } });
+});
+
 test('Back keeps the substep', async () => {
   const { session, address } = await openDesk({ fragment: IN_A_SUBSTEP });
   session.chooseSubstep(29, 4);

@@ -50,8 +50,8 @@ export interface LinkContent {
   readonly scenario: Scenario;
   /** The frame to show; undefined = where the scenario opens by itself. */
   readonly step: number | undefined;
-  /** The substep of the Inside view, from 1. The address bar holds it, and shared links do not. */
-  readonly substep?: number;
+  /** The substep of the Inside view, from 1. */
+  readonly substep?: number | undefined;
   /** Of many Raft groups on the same nodes the one to show, from 1; absent: the first. */
   readonly region?: number | undefined;
   /** The user's choice. Absent: the scenario decides. */
@@ -75,9 +75,10 @@ export interface LinkContent {
 export type PresetLookup = (id: string, seed: number | undefined) => Scenario | undefined;
 
 export async function encodeLink(content: LinkContent, presets: PresetLookup): Promise<string> {
-  const { scenario, step, region, view } = content;
+  const { scenario, step, substep, region, view } = content;
   const shown = [
     ...(step === undefined ? [] : [`step=${step}`]),
+    ...(substep === undefined ? [] : [`substep=${substep}`]),
     ...(region === undefined || (region === 1 && scenario.cluster.regions.length === 0) ? [] : [`region=${region}`]),
   ];
   const place = [...shown, ...(view === undefined ? [] : [`view=${formatView(view)}`]), ...writeVersus(content), ...(await aids(content))];

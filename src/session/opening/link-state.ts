@@ -19,7 +19,8 @@ export interface LinkTarget {
 export function linkContentOf(session: LinkTarget, step: number, withNotes: boolean): LinkContent {
   const state = session.store.getState();
   const bookmarks = withNotes ? state.bookmarks : state.bookmarks.map(({ note, ...bookmark }) => bookmark);
-  return { scenario: session.scenario(), step, ...choicesOf(state), breakpoints: state.breakpoints, bookmarks };
+  const position = { step, substep: substepAt(state, step) };
+  return { scenario: session.scenario(), ...position, ...choicesOf(state), breakpoints: state.breakpoints, bookmarks };
 }
 
 /** Returns the part of the session's state that the address and the save hold. */
