@@ -69,7 +69,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   // The playhead keeps its time, by which the changed run has had more events.
   expect(await cluster.frame()).toBe(75);
   expect(await cluster.hash()).not.toBe(sound);
-  await expect(page.getByRole('button', { name: /one rule broken$/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Violated: One vote per term' })).toBeVisible();
   await expect(rule(page, 'One vote per term')).toContainText(/The broken rule made a difference (once|\d+ times), last at step \d+\./);
 
   const other = await context.newPage();
