@@ -80,7 +80,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   }
   expect(await theirs.hash()).toBe(await cluster.hash());
 
-  await cluster.inTimeMenu('Undo');
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect(banner(page)).toHaveCount(0);
   await cluster.settled();
   expect(await cluster.hash()).toBe(sound);

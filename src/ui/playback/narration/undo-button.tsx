@@ -1,6 +1,6 @@
 /** Offers to undo the user's last action on the cluster. */
 import type { ReactNode } from 'react';
-import type { Act } from '#scenario';
+import type { Scenario } from '#scenario';
 import { isEnabled, runAction } from '../../actions/action.ts';
 import { actionContext } from '../../actions/context.ts';
 import { TIME_ACTIONS } from '../../actions/time-actions.ts';
@@ -10,8 +10,19 @@ import { useSession, useSessionState, useText } from '../../session-context.tsx'
 import { runState } from '../../state/run-state.ts';
 import { useHasReplacedCommands } from './replaced-notice.tsx';
 
-/** The commands with which the run was opened. Opening a run can be undone too, but is no action on the cluster. */
-const opened = runState<{ readonly acts?: readonly Act[] }>({}, (_, session) => ({ acts: session.scenario().acts }));
+/**
+ * The scenario as it was opened. Opening a run can be undone too, but is no action on the cluster. Changing a rule or an option is one,
+ * although it opens a new run.
+ */
+const opened = runState<{ readonly scenario?: Scenario }>({}, ({ scenario: before }, session) => {
+  const scenario = session.scenario();
+  return { scenario: before !== undefined && hasOtherOptions(scenario, before) ? before : scenario };
+});
+
+function hasOtherOptions(scenario: Scenario, original: Scenario): boolean {
+  const isSameScenario = scenario.name === original.name && scenario.seed === original.seed;
+  return isSameScenario && scenario.cluster !== original.cluster && JSON.stringify(scenario.cluster) !== JSON.stringify(original.cluster);
+}
 
 interface UndoButtonProps {
   readonly className?: string | undefined;
@@ -22,10 +33,11 @@ interface UndoButtonProps {
 export function UndoButton({ className = '', keepsPlace = false }: UndoButtonProps): ReactNode {
   const session = useSession();
   const { transport } = useText().screen;
-  const { acts: original } = opened.useValue();
+  const { scenario: original } = opened.useValue();
   const hasActed = useSessionState(() => {
-    const { acts } = session.scenario();
-    return acts.length !== original?.length || JSON.stringify(acts.at(-1)) !== JSON.stringify(original.at(-1));
+    const scenario = session.scenario();
+    if (original === undefined || hasOtherOptions(scenario, original)) return true;
+    return scenario.acts.length !== original.acts.length || JSON.stringify(scenario.acts.at(-1)) !== JSON.stringify(original.acts.at(-1));
   });
   const isOffered = useSessionState(({ canUndo }) => canUndo && hasActed && isEnabled(TIME_ACTIONS.undo, actionContext(session)));
   // The notice has its own Undo.
