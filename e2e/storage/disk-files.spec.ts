@@ -21,8 +21,9 @@ async function openDisk(page: Page, fragment = ''): Promise<ClusterPage> {
   return cluster;
 }
 
+/** Clicks the node's number, because a click on a selected node's term would select that term. */
 async function show(page: Page, node: number): Promise<void> {
-  await new ClusterPage(page).node(node).click();
+  await new ClusterPage(page).node(node).getByText(`${node}`, { exact: true }).first().click();
 }
 
 /** Steps until every entry is on the disk shown, and gives what is there: what is only cached goes with a crash. */
@@ -75,7 +76,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   expect(verified.stdout).toContain('4 passed, 0 failed');
 
   await expect(cluster.button('Load a directory…')).toBeDisabled();
-  await cluster.node(node).getByText(`${node}`, { exact: true }).first().click();
+  await show(page, node);
   await page.keyboard.press('k');
   await cluster.settled();
   await cluster.show('disk');
