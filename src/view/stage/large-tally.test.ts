@@ -86,6 +86,8 @@ test('a joint configuration has two tallies, the old voters first', () => {
   expect(wordsOf(majority)).toEqual(['old voters, 3 known copies of x=1: a majority', 'new voters, 1 known copy of x=1; 2 needed']);
   const [oneLine] = largeTallyLines({ node: 3, majority, entry: 'x=1', hasRival: false }, 300, 1, EN);
   expect(oneLine.map(({ goal, text }) => goal?.state ?? text.trim())).toEqual(['x=1:', 'old', 'reached', 'new', 'open']);
+  const [narrow] = largeTallyLines({ node: 3, majority, entry: 'x=1', hasRival: false }, 125, 1, EN);
+  expect(narrow.map(({ goal }) => goal.state)).toEqual(['reached', 'open']);
 });
 
 test('a short sentence still names one of two nodes that count', () => {

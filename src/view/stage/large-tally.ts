@@ -73,12 +73,13 @@ function jointLines(tally: LargeTally, width: number, lines: number, text: Catal
   const halves = namedHalves(majority, text);
   const older = olderTermWordings(majority, text);
   const meters = namedMeters(majority, text);
+  const bareMeters = halves.map((half) => halfRow(majority, half, ''));
   const counts = halves.map(({ name, have, needed }) => `${name} ${text.marks.outOf(have.length, needed)}`);
   if (lines < halves.length + Number(older.length > 0)) {
     const subject = majority.of === 'copies' ? tally.entry : text.marks.subjects[majority.of];
     const titles = lines === 1 && older.length > 0 ? older : [subject];
     const first = firstFitting(
-      [...titles.map((title) => [tallyRow(`${title}:`), ...meters]), meters, ...wordsAlone([counts.join(' · ')])],
+      [...titles.map((title) => [tallyRow(`${title}:`), ...meters]), meters, bareMeters, ...wordsAlone([counts.join(' · ')])],
       width,
     );
     return [first, firstFitting(wordsAlone(older), width)].slice(0, lines);

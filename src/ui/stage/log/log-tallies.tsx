@@ -68,7 +68,9 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const { tallyLines, tallyScale: scale, tallyHeight: height, isCompact } = geometry;
   const keyHeight = isLast ? geometry.keyHeight : 0;
   const left = isCompact ? MARGIN.compact : MARGIN.roomy;
-  const slotsWidth = tallies.length === 0 ? 0 : frame.nodes.length * TALLY.pitch + TALLY.outline + left;
+  const halves = tallies[0]?.majority.halves ?? [];
+  const slots = Math.max(frame.nodes.length, halves.flatMap(({ voters }) => voters).length);
+  const slotsWidth = halves.length === 0 ? 0 : slots * TALLY.pitch + halves.length * TALLY.outline + left;
   const wanted = useAside(props);
   // Without a line for the key, it stands at the end of the tally's line, unless the slots need that room.
   const aside = isLast && wanted && (keyHeight > 0 || slotsWidth + wanted.width <= grid.view.width) ? wanted : undefined;
