@@ -28,7 +28,10 @@ function readLabels(stage) {
 
 const SEEDS = Array.from({ length: sampleSize(6, 1) }, (_, i) => i + 1);
 
-for (const screen of [LAPTOP, PHONE]) {
+/** A random run has no scenes, so the page reserves no room for their notes. Six or seven nodes need that height for a ring. */
+const PHONE_WITHOUT_NOTES = { ...PHONE, stageHeight: { ...PHONE.stageHeight, run: 448 } };
+
+for (const screen of [LAPTOP, PHONE_WITHOUT_NOTES]) {
   test.each(SEEDS)(`${screen.name}: in random run %i, no label moves unless the layout changes`, async (seed) => {
     const scenario = randomScenario(seed);
     const steps = runScenario(scenario, 240).frames.filter(({ number }) => number % 9 === 6);

@@ -40,13 +40,24 @@ function presetRun(id: string) {
   return { run, stops, scenario };
 }
 
+/** True if the columns of progress and values have given all their room to the entries, as they do for a step that names several. */
+function showsOnlyEntries(stage) {
+  const titles = stage.visible('[aria-rowindex="1"] > [aria-hidden="true"] > span');
+  return titles.length === 0 && stage.visible('[role="columnheader"][data-folded="true"]').length === 0;
+}
+
 for (const [turn, screen] of SCREENS.entries()) {
   // A sample takes each scenario on one of the screens.
   for (const id of SCENARIOS.filter((_, position) => (position + turn) % sampleSize(1, SCREENS.length) === 0)) {
     test(`${id}, ${screen.name}: the stage stands still and shows each subject`, async () => {
       const { run, stops, scenario } = presetRun(id);
       const stage = await mountStage(screen, scenario, { frame: stops[0] });
-      let before = { places: await readPlaces(), step: stepAt(run, stops[0]), keepsOldEntry: false };
+      let before = {
+        places: await readPlaces(),
+        step: stepAt(run, stops[0]),
+        keepsOldEntry: false,
+        hasOnlyEntries: showsOnlyEntries(stage),
+      };
       expect(Object.keys(before.places)).toEqual(expect.arrayContaining(['node 1', 'row 1', 'column 1']));
       const faults: string[] = [];
       for (const stop of stops.slice(1)) {
@@ -55,11 +66,12 @@ for (const [turn, screen] of SCREENS.entries()) {
         const places = await readPlaces();
         const hasNewIndex = step.history.highestIndex > before.step.history.highestIndex;
         const keepsOldEntry = stage.visible('[role="columnheader"][data-folded="false"] ~ [data-folded="true"]').length > 0;
-        const needsRoom = hasNewIndex || keepsOldEntry || before.keepsOldEntry;
+        const hasOnlyEntries = showsOnlyEntries(stage);
+        const needsRoom = hasNewIndex || keepsOldEntry || before.keepsOldEntry || hasOnlyEntries !== before.hasOnlyEntries;
         const moved = movedBetween(before.places, places).filter((part) => !(needsRoom && part.startsWith('column')));
         if (moved.length > 0) faults.push(`step ${stop} moves ${moved.join(', ')}`);
         for (const hidden of hiddenSubjects(markedSubjects(step))) faults.push(`step ${stop}: ${hidden}`);
-        before = { places, step, keepsOldEntry };
+        before = { places, step, keepsOldEntry, hasOnlyEntries };
       }
       expect(faults).toEqual([]);
     });
