@@ -77,9 +77,8 @@ function wallSlots({ bounds }: StageLayout, { x, y }: Point, { width }: Size): r
 /** A message that cannot cross ends on the wall at height `y`. */
 export function wallRoute(layout: StageLayout, sender: NodeId, receiver: NodeId, y: number): Route {
   const centre = placeOf(layout, sender);
-  const target = placeOf(layout, receiver);
-  // The label stands on the way to its receiver, so that the labels for several receivers keep their order.
-  const onTheWay = { x: centre.x + ((target.x - centre.x) * (y - centre.y)) / (target.y - centre.y || 1), y };
+  // The label leans towards its receiver, so that the labels for several receivers keep their order.
+  const onTheWay = { x: centre.x + Math.sign(placeOf(layout, receiver).x - centre.x) * WALL_STEP, y };
   // Where several sides lie behind the wall, it stays before that of its receiver.
   const slots: Route['slots'] = (_, size) => {
     const facing = inside(bandOf(layout, receiver).box, onTheWay, size);
