@@ -1,5 +1,5 @@
 /** Offers to undo the user's last action on the cluster. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import type { Scenario } from '#scenario';
 import { isEnabled, runAction } from '../../actions/action.ts';
 import { actionContext } from '../../actions/context.ts';
@@ -10,13 +10,17 @@ import { useSession, useSessionState, useText } from '../../session-context.tsx'
 import { runState } from '../../state/run-state.ts';
 import { useHasReplacedCommands } from './replaced-notice.tsx';
 
-/**
- * The scenario as it was opened. Opening a run can be undone too, but is no action on the cluster. Changing a rule or an option is one,
- * although it opens a new run.
- */
-const opened = runState<{ readonly scenario?: Scenario }>({}, ({ scenario: before }, session) => {
+interface Opened {
+  /** The commands with which the run was opened. */
+  readonly acts?: Scenario['acts'];
+  /** The scenario before any change of a rule or an option. */
+  readonly base?: Scenario;
+}
+
+/** Opening a run can be undone too, but is no action on the cluster. Changing a rule or an option is one, although it opens a new run. */
+const opened = runState<Opened>({}, ({ base }, session) => {
   const scenario = session.scenario();
-  return { scenario: before !== undefined && hasOtherOptions(scenario, before) ? before : scenario };
+  return { acts: scenario.acts, base: base !== undefined && hasOtherOptions(scenario, base) ? base : scenario };
 });
 
 function hasOtherOptions(scenario: Scenario, original: Scenario): boolean {
@@ -33,11 +37,13 @@ interface UndoButtonProps {
 export function UndoButton({ className = '', keepsPlace = false }: UndoButtonProps): ReactNode {
   const session = useSession();
   const { transport } = useText().screen;
-  const { scenario: original } = opened.useValue();
+  const { acts: original, base } = opened.useValue();
+  // The first run may have opened before this button appeared.
+  useEffect(() => opened.set(session, (state) => ({ base: state.base ?? session.scenario() })), [session]);
   const hasActed = useSessionState(() => {
     const scenario = session.scenario();
-    if (original === undefined || hasOtherOptions(scenario, original)) return true;
-    return scenario.acts.length !== original.acts.length || JSON.stringify(scenario.acts.at(-1)) !== JSON.stringify(original.acts.at(-1));
+    if (base !== undefined && hasOtherOptions(scenario, base)) return true;
+    return scenario.acts.length !== original?.length || JSON.stringify(scenario.acts.at(-1)) !== JSON.stringify(original.at(-1));
   });
   const isOffered = useSessionState(({ canUndo }) => canUndo && hasActed && isEnabled(TIME_ACTIONS.undo, actionContext(session)));
   // The notice has its own Undo.
