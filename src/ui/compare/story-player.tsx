@@ -3,6 +3,7 @@ import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef, useS
 import { type CatalogueRule, type RuleScene, ruleAddress } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
 import { turnStory } from '../actions/time/story.ts';
+import { arrowDirection } from '../controls/arrow-direction.ts';
 import { features } from '../installed-features.ts';
 import { StorySteps } from '../playback/timeline/story-steps.tsx';
 import { SessionContext, useText } from '../session-context.tsx';
@@ -59,10 +60,10 @@ function useArrowKeys(frame: RefObject<HTMLElement | null> | undefined, session:
     const element = frame?.current;
     if (!element || session === undefined) return undefined;
     const turn = (event: KeyboardEvent): void => {
-      const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-      if (hasModifier || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
+      const direction = arrowDirection(event);
+      if (direction === undefined) return;
       event.preventDefault();
-      void turnStory(session, event.key === 'ArrowLeft' ? -1 : 1);
+      void turnStory(session, direction);
     };
     element.addEventListener('keydown', turn);
     return () => element.removeEventListener('keydown', turn);

@@ -1,6 +1,6 @@
 /**
- * What a leader believes of each peer (thesis 10.2, etcd's Progress): its match and next indexes, what is on the way, and which
- * edge between Probe, Replicate and Snapshot this event took.
+ * Describes a leader's record of each peer (thesis 10.2, etcd's Progress): its match and next indexes, the entries in flight, and
+ * any change between Probe, Replicate and Snapshot that this event caused.
  */
 
 import type { EntryId, Index, NodeId } from '#raft';

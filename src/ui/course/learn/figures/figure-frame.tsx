@@ -2,6 +2,7 @@
 
 import { type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Choice } from '#scenario';
+import { arrowDirection } from '../../../controls/arrow-direction.ts';
 import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
@@ -49,10 +50,11 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
     if (question === undefined) onNext();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
+    const direction = arrowDirection(event);
+    if (direction === undefined) return;
     event.preventDefault();
-    if (event.key === 'ArrowLeft' && canGoBack) onBack();
-    if (event.key === 'ArrowRight' && question === undefined && !isLast) onNext();
+    if (direction === -1 && canGoBack) onBack();
+    if (direction === 1 && question === undefined && !isLast) onNext();
   };
   useKeptFocus(ref, question === undefined);
   return (
