@@ -2,7 +2,6 @@
 
 import { type ReactNode, type RefObject, useMemo, useRef } from 'react';
 import { type Frame, pairKey } from '#sim';
-import { type MessageShape, messageKind, messageShape } from '#view/frame';
 import type { LinkCurve, Point, Space, StageLayout } from '#view/stage';
 import { curvePoint, detailOf, flightPose, linkCurve, NODE_SIZE, wallPart } from '#view/stage';
 import { useText } from '../../../session-context.tsx';
@@ -10,6 +9,7 @@ import { useHighlight } from '../../../state/highlight.ts';
 import styles from '../cluster-view.module.css';
 import { usePainter } from '../motion.ts';
 import { circlePath, clearCanvas, paintSprite, rectPath, type Sprite } from '../overlay/paint.ts';
+import { dotSprite } from './dot-sprite.ts';
 
 interface FlightCanvasProps {
   readonly frame: Frame;
@@ -19,8 +19,6 @@ interface FlightCanvasProps {
   /** Receives the place of each message, for finding the nearest to a click. */
   readonly found: RefObject<ReadonlyMap<number, Point>>;
 }
-
-const DOT = 4;
 
 /** The way from one node to another, and how far (0..1) a lost message gets on it. */
 interface Way {
@@ -44,7 +42,7 @@ export function FlightCanvas({ frame, layout, space, found }: FlightCanvasProps)
     isBlank.current = overlay !== undefined || flights.length === 0;
     const places = new Map<number, Point>();
     for (const flight of flights) {
-      const { from, to, type } = flight.message;
+      const { from, to } = flight.message;
       const way = ways.get(pairKey(from, to)) ?? wayOf(layout, from, to);
       ways.set(pairKey(from, to), way);
       const { part, opacity, crossed } = flightPose(flight, now, { still, lostAt: way.lostAt });
@@ -52,10 +50,7 @@ export function FlightCanvas({ frame, layout, space, found }: FlightCanvasProps)
       const flown = still ? Math.max(0.5, part) : part;
       const { x, y } = curvePoint(way.curve, crossed ? (way.lostAt ?? part) : flown);
       places.set(flight.id, { x, y });
-      const [kind, shape, isLit] = [messageKind(type), crossed ? 'cross' : messageShape(type), lit.has(flight.id)] as const;
-      const sprite = sprites.get(`dot ${kind} ${shape} ${isLit}`, () =>
-        dotSprite(getComputedStyle(element).getPropertyValue(`--message-${kind}`).trim(), shape, isLit),
-      );
+      const sprite = dotSprite(sprites, flight.message, { isLost: crossed, isLit: lit.has(flight.id) });
       if (overlay === undefined) paintSprite(context, element.width / layout.width, sprite, { x, y, opacity });
       else overlay.paint(sprite, { x, y, opacity });
     }
@@ -88,15 +83,4 @@ function maskOf(layout: StageLayout, space: Space): Sprite {
   const nodes = layout.places.map(({ x, y }, i) => circlePath(NODE_SIZE[detailOf(layout, i + 1)].radius, x, y));
   const labels = space.areas().map(({ x, y, width, height }) => rectPath(x - width / 2, y - height / 2, width, height));
   return [{ fill: 'black', d: [...nodes, ...labels].join('') }];
-}
-
-/** Requests are full, replies hollow, a snapshot is larger, and a lost message is a cross. A ring marks what belongs to the selection. */
-function dotSprite(colour: string, shape: MessageShape | 'cross', isLit: boolean): Sprite {
-  const square = (half: number): string => rectPath(-half, -half, 2 * half, 2 * half);
-  const d = shape === 'cross' ? `M${-DOT} ${-DOT}L${DOT} ${DOT}M${DOT} ${-DOT}L${-DOT} ${DOT}` : square(DOT - 1);
-  const dot =
-    shape === 'cross' || shape === 'reply'
-      ? { stroke: colour, lineWidth: 2, d }
-      : { fill: colour, d: square(shape === 'box' ? 1.6 * DOT : DOT) };
-  return isLit ? [dot, { stroke: colour, lineWidth: 1.5, d: circlePath(2 * DOT) }] : [dot];
 }
