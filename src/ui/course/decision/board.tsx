@@ -1,6 +1,7 @@
 /** All that a node knows when it decides: its state, and the message drawn above its log. */
 import type { CSSProperties, ReactNode } from 'react';
 import { actionOf, decisionWords, inputLines, type Situation, situationText, stateLines } from '#scenario';
+import { termColour } from '#view/frame';
 import { useText } from '../../session-context.tsx';
 import styles from './board.module.css';
 import { LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.tsx';
@@ -12,6 +13,12 @@ function lastIndexOf({ state, input }: Situation): number {
   // nextIndex can point past the leader's log.
   const hasNext = input.type === 'appendEntriesReply' && state.role === 'leader';
   return Math.max(named, state.entries.length + (hasNext ? 1 : 0));
+}
+
+/** A message has the colour of its term, as on the ring. A timeout or a restart is grey. */
+function inputColour({ input }: Situation): string {
+  if ('reply' in input) return termColour(input.reply.term);
+  return 'args' in input ? termColour(input.args.term) : 'ink-muted';
 }
 
 export function DecisionBoard({
@@ -29,7 +36,7 @@ export function DecisionBoard({
       className={styles.board}
       data-part="decision"
       data-input={situation.input.type}
-      style={{ '--columns': indexes.length } as CSSProperties}
+      style={{ '--columns': indexes.length, '--message': `var(--${inputColour(situation)})` } as CSSProperties}
     >
       <p className={styles.state}>
         <strong>{who}</strong> <span>{details}</span>
