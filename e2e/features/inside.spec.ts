@@ -233,3 +233,9 @@ test('beside a panel on a narrow slide, no part of the picture gets a negative w
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
   expect(await page.locator('rect[width^="-"]').count()).toBe(0);
 });
+
+test('on a phone, a crashed node shows the commit index that it will restart with', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await new ClusterPage(page).open('#inside-restart?step=108', 'learn');
+  await expect(inside(page, 3).getByText('Saved on disk: term 1, vote 2, commit 5')).toBeInViewport({ ratio: 1 });
+});

@@ -89,6 +89,7 @@ export const INSIDE_EN = {
   } satisfies Record<Station, string>,
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL', sync: 'fsync' },
   vote: (term: Term, vote: NodeId, commit: Index) => `saved: term ${term}, ${vote === 0 ? '' : `vote ${vote}, `}commit ${commit}`,
+  savedOnDisk: 'Saved on disk:',
   flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
   compacted: (to: Index) => `snapshot up to ${to}`,
   endsAt: (index: Index) => `← ends at ${index}`,

@@ -85,6 +85,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   },
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'WAL', sync: 'fsync' },
   vote: (term, vote, commit) => `已保存：任期 ${term}，${vote === 0 ? '' : `投给 ${vote}，`}提交 ${commit}`,
+  savedOnDisk: '已保存在磁盘上：',
   flipped: (bit, offset) => `第 ${offset} 字节的比特 ${bit} 翻转`,
   compacted: (to) => `快照截至 ${to}`,
   endsAt: (index) => `← 止于 ${index}`,

@@ -55,6 +55,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
           {words.vote(scene.synced.term, scene.synced.vote, scene.synced.commit)}
         </text>
       )}
+      {!hasHardState && !isUp && <SavedState scene={scene} />}
       {free > LOST_WIDTH + (places.isStacked ? 0 : 30) && (
         <text className={styles.lostText} textAnchor="end">
           {words.lost.map((line, i) => (
@@ -95,6 +96,21 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
         );
       })}
     </g>
+  );
+}
+
+/** Where the disk's row is full, a crashed node shows its saved state in the empty core, which it fills again at a restart. */
+function SavedState({ scene: { synced, places } }: { readonly scene: InsideScene }) {
+  const { inside: words } = useWords(INSIDE_WORDS);
+  const { core } = places.stations;
+  const [x, y] = [core.x + core.width / 2, core.y + core.height / 2];
+  return (
+    <text className={styles.lostText} textAnchor="middle" x={x} y={y + 4}>
+      {words.savedOnDisk}{' '}
+      <tspan x={x} dy={16}>
+        {words.ready.hardState(synced)}
+      </tspan>
+    </text>
   );
 }
 
