@@ -28,7 +28,7 @@ export function Terminal({ node, told, until, status, isChosen, onRun }: Termina
     <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen}>
       <p className={styles.title}>
         <b>n{node}</b> {status !== undefined && screen.role[status]}
-        {running.length > 0 && ` · ${isPlaying ? words.running(running.length) : words.waitsForPlay}`}
+        {running.length > 0 && <span className={styles.waiting}> · {isPlaying ? words.running(running.length) : words.waitsForPlay}</span>}
       </p>
       {parts.length > 0 ? (
         <Transcript node={node} parts={parts} isWhole={isChosen} />
