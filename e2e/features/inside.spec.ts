@@ -181,7 +181,7 @@ test('a small phone shows the whole node, from its tab to the row of its WAL', a
   for (const address of ['#inside-write', '#inside-restart?step=108']) {
     await new ClusterPage(page).open(address, 'learn');
     await expect(inside(page).locator('rect[data-inside-node]')).toBeInViewport({ ratio: 0.99 });
-    await expect(inside(page).locator('svg').getByText('On disk')).toBeInViewport({ ratio: 0.99 });
+    await expect(inside(page).locator('svg').getByText('On disk', { exact: true })).toBeInViewport({ ratio: 0.99 });
   }
 });
 
