@@ -6,7 +6,7 @@ import { Shapes } from '#ui/kit/shapes.ts';
 import { letterWidth } from '#view/drawing';
 import { cellShapes } from '#view/log';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type Cell, cellLabel, type InsideScene } from '../view/index.ts';
+import { type Cell, cellLabel, type InsideScene, middleOf } from '../view/index.ts';
 import styles from './inside.module.css';
 
 const ROWS = ['unstable', 'memory', 'disk'] as const;
@@ -99,11 +99,10 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
   );
 }
 
-/** Where the disk's row is full, a crashed node shows its saved state in the empty core, which it fills again at a restart. */
+/** A crashed node's saved term, vote and commit index. They are drawn in its empty core when the disk's row has no room. */
 function SavedState({ scene: { synced, places } }: { readonly scene: InsideScene }) {
   const { inside: words } = useWords(INSIDE_WORDS);
-  const { core } = places.stations;
-  const [x, y] = [core.x + core.width / 2, core.y + core.height / 2];
+  const { x, y } = middleOf(places.stations.core);
   return (
     <text className={styles.lostText} textAnchor="middle" x={x} y={y + 4}>
       {words.savedOnDisk}{' '}

@@ -6,7 +6,7 @@ export { describeInside } from './description.ts';
 export { cellLabel } from './entry-label.ts';
 export type { Inner } from './inner.ts';
 export { pairsLabel } from './pairs-label.ts';
-export { connectionLine, minHeight, type Places } from './places.ts';
+export { connectionLine, middleOf, minHeight, type Places } from './places.ts';
 export { type NamedPart, PART_NAMES, programOf } from './program.ts';
 export { STATUS_TONES } from './ready-rows.ts';
 export { type Cell, type InsideScene, insideScene, type Travelling } from './scene.ts';

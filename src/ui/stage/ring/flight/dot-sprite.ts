@@ -1,4 +1,4 @@
-/** The dot that stands for a message when there are too many for tokens. It has its token's colour and outline. */
+/** The dot that stands for a message when there are too many for tokens. Its colour shows the term, and its outline the kind. */
 
 import type { Message } from '#raft';
 import { messageKind, messageShape, termColour } from '#view/frame';
