@@ -10,6 +10,8 @@ const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8:
 
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
 const partNumber = (page, part) => page.getByText(`Part ${part} of `);
+// The announcement for screen readers repeats the question a moment later.
+const restartQuestion = (page) => page.getByText('What is its value of x just after a restart?').and(page.locator(':not([role="status"])'));
 const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
 // The lecture has stated the rule.
 const headlineOf = ({ kind, en }) => (kind === 'question' ? 'What goes wrong without this rule?' : en.headline);
@@ -51,13 +53,13 @@ test('a demonstration ends with its story, and Page Up takes back one press too 
 
 test('a question keeps the cluster in sight', async ({ page }) => {
   await openPart(page, 12);
-  await expect(page.getByText('What is its value of x just after a restart?')).toBeVisible();
+  await expect(restartQuestion(page)).toBeVisible();
   await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
 });
 
 test('a question keeps its plain wording after Present is left', async ({ page }) => {
   await openPart(page, 12);
-  const question = page.getByText('What is its value of x just after a restart?').first();
+  const question = restartQuestion(page);
   await expect(question).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page).not.toHaveURL(/screen=present/);
