@@ -126,6 +126,24 @@ test('a watch at a member that is cut off ends, and a new one hears of what was 
   await expect(terminals.log).not.toContainText('Paris');
 });
 
+test('a full terminal on a slide cuts no line in half', async ({ page }) => {
+  await page.goto('./#etcd-watch?step=374&screen=present');
+  const log = logOf(page, 2);
+  await expect(log).toContainText('compacted revision 6');
+  const cutLines = (box) => {
+    const lineHeight = Number.parseFloat(getComputedStyle(box).lineHeight);
+    const linesAbove = (box.scrollHeight - box.clientHeight) / lineHeight;
+    return { isFull: linesAbove > 0, cutsLine: Math.abs(linesAbove - Math.round(linesAbove)) > 0.1 };
+  };
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 1024, height: 768 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await expect.poll(() => log.evaluate(cutLines)).toEqual({ isFull: true, cutsLine: false });
+  }
+});
+
 test('the log of a real etcd is dropped on the page as its folder, stepped through by keys, and handed on as a link', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
