@@ -34,7 +34,7 @@ export function SearchSection() {
           {words.title}
         </button>
       </h3>
-      <p className={styles.hint}>{words.intro}</p>
+      {open && <p className={styles.hint}>{words.intro}</p>}
       {open && <SearchForm />}
       <div ref={outcome}>{open && <SearchOutcome />}</div>
     </section>
