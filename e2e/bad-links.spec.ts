@@ -117,3 +117,18 @@ test('hostile names that are allowed stand on the page as text', async ({ page }
   await expect(page.locator('img')).toHaveCount(0);
   await expect(page).toHaveTitle(/Flotilla/);
 });
+
+test('a page parameter with an unknown value is named until its notice is dismissed', async ({ page }) => {
+  const notice = page.locator('[data-code="unknown-parameter"]');
+  await page.goto('./?tab=rule&layout=lab&names=Etcd&lang=#leader-crash?step=60');
+  await expect(notice.getByRole('paragraph')).toHaveText([
+    'The address has “names=Etcd”, which was ignored. The values of “names” are: paper, etcd.',
+    /^The address has “tab=rule”, which was ignored\. The values of “tab” are: .*\brules, .*\bown-raft\b/,
+  ]);
+  await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await expect(page).toHaveURL(/#learn$/);
+  await notice.getByRole('button', { name: 'Dismiss' }).click();
+  await page.goBack();
+  await expect(page.locator('[data-node]').first()).toBeVisible();
+  await expect(notice).toHaveCount(0);
+});

@@ -21,6 +21,7 @@ import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
 import { Shell } from './shell.tsx';
 import '../styles/print.css';
 import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
+import { ParameterNotice } from '../controls/notices/parameter-notice.tsx';
 import { StorageNotice } from '../controls/notices/storage-notice.tsx';
 import { Transport } from '../playback/timeline/transport.tsx';
 import { TopBar } from './header/top-bar.tsx';
@@ -99,6 +100,7 @@ function PageScreen(): ReactNode {
         {!isCovered && (
           <>
             <TopBar screen={screen} />
+            <ParameterNotice />
             <OfflineNotice />
             <StorageNotice />
           </>

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { isClusterView, isViewAvailable, VIEW_NAMES } from '#scenario';
 import { NoticeBar, NoticeRow } from '../controls/notices/notice-bar.tsx';
 import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
+import { ParameterNotice } from '../controls/notices/parameter-notice.tsx';
 import { StorageNotice } from '../controls/notices/storage-notice.tsx';
 import { useView } from '../current-view.ts';
 import { useSetup, useText } from '../session-context.tsx';
@@ -17,6 +18,7 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
     <>
       <NoticeBar />
       <RejectedView />
+      {!isPresented && <ParameterNotice />}
       {!isPresented && <StorageNotice isBesideRun />}
       {!isPresented && <OfflineNotice />}
       <Status isPresented={isPresented} />

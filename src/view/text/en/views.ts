@@ -7,6 +7,8 @@ export const VIEWS_EN = {
   figure: (number: number) => `Figure ${number}`,
   hint: (title: string) => `${title} view (V switches views)`,
   unknown: (name: string, known: string) => `This cluster has no view “${name}”. Its views are: ${known}.`,
+  unknownParameter: (name: string, value: string, known: string) =>
+    `The address has “${name}=${value}”, which was ignored. The values of “${name}” are: ${known}.`,
   start: 'Start',
   startHint: 'Play to the next scene',
   fullScreen: 'Full screen (F)',

@@ -7,6 +7,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   figure: (number) => `图 ${number}`,
   hint: (title) => `主视图：${title}（按 V 切换）`,
   unknown: (name, known) => `此集群没有“${name}”视图。可用的视图：${known}。`,
+  unknownParameter: (name, value, known) => `地址中的“${name}=${value}”无法识别，已忽略。“${name}”的可用值：${known}。`,
   start: '开始',
   startHint: '播放到下一幕',
   fullScreen: '全屏（F）',
