@@ -1,6 +1,7 @@
 /** The editor of given logs: typing, pasting, the answers, "Show me", undo and links. */
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { shownText } from './support/shown-text.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 const editor = (page: Page): Locator => page.getByRole('region', { name: 'Given logs' });
@@ -56,7 +57,7 @@ test('pasted rows get their answers, survive a reload, and "Show me" overwrites 
   await cluster.button('Show me: overwritten').click();
   await expect(cluster.button('Back to the given logs')).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByText('No running node has entry 2 of term 2')).toBeVisible();
+  await expect(shownText(page, 'No running node has entry 2 of term 2')).toBeVisible();
   expect(await cluster.leaderId()).toBe(4);
   await cluster.button('Back to the given logs').click();
   await page.getByLabel('Node 4: Down').check();

@@ -1,6 +1,7 @@
 /** A lecturer gives the second lecture with only the keys of a clicker. */
 import { ruleById, scenesOfRule } from '#scenario';
 import { presentOwnLecture } from '../support/own-lecture.ts';
+import { shownText } from '../support/shown-text.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
@@ -10,8 +11,7 @@ const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8:
 
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
 const partNumber = (page, part) => page.getByText(`Part ${part} of `);
-// The announcement for screen readers repeats the question a moment later.
-const restartQuestion = (page) => page.getByText('What is its value of x just after a restart?').and(page.locator(':not([role="status"])'));
+const restartQuestion = (page) => shownText(page, 'What is its value of x just after a restart?');
 const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
 // The lecture has stated the rule.
 const headlineOf = ({ kind, en }) => (kind === 'question' ? 'What goes wrong without this rule?' : en.headline);
