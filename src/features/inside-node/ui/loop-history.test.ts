@@ -128,6 +128,11 @@ test('a leader ticks off its messages before the save, and a crash leaves the re
   ]);
 });
 
+test('a commit index that a crash has lost is marked as not synced', async () => {
+  const { substepsAt } = await openInside(presetScenario('inside-restart', undefined), 108);
+  expect(checklist(substepsAt(108).at(-1).contents)).toBe('HardState notSynced, Messages sent, CommittedEntries applied, Advance() called');
+});
+
 test('a timeout steps MsgHup, which reaches no role, and its requests wait for the save', async () => {
   const { substepsAt } = await openInside(presetScenario('inside-election', undefined), 4);
   const substeps = substepsAt(4).map(({ contents }) => contents);

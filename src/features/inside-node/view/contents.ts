@@ -61,7 +61,7 @@ export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideTe
     waiting: waitingProposals(holder?.heldProposals ?? [], text),
     request: requestOf(substep, text),
     loopTitle: loop?.current === undefined ? words.stations.loop : isPast ? words.ready.last : words.ready.current,
-    rows: loop === undefined ? [] : readyRows(loop, isAsync, isUp, text),
+    rows: loop === undefined ? [] : readyRows(loop, isAsync, isUp ? undefined : now.durable.commit, text),
     isPast,
     inputs: [...new Set(inputs.map(({ name }) => name))],
     stepLines: stepLines(inputs[0], text),

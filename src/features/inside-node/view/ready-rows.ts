@@ -1,6 +1,6 @@
 /** A Ready as a checklist, in the order in which this node handles it. */
 
-import type { Entry, Message, MessageType } from '#raft';
+import type { Entry, Index, Message, MessageType } from '#raft';
 import type { Loop, ReadyProgress, TracedReady } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { entryLabel } from './entry-label.ts';
@@ -48,7 +48,8 @@ const AFTER_CRASH: Partial<Record<RowStatus, RowStatus>> = {
   syncing: 'notSynced',
 };
 
-export function readyRows(loop: Loop, isAsync: boolean, isUp: boolean, text: InsideText): readonly ReadyRow[] {
+/** `savedCommit` is the commit index on the disk of a node that is down, and undefined while the node runs. */
+export function readyRows(loop: Loop, isAsync: boolean, savedCommit: Index | undefined, text: InsideText): readonly ReadyRow[] {
   const { current } = loop;
   const advance: ReadyRow = {
     name: 'Advance()',
@@ -57,7 +58,11 @@ export function readyRows(loop: Loop, isAsync: boolean, isUp: boolean, text: Ins
   };
   const fields = current === undefined ? NO_READY : fieldRows(current, isAsync, text);
   const rows = [...fields, ...(isAsync ? threadRows(loop, text) : [advance])];
-  return isUp ? rows : rows.map((each) => ({ ...each, status: AFTER_CRASH[each.status] ?? each.status }));
+  if (savedCommit === undefined) return rows;
+  // A new commit index needs no fsync, so a crash can lose it after its Ready is done.
+  const isCommitLost = (current?.ready.hardState?.commit ?? 0) > savedCommit;
+  const afterCrash: typeof AFTER_CRASH = isCommitLost ? { ...AFTER_CRASH, needsNoSync: 'notSynced' } : AFTER_CRASH;
+  return rows.map((each) => ({ ...each, status: afterCrash[each.status] ?? each.status }));
 }
 
 function row(name: string, chips: readonly Chip[], status: RowStatus): ReadyRow {
