@@ -63,6 +63,19 @@ test('on a phone, the figure of raftexample fits the window, and its curl line i
   expect((await figure.boundingBox()).height).toBeLessThanOrEqual((await page.getByRole('main').boundingBox()).height);
 });
 
+test('on a phone, an etcd figure shows its cluster and both watches', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=server');
+  const figure = page.locator('[data-figure="etcd-watch"]');
+  for (const scene of [1, 2, 3, 4, 5]) {
+    await figure.locator('[data-next]').click();
+    await expect(figure).toContainText(`${scene} of 5`);
+  }
+  await expect(figure.locator('[data-live] [data-node="3"]')).toBeInViewport({ ratio: 0.99 });
+  await expect(figure.getByText('n3 watches from revision 4: too old', { exact: true })).toBeInViewport({ ratio: 0.99 });
+});
+
 test('a picture opens both runs, and Back returns to it', async ({ page }) => {
   await page.goto('./#learn?chapter=commit-rule');
   await expectDrawn(page);
