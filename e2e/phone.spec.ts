@@ -169,6 +169,13 @@ test('the picture of a run without notes keeps two thirds of the screen, with th
   await expectInSight(cluster.button(/^Deliver all/));
 });
 
+test('inside a follower, the command that crashes the leader says so', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await cluster.open('#leader-crash?step=60&view=inside:1', 'learn');
+  await expect(cluster.button('Crash the leader')).toHaveText('Crash the leader', { useInnerText: true });
+});
+
 test('a message’s actions cover neither its sender nor its receiver', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.setViewportSize({ width: 390, height: 664 });
