@@ -22,6 +22,14 @@ test.each([
   expect(found.slice(0, 3), found.join()).toContain(expected);
 });
 
+test.each([
+  ['25 nodes', 'twenty-five', EN],
+  ['50 nodes', 'fifty', EN],
+  ['25 个节点', 'twenty-five', ZH],
+])('“%s” finds the scenario %s first, whose title spells the number out', (query, id, text) => {
+  expect(withKindFirst(findAnswers(query, text), 'scenario')[0].item.id).toBe(id);
+});
+
 test('a false belief finds a misconception', () => {
   expect(fullAnswersTo('the longest log wins', EN).map(({ kind }) => kind)).toContain('misconception');
 });

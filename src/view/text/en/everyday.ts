@@ -45,4 +45,6 @@ export const EVERYDAY_EN = [
   'snapshot, compact, compaction, log grows, installsnapshot, msgsnap',
   'bug, broken, violation, unsafe, error, jepsen, counterexample',
   'new cluster, create, size, nodes, own',
+  'twenty-five, 25',
+  'fifty, 50',
 ].join('; ');

@@ -48,6 +48,8 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
     language: (name) => `语言：${name}`,
   },
   synonyms: [
+    '二十五，25',
+    '五十，50',
     '崩溃，宕机，挂掉，挂，杀死，杀掉，故障，失败，停机，关机，断电，重启，crash，kill，restart',
     '分区，切断，隔离，脑裂，断开，断网，网络，链路，两个领导者，partition，isolate',
     '恢复，重新连接，修复，heal',
