@@ -119,3 +119,22 @@ test('many nodes', async ({ page }) => {
     await expect(page.getByRole('rowheader', { name: /^Nodes .* follower, identical logs/ })).not.toHaveCount(0);
   });
 });
+
+test('the legend explains the dots of a large cluster', async ({ page }) => {
+  await page.goto('./?tab=legend#twenty-five?step=263');
+  const rows = page.getByRole('region', { name: 'Legend' }).getByRole('listitem');
+  const sampleOf = (words) => rows.filter({ hasText: words }).locator('path');
+  await expect(sampleOf('AppendEntries replicates entries')).not.toHaveCSS('fill', 'none');
+  await expect(sampleOf('reply is outlined')).toHaveCSS('fill', 'none');
+  await expect(sampleOf('will not arrive')).toBeVisible();
+  await expect(rows.filter({ hasText: 'colour shows the term' })).toBeVisible();
+});
+
+test('a row names no term for a node whose disk cannot be read', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#flipped-bit?step=82&view=disk:1');
+  const termOf = (id) => page.locator(`[data-node="${id}"] [data-mark="term"]`);
+  await expect(termOf(2)).toHaveText(/1$/);
+  await expect(page.locator('[data-node="1"]')).toContainText('bit flipped');
+  await expect(page.locator('[data-node="1"]')).not.toContainText(/t(erm )?0/);
+});

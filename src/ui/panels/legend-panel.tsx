@@ -2,24 +2,23 @@
 
 import type { ReactNode } from 'react';
 import { isClusterView, type ViewName } from '#scenario';
-import { entryAt, type Flight, lastIndexOf } from '#sim';
-import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
+import { entryAt, lastIndexOf } from '#sim';
+import { roleOf } from '#view/frame';
 import { cellText } from '#view/log';
-import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, halfRow, TOKEN, tokenOf } from '#view/stage';
+import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, halfRow } from '#view/stage';
 import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSessionState, useText } from '../session-context.tsx';
 import { LegendRow } from '../stage/legend-row.tsx';
 import { LogLegend } from '../stage/log/log-legend.tsx';
 import { CauseMark } from '../stage/ring/flight/cause-mark.tsx';
-import { Cell, MessageSample } from '../stage/ring/flight/message-body.tsx';
-import { TokenShape } from '../stage/ring/flight/token.tsx';
-import { useContents } from '../stage/ring/flight/use-content.ts';
+import { Cell } from '../stage/ring/flight/message-body.tsx';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
 import { Tally } from '../stage/tally/tally.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
-import { useFocus, useHidesLogs, useIsAsking, useStoryPicture } from '../state/stage-scene.ts';
+import { useHidesLogs, useStoryPicture } from '../state/stage-scene.ts';
 import { useMarks } from '../state/step.ts';
+import { useMessageRows } from './legend-messages.tsx';
 import styles from './legend-panel.module.css';
 
 const DiagramRows = lazy(async () => (await import('../stage/space-time/legend-rows.tsx')).DiagramRows);
@@ -52,45 +51,6 @@ function StageRows({ view }: { readonly view: ViewName }): ReactNode {
 
 const SAMPLE_ARROW = { ...arrowPaths({ from: { x: -30, y: 0 }, to: { x: 30, y: 0 } }, 5), thickness: 5 };
 const SAMPLE_TALLY = halfRow({ of: 'votes', index: 0, halves: [] }, { voters: [1, 2, 3], have: [1], needed: 2 }, '');
-
-/** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
-function useMessageRows(isWanted: boolean): readonly ReactNode[] {
-  const { layout, ring, screen, messageName } = useText();
-  const [frame] = useShownFrame();
-  const { contentOf, hasLabel } = useContents(frame);
-  const isAsking = useIsAsking();
-  const showsMessage = useFocus()?.showsMessage;
-  const flights = showsMessage === undefined ? frame.flights : frame.flights.filter(showsMessage);
-  if (!isWanted || frame.nodes.length > FOCUS_ABOVE) return [];
-  const wordsOf = (flight: Flight): readonly [name: string, means: string] => {
-    const { message, status } = flight;
-    const { carries } = contentOf(flight);
-    if (status !== 'flying') return [screen.status[status], ring.legend.status[status]];
-    if (messageShape(message.type) === 'reply') return [ring.legend.reply, ring.legend.replyMeans];
-    // A lesson may hide the entries that a request carries.
-    const hasPayload = carries === 'commit' || (message.type === 'MsgApp' && (carries === 'entries' || message.entries.length === 0));
-    return [
-      messageName(namedType(message)),
-      hasPayload ? ring.legend[carries === 'entries' ? carries : 'commit'] : layout.legend.kind[messageKind(message.type)],
-    ];
-  };
-  const rows = new Map<string, ReactNode>();
-  for (const flight of [...flights.filter(hasLabel), ...flights]) {
-    const [name, means] = wordsOf(flight);
-    if (rows.has(means)) continue;
-    const { message, status } = flight;
-    const token = tokenOf(message, contentOf(flight), TOKEN.medium, isAsking);
-    rows.set(
-      means,
-      <LegendRow key={means} name={name} means={means} size={token}>
-        <MessageSample term={message.term} shape={messageShape(message.type)} status={status}>
-          <TokenShape token={token} degrees={0} isLost={status === 'lost'} />
-        </MessageSample>
-      </LegendRow>,
-    );
-  }
-  return [...rows.values()];
-}
 
 function useNodeRows(): readonly ReactNode[] {
   const {

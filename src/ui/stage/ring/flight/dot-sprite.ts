@@ -2,7 +2,7 @@
 
 import type { Message } from '#raft';
 import { messageKind, messageShape, termColour } from '#view/frame';
-import { circlePath, rectPath, type Sprite } from '../overlay/paint.ts';
+import { circlePath, type Outline, rectPath, type Sprite } from '../overlay/paint.ts';
 import type { Sprites } from '../overlay/sprites.ts';
 
 /** Half the width of a dot, in pixels. */
@@ -16,7 +16,7 @@ interface DotState {
   readonly isLit: boolean;
 }
 
-/** Requests are filled, replies are hollow, and a lost message is a cross. A ring marks what belongs to the selection. */
+/** A ring marks what belongs to the selection. */
 export function dotSprite(
   sprites: Pick<Sprites, 'get' | 'variable'>,
   { type, term }: Pick<Message, 'type' | 'term'>,
@@ -25,12 +25,16 @@ export function dotSprite(
   const colourName = termColour(term);
   return sprites.get(`dot ${type} ${colourName} ${isLost} ${isLit}`, () => {
     const colour = sprites.variable(colourName);
-    const isHollow = isLost || messageShape(type) === 'reply';
-    const dot = isHollow
-      ? { stroke: colour, lineWidth: 2, d: isLost ? CROSS : outline(type, DOT - 1) }
-      : { fill: colour, d: outline(type, messageShape(type) === 'box' ? SNAPSHOT_DOT : DOT) };
+    const dot = dotShape(type, colour, isLost);
     return isLit ? [dot, { stroke: colour, lineWidth: 1.5, d: circlePath(2 * DOT) }] : [dot];
   });
+}
+
+/** Requests are filled, replies are hollow, and a lost message is a cross. */
+export function dotShape(type: Message['type'], colour: string, isLost: boolean): Outline {
+  const shape = messageShape(type);
+  if (isLost || shape === 'reply') return { stroke: colour, lineWidth: 2, d: isLost ? CROSS : outline(type, DOT - 1) };
+  return { fill: colour, d: outline(type, shape === 'box' ? SNAPSHOT_DOT : DOT) };
 }
 
 function outline(type: Message['type'], half: number): string {

@@ -33,7 +33,7 @@ import type { PlacedRequest } from '../flight/client-layer.tsx';
 import { useStepCause } from '../flight/step-cause.ts';
 import { useContentOf } from '../flight/use-content.ts';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
-import { insetLines, nodeLines, rowLines } from '../node/node-lines.ts';
+import { insetLines, isTermUnknown, nodeLines, rowLines } from '../node/node-lines.ts';
 import { type ClientLabel, type FixedLabels, fillPlaces, type PlaceContent } from './fill-places.ts';
 import type { Annotated } from './use-annotations.ts';
 import { type ClientRequest, useRequests } from './use-client.ts';
@@ -170,7 +170,8 @@ function headWords(layout: StageLayout, space: Space, models: readonly NodeModel
   const placed = models.map((model) => {
     const { id, term } = model.node;
     const lines = rowLines(wording, model, layout.detail);
-    const words = rowWords(layout, lines, needsTerm ? [wording.text.screen.term(term), `t${term}`] : undefined);
+    const showsTerm = needsTerm && !isTermUnknown(model.node, model.role);
+    const words = rowWords(layout, lines, showsTerm ? [wording.text.screen.term(term), `t${term}`] : undefined);
     return { words, tally: placeRowTally(layout, space, id, lines) };
   });
   return { words: placed.map(({ words }) => words), tallies: placed.map(({ tally }) => tally) };

@@ -6,6 +6,7 @@ import type { Detail } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
 import { useText } from '../../../session-context.tsx';
 import { FACE, fitsOnFace } from './face-sizes.ts';
+import { isTermUnknown } from './node-lines.ts';
 import styles from './node-mark.module.css';
 
 interface NodeFaceProps {
@@ -32,8 +33,6 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
     `${node.term}`,
   ];
   const term = labels.find((label) => fitsOnFace(label, detail, role));
-  // A node that is down shows the term on its disk, which is 0 if the disk cannot be read.
-  const isTermUnknown = node.term === 0 && (role === 'down' || role === 'stopped');
   const selectTerm = (event: MouseEvent) => {
     if (onTerm === undefined) return;
     event.stopPropagation();
@@ -41,7 +40,7 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
   };
   return (
     <>
-      {term !== undefined && !isTermUnknown && (
+      {term !== undefined && !isTermUnknown(node, role) && (
         // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard selects a term in the node's details.
         <g transform={`translate(0 ${shift + face.term})`} data-mark="term" onClick={selectTerm}>
           <text className={styles.termText} dy="0.35em" data-learned={termBefore !== undefined}>

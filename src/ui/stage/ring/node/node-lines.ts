@@ -42,6 +42,11 @@ export interface Wording {
   readonly withValues?: boolean;
 }
 
+/** A node that is down shows the term on its disk, which is 0 if the disk cannot be read. */
+export function isTermUnknown({ term }: NodeView, role: Role): boolean {
+  return term === 0 && (role === 'down' || role === 'stopped');
+}
+
 /** The node's role and zone: `name` in full, `title` as written beside the node. */
 export function roleWords({ screen }: Catalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel) {
   const member = setup.logs?.members[node.id - 1];
