@@ -69,7 +69,7 @@ test('on a phone, an etcd figure shows its cluster and both watches', async ({ p
   await page.goto('./#learn?chapter=server');
   const figure = page.locator('[data-figure="etcd-watch"]');
   for (const scene of [1, 2, 3, 4, 5]) {
-    await figure.locator('[data-next]').click();
+    await figure.getByRole('button', { name: scene === 1 ? 'Start' : 'Next' }).click();
     await expect(figure).toContainText(`${scene} of 5`);
   }
   await expect(figure.locator('[data-live] [data-node="3"]')).toBeInViewport({ ratio: 0.99 });
