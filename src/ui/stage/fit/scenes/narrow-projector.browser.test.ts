@@ -1,0 +1,4 @@
+import { NARROW_PROJECTOR } from '../screens.testkit.ts';
+import { walkScenes } from './walk.testkit.ts';
+
+walkScenes(NARROW_PROJECTOR);
