@@ -73,7 +73,6 @@ async function refuses(cluster: ClusterPage): Promise<void> {
 
 function problemsOf(page: Page): readonly string[] {
   const problems: string[] = [];
-  page.on('pageerror', (error) => problems.push(String(error)));
   page.on('dialog', () => problems.push('a dialog opened'));
   return problems;
 }

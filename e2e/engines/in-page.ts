@@ -2,7 +2,7 @@
 import type { Marks, Place } from './engines.ts';
 
 /** How a note of a breach begins. */
-export const BREACH = 'The page broke its policy: ';
+export const BREACH = 'The page failed or broke its policy: ';
 
 export function marksOfThisPage(): Marks {
   const { settled = '', frame = '', hash = '' } = document.querySelector<HTMLElement>('[data-settled]')?.dataset ?? {};
@@ -30,8 +30,10 @@ export function candidatesOfThisPage(css: string, name: string): Element[] {
   );
 }
 
-/** From now on this page notes what its security policy forbids it. */
+/** From now on this page notes its errors, and what its security policy forbids it. */
 export function noteBreaches(breach: string): void {
+  addEventListener('error', ({ message }) => performance.mark(`${breach}${message}`));
+  addEventListener('unhandledrejection', ({ reason }) => performance.mark(`${breach}${reason}`));
   document.addEventListener('securitypolicyviolation', ({ effectiveDirective, blockedURI }) =>
     performance.mark(`${breach}${effectiveDirective} ${blockedURI}`),
   );

@@ -1,12 +1,10 @@
 /** A screen in a browser that Playwright drives. */
 import type { Browser } from 'playwright/test';
-import { watch } from '../support/test.ts';
 import type { Role, Screen } from './engines.ts';
 import { marksOfThisPage, placesInThisPage } from './in-page.ts';
 
 export async function openPlaywright(browser: Browser): Promise<Screen> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-  await watch(context);
   const page = await context.newPage();
   const control = (role: Role, name: RegExp) => page.getByRole(role, { name, disabled: false }).filter({ visible: true }).first();
   return {
@@ -20,7 +18,7 @@ export async function openPlaywright(browser: Browser): Promise<Screen> {
     },
     click: (role, name) => control(role, name).click(),
     valueOf: (name) => control('textbox', name).inputValue(),
-    // `watch` tells the test itself.
+    // support/test.ts watches every browser that Playwright drives.
     breaches: async () => [],
     close: () => browser.close(),
   };

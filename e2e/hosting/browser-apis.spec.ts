@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { launchOptions, shortLived } from '../../scripts/testing/find-browser.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
-import { chromium, expect, type Page, test, watch } from '../support/test.ts';
+import { chromium, expect, type Page, test } from '../support/test.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -127,8 +127,6 @@ for (const failure of FAILURES) {
     const apis = group.filter(({ isSynchronous }) => !isSynchronous || failure === 'is absent' || failure === 'throws');
     if (apis.length === 0) continue;
     test(`each of these ${failure}: ${apis.map(({ path }) => path).join(', ')}`, async ({ page }) => {
-      const errors: string[] = [];
-      page.on('pageerror', (error) => errors.push(String(error)));
       for (const { path, inServiceWorker } of apis) {
         const prelude = `(${breakApi})(${JSON.stringify([path, failure])});`;
         if (inServiceWorker) site.edit = (file, text) => (file === 'service-worker.js' ? prelude + text : text);
@@ -136,7 +134,6 @@ for (const failure of FAILURES) {
       }
       const cluster = await playElection(page);
       for (const { path, check } of apis) await test.step(path, () => check(cluster));
-      expect(errors).toEqual([]);
     });
   }
 }
@@ -146,7 +143,6 @@ test('with the browser’s setting that blocks all site data, the lab runs in me
   mkdirSync(join(profile, 'Default'), { recursive: true });
   writeFileSync(join(profile, 'Default', 'Preferences'), '{"profile":{"default_content_setting_values":{"cookies":2}}}');
   const context = await chromium.launchPersistentContext(profile, shortLived(launchOptions()));
-  await watch(context);
   const page = await context.newPage();
   await page.goto(`${site.url}#leader-crash?step=60`);
   await expect(page.locator('[data-frame="60"][data-settled="true"]')).toBeVisible();

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { chromium, expect, OFTEN, type Page, test, watch } from '../support/test.ts';
+import { chromium, expect, OFTEN, type Page, test } from '../support/test.ts';
 
 test.use({ savesData: false });
 
@@ -116,7 +116,6 @@ test('a browser that remembers failed imports reloads when the network is back, 
   try {
     for (const hasUndo of [false, true]) {
       const context = await browser.newContext({ baseURL, serviceWorkers: 'block' });
-      await watch(context);
       await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
       const page = await context.newPage();
       const cluster = new ClusterPage(page);

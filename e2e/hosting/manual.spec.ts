@@ -16,8 +16,8 @@ async function openManual(page: Page, linkName: string): Promise<Page> {
 test('Help opens the manual in both languages, on a phone, and offline', async ({ page, context }) => {
   const site = await StaticSite.open('/course/lab/');
   site.dropsExtensions = true;
-  const errors: string[] = [];
-  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  const failedRequests: string[] = [];
+  context.on('response', (response) => response.status() >= 400 && failedRequests.push(response.url()));
   await page.goto(`${site.url}?lang=zh#leader-crash`);
   await new ClusterPage(page).settled();
   await new ClusterPage(page).menu('settings');
@@ -54,7 +54,7 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
   await pages.getByRole('link', { name: 'A ten-minute tour' }).click();
   await manual.locator('iframe').first().scrollIntoViewIfNeeded();
   await expect(manual.frameLocator('iframe >> nth=0').getByRole('button', { name: /^Node 1, / })).toBeVisible();
-  expect({ errors, strays: site.strays }).toEqual({ errors: [], strays: [] });
+  expect({ failedRequests, strays: site.strays }).toEqual({ failedRequests: [], strays: [] });
 });
 
 test('each screen opens its own page of the manual', { tag: '@windows' }, async ({ page, context }) => {

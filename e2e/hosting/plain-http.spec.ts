@@ -3,7 +3,7 @@
 import { shortLived, windowlessOptions } from '../../scripts/testing/find-browser.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { duplicate } from '../support/duplicate-tab.ts';
-import { test as base, chromium, expect, INSECURE_HOST, type Page, watch } from '../support/test.ts';
+import { test as base, chromium, expect, INSECURE_HOST, type Page } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
 const test = base.extend<{ cluster: ClusterPage }>({
@@ -12,16 +12,12 @@ const test = base.extend<{ cluster: ClusterPage }>({
     const args = [...(options.args ?? []), '--no-proxy-server', `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`];
     const browser = await chromium.launch({ ...options, args });
     const context = await browser.newContext({ baseURL: baseURL?.replace('127.0.0.1', INSECURE_HOST), serviceWorkers: 'allow' });
-    await watch(context);
-    const errors: string[] = [];
-    context.on('weberror', (error) => errors.push(String(error.error())));
     const cluster = new ClusterPage(await context.newPage());
     await cluster.open();
     expect(await cluster.page.evaluate(() => [isSecureContext, 'locks' in navigator])).toEqual([false, false]);
     await cluster.elect();
     await use(cluster);
     await browser.close();
-    expect(errors).toEqual([]);
   },
 });
 

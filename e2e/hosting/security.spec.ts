@@ -119,7 +119,6 @@ test('hostile labels stand on the page as text, as names, keys, values and bookm
     noticed.push(`dialog: ${dialog.message()}`);
     void dialog.dismiss();
   });
-  page.on('pageerror', (error) => noticed.push(String(error)));
   page.on('popup', (popup) => noticed.push(`a window at ${popup.url()}`));
   const cluster = new ClusterPage(page);
   await cluster.open();

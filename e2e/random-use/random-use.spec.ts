@@ -75,9 +75,8 @@ async function openPage(context: BrowserContext, errors: string[]): Promise<Page
   page.on('dialog', (dialog) => void dialog.accept().catch(() => undefined));
   page.on('filechooser', () => {});
   page.on('crash', () => errors.push('The tab crashed.'));
+  // Any error fails the test. This also stops the seed at it, and prints the actions that led to it.
   page.on('pageerror', (error) => errors.push(error.stack || error.message));
-  // React logs an error that a boundary has caught.
-  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   return page;
 }
 

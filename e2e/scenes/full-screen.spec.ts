@@ -6,7 +6,7 @@ import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { chromium, expect, test, watch } from '../support/test.ts';
+import { chromium, expect, test } from '../support/test.ts';
 import { startXServer, tied } from '../support/x-server.ts';
 
 const [XVFB, OPENBOX, XDOTOOL] = ['Xvfb', 'openbox', 'xdotool'].map((name) => onPath([name]));
@@ -30,7 +30,6 @@ for (const hasKeyboardLock of [true, false]) {
     const browser = await chromium.launch({ ...launchOptions(), headless: false, env });
     try {
       const context = await browser.newContext({ baseURL, viewport: null, serviceWorkers: 'block' });
-      await watch(context);
       if (!hasKeyboardLock) await context.addInitScript(removeKeyboardLock);
       const page = await context.newPage();
       await new ClusterPage(page).open('#figure-7', 'learn');

@@ -1,7 +1,6 @@
 /** The laboratory's main job, with real workers and databases. Manual mode makes each step independent of the machine's speed. */
 import { decodeLink, presetScenario, runScenario } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { collectErrors } from '../support/errors.ts';
 import { expect, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -9,7 +8,8 @@ const databasesOf = (page) => page.evaluate(async () => (await indexedDB.databas
 const placeOf = async (cluster) => ({ frame: await cluster.frame(), hash: await cluster.hash() });
 
 test('a cluster elects, writes, loses a message and is partitioned; a reload and a link show the same run', async ({ page, browser }) => {
-  const errors = collectErrors(page);
+  const failedRequests: string[] = [];
+  page.on('response', (response) => response.status() >= 400 && failedRequests.push(response.url()));
   const cluster = new ClusterPage(page);
   const cellsAt = (index) => page.locator(`[data-part="logs"] [data-state][data-index="${index}"]`);
   const committedAt = (index) => cellsAt(index).and(page.locator('[data-committed="true"]'));
@@ -77,14 +77,13 @@ test('a cluster elects, writes, loses a message and is partitioned; a reload and
   await test.step('the link shows the same step in a new profile, which stores nothing, and in Node', async () => {
     const [place, link] = [await placeOf(cluster), await cluster.share()];
     const other = new ClusterPage(await (await browser.newContext()).newPage());
-    const otherErrors = collectErrors(other.page);
     await other.open(link, 'learn');
     expect(await placeOf(other)).toEqual(place);
-    expect([other.page.workers(), await databasesOf(other.page), otherErrors]).toEqual([[], [], []]);
+    expect([other.page.workers(), await databasesOf(other.page)]).toEqual([[], []]);
     const { scenario, step } = decodeLink(link, presetScenario).value;
     const { last } = runScenario(scenario, step);
     expect({ frame: last.number, hash: last.hash.toString(16) }).toEqual(place);
     expect(last.violations).toEqual([]);
   });
-  expect(errors).toEqual([]);
+  expect(failedRequests).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** What all journeys rely on: a reused tab is a first visit, and our `expect` fails where Playwright's does. */
 import { ClusterPage } from './cluster-page.ts';
 import { ReusedTab } from './reused-tab.ts';
-import { expect, type Page, test } from './test.ts';
+import { chromium, expect, type Page, test } from './test.ts';
 
 /** What a page of the product's origin finds when it comes. */
 async function foundBy(page: Page) {
@@ -76,4 +76,35 @@ test('a link is followed even when the address still shows it', async ({ page })
   await cluster.settled();
   await cluster.follow('#split-vote?step=10');
   expect(await cluster.frame()).toBe(10);
+});
+
+test('an error is noticed in a worker, a frame, a second tab, another context and another browser', async ({
+  page,
+  browser,
+  launchOptions,
+  complaints,
+  expectError,
+}) => {
+  const ownBrowser = await chromium.launch(launchOptions);
+  const throwLater = (message: string) => `void setTimeout(() => { throw new Error('${message}'); })`;
+  await page.setContent('<iframe></iframe>');
+  const sources = {
+    rejection: (message) => page.evaluate((text) => void Promise.reject(new Error(text)), message),
+    worker: (message) => page.evaluate((code) => void new Worker(URL.createObjectURL(new Blob([code]))), throwLater(message)),
+    frame: (message) => page.frames()[1].evaluate(throwLater(message)),
+    tab: async (message) => (await page.context().newPage()).evaluate(throwLater(message)),
+    context: async (message) => (await browser.newPage()).evaluate(throwLater(message)),
+    browser: async (message) => (await ownBrowser.newPage()).evaluate(throwLater(message)),
+  };
+  for (const [name, raise] of Object.entries(sources)) {
+    expectError(`planted ${name}`);
+    await raise(`planted ${name}`);
+    await expect.poll(() => complaints.join()).toContain(`planted ${name}`);
+  }
+  await ownBrowser.close();
+});
+
+test('an error that the test does not expect fails it', async ({ page }) => {
+  await Promise.all([page.waitForEvent('pageerror'), page.evaluate(() => reportError(new Error('planted')))]);
+  test.fail();
 });

@@ -1,11 +1,12 @@
 /**
- * `test` and `expect` for every journey. In all of them, whatever they are about: the page never breaks its own security policy and
- * never asks any other origin for anything.
+ * `test` and `expect` for every end-to-end test. A test fails if any of its pages, in any context or browser, has an error that the
+ * test does not expect, breaks its security policy, or requests anything from another origin.
  */
 import {
   type Browser,
   type BrowserContext,
   type BrowserContextOptions,
+  type BrowserType,
   // biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
   test as base,
   type Page,
@@ -21,7 +22,8 @@ export { expect, OFTEN } from './expect.ts';
 export const INSECURE_HOST = 'classroom.test';
 
 /** Of the test that is running. */
-let complaints: string[] = [];
+const complaints: string[] = [];
+const expectedErrors: string[] = [];
 let isSavingData = true;
 
 interface Watch {
@@ -29,6 +31,8 @@ interface Watch {
   readonly savesData: boolean;
   /** What the pages of this test did that no page may do; a journey that provokes it empties the list itself. */
   readonly complaints: string[];
+  /** Allows the errors that contain `text`. The test then fails if there is none. */
+  readonly expectError: (text: string) => void;
 }
 
 interface Tabs {
@@ -74,8 +78,9 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
   context: ({ tab }, use) => use(tab.page.context()),
   page: ({ tab }, use) => use(tab.page),
   watched: [
-    async ({ browser }, use) => {
-      watchEveryContext(browser);
+    async ({ browser, playwright }, use) => {
+      await watchBrowser(browser);
+      for (const type of [playwright.chromium, playwright.firefox]) watchLaunches(type);
       await use(null);
     },
     { scope: 'worker', auto: true },
@@ -83,13 +88,18 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
   savesData: [true, { option: true }],
   complaints: [
     async ({ savesData }, use, info) => {
-      complaints = [];
       isSavingData = savesData && !isGuide(info);
       await use(complaints);
-      base.expect(complaints, 'no breach of the policy, and nothing asked of another origin').toEqual([]);
+      const allowed = expectedErrors.splice(0);
+      const seen = [...new Set(complaints.splice(0))];
+      const unexpected = seen.filter((complaint) => !allowed.some((text) => complaint.includes(text)));
+      const missing = allowed.filter((text) => !seen.some((complaint) => complaint.includes(text)));
+      base.expect(unexpected, 'no error, no breach of the policy, and no request to another origin').toEqual([]);
+      base.expect(missing, 'every expected error has occurred').toEqual([]);
     },
     { auto: true },
   ],
+  expectError: ({ complaints: _ }, use) => use((text) => void expectedErrors.push(text)),
 });
 
 async function pausePlayback(page: Page): Promise<void> {
@@ -97,23 +107,40 @@ async function pausePlayback(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Pause', exact: true }).evaluateAll(([button]) => (button as HTMLElement | undefined)?.click());
 }
 
-/** Also those that a journey opens itself. */
-function watchEveryContext(browser: Browser): void {
-  const open = browser.newContext.bind(browser);
-  browser.newContext = async (options) => {
-    const context = await open(options);
-    await watch(context);
-    return context;
+/** Also watches the browsers that a test starts itself. */
+function watchLaunches(type: BrowserType): void {
+  type.launch = followedBy(type.launch.bind(type), watchBrowser);
+  type.connectOverCDP = followedBy(type.connectOverCDP.bind(type), watchBrowser);
+  type.launchPersistentContext = followedBy(type.launchPersistentContext.bind(type), watch);
+}
+
+async function watchBrowser(browser: Browser): Promise<void> {
+  browser.newContext = followedBy(browser.newContext.bind(browser), watch);
+  for (const context of browser.contexts()) await watch(context);
+}
+
+type Opener<Args extends unknown[], Opened> = (...args: Args) => Promise<Opened>;
+
+function followedBy<Args extends unknown[], Opened>(
+  open: Opener<Args, Opened>,
+  prepare: (opened: Opened) => Promise<void>,
+): Opener<Args, Opened> {
+  return async (...args) => {
+    const opened = await open(...args);
+    await prepare(opened);
+    return opened;
   };
 }
 
 const BREACH = 'The page broke its policy';
 
-/** For a context in a browser of a journey's own. */
-export async function watch(context: BrowserContext): Promise<void> {
+async function watch(context: BrowserContext): Promise<void> {
+  // This includes unhandled rejections, the errors of workers and frames, and the errors that a boundary has caught.
+  context.on('weberror', (event) => complaints.push(`${event.error()}\n${event.error().stack}`));
   context.on('console', (message) => {
-    if (/Content Security Policy|Trusted(HTML|Script)/.test(message.text()) || message.text().startsWith(BREACH))
-      complaints.push(message.text());
+    // The browser's own messages have no arguments. Many tests make a download fail on purpose.
+    const isLoggedError = message.type() === 'error' && message.args().length > 0;
+    if (isLoggedError || /Content Security Policy|Trusted(HTML|Script)/.test(message.text())) complaints.push(message.text());
   });
   context.on('request', (request) => {
     if (isElsewhere(request)) complaints.push(`a request to ${request.url()}`);
