@@ -4,6 +4,7 @@ import { sampleSize } from '#testkit/sample';
 import { EN } from '#view/text';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header } from './support/controls.ts';
 import { holdRequests } from './support/hold-requests.ts';
 import { momentOfPreset, oneCrashed } from './support/moments.ts';
 import { smallTexts } from './support/small-texts.ts';
@@ -119,9 +120,9 @@ test('elect, propose, partition, heal, share: by keyboard alone', { tag: '@ci' }
   await expect(page.getByText(/4 of 5/)).toHaveCount(0);
 
   // Share.
-  await cluster.button('Share').focus();
+  await header(page).share.focus();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/#v1\//);
+  await expect(dialogs(page).link).toHaveValue(/#v1\//);
 });
 
 /** How far a colour of an element stands out from the one it stands on, as WCAG counts it; what is transparent does not at all. */

@@ -1,6 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
+import { header, transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const payload = (value: unknown) => deflateRawSync(typeof value === 'string' ? value : JSON.stringify(value)).toString('base64url');
@@ -66,7 +67,7 @@ async function refuses(cluster: ClusterPage): Promise<void> {
   await expect(notice).toHaveCount(1);
   await expect(notice).toHaveText(/\w+ .*\./);
   await expect(cluster.node(1)).toBeVisible();
-  await expect(cluster.button('Play')).toBeEnabled();
+  await expect(transport(page).play).toBeEnabled();
   await expect(page).toHaveTitle(/Flotilla/);
   await expect(page.locator('img, #root script')).toHaveCount(0);
 }
@@ -124,7 +125,7 @@ test('a page parameter with an unknown value is named until its notice is dismis
     'The address has “names=Etcd”, which was ignored. The values of “names” are: paper, etcd.',
     /^The address has “tab=rule”, which was ignored\. The values of “tab” are: .*\brules, .*\bown-raft\b/,
   ]);
-  await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await header(page).learn.click();
   await expect(page).toHaveURL(/#learn$/);
   await notice.getByRole('button', { name: 'Dismiss' }).click();
   await page.goBack();

@@ -1,6 +1,7 @@
 /** A student decides for a node: in a round, on a slide, and as homework. */
 import { authorElectionLesson, ELECTION_LESSON, lessonArea, pick } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
+import { dialogs, header, learn, presenter, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
@@ -41,7 +42,7 @@ test('a mistake gets its rule and its harm, and Back returns to the question', a
   await expect(lessonArea(page)).toContainText('This violates Leader Completeness.');
   await page.goBack();
   await button(page, 'Reply success').click();
-  await button(page, 'Continue').click();
+  await learn(page).continue.click();
   await expect(lessonArea(page)).toContainText('Right at the first try: 0 of 10.');
 });
 
@@ -62,7 +63,7 @@ test('a decision is spoken, and made by keyboard at 200% zoom', async ({ page })
 test('a slide shows only the deciding node, with four choices', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('./#?screen=present&from=lesson&lesson=decide/1');
-  const slide = page.getByRole('region', { name: 'Presentation' });
+  const slide = presenter(page).slide;
   await expect(slide).toContainText('Be the node: a voter');
   await page.keyboard.press('PageDown');
   await expect(slide).toContainText('The run stops');
@@ -74,7 +75,7 @@ test('a slide shows only the deciding node, with four choices', async ({ page })
 test('a decision in homework keeps its first answer after a reload', async ({ page }) => {
   await page.goto('./#assignment');
   await pick(page, /^Be the node: a leader/);
-  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/homework=/);
   await page.goto(await link.inputValue());
   await page.getByRole('textbox', { name: 'Student id' }).fill('1001');
@@ -91,7 +92,7 @@ test('Practice offers one generated question after another', async ({ page }) =>
   await page.goto('./#learn?part=practice');
   await page.getByRole('link', { name: /^Can these logs occur/ }).click();
   await page.getByRole('radio').first().check();
-  await button(page, 'Submit answer').click();
+  await learn(page).submit.click();
   await expect(page.getByRole('radio').first()).toBeDisabled();
   await button(page, 'Another question').click();
   await expect(page.getByRole('radio').first()).toBeEnabled();
@@ -100,8 +101,8 @@ test('Practice offers one generated question after another', async ({ page }) =>
 test('Present asks the questions of the draft that is open in Create', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await authorElectionLesson(page);
-  await button(page, 'Present').click();
-  const slide = page.getByRole('region', { name: 'Presentation' });
+  await header(page).present.click();
+  const slide = presenter(page).slide;
   await expect(async () => {
     await page.keyboard.press('PageDown');
     await expect(slide).toContainText(ELECTION_LESSON.questions[0].text, { timeout: 2_000 });
@@ -181,9 +182,9 @@ test('a half-done round continues after a reload, after Back, and in a second ta
 test('a backup takes a half-done round to a new profile', async ({ page, browser }) => {
   await missFirstDecision(page);
   await page.goBack();
-  await page.getByRole('link', { name: 'All chapters' }).click();
+  await learn(page).allChapters.click();
   await page.getByText('Keep a backup.').click();
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download all work').click()]);
+  const [file] = await Promise.all([page.waitForEvent('download'), teach(page).downloadAll.click()]);
   const other = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
   await other.goto(new URL('#learn', page.url()).href);
   await other.getByText('Keep a backup.').click();
@@ -217,9 +218,9 @@ test('a round’s summary names the part that was wrong', async ({ page }) => {
   await button(page, 'Step 7 of 7').click();
   await page.getByRole('spinbutton', { name: 'term' }).fill('0');
   await button(page, 'Done').click();
-  await button(page, 'Continue').click();
+  await learn(page).continue.click();
   await expect(lessonArea(page)).toContainText('The right action');
-  await button(page, 'Continue').click();
+  await learn(page).continue.click();
   await expect(lessonArea(page)).toContainText('Decisions with a mistake: Append entries (wrong commit index);');
 });
 

@@ -1,14 +1,15 @@
 /** The course: lessons are taken, challenges solved, and nothing gives an answer away. */
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header, learn, presenter, transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
-const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
+const lessonOf = (page: Page) => learn(page).lesson;
 
 /** On the picture: a question may have buttons of the same name. */
 const nodeOf = (page: Page, id: number) => page.locator(`[data-mark="node"][data-node="${id}"]`);
 
-const courseButton = (page: Page) => page.getByRole('button', { name: 'Learn', exact: true });
+const courseButton = (page: Page) => header(page).learn;
 
 /** Answers are then shown at once, so a journey takes as long as its clicks. */
 const calm = (page: Page) => page.emulateMedia({ reducedMotion: 'reduce' });
@@ -52,7 +53,7 @@ test('Continue leads by keyboard through a chapter’s text, a run and a challen
   const lesson = lessonOf(page);
   await lesson.getByRole('button', { name: 'Step 4 of 4' }).press('Enter');
   await expect(lesson).toContainText('Node 1 has crashed');
-  await lesson.getByRole('button', { name: 'Continue' }).press('Enter');
+  await learn(lesson).continue.press('Enter');
   await lesson.getByRole('button', { name: 'Continue: Why replicate?' }).press('Enter');
   await expect(figure1(page)).toBeFocused();
   await expect(figure1(page).getByRole('img', { name: 'done' })).toBeVisible();
@@ -66,7 +67,7 @@ test('Continue leads by keyboard through a chapter’s text, a run and a challen
     await page.keyboard.press(key);
   }
   await lesson.getByRole('button', { name: 'Continue: Who may lead' }).press('Enter');
-  await page.getByRole('link', { name: 'All chapters' }).press('Enter');
+  await learn(page).allChapters.press('Enter');
   await expect(page.getByRole('link', { name: /Who may lead.*1 of/ })).toBeVisible();
 });
 
@@ -99,7 +100,7 @@ test('a step that is focused while the run opens keeps the focus', async ({ page
     }).observe(document.body, { childList: true, subtree: true });
   });
   await figure1(page).getByRole('link').click();
-  await expect(lessonOf(page).getByRole('button', { name: 'Start' })).toBeVisible();
+  await expect(learn(lessonOf(page)).start).toBeVisible();
   await expect(lessonOf(page).getByRole('button', { name: 'Step 4 of 4' })).toBeFocused();
 });
 
@@ -121,13 +122,13 @@ test.describe('on a phone', () => {
     const stage = page.locator('[data-part="stage"]');
     await expect(stage).toHaveAttribute('data-view', 'logs');
     const place = await stage.boundingBox();
-    await lesson.getByRole('button', { name: 'Start' }).tap();
+    await learn(lesson).start.tap();
     await expect(lesson.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
     const last = lesson.getByRole('button', { name: 'Once all five store it' });
     await expect(last).toBeInViewport({ ratio: 1 });
     await last.tap();
     await expect(lesson).toContainText(/You chose “Once all five store it”\..*The answer is “Once three nodes store it”\./);
-    await lesson.getByRole('button', { name: 'Continue' }).tap();
+    await learn(lesson).continue.tap();
     await nodeOf(page, 3).tap();
     await expect(lesson).toContainText('Correct. The leader has advanced its commit index');
     expect(await stage.boundingBox(), 'the picture has not moved').toEqual(place);
@@ -145,12 +146,12 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await lesson.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('tabpanel', { name: /^Why/ })).toBeVisible();
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
-  await lesson.getByRole('button', { name: 'Continue' }).click();
+  await learn(lesson).continue.click();
   await expect(lesson).toContainText('Crash the leader.');
   await page.reload();
   await expect(lesson).toContainText('Crash the leader.');
-  await lesson.getByRole('button', { name: 'Leave the lesson' }).click();
-  await cluster.button('Back to the lesson').click();
+  await learn(lesson).leave.click();
+  await learn(page).backToLesson.click();
   await expect(lesson).toContainText('Crash the leader.');
   await cluster.settled();
   await nodeOf(page, 3).click({ button: 'right' });
@@ -160,7 +161,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await nodeOf(page, 1).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(lesson).toBeHidden();
-  await cluster.button('Back to the slide').click();
+  await presenter(page).backToSlide.click();
   await expect(lesson).toContainText('Which node will be the next leader?');
 
   // Practice: one question after another; what has been done is kept, until it is forgotten.
@@ -174,7 +175,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
     await lesson.getByRole('button', { name: again }).click();
   }
   await courseButton(page).click();
-  await cluster.button('Reset my progress').click();
+  await learn(page).resetProgress.click();
   await expect(page.getByRole('link', { name: /in progress/ })).toHaveCount(0);
   expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toBeNull();
   await cluster.button('Undo').click();
@@ -191,7 +192,7 @@ test('a lesson left halfway in 1.1.0 resumes from its chapter', async ({ page })
 
 test('a challenge announces what a command caused', async ({ page }) => {
   await page.goto('./#?lesson=challenges/21-split-vote-by-hand');
-  await expect(page.getByRole('button', { name: 'Hint' })).toBeVisible();
+  await expect(learn(page).hint).toBeVisible();
   for (const key of ['1', 't']) await page.keyboard.press(key);
   await expect(page.getByRole('status').filter({ hasText: /candidate/ })).toHaveCount(1);
   for (const key of ['j', 'e']) await page.keyboard.press(key);
@@ -206,13 +207,13 @@ test('the run plays the answer; a wrong guess has its reply, can be looked at ag
   await lesson.getByRole('button', { name: /^Node 1, / }).click();
   await expect(lesson).toContainText('Watch what happens');
   await expect(lesson).toContainText('Compare the rings: the shortest one runs out first.');
-  await lesson.getByRole('button', { name: 'Replay' }).click();
+  await learn(lesson).replay.click();
   await expect(lesson).toContainText('Watch what happens');
-  await lesson.getByRole('button', { name: 'Continue' }).click();
+  await learn(lesson).continue.click();
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
   // Where nothing is asked it goes on when the text has been read.
   await expect(lesson.getByRole('button', { name: 'Stay here' })).toBeVisible();
-  await lesson.getByRole('button', { name: 'Continue' }).evaluate((button) => {
+  await learn(lesson).continue.evaluate((button) => {
     for (const reading of button.getAnimations({ subtree: true })) reading.finish();
   });
   await expect(lesson).toContainText('Crash the leader.');
@@ -304,7 +305,7 @@ test('nothing on the page or in Present gives away the answer to a lesson’s fi
       await cluster.settled();
       expect(await wordsOf(page)).not.toMatch(answer);
       await page.keyboard.press('p');
-      const wall = page.getByRole('region', { name: 'Presentation' });
+      const wall = presenter(page).slide;
       await expect(wall).toBeVisible();
       // Where the lesson has not begun, how to vote comes first.
       for (let i = goOn === 0 ? 0 : 1; i < 2; i += 1) await page.keyboard.press('ArrowRight');
@@ -323,12 +324,12 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   await page.goto('./?lesson=lessons/03-split-vote');
   await expect(lessonOf(page)).toContainText('Which node wins term 1?');
   await page.keyboard.press('p');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('Learn why Raft randomizes');
-  const wall = page.getByRole('region', { name: 'What just happened' });
+  await expect(presenter(page).slide).toContainText('Learn why Raft randomizes');
+  const wall = transport(page).narration;
   const opened = context.waitForEvent('page');
   await page.keyboard.press('n');
   const speaker = await opened;
-  const next = () => speaker.getByRole('button', { name: 'Next scene' }).click();
+  const next = () => presenter(speaker).nextScene.click();
   await next();
   await expect(wall).toContainText('Two candidates');
   await expect(speaker.getByText('This cluster has four nodes.')).toBeVisible();
@@ -365,8 +366,8 @@ test('challenge 1 is solved by hand, and its link opens the solution for somebod
   for (const key of '++') await page.keyboard.press(key);
   await expect(challenge).toContainText(/Solved\.\s*Two nodes can act as the leader only in different terms/, { timeout: 60_000 });
   await cluster.pause();
-  await challenge.getByRole('button', { name: 'Share my solution' }).click();
-  const link = page.getByRole('textbox', { name: 'Link' });
+  await learn(challenge).shareSolution.click();
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/#/);
   const context = await browser.newContext();
   const other = await context.newPage();
@@ -456,7 +457,7 @@ test('the goal of a challenge never stands over the previous run', async ({ page
 test('with reduced motion, a lesson starts a worker and a database for each node', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#?lesson=lessons/04-log');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await learn(page).start.click();
   await expect.poll(() => page.workers().length).toBeGreaterThanOrEqual(5);
   await expect.poll(() => page.evaluate(async () => (await indexedDB.databases()).length)).toBeGreaterThanOrEqual(5);
 });

@@ -19,6 +19,7 @@ import {
 } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header, learn, presenter, teach } from './support/controls.ts';
 import { letFall } from './support/handing.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -46,7 +47,7 @@ test('a lesson is written by mouse, and answered from its link in a new profile 
   await finishLesson(phone);
   await expect(lessonArea(phone)).toContainText('Correct answers: 1 of 2.');
   expect(await courseProgress(phone)).toBeNull();
-  await button(phone, 'Share').tap();
+  await header(phone).share.tap();
   expect(await sharedLink(phone)).toBe(link);
 });
 
@@ -57,11 +58,11 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
   await addScene(page, 'Second', 'The second text.');
   await button(page, 'Move item 2 up').click();
   await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
-  await button(page, 'Preview as a student').click();
+  await teach(page).preview.click();
   await expect(lessonArea(page)).toContainText('The second text.');
-  await button(page, 'Start').click();
+  await learn(page).start.click();
   await expect(lessonArea(page)).toContainText('The first text.');
-  await button(page, 'Continue').click();
+  await learn(page).continue.click();
   await button(page, 'Back to editing').click();
   await button(page, 'Delete item 1').click();
   await expect(lessonCards(page)).toHaveText([/^First/]);
@@ -69,7 +70,7 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
 
   await page.reload();
   await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
-  await button(page, /^Scenario: /).click();
+  await header(page).scenario.click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Figure 8/ })
@@ -79,7 +80,7 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
   await expect(button(page, 'Add a scene')).toBeDisabled();
   await new ClusterPage(page).follow(GOLDEN_LESSON);
   await expect(lessonArea(page)).toContainText('Who wins?');
-  await button(page, 'Teach').click();
+  await header(page).teach.click();
   await button(page, /^Mine/).click();
   await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
 });
@@ -96,7 +97,7 @@ test('the text has completion, help and inline errors, and the scenes follow it'
   await page.keyboard.type(' odl');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('odl');
   await expect(button(page, /^Line 6: “odl” is not defined/)).toBeVisible();
-  await expect(button(page, 'Get the link')).toBeDisabled();
+  await expect(teach(page).getLink).toBeDisabled();
   for (const _letter of 'odl') await page.keyboard.press('Backspace');
   await page.keyboard.type('3\nscene "Down"');
   await expect(lessonCards(page)).toHaveText([/^Down/]);
@@ -119,14 +120,14 @@ test('a built-in lesson is shared as a lesson, and its copy is edited without st
     };
   });
   await page.goto('./?lesson=lessons/04-log');
-  await expect(button(page, 'Start')).toBeVisible();
-  await button(page, 'Share').click();
+  await expect(learn(page).start).toBeVisible();
+  await header(page).share.click();
   expect(await sharedLink(page)).toMatch(/\?lesson=lessons(\/|%2F)04-log$/);
-  await button(page, 'Edit a copy').click();
+  await teach(page).editCopy.click();
   await expect(createPanel(page)).toContainText('This browser cannot save the draft.');
   await button(page, /^The log Step/).click();
   await page.getByRole('textbox', { name: 'Text for students' }).fill('My own <b>words</b> # 1.');
-  await button(page, 'Preview as a student').click();
+  await teach(page).preview.click();
   await expect(lessonArea(page)).toContainText('My own <b>words</b> # 1.');
 });
 
@@ -135,14 +136,14 @@ test('a file with a question opens as a lesson, is presented with voting cards, 
   const question = '  ask "How many leaders?"\n  choice "None" if leaders == 0\n  choice "One" if leaders == 1\n';
   await letFall(page, 'quiz.raft', `scenario: Quiz\nsteps:\n${question}  when leader: scene "Elected"\n`);
   await expect(lessonArea(page)).toContainText('How many leaders?');
-  await button(page, 'Share').click();
+  await header(page).share.click();
   await page.getByText('More options').click();
   await button(page, 'Embed').click();
-  const [, embed = ''] = /src="(.*?)"/.exec(await page.getByRole('textbox', { name: 'HTML code' }).inputValue()) ?? [];
+  const [, embed = ''] = /src="(.*?)"/.exec(await dialogs(page).embedCode.inputValue()) ?? [];
   await page.keyboard.press('Escape');
 
-  await button(page, 'Present').click();
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await header(page).present.click();
+  await expect(presenter(page).slide).toBeVisible();
   await page.keyboard.press('q');
   await expect(page.getByRole('dialog')).toContainText('?card');
   await expect(async () => {
@@ -160,8 +161,8 @@ test('a file with a question opens as a lesson, is presented with voting cards, 
 test('a solution link is judged again, and without the commands it is the challenge alone', async ({ page }) => {
   await page.goto(`./${GOLDEN_SOLUTION}`);
   await expect(lessonArea(page)).toContainText('Solved. No shorter solution is known.');
-  await button(page, 'Share my solution').click();
-  const link = page.getByRole('textbox', { name: 'Link' });
+  await learn(page).shareSolution.click();
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/run=/);
   await page.getByRole('checkbox', { name: 'Include my commands' }).uncheck();
   await expect(link).not.toHaveValue(/run=/);

@@ -1,4 +1,5 @@
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 test('a candidate says how many votes it has; a node says that it has just learned a term and what it drew, for that step only', async ({
@@ -73,7 +74,7 @@ test('the leader’s table shows a snapshot on its way, and lights the edge that
   const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
   await expect(row).toContainText(/sending, \d+ %/);
   await expect(belief.getByRole('cell', { name: /match \d+ · next \d+/ })).toHaveCount(4);
-  await cluster.button('Back: previous event').click();
+  await transport(page).back.click();
   await expect(belief.getByRole('img', { name: 'Node 3 from Replicate to Snapshot: compacted.' })).toBeVisible();
 });
 

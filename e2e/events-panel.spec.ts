@@ -1,5 +1,6 @@
 /** The Events panel renders only the visible rows, so its scroll position and its rows must agree. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 test('the Events panel follows the current event, and can be scrolled away from it', async ({ page }) => {
@@ -26,8 +27,8 @@ test('the Events panel follows the current event, and can be scrolled away from 
   await new ClusterPage(page).inTimeMenu('Go to the latest step');
   const root = page.locator('[data-frame]');
   const head = Number(await root.getAttribute('data-head'));
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await transport(page).play.click();
   await expect.poll(async () => Number(await root.getAttribute('data-frame'))).toBeGreaterThan(head + 20);
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await transport(page).pause.click();
   await expect(current).toBeInViewport({ ratio: 1 });
 });

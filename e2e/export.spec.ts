@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 let folder: string;
@@ -15,7 +16,7 @@ async function openExport(page: Page, fragment: string): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
   await cluster.openExport();
-  await expect(page.getByRole('dialog', { name: 'Export' })).toBeVisible();
+  await expect(dialogs(page).export).toBeVisible();
   return cluster;
 }
 
@@ -113,7 +114,7 @@ test('the stage and every other view as pictures of their own, and a film', asyn
   expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
 
   const region = page.getByRole('region', { name: 'Images and video' });
-  const choice = region.getByRole('combobox', { name: 'Image of' });
+  const choice = dialogs(region).imageOf;
   await expect(choice.locator('option:checked')).toHaveText('Current view: Cluster');
   for (const [view, said] of VIEWS) {
     await choice.selectOption(view);
@@ -124,7 +125,7 @@ test('the stage and every other view as pictures of their own, and a film', asyn
     expect(bytes.toString()).not.toMatch(/var\(--|style=|href=|NaN|undefined/);
     expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
   }
-  const film = cluster.button('Video (WebM)');
+  const film = dialogs(page).saveVideo;
   if ((await film.count()) === 0) return expect(region.getByText('This browser cannot record videos.')).toBeVisible();
   await region.getByRole('spinbutton', { name: 'From step' }).fill('58');
   await region.getByRole('spinbutton', { name: 'To step' }).fill('60');

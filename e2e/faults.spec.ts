@@ -1,6 +1,7 @@
 /** Disks that fail, from the page: what can be done to them, what is then in force, and how a machine comes back or does not. */
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header, scenarioNamed, transport } from './support/controls.ts';
 import { expect, type Locator, test } from './support/test.ts';
 
 /** The panel of the node that is selected. */
@@ -121,7 +122,7 @@ test('every fault of a running machine is made and ended from the page, and what
   await cluster.show('client');
   await press(cluster, 'Send');
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*fsync failed$/);
   await cluster.pause();
   await cluster.show('details');
@@ -141,11 +142,11 @@ test('a lost disk: the member never comes back, and the page leads to a new one 
   await press(cluster, 'Add a node');
   await press(cluster, 'Add node 6 as a voter');
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(way.getByRole('button', { name: 'Remove node 2' })).toBeVisible();
   await cluster.pause();
   await press(cluster, 'Remove node 2');
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(way.getByText('Node 2 is no longer a member. The replacement is complete.')).toBeVisible();
   await cluster.pause();
 });
@@ -163,7 +164,7 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   await press(cluster, 'Restart');
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*record \d+ corrupt at byte \d+$/);
   const refusal = /^Record \d+.*\.wal at byte \d+, .*\. Starting without it could lose acknowledged entries, so the node stays down\.$/;
-  for (const told of [page.getByRole('region', { name: 'What just happened' }), page.getByRole('tabpanel', { name: 'Inspector' })]) {
+  for (const told of [transport(page).narration, page.getByRole('tabpanel', { name: 'Inspector' })]) {
     await expect(told.getByText(refusal)).toBeVisible();
   }
   await expect(page.getByText(/^etcd reports: /)).toBeVisible();
@@ -172,7 +173,7 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   await cluster.button('Send').click();
   await cluster.settled();
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByText(/^done/).first()).toBeVisible();
   await cluster.pause();
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped/);
@@ -185,7 +186,7 @@ test('a violation after a disk has lied is labelled as expected, with whose disk
   await cluster.settled();
   // Until the forgetful ones elect somebody a whole election timeout passes.
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   const chip = page.getByRole('button', { name: 'Violated: Leader completeness (expected)' });
   await expect(chip).toBeVisible();
   await cluster.settled();
@@ -209,8 +210,8 @@ test('a request that was asked twice is shown as answered from the table of sess
 
 test('a new cluster with too many nodes names the limit, until either count is lowered', async ({ page }) => {
   await new ClusterPage(page).open();
-  await page.getByRole('button', { name: /^Scenario: / }).click();
-  await page.getByRole('button', { name: /^New cluster/ }).click();
+  await header(page).scenario.click();
+  await dialogs(page).openNewCluster.click();
   const [voters, learners] = ['Voters', 'Learners'].map((name) => page.getByRole('spinbutton', { name }));
   const limit = await voters.getAttribute('max');
   await voters.fill(limit);
@@ -226,19 +227,19 @@ test('a new cluster with too many nodes names the limit, until either count is l
 test('a new cluster with asynchronous storage writes shows what waits in its two threads', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('button', { name: /^Scenario: / }).click();
-  await page.getByRole('button', { name: /^New cluster/ }).click();
-  const dialog = page.getByRole('dialog', { name: 'New cluster' });
-  await dialog.getByRole('spinbutton', { name: 'Voters' }).fill('3');
+  await header(page).scenario.click();
+  await dialogs(page).openNewCluster.click();
+  const dialog = dialogs(page).newCluster;
+  await dialogs(dialog).voters.fill('3');
   await dialog.getByRole('checkbox', { name: 'Asynchronous storage writes' }).check();
   await dialog.getByRole('spinbutton', { name: 'Seed' }).fill('2');
-  await dialog.getByRole('button', { name: 'Create' }).click();
-  await expect(page.getByRole('button', { name: 'Scenario: 3 voters' })).toBeVisible();
+  await dialogs(dialog).createCluster.click();
+  await expect(scenarioNamed(page, '3 voters')).toBeVisible();
   await cluster.settled();
   await expect(cluster.node(3)).toBeVisible();
   await expect(cluster.node(4)).toHaveCount(0);
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(cluster.leader().first()).toBeVisible();
   await cluster.pause();
   const leader = await cluster.leaderId();

@@ -1,9 +1,10 @@
 /** What there is can be found: scenarios in chapters and by everyday words, commands, panels, and a cluster of one's own. */
 import { decodeLink, presetScenario } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header, learn, presenter, scenarioNamed } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
-const gallery = (page: Page) => page.getByRole('dialog', { name: 'Scenarios' });
+const gallery = (page: Page) => dialogs(page).scenarios;
 
 test('scenarios stand in chapters, are found by everyday words, and one opens with its promise in sight and at its own pace', async ({
   page,
@@ -11,7 +12,7 @@ test('scenarios stand in chapters, are found by everyday words, and one opens wi
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash');
   await cluster.faster();
-  await page.getByRole('button', { name: 'Scenario: Leader crash' }).click();
+  await scenarioNamed(page, 'Leader crash').click();
   for (const chapter of ['Elections', 'Log replication', 'Membership changes', 'Reads']) {
     await expect(gallery(page).getByRole('region', { name: chapter })).toHaveCount(1);
   }
@@ -22,18 +23,15 @@ test('scenarios stand in chapters, are found by everyday words, and one opens wi
   await expect(gallery(page).getByRole('button', { name: /^Split vote/ })).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(gallery(page)).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Scenario: Leader crash' })).toBeFocused();
+  await expect(scenarioNamed(page, 'Leader crash')).toBeFocused();
 
   await page.keyboard.press('a');
   await page.keyboard.type('joint consensus');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Scenario: Joint consensus' })).toHaveAttribute(
-    'title',
-    /Two members are replaced at once/,
-  );
+  await expect(scenarioNamed(page, 'Joint consensus')).toHaveAttribute('title', /Two members are replaced at once/);
   await expect(page.getByText('1 s shows 20 ms')).toBeVisible();
   await cluster.settled();
-  await cluster.button('Start').click();
+  await learn(page).start.click();
   await expect(cluster.leader().first()).toBeVisible();
 });
 
@@ -51,7 +49,7 @@ test('arrow keys walk from scenario to scenario', async ({ page }) => {
   await page.keyboard.press('ArrowUp');
   await expect(card(/^You are the network/)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Scenario: You are the network' })).toBeVisible();
+  await expect(scenarioNamed(page, 'You are the network')).toBeVisible();
 });
 
 /** Words that people type into the palette, and a command that must be among the first five then. */
@@ -96,7 +94,7 @@ test('the palette knows everyday words', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   await page.keyboard.press('Control+k');
-  const palette = page.getByRole('dialog', { name: 'Search' });
+  const palette = dialogs(page).search;
   const field = palette.getByRole('combobox');
   await expect(palette.getByRole('listbox')).toBeVisible();
   const missing: string[] = [];
@@ -110,10 +108,10 @@ test('the palette knows everyday words', async ({ page }) => {
 
 test('Learn has the search, which opens a scenario and an identifier, and Back returns to Learn', async ({ page }) => {
   await page.goto('./#learn');
-  await page.getByRole('banner').getByRole('button', { name: 'Search' }).click();
+  await header(page).search.click();
   await page.getByRole('combobox').fill('torn wirte');
   await page.getByRole('option', { name: /^Scenario: Torn write/ }).click();
-  await expect(page.getByRole('button', { name: 'Scenario: Torn write' })).toBeVisible();
+  await expect(scenarioNamed(page, 'Torn write')).toBeVisible();
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeVisible();
   await page.keyboard.press('Control+k');
@@ -165,9 +163,9 @@ test('a new cluster runs as etcd does at one press', async ({ page }) => {
   await expect(form.getByRole('spinbutton', { name: 'Election timeout, ms' })).toHaveValue('1000');
   await expect(form.getByRole('spinbutton', { name: 'Heartbeat interval, ms' })).toHaveValue('100');
   for (const option of ['PreVote', 'CheckQuorum']) await expect(form.getByRole('checkbox', { name: option })).toBeChecked();
-  await form.getByRole('spinbutton', { name: 'Voters' }).fill('3');
+  await dialogs(form).voters.fill('3');
   await form.locator('[type="submit"]').click();
-  await expect(page.getByRole('button', { name: 'Scenario: 3 voters' })).toBeVisible();
+  await expect(scenarioNamed(page, '3 voters')).toBeVisible();
   await cluster.settled();
   const link = await decodeLink(await cluster.share(), presetScenario);
   expect(link).toMatchObject({ value: { scenario: { cluster: { voters: 3, tick: 100_000, electionTick: 10, heartbeatTick: 1 } } } });
@@ -178,21 +176,21 @@ test('the QR code fits a projector', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
-  await cluster.button('Share').click();
+  await header(page).share.click();
   await expect(page.getByRole('img', { name: /^QR code/ })).toBeInViewport({ ratio: 1 });
 });
 
 test('Present opens from its button, and stays open for another scenario', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
-  await cluster.button('Present').click();
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await header(page).present.click();
+  await expect(presenter(page).slide).toBeVisible();
   // The next scenario of a lecture, without leaving.
   await page.keyboard.press('a');
   await gallery(page)
     .getByRole('button', { name: /^Split vote/ })
     .click();
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).slide).toBeVisible();
   await expect(page).toHaveURL(/#split-vote/);
 });
 
@@ -200,10 +198,10 @@ test('a link that is sent to a chat tells its title and has a picture, and opens
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   const hash = await cluster.hash();
-  await cluster.button('Share').click();
+  await header(page).share.click();
   await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: /in chat apps$/ }).check();
-  const field = page.getByRole('textbox', { name: 'Link' });
+  const field = dialogs(page).link;
   await expect(field).toHaveValue(/\/s\/leader-crash\.html#leader-crash\?step=60$/);
   const link = await field.inputValue();
 

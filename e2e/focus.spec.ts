@@ -2,11 +2,12 @@
 import { sampleOf } from '#testkit/sample';
 import { lessonArea } from './support/authoring.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { header, presenter, teach, transport } from './support/controls.ts';
 import { expectFocusUncovered, tabTo } from './support/focus.ts';
 import { expect, test } from './support/test.ts';
 
 const button = (within, name) => within.getByRole('button', { name, exact: true });
-const unit = (page) => page.getByRole('list', { name: 'Raft in two weeks' }).getByRole('listitem');
+const unit = (page) => teach(page).preparedUnit.getByRole('listitem');
 const homework = (page) => unit(page).filter({ hasText: /^Homework/ });
 const hiddenHeight = (page) => page.locator('[data-part="sentence"]').evaluate((box) => box.scrollHeight - box.clientHeight);
 const WHOLE = { ratio: 0.98 };
@@ -27,7 +28,7 @@ for (const [width, height] of sampleOf(SIZES, 2)) {
       await expect(question).toBeInViewport(WHOLE);
       expect(await hiddenHeight(page)).toBe(0);
       await expectFocusUncovered(page);
-      await tabTo(button(page, 'Share'), 'Shift+Tab');
+      await tabTo(header(page).share, 'Shift+Tab');
       await tabTo(question.getByRole('button').last());
     });
 
@@ -40,7 +41,7 @@ for (const [width, height] of sampleOf(SIZES, 2)) {
       await start.press('Enter');
       await expect(lessonArea(page).locator('p:focus')).toBeInViewport(WHOLE);
       expect(await hiddenHeight(page)).toBe(0);
-      await tabTo(button(page, 'Play'));
+      await tabTo(transport(page).play);
       await tabTo(button(page, 'Back to the assignment'), 'Shift+Tab');
       await page.keyboard.press('Enter');
       await expect(start).toBeFocused();
@@ -52,7 +53,7 @@ for (const [width, height] of sampleOf(SIZES, 2)) {
 test('Space advances a presentation that was started by keyboard', async ({ page }) => {
   await page.goto('./#teach');
   await button(unit(page).first(), 'Present').press('Enter');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeFocused();
+  await expect(presenter(page).slide).toBeFocused();
   await page.keyboard.press('Space');
   await expect(page).toHaveURL(/item=1/);
   await page.goBack();
@@ -62,7 +63,7 @@ test('Space advances a presentation that was started by keyboard', async ({ page
 test('a moved part or item keeps the focus', async ({ page }) => {
   for (const row of [unit(page).first(), homework(page)]) {
     await page.goto('./#teach');
-    await button(row, 'Edit a copy').click();
+    await teach(row).editCopy.click();
     const down = page.getByRole('button', { name: /^Move.* down$/ });
     const titles = page.getByRole('listitem').filter({ has: down }).locator('strong');
     await expect(titles.first()).toHaveText(/^1\. \w/);
@@ -78,7 +79,7 @@ test('the toolbar of a lecture does not cover the focus', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
   await page.goto('./#teach');
   await button(unit(page).first(), 'Edit a copy').click();
-  await page.getByRole('list', { name: 'Parts' }).getByRole('button').last().focus();
+  await teach(page).parts.getByRole('button').last().focus();
   await tabTo(button(page, 'Add a part'), 'Shift+Tab');
 });
 

@@ -1,4 +1,5 @@
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { momentOfPreset, votesFly } from './support/moments.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -16,7 +17,7 @@ function inbox(page: Page, id: number) {
 }
 
 function told(page: Page) {
-  return page.getByRole('region', { name: 'What just happened' });
+  return transport(page).narration;
 }
 
 /** Opens the first request, and returns the candidate and the node that it asks. */
@@ -111,7 +112,7 @@ test('what would happen if: a copy answers, the run stays as it is, and doing it
     .filter({ hasText: 'RequestVote reply' })
     .filter({ hasText: `from ${to}` });
   for (let i = 0; i < 10 && (await answers.count()) === 0; i++) {
-    await cluster.button('Step: next event').click();
+    await transport(page).step.click();
     await cluster.settled();
   }
   await expect(answers).toHaveCount(1);

@@ -1,10 +1,11 @@
 /** The laboratory, a lesson and Present use the rules that src/ui/actions/keys/routing.test.ts checks, with a real focus. */
 import { lessonArea } from './support/authoring.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, presenter } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 const SCREENS = { 'the laboratory': '#calm-election?step=60', Present: '#calm-election?step=60&screen=present' };
-const presentation = (page) => page.getByRole('region', { name: 'Presentation' });
+const presentation = (page) => presenter(page).slide;
 const side = (page) => page.locator('[data-part="side"]');
 
 async function open(page, link) {
@@ -90,7 +91,7 @@ test('in Present, Esc leaves a node that the presenter has entered, and Exit alw
   await expect(cluster.node(2)).toBeVisible();
   await page.keyboard.press('i');
   await page.locator('[data-menu="present"]').click();
-  await cluster.button('Exit (Esc)').click();
+  await presenter(page).exit.click();
   await expect(presentation(page)).toHaveCount(0);
 });
 
@@ -135,5 +136,5 @@ test('a dialog opens again right after Esc has closed it', async ({ page }) => {
   await page.keyboard.press('?');
   await closeAndPress(page, '?');
   await page.evaluate(() => new Promise(requestAnimationFrame));
-  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
+  await expect(dialogs(page).help).toBeVisible();
 });

@@ -2,6 +2,7 @@
 
 import { SHORTCUTS } from '../src/ui/actions/shortcuts.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, presenter, transport } from './support/controls.ts';
 import { holdRequests } from './support/hold-requests.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -9,7 +10,7 @@ const frameIs = (page: Page, step: number) => expect(page.locator('[data-settled
 
 async function openPalette(page: Page): Promise<void> {
   await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog', { name: 'Search' }).getByRole('listbox')).toBeVisible();
+  await expect(dialogs(page).search.getByRole('listbox')).toBeVisible();
 }
 
 /** As the journeys write a key. */
@@ -46,7 +47,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await expect.poll(async () => Math.sign((await cluster.frame()) - before), { message: key }).toBe(way);
     await cluster.settled();
   };
-  const told = page.getByRole('region', { name: 'What just happened' }).first();
+  const told = transport(page).narration.first();
   await cluster.open('#leader-crash?step=40');
 
   await test.step('time', async () => {
@@ -64,9 +65,9 @@ test('every key of the map does what the map says', async ({ page }) => {
       await moves(back, -1);
     }
     await page.keyboard.press('Space');
-    await expect(cluster.button('Pause')).toBeVisible();
+    await expect(transport(page).pause).toBeVisible();
     await page.keyboard.press('Space');
-    await expect(cluster.button('Play')).toBeVisible();
+    await expect(transport(page).play).toBeVisible();
     const speed = page.getByText(/^1 s shows /).first();
     const before = await speed.textContent();
     await press('+');
@@ -83,14 +84,12 @@ test('every key of the map does what the map says', async ({ page }) => {
       await page.keyboard.press('Escape');
     }
     await page.keyboard.press('g');
-    await expect(page.getByRole('dialog', { name: 'Go to' })).toBeVisible();
+    await expect(dialogs(page).goTo).toBeVisible();
     await page.keyboard.type('#77');
     await page.keyboard.press('Enter');
     await frameIs(page, 77);
     await page.keyboard.press('Shift+F');
-    await expect(
-      page.getByRole('dialog', { name: 'Why is this rule needed?' }).getByRole('button', { name: 'Another option or rule…' }),
-    ).toBeVisible();
+    await expect(dialogs(page).rules.getByRole('button', { name: 'Another option or rule…' })).toBeVisible();
     await expect(cluster.button('Another branch')).toHaveCount(0);
     await page.keyboard.press('Escape');
     await press('Home');
@@ -196,17 +195,17 @@ test('every key of the map does what the map says', async ({ page }) => {
     await page.keyboard.press('Alt+3');
     await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
     await page.keyboard.press('?');
-    await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
+    await expect(dialogs(page).help).toBeVisible();
     await page.keyboard.press('Escape');
     await page.keyboard.press('a');
-    await expect(page.getByRole('dialog', { name: 'Scenarios' })).toBeVisible();
+    await expect(dialogs(page).scenarios).toBeVisible();
     await page.keyboard.press('Escape');
     await page.keyboard.press('p');
-    await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+    await expect(presenter(page).slide).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(page.getByRole('region', { name: 'Presentation' })).toHaveCount(0);
+    await expect(presenter(page).slide).toHaveCount(0);
     await page.keyboard.press('Control+k');
-    await expect(page.getByRole('dialog', { name: 'Search' })).toBeVisible();
+    await expect(dialogs(page).search).toBeVisible();
     await page.keyboard.press('Escape');
     await press('1');
     await page.keyboard.press('Escape');
@@ -237,7 +236,7 @@ test('every key of the map does what the map says', async ({ page }) => {
 test('the palette finds every command and does it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=40');
-  const palette = page.getByRole('dialog', { name: 'Search' });
+  const palette = dialogs(page).search;
   await openPalette(page);
   const options = palette.getByRole('option');
   expect(await options.count()).toBeGreaterThan(60);
@@ -268,7 +267,7 @@ test('keys typed while the palette loads are kept, and none of them runs as a sh
   await page.keyboard.type('previous evx');
   await page.keyboard.press('Backspace');
   await page.keyboard.press('Enter');
-  const palette = page.getByRole('dialog', { name: 'Search' });
+  const palette = dialogs(page).search;
   await expect(palette.getByRole('combobox')).toHaveValue('previous ev');
   await expect(palette.getByRole('option')).toHaveCount(0);
   release();
@@ -302,7 +301,7 @@ test('a key can be given to another act, is swapped where it had one, and is rem
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=40');
   await page.keyboard.press('?');
-  const map = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  const map = dialogs(page).help;
   await map.getByRole('button', { name: 'Change shortcuts' }).click();
   await map.getByRole('button', { name: /^Go to a step.*: G$/ }).click();
   await page.keyboard.press('5');
@@ -314,7 +313,7 @@ test('a key can be given to another act, is swapped where it had one, and is rem
   await page.reload();
   await cluster.settled();
   await page.keyboard.press('h');
-  await expect(page.getByRole('dialog', { name: 'Go to' })).toBeVisible();
+  await expect(dialogs(page).goTo).toBeVisible();
   await page.keyboard.type('t1');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -325,8 +324,8 @@ test('Space pauses after a click on a command, and does not give the command aga
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=30', 'learn');
   await cluster.button('Write a value').click();
-  await expect(cluster.button('Pause')).toBeVisible();
+  await expect(transport(page).pause).toBeVisible();
   await page.keyboard.press('Space');
-  await expect(cluster.button('Play')).toBeVisible();
+  await expect(transport(page).play).toBeVisible();
   await expect(page.getByRole('gridcell', { name: /x ?= ?8/ })).toHaveCount(0);
 });

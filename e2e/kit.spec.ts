@@ -2,6 +2,7 @@
 
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header } from './support/controls.ts';
 import { holdRequests } from './support/hold-requests.ts';
 import { expect, test } from './support/test.ts';
 
@@ -111,9 +112,9 @@ test('an etcd terminal is at least 80 characters wide', async ({ page }) => {
 test('New cluster accepts 25 voters, and refuses more nodes than a scenario may have', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.button(/^Scenario: /).click();
-  await cluster.button(/^New cluster/).click();
-  const voters = page.getByRole('spinbutton', { name: 'Voters' });
+  await header(page).scenario.click();
+  await dialogs(page).openNewCluster.click();
+  const voters = dialogs(page).voters;
   await voters.fill('102');
   await voters.press('Enter');
   expect(await voters.evaluate((input) => input.validationMessage)).toContain('101');

@@ -1,5 +1,6 @@
 /** The page in Chinese: by the browser's wish, by hand, and through the whole main journey. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { header } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 /** The verbs of ClusterPage that go by words, in Chinese. */
@@ -115,7 +116,7 @@ test('a person changes the language in place: nothing else changes, and the choi
   const before = [await english.frame(), await english.hash(), await english.leaderId()];
   expect(asked.filter((url) => /\/zh-[^/]*js$/.test(url))).toHaveLength(0);
 
-  await page.getByRole('button', { name: 'Settings and help' }).click();
+  await header(page).settings.click();
   await page.getByRole('group', { name: 'Language · 语言' }).getByRole('button', { name: '中文' }).click();
   const chinese = new ChinesePage(page);
   await expect(chinese.leader()).toBeVisible();
@@ -141,11 +142,11 @@ test('words that cannot be fetched leave the page as it was, and come by a butto
   const words = /assets\/zh-[^/]*\.js|\?probe=/;
   await page.route(words, (route) => route.abort());
   await english.open();
-  await page.getByRole('button', { name: 'Settings and help' }).click();
+  await header(page).settings.click();
   await page.getByRole('button', { name: '中文' }).click();
   const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await expect(said).toBeVisible();
-  await expect(english.button('Share')).toBeVisible();
+  await expect(header(english.page).share).toBeVisible();
   await page.unroute(words);
   await said.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');

@@ -1,5 +1,6 @@
 import { sampleOf, sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header, transport } from './support/controls.ts';
 import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
 import { smallTexts } from './support/small-texts.ts';
 import { catalogueOf, type Look, lookAtTheDialogs, lookAtThePanels } from './support/states.ts';
@@ -179,11 +180,11 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   await expect(moreDetail).not.toBeChecked();
   await moreDetail.check();
   expect(await cluster.share()).not.toContain('layout');
-  await cluster.button('Learn').click();
+  await header(page).learn.click();
   await page.getByRole('link', { name: /^Inside etcd/ }).click();
   await page.getByRole('link', { name: /A library that does no I\/O/ }).click();
   await page.getByRole('link', { name: /Rejoining with PreVote/ }).click();
-  await cluster.button('Back to the chapter').click();
+  await header(page).backToChapter.click();
   await expect(page.getByRole('heading', { name: /A library that does no I\/O/ })).toBeVisible();
   await page.goto('./#calm-election');
   await page.reload();
@@ -326,8 +327,8 @@ test('a link carries the layout only when asked to', async ({ page, browser }) =
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   await page.keyboard.press('Alt+l');
-  await cluster.button('Share').click();
-  const link = page.getByRole('textbox', { name: 'Link' });
+  await header(page).share.click();
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/#/);
   expect(await link.inputValue()).not.toContain('layout');
   await page.getByText('More options').click();
@@ -467,9 +468,9 @@ test('paper gets the stage, the sentence and the logs, on one page, in the light
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
   expect(await page.evaluate(() => getComputedStyle(document.documentElement).getPropertyValue('--surface'))).not.toBe(dark);
   await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'What just happened' })).toBeVisible();
+  await expect(transport(page).narration).toBeVisible();
   await expect(page.getByRole('grid')).toBeVisible();
-  await expect(cluster.button('Play')).toBeHidden();
+  await expect(transport(page).play).toBeHidden();
   const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
   expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
 });

@@ -1,5 +1,6 @@
 /** Where a person is never gets lost: the address follows, reload and back come back, a bad link does no harm, and there are many ways to send one. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header, presenter, scenarioNamed } from './support/controls.ts';
 import { letFall, readQr } from './support/handing.ts';
 import { expect, test } from './support/test.ts';
 
@@ -9,7 +10,7 @@ test('the back button comes back to the scenario that was open before, at its po
   await page.keyboard.press('ArrowLeft');
   await cluster.settled();
   const hash = await cluster.hash();
-  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await header(page).scenario.click();
   await page.getByRole('button', { name: /^Split vote/ }).click();
   await expect(page).toHaveURL(/#split-vote/);
   await cluster.settled();
@@ -19,7 +20,7 @@ test('the back button comes back to the scenario that was open before, at its po
   expect(await cluster.hash()).toBe(hash);
   await page.goForward();
   await expect(page).toHaveURL(/#split-vote/);
-  await expect(page.getByRole('button', { name: 'Scenario: Split vote' })).toBeVisible();
+  await expect(scenarioNamed(page, 'Split vote')).toBeVisible();
   await cluster.settled();
   const [frame, there] = [await cluster.frame(), await cluster.hash()];
   await page.reload();
@@ -37,20 +38,20 @@ test('a QR code, the browser’s own sheet, a file that opens again, and HTML fo
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=30');
   const hash = await cluster.hash();
-  await cluster.button('Share').click();
-  const menu = page.getByRole('dialog', { name: 'Share this step' });
-  await expect(menu.getByRole('button', { name: 'Copy link' })).toBeVisible();
+  await header(page).share.click();
+  const menu = dialogs(page).share;
+  await expect(dialogs(menu).copyLink).toBeVisible();
   await expect(menu.getByRole('checkbox')).toHaveCount(0);
-  const code = menu.getByRole('img', { name: 'QR code of this step' });
+  const code = presenter(menu).qrCode;
   await expect(code).toBeVisible();
-  const link = await menu.getByRole('textbox', { name: 'Link' }).inputValue();
+  const link = await dialogs(menu).link.inputValue();
   expect(link).toMatch(/#leader-crash\?step=30$/);
   expect(await readQr(code)).toBe(link);
   await menu.getByText('More options').click();
   await menu.getByRole('button', { name: 'Send …' }).click();
   await expect.poll(() => page.evaluate(() => Reflect.get(window, 'sent'))).toEqual([{ url: link }]);
   await menu.getByRole('button', { name: 'Embed' }).click();
-  const html = await menu.getByRole('textbox', { name: 'HTML code' }).inputValue();
+  const html = await dialogs(menu).embedCode.inputValue();
   expect(html).toMatch(/^<iframe src="http:\/\/[^"]*\?embed=1&amp;controls=[^"]*#leader-crash\?step=30"/);
   expect(html).toContain('sandbox="allow-scripts allow-same-origin');
   const saved = page.waitForEvent('download');
@@ -59,12 +60,12 @@ test('a QR code, the browser’s own sheet, a file that opens again, and HTML fo
   await page.keyboard.press('Escape');
 
   await cluster.open('#split-vote');
-  await cluster.button(/^Scenario: /).click();
+  await header(page).scenario.click();
   await page.getByLabel('Open a file …').first().setInputFiles(file);
   await expect(cluster.root).toHaveAttribute('data-frame', '30');
   await cluster.settled();
   expect(await cluster.hash()).toBe(hash);
-  await cluster.button(/^Scenario: /).click();
+  await header(page).scenario.click();
   await page
     .getByLabel('Open a file …')
     .first()
@@ -95,12 +96,12 @@ test('a link may open in a layout, at a panel and in a language, which is not re
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=30', 'debug');
   await cluster.show('rules');
-  await cluster.button('Share').click();
+  await header(page).share.click();
   await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: /Opens with More detail and the space-time/ }).check();
   await page.getByRole('checkbox', { name: 'Opens with the Rules panel' }).check();
   await page.getByRole('checkbox', { name: /^Opens in English/ }).check();
-  const field = page.getByRole('textbox', { name: 'Link' });
+  const field = dialogs(page).link;
   await expect(field).toHaveValue(/\?layout=debug&tab=rules&lang=en#/);
   const other = await (await browser.newContext()).newPage();
   await other.goto((await field.inputValue()).replace('lang=en', 'lang=zh'));
@@ -125,7 +126,7 @@ test('a run that is too long for a link is there after a reload, and when the ba
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=30');
   await letFall(page, 'long.raft', longFile());
-  await expect(page.getByRole('button', { name: 'Scenario: Long' })).toBeVisible();
+  await expect(scenarioNamed(page, 'Long')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
   await cluster.settled();
   await expect(page).toHaveURL(/#kept\/[a-z0-9]+\?step=\d+$/);
@@ -134,11 +135,11 @@ test('a run that is too long for a link is there after a reload, and when the ba
   await page.reload();
   await cluster.settled();
   expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
-  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await header(page).scenario.click();
   await page.getByRole('button', { name: /^Split vote/ }).click();
   await expect(page).toHaveURL(/#split-vote/);
   await page.goBack();
-  await expect(page.getByRole('button', { name: 'Scenario: Long' })).toBeVisible();
+  await expect(scenarioNamed(page, 'Long')).toBeVisible();
   await cluster.settled();
   expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
 });

@@ -1,5 +1,6 @@
 /** Staging an answer by hand: manual mode, the actions on the picture, and free play on a slide. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, presenter, transport } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 /** A user who counts inputs. `way` is `click` or `tap`. */
@@ -35,7 +36,7 @@ function userOf(page, way = 'click') {
 }
 
 const cellsAt = (page, index) => page.locator(`[data-part="logs"] [data-state][data-index="${index}"]`);
-const narration = (page) => page.getByRole('region', { name: 'What just happened' });
+const narration = (page) => transport(page).narration;
 
 async function expectSameInFreshProfile(page, browser) {
   const cluster = new ClusterPage(page);
@@ -87,7 +88,7 @@ test('Figure 8 is staged from a new cluster', async ({ page }) => {
   const user = userOf(page);
   await user.cluster.open('#you-are-the-network', 'learn');
   await page.keyboard.press('a');
-  await user.cluster.button(/^New cluster/).click();
+  await dialogs(user.cluster.page).openNewCluster.click();
   await page.getByRole('checkbox', { name: /^Manual/ }).check();
   await page.getByRole('spinbutton', { name: 'Seed' }).fill('8');
   await user.press('Create');
@@ -189,7 +190,7 @@ test.describe('a changed slide', () => {
     await user.cluster.settled();
     const slide = await user.cluster.hash();
     await user.node(2, 'Crash');
-    await expect(user.cluster.button('Back to the slide')).toBeVisible();
+    await expect(presenter(user.cluster.page).backToSlide).toBeVisible();
     return { cluster: user.cluster, slide };
   }
 
@@ -201,12 +202,12 @@ test.describe('a changed slide', () => {
       await page.keyboard.press('ArrowRight');
       await expect(cluster.root).not.toHaveAttribute('data-hash', changed);
       await expect(crashed(page)).toBeVisible();
-      if (address === LECTURE) await cluster.button('Show the logs').click();
+      if (address === LECTURE) await presenter(cluster.page).showLogs.click();
       await expect(page.locator('[data-part="logs"]')).toBeVisible();
       await page.keyboard.press('ArrowLeft');
       await expect(cluster.root).toHaveAttribute('data-hash', changed);
       await page.keyboard.press('ArrowLeft');
-      await expect(cluster.button('Back to the slide')).toBeHidden();
+      await expect(presenter(cluster.page).backToSlide).toBeHidden();
       await expect(cluster.root).toHaveAttribute('data-hash', slide);
     });
   }
@@ -214,7 +215,7 @@ test.describe('a changed slide', () => {
   test('skips to its outcome', async ({ page }) => {
     const { cluster } = await change(page, LECTURE);
     await cluster.button('Skip to the outcome').click();
-    await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('can get acknowledgements from 4 of 5 voters');
+    await expect(presenter(page).slide).toContainText('can get acknowledgements from 4 of 5 voters');
     await expect(crashed(page)).toBeVisible();
   });
 
@@ -224,7 +225,7 @@ test.describe('a changed slide', () => {
     await expect(page.locator('#transport')).toBeVisible();
     await page.reload();
     await expect(crashed(page)).toBeVisible();
-    await cluster.button('Back to the slide').click();
+    await presenter(cluster.page).backToSlide.click();
     await expect(cluster.root).toHaveAttribute('data-hash', slide);
   });
 });

@@ -1,4 +1,5 @@
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 test('a machine is added, becomes a voter, takes over the lead and takes a snapshot', async ({ page }) => {
@@ -13,13 +14,13 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await expect(page.getByRole('checkbox', { name: 'Select node 6' })).toBeChecked();
   await cluster.button('Promote to voter').click();
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByText('Voters: 1, 2, 3, 4, 5, 6')).toBeVisible();
   await cluster.pause();
 
   await cluster.node(6).click();
   await cluster.button('Transfer leadership here').click();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByRole('button', { name: /^Node 6, leader, / })).toBeVisible();
   await cluster.pause();
 
@@ -27,7 +28,7 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.settled();
   await expect(page.getByText('Node 6 is asked to take a snapshot.').first()).toBeVisible();
   // Once its mark is on the disk, a restart would begin there.
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.locator('dt', { hasText: /^Snapshot$/ }).locator('xpath=following-sibling::dd[1]')).toHaveText(/^\d+ of term \d+$/);
   await cluster.pause();
 });

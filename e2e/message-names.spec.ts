@@ -1,5 +1,6 @@
 /** Switching message names between the paper's and etcd's. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const VOTES = '#split-vote?step=10';
@@ -18,7 +19,7 @@ test('the View menu and the command palette switch message names, and the choice
   await expect(message(page, 'MsgVote')).toHaveCount(1);
 
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'Search for' }).fill('Message names: Paper');
+  await dialogs(page).searchField.fill('Message names: Paper');
   await page.keyboard.press('Enter');
   await expect(message(page, 'RequestVote')).toHaveCount(1);
   expect(await stored(page)).toBe('paper');

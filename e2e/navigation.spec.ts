@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { deflate, encodeLink, openingScenario } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { GOLDEN_LESSON } from '#testkit/scenario/link/golden-lesson-links';
+import { learn, presenter, scenarioNamed, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -14,12 +15,12 @@ const click = (page: Page, name: string | RegExp) =>
     .getByRole('button', { name, exact: typeof name === 'string' })
     .first()
     .click();
-const lesson = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
+const lesson = (page: Page) => learn(page).lesson;
 
 /** The locator that identifies each screen. A test finds the expected one, and none of the others. */
 const MARKERS = {
   preset: (page: Page) => page.locator('[data-frame="30"][data-mode="panels"]').getByRole('button', { name: 'Scenario: Leader crash' }),
-  run: (page: Page) => page.getByRole('button', { name: 'Scenario: My run' }),
+  run: (page: Page) => scenarioNamed(page, 'My run'),
   lesson: (page: Page) =>
     lesson(page)
       .getByText(/Which node will time out first|How long is its log/)
@@ -27,8 +28,8 @@ const MARKERS = {
   ownLesson: (page: Page) => lesson(page).getByText('Who wins?').first(),
   item: (page: Page) => page.locator('[data-lesson="challenges"]'),
   learn: (page: Page) => page.getByRole('link', { name: /Log replication/ }),
-  teach: (page: Page) => page.getByRole('button', { name: /^New lesson/ }),
-  create: (page: Page) => page.getByRole('textbox', { name: 'Title of the lesson' }),
+  teach: (page: Page) => teach(page).newLesson,
+  create: (page: Page) => teach(page).lessonTitle,
   assignment: (page: Page) => page.getByRole('button', { name: 'Add an item' }),
   homework: (page: Page) => page.getByRole('heading', { name: 'Week 3' }).and(page.locator('[aria-label="Homework"] > div:first-child *')),
   result: (page: Page) => page.getByRole('button', { name: 'Continue this work' }),
@@ -37,7 +38,7 @@ const MARKERS = {
   recording: (page: Page) => page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' }),
   wal: (page: Page) => page.getByText('Store after entry 7, at revision 4'),
   experiment: (page: Page) => page.getByText('No violation in 4 runs'),
-  present: (page: Page) => page.getByRole('region', { name: 'Presentation' }),
+  present: (page: Page) => presenter(page).slide,
 } satisfies Record<string, (page: Page) => Locator>;
 type Screen = keyof typeof MARKERS;
 
@@ -127,7 +128,7 @@ test('an item of an assignment survives a reload, and Back returns to the assign
   await page.goto(`./${LINKS.homework}`);
   await page.getByRole('textbox', { name: 'Student id' }).fill('s1');
   await click(page, 'Begin');
-  await page.getByRole('button', { name: 'Start' }).nth(1).click();
+  await learn(page).start.nth(1).click();
   await expectOnly(page, 'item', 'the item');
   await page.reload();
   await expectOnly(page, 'item', 'a reload');

@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, header } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 import { nodeWorkers } from './support/workers.ts';
 
@@ -53,7 +54,7 @@ function keyDown(target: Locator, init: KeyboardEventInit): Promise<boolean> {
 test('Option types its character in a text field, and keys of an input method run nothing', async ({ page }) => {
   await new ClusterPage(page).open('#leader-crash?step=60');
   await keyDown(page.locator('body'), { key: 'л', code: 'KeyK', ctrlKey: true });
-  const palette = page.getByRole('dialog', { name: 'Search' });
+  const palette = dialogs(page).search;
   const field = palette.locator('input');
   expect(await keyDown(field, { key: '|', code: 'KeyL', altKey: true, shiftKey: true }), 'French').toBe(true);
   expect(await keyDown(field, { key: '#', code: 'Digit3', altKey: true }), 'British').toBe(true);
@@ -68,7 +69,7 @@ test('Option types its character in a text field, and keys of an input method ru
 test('without a clipboard the link is selected', async ({ page }) => {
   await new ClusterPage(page).open('#leader-crash?step=60');
   await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
-  await page.getByRole('button', { name: 'Share' }).click();
+  await header(page).share.click();
   const selected = (input: HTMLInputElement) => input.value.slice(input.selectionStart ?? 0, input.selectionEnd ?? 0);
   await expect.poll(() => page.getByRole('dialog').locator('input[readonly]').evaluate(selected)).toContain('#leader-crash');
 });
@@ -83,7 +84,7 @@ test('exports mark CSV as UTF-8, report a lost video library, and offer a tab of
   await expect(page.getByText(/^Asked the browser to save/)).toBeVisible();
   await expect(page.getByRole('link', { name: 'Open in a new tab' })).toHaveAttribute('href', /#leader-crash/);
   await page.route('**/assets/*.js', (route) => route.abort());
-  await page.getByRole('button', { name: 'Video (WebM)' }).click();
+  await dialogs(page).saveVideo.click();
   await expect(page.getByText('The video encoder could not be loaded.')).toBeVisible();
 });
 

@@ -2,11 +2,12 @@
 
 import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
+import { header, teach, transport } from './support/controls.ts';
 import { clusterOf, momentOf } from './support/moments.ts';
 import { loadPrograms } from './support/programs.ts';
 import { expect, test } from './support/test.ts';
 
-const narration = (page) => page.getByRole('region', { name: 'What just happened' });
+const narration = (page) => transport(page).narration;
 const summary = (page) => page.getByRole('tabpanel').locator('[data-part="outcome"]');
 
 test('the button skips to the outcome of an isolated leader', async ({ page }) => {
@@ -106,7 +107,7 @@ test('playback states the outcome, and its button performs the remedy', async ({
     await page.keyboard.press(key);
     await cluster.settled();
   }
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(narration(page)).toContainText('Node 3 leads, but cannot replicate to a majority.', { timeout: 60_000 });
   await narration(page).getByRole('button', { name: 'Resume node 1', exact: true }).click();
   await expect(cluster.node(1)).not.toHaveAccessibleName(/paused/);
@@ -120,9 +121,9 @@ test('a kept slide opens in Create with its outcome, and a lecture offers it', a
   await expect(page).toHaveURL(/screen=create|#create/);
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
   await expect(page.getByText(/put x=7: Only on node 3/).first()).toBeVisible();
-  await page.getByRole('link', { name: 'Teach' }).or(cluster.button('Teach')).first().click();
-  await cluster.button(/New lecture/).click();
-  await cluster.button(/Add a part/).click();
+  await header(cluster.page).teach.click();
+  await teach(cluster.page).newLecture.click();
+  await teach(cluster.page).addPart.click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /has taken over, and x=7 is not committed/ })

@@ -2,6 +2,7 @@
 import { Random } from '#raft';
 import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 /** The narration, and the shapes and words of the ring, once nothing moves any more. */
@@ -43,9 +44,9 @@ const press =
 
 const play: Move = async (cluster) => {
   const from = await cluster.frame();
-  await cluster.button('Play').click();
+  await transport(cluster.page).play.click();
   await expect.poll(() => cluster.frame(), { timeout: 30_000 }).toBeGreaterThan(from);
-  if (await cluster.button('Pause').isVisible()) await cluster.button('Pause').click();
+  if (await transport(cluster.page).pause.isVisible()) await transport(cluster.page).pause.click();
 };
 
 const seek: Move = async (cluster, random) =>
@@ -62,7 +63,7 @@ const command =
     await cluster.button(name).first().click();
     await expect.poll(() => cluster.hash()).not.toBe(hash);
     // A command starts playback, unless the run is being stepped through.
-    await expect(cluster.button('Pause').or(cluster.page.locator('[data-settled="true"]')).first()).toBeVisible();
+    await expect(transport(cluster.page).pause.or(cluster.page.locator('[data-settled="true"]')).first()).toBeVisible();
     await cluster.pause();
   };
 
@@ -120,7 +121,7 @@ test('an embed: every pause equals its link in a fresh page', async ({ page, bro
 test('pointing at a node in the headline highlights it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=8', 'learn');
-  const headline = page.getByRole('region', { name: 'What just happened' }).getByRole('heading');
+  const headline = transport(page).narration.getByRole('heading');
   await expect(headline).toHaveText(/^Node (\d) votes for node 3 in term 1\.$/);
   await headline.getByText('node 3').hover();
   await expect(page.locator('[data-mark="node"][data-lit="true"]')).toHaveAccessibleName(/^Node 3, /);
@@ -131,7 +132,7 @@ test('pointing at a node in the headline highlights it', async ({ page }) => {
 test('the arrows go by key events, and . and , by every event', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=8', 'learn');
-  const headline = page.getByRole('region', { name: 'What just happened' }).getByRole('heading');
+  const headline = transport(page).narration.getByRole('heading');
   for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowRight');
   await expect(headline).toHaveText('A leader is elected');
   for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowLeft');

@@ -1,5 +1,6 @@
 /** During playback, messages and timers move on a canvas. The ring's elements change only with events. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const OVERLAY = 'canvas[data-part="moving"]';
@@ -14,7 +15,7 @@ async function openElection(page: Page): Promise<ClusterPage> {
 
 test('an animation frame without an event does not change the ring’s elements', async ({ page }) => {
   const cluster = await openElection(page);
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.locator(OVERLAY)).toBeVisible();
   // The elements move until the worker's first picture is on the screen.
   await expect(page.locator('[data-message][opacity^="1"]')).toHaveCount(0);
@@ -46,7 +47,7 @@ test('an animation frame without an event does not change the ring’s elements'
 });
 
 test('playback starts with each message where it was, and a click near a moving message selects it', async ({ page }) => {
-  const cluster = await openElection(page);
+  await openElection(page);
   const message = page.locator('[data-message]').first();
   const id = await message.getAttribute('data-message');
   await expect(message).toHaveAttribute('opacity', '1');
@@ -58,7 +59,7 @@ test('playback starts with each message where it was, and a click near a moving 
     const request = requestAnimationFrame;
     window.requestAnimationFrame = (callback) => request(() => callback(0));
   });
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   const opacityAt = (canvas: HTMLCanvasElement, { x, y }: typeof point) => {
     const { left, top, width } = canvas.getBoundingClientRect();
     const scale = canvas.width / width;
@@ -71,7 +72,7 @@ test('playback starts with each message where it was, and a click near a moving 
   await expect(message).toHaveAttribute('opacity', '0');
   // The box includes the arrowhead, so its top is already outside the label.
   await page.mouse.click(point.x, box.y - 1);
-  await expect(cluster.button('Play')).toBeVisible();
+  await expect(transport(page).play).toBeVisible();
   await expect(page.locator(`[data-message="${id}"]`)).toHaveAttribute('aria-pressed', 'true');
 });
 
@@ -87,7 +88,7 @@ test('each message is shown once: while the worker starts, at a new pixel ratio,
     look();
     return seen;
   }, OVERLAY);
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.locator(OVERLAY)).toHaveCSS('opacity', '1');
   await page.evaluate(() => Object.assign(window, { devicePixelRatio: 2 }));
   await expect.poll(() => page.locator(OVERLAY).evaluate((canvas) => Math.round(canvas.width / canvas.clientWidth))).toBe(2);
@@ -103,7 +104,7 @@ test('each message is shown once: while the worker starts, at a new pixel ratio,
   await cluster.settled();
   const message = page.locator('[data-message]').first();
   const before = await message.getAttribute('transform');
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(message).not.toHaveAttribute('transform', before);
   await expect(page.locator('[data-message][opacity^="1"]').first()).toBeAttached();
   await expect(page.locator(OVERLAY)).toHaveCount(0);

@@ -1,6 +1,7 @@
 /** A demonstration in front of a room: beats, a clicker, drawing, the speaker's window, and back when it goes off the road. */
 import type { BrowserContext } from 'playwright/test';
 import { ClusterPage } from './support/cluster-page.ts';
+import { header, presenter, scenarioNamed, transport } from './support/controls.ts';
 import { letFall, readQr } from './support/handing.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -10,7 +11,7 @@ async function presenting(page: Page, fragment = LINK): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
   await page.keyboard.press('p');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).slide).toBeVisible();
   return cluster;
 }
 
@@ -28,10 +29,10 @@ const shows = (page: Page, step: number, timeout = 15_000) =>
   expect(page.locator('[data-settled]')).toHaveAttribute('data-frame', String(step), { timeout });
 
 const scene = (page: Page, place: string, title: string) =>
-  expect(page.getByRole('region', { name: 'What just happened' })).toContainText(new RegExp(`^${title}.*${place}`));
+  expect(transport(page).narration).toContainText(new RegExp(`^${title}.*${place}`));
 
 test('a clicker goes through the beats, blanks the screen, and starts anew', async ({ page }) => {
-  const cluster = await presenting(page);
+  await presenting(page);
   await page.keyboard.press('PageDown');
   await shows(page, 20);
   await scene(page, 'Scene 1/3', 'The vote');
@@ -41,15 +42,15 @@ test('a clicker goes through the beats, blanks the screen, and starts anew', asy
   await page.keyboard.press('ArrowDown');
   await shows(page, 61);
   await page.keyboard.press('.');
-  await expect(page.getByRole('img', { name: /screen is black/ })).toBeVisible();
+  await expect(presenter(page).blackScreen).toBeVisible();
   await page.keyboard.press('PageUp');
   await shows(page, 60);
-  await expect(page.getByRole('img', { name: /screen is black/ })).toHaveCount(0);
+  await expect(presenter(page).blackScreen).toHaveCount(0);
   await page.keyboard.press('F5');
   await shows(page, 20);
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toHaveCount(0);
-  await expect(cluster.button('Share')).toBeVisible();
+  await expect(presenter(page).slide).toHaveCount(0);
+  await expect(header(page).share).toBeVisible();
 });
 
 test('keys that follow each other at once are all heeded, in their order', async ({ page }) => {
@@ -59,7 +60,7 @@ test('keys that follow each other at once are all heeded, in their order', async
   await shows(page, 60);
   for (const key of ['.', '.', 'ArrowRight', '.']) await page.keyboard.press(key);
   await shows(page, 90);
-  await expect(page.getByRole('img', { name: /screen is black/ })).toBeVisible();
+  await expect(presenter(page).blackScreen).toBeVisible();
 });
 
 /** A run that is no preset, without bookmarks. */
@@ -69,9 +70,9 @@ test('without bookmarks and lesson the slides are the key events', async ({ page
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letFall(page, 'mine.raft', NOBODYS);
-  await expect(page.getByRole('button', { name: 'Scenario: Mine' })).toBeVisible();
+  await expect(scenarioNamed(page, 'Mine')).toBeVisible();
   await page.keyboard.press('p');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).slide).toBeVisible();
   // The last node starts, and then one times out.
   for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('button', { name: /^Node \d, candidate/ })).toBeVisible();
@@ -92,7 +93,7 @@ test('a preset opened by its name is told by the beats of its own file, which re
   await page.keyboard.press('2');
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^Node 2, crashed/ })).toBeVisible();
-  await expect(cluster.button('Back to the slide')).toBeVisible();
+  await expect(presenter(page).backToSlide).toBeVisible();
   await cluster.settled();
   await page.keyboard.press('PageUp');
   await shows(page, first);
@@ -123,8 +124,8 @@ test('words are large, the logs are there, and the controls cover nothing', { ta
   await presenting(page);
   await page.keyboard.press('PageDown');
   await scene(page, 'Scene 1/3', 'The vote');
-  const region = page.getByRole('region', { name: 'Presentation' });
-  const words = page.getByRole('region', { name: 'What just happened' }).getByRole('paragraph');
+  const region = presenter(page).slide;
+  const words = transport(page).narration.getByRole('paragraph');
   const sizeOf = (at: number) => words.nth(at).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
   expect(await sizeOf(0)).toBeGreaterThanOrEqual(40);
   expect(await sizeOf(2)).toBeGreaterThanOrEqual(24);
@@ -139,7 +140,7 @@ test('words are large, the logs are there, and the controls cover nothing', { ta
   );
   expect(sizes.length).toBeGreaterThan(10);
   for (const size of sizes) expect(Math.round(size * 10) / 10).toBeGreaterThanOrEqual(20);
-  const tools = page.getByRole('group', { name: 'Presenter controls' });
+  const tools = presenter(page).controls;
   await expect(tools).toBeVisible();
 
   // They cover no node and no word, on the room's screen, on one of twice the zoom, and on one that stands.
@@ -189,11 +190,11 @@ test('ink stays until the next beat, Ctrl points, Q shows a code that opens the 
   await page.keyboard.up('Control');
   await expect(page.locator('[data-laser]')).toHaveCount(0);
   await page.keyboard.press('q');
-  await expect(page.getByRole('img', { name: 'QR code of this step' })).toBeVisible();
+  await expect(presenter(page).qrCode).toBeVisible();
   await expect(page.getByText('step=20')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('img', { name: 'QR code of this step' })).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).qrCode).toHaveCount(0);
+  await expect(presenter(page).slide).toBeVisible();
 });
 
 test('the speaker has notes, the next beat and a clock, and moves the show', { tag: '@windows' }, async ({
@@ -206,26 +207,26 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash');
   await letFall(page, 'lecture.raft', LECTURE);
-  await expect(page.getByRole('button', { name: 'Scenario: A lecture' })).toBeVisible();
+  await expect(scenarioNamed(page, 'A lecture')).toBeVisible();
   await page.keyboard.press('p');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).slide).toBeVisible();
   await page.mouse.move(300, 300);
   const opened = context.waitForEvent('page');
   await page.keyboard.press('n');
   const speaker = await opened;
   await expect(speaker.getByText('The vote', { exact: true })).toBeVisible();
-  await speaker.getByRole('button', { name: 'Next scene' }).click();
+  await presenter(speaker).nextScene.click();
   await shows(page, 20);
   await expect(speaker.getByText('Ask who wins')).toBeVisible();
   await expect(page.getByText('Ask who wins')).toHaveCount(0);
   await expect(speaker.getByText('A leader', { exact: true })).toBeVisible();
   await expect(speaker.getByText(/^\d+:\d\d$/)).toHaveCount(2);
   await speaker.keyboard.press('.');
-  await expect(page.getByRole('img', { name: /screen is black/ })).toBeVisible();
+  await expect(presenter(page).blackScreen).toBeVisible();
   expect(speaker.workers()).toHaveLength(0);
   await page.keyboard.press('Escape');
   await page.keyboard.press('q');
-  const students = await readQr(page.getByRole('img', { name: 'QR code of this step' }));
+  const students = await readQr(presenter(page).qrCode);
   expect(students).toMatch(/step=20&mark=20:The%20vote&mark=60:A%20leader&mark=90:Calm$/);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');

@@ -1,6 +1,7 @@
 /** The rulebook: what the rules decided, breaking one, and finding what goes wrong without it. */
 import type { Page } from 'playwright/test';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, transport } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 async function open(page: Page, fragment = ''): Promise<ClusterPage> {
@@ -46,7 +47,7 @@ test('a rule shows its purpose, its count and its last effect, and is found by a
   await cluster.settled();
   expect(await cluster.frame()).toBe(last);
   await expect(vote).toContainText(`up to step ${last}.`);
-  await cluster.button('Back: previous event').click();
+  await transport(page).back.click();
   await expect(vote).toContainText(`up to step ${last - 1}.`);
   await expect(vote.getByRole('button', { name: `Show step ${last}: One vote per term` })).toHaveCount(0);
 
@@ -115,7 +116,7 @@ test('an easy mutant is found, made small and opened one step before it shows', 
   await page.getByRole('button', { name: 'Step forward', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Violated: / })).toBeVisible();
   expect(await cluster.frame()).toBe(before + 1);
-  await cluster.button('Back: previous event').click();
+  await transport(page).back.click();
   await cluster.button('Reopen').click();
   await cluster.settled();
   expect(await cluster.frame()).toBe(before);
@@ -125,8 +126,8 @@ test('the page plays and answers while a search is running, and cancelling it is
   const cluster = await open(page);
   await cluster.faster();
   await searchForLong(page);
-  await cluster.button('Play').click();
-  await expect(cluster.button('Pause')).toBeVisible();
+  await transport(page).play.click();
+  await expect(transport(page).pause).toBeVisible();
   await expect(cluster.leader().first()).toBeVisible();
   const shown = await cluster.frame();
   await expect.poll(() => cluster.frame()).toBeGreaterThan(shown + 10);
@@ -134,7 +135,7 @@ test('the page plays and answers while a search is running, and cancelling it is
   await cluster.show('cluster');
   await cluster.show('rules');
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toBeVisible();
-  await cluster.button('Pause').click();
+  await transport(page).pause.click();
   await cluster.settled();
   const pictures = await page.getByRole('button', { name: 'Cancel', exact: true }).evaluate(async (button: HTMLElement) => {
     button.click();
@@ -150,7 +151,7 @@ test('the page plays and answers while a search is running, and cancelling it is
 test('what is not found is said plainly, with how much was tried', async ({ page }) => {
   await open(page);
   await openSearch(page);
-  await page.getByRole('combobox', { name: 'Search for', exact: true }).selectOption('a stale read');
+  await dialogs(page).searchField.selectOption('a stale read');
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('100,000 events');
   await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('10 s');
   await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();

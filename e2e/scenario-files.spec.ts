@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { scenarioNamed } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 let folder: string;
@@ -85,7 +86,7 @@ test('a file that people write is played, its expectations are answered, and und
   await expect(part(page).getByText('The <script>first</script> leader.', { exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
   await cluster.settled();
-  await expect(cluster.button('Scenario: <b>Two leaders?</b>')).toBeVisible();
+  await expect(scenarioNamed(page, '<b>Two leaders?</b>')).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(cluster.button(/^Scenario: Leader election/)).toBeVisible();
 });

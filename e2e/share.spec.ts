@@ -1,4 +1,5 @@
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 test('Share gives the step at which a pending command ends', async ({ page }) => {
@@ -12,5 +13,5 @@ test('Share gives the step at which a pending command ends', async ({ page }) =>
   });
   await expect.poll(() => cluster.frame()).toBeGreaterThan(60);
   await cluster.settled();
-  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(new RegExp(`#v1/.*step=${await cluster.frame()}$`));
+  await expect(dialogs(page).link).toHaveValue(new RegExp(`#v1/.*step=${await cluster.frame()}$`));
 });

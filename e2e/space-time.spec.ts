@@ -3,6 +3,7 @@
 import { diagramFaults } from '#testkit/ui/stage/fit/diagram-faults';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
+import { learn } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 class SpaceTimePage extends ClusterPage {
@@ -140,7 +141,7 @@ test('while a lesson asks a question, the diagram does not show its answer', asy
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const cluster = new SpaceTimePage(page);
   await page.goto('./?lesson=lessons/02-election&view=space-time');
-  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Which node will time out first?');
+  await expect(learn(page).lesson).toContainText('Which node will time out first?');
   await expect(cluster.part(/^Lane of node \d/)).toHaveCount(5);
   await expect(cluster.part(STANDS)).toHaveCount(0);
   await cluster.part(/^Lane of node 3/).click();

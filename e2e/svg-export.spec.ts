@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { sampleOf, sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs } from './support/controls.ts';
 import { pictureDifference } from './support/picture-difference.ts';
 import { decode } from './support/small-png.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
@@ -59,9 +60,9 @@ async function screenshot(page: Page, hidden: string): Promise<Buffer> {
 async function exportSvg(cluster: ClusterPage, picture?: string): Promise<{ readonly svg: string; readonly png: Buffer }> {
   const { page } = cluster;
   await cluster.openExport();
-  if (picture !== undefined) await page.getByRole('combobox', { name: 'Image of' }).selectOption(picture);
+  if (picture !== undefined) await dialogs(page).imageOf.selectOption(picture);
   const downloading = page.waitForEvent('download');
-  await cluster.button('Image (SVG)').click();
+  await dialogs(page).saveSvg.click();
   const download = await downloading;
   const path = test.info().outputPath(download.suggestedFilename());
   await download.saveAs(path);

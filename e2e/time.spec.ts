@@ -1,6 +1,7 @@
 /** Moving through time: steps by kind, breakpoints, bookmarks, branches, speed. */
 
 import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 async function open(page: Page, fragment = ''): Promise<ClusterPage> {
@@ -70,7 +71,7 @@ test('steps of a kind: by keys, in vain, and about an entry', async ({ page }) =
     await expect(page.getByRole('gridcell', { name: /^Entry 1, term 1, applied/ }).first()).toBeVisible();
     const applied = await cluster.frame();
     expect(applied).toBeLessThan(159);
-    await cluster.button('Back: previous event').click();
+    await transport(page).back.click();
     await cluster.settled();
     await cluster.inTimeMenu('Next application of the entry');
     await cluster.settled();
@@ -99,13 +100,13 @@ test('play stops at a breakpoint, says which, counts it, and a reload and a link
   await expect(listed).toHaveText([/^a leader is elected/]);
 
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByRole('alert')).toContainText('Breakpoint: a leader is elected.');
   await cluster.settled();
   await expect(cluster.leader()).toHaveCount(1);
   await expect(listed).toContainText('1 hit');
   const stopped = await cluster.frame();
-  await cluster.button('Back: previous event').click();
+  await transport(page).back.click();
   await expect(cluster.leader()).toHaveCount(0);
 
   await page.reload();
@@ -116,7 +117,7 @@ test('play stops at a breakpoint, says which, counts it, and a reload and a link
   const other = await context.newPage();
   const theirs = await open(other, await cluster.share());
   await theirs.faster();
-  await theirs.button('Play').click();
+  await transport(theirs.page).play.click();
   await expect(other.getByRole('alert')).toContainText('Breakpoint: a leader is elected.');
   await theirs.settled();
   expect(await theirs.frame()).toBe(stopped);
@@ -127,7 +128,7 @@ test('a breakpoint that stops once switches itself off, and one that is off does
   await showTime(page);
   await cluster.button('Stop only once: a leader is elected').click();
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByRole('alert')).toContainText('Breakpoint: a leader is elected.');
   await cluster.settled();
   await expect(page.getByRole('checkbox', { name: 'a leader is elected' })).not.toBeChecked();
@@ -147,7 +148,7 @@ test('a condition of one’s own says where it is wrong, and stops play when it 
   await condition.fill('leaders == 1 and nodes[leader].commit > 0');
   await cluster.button('Add breakpoint').click();
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByRole('alert')).toContainText('Breakpoint: when leaders == 1 and nodes[leader].commit > 0.');
 });
 
@@ -165,7 +166,7 @@ test('branches that two stages cannot show are compared in a table', async ({ pa
   await page.keyboard.press('k');
   await expect(cluster.root).toHaveAttribute('data-head', '41');
   await page.keyboard.press('Shift+F');
-  await expect(page.getByRole('dialog', { name: 'Why is this rule needed?' })).toContainText('at most nine nodes');
+  await expect(dialogs(page).rules).toContainText('at most nine nodes');
   await cluster.button('Another branch').click();
   const dialog = page.getByRole('dialog', { name: 'Branch comparison' });
   await expect(dialog).toContainText('Both are identical up to step 40.');

@@ -1,5 +1,6 @@
 /** Every mark, code and letter of the picture says what it means: to the pointer, to a finger and to the keyboard. */
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { clusterOf, momentOf, momentOfPreset, twoLeadersApart, votesFly } from './support/moments.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -101,7 +102,7 @@ test.describe('a finger', () => {
     // The node's actions take the place of its tooltip.
     await expect(page.getByRole('group', { name: 'Node 3' })).toBeVisible();
     await expect(tip(page)).toBeHidden();
-    await cluster.button('Step: next event').tap();
+    await transport(page).step.tap();
     await expect(page.getByRole('group', { name: 'Node 3' })).toHaveCount(0);
   });
 });

@@ -5,10 +5,11 @@ import { DEFAULT_SETUP, type Frame, LocalRun } from '#sim';
 import { extendCausality } from '#view/frame';
 import { causeChain } from '#view/why';
 import { ClusterPage } from './support/cluster-page.ts';
+import { transport } from './support/controls.ts';
 import { momentOf, momentOfPreset } from './support/moments.ts';
 import { expect, type Page, test } from './support/test.ts';
 
-const narration = (page: Page) => page.getByRole('region', { name: 'What just happened' });
+const narration = (page: Page) => transport(page).narration;
 const answer = (page: Page) => page.getByRole('region', { name: 'Answer' });
 const causes = (page: Page) => page.getByRole('list', { name: 'Causes, most recent first' });
 
@@ -88,11 +89,11 @@ test('etcd vs. paper: a paused step names the difference beside the next event; 
   const wins = ({ facts }: Frame) => facts.some(({ type }) => type === 'BecameLeader');
   const difference = page.getByRole('complementary', { name: 'etcd vs. paper' });
   await test.step('with More detail, as a link in the narration and in the Why panel', async () => {
-    const cluster = await openAt(page, await momentOfPreset('calm-election', wins));
+    await openAt(page, await momentOfPreset('calm-election', wins));
     await expect(narration(page).getByRole('button', { name: 'etcd vs. paper' })).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('w');
     await expect(difference).toContainText(sentence);
-    await cluster.button('Step: next event').click();
+    await transport(page).step.click();
     await expect(difference).toHaveCount(0);
     await expect(narration(page)).not.toContainText('etcd vs. paper');
   });

@@ -1,6 +1,7 @@
 /** Each chapter's challenge is solved as its hint says, through the page's controls; a lost attempt says so. */
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { learn, transport } from '../support/controls.ts';
 import { holdRequests } from '../support/hold-requests.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -9,9 +10,9 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 async function playerOf(page, id) {
   await page.goto(`./#?lesson=challenges/${id}`);
   const cluster = new ClusterPage(page);
-  const area = page.getByRole('region', { name: 'Lesson', exact: true });
+  const area = learn(page).lesson;
   const button = (name) => area.getByRole('button', { name, exact: true });
-  await button('Hint').waitFor();
+  await learn(area).hint.waitFor();
   await cluster.settled();
   const command = async (locator) => {
     const before = await area.getByText(/^Your commands/).textContent();
@@ -141,7 +142,7 @@ for (const id of [...EVERY_CONTROL, ...sampleOf(OTHERS, 3)]) {
   test(`${id} is solved by its hint, with the best known number of commands`, async ({ page }) => {
     const player = await playerOf(page, id);
     await hurry(page);
-    await player.button('Hint').click();
+    await learn(player.area).hint.click();
     await expect(player.area).toContainText(hint);
     await follow(player);
     await expect(player.area).toContainText('Solved.', SLOW);
@@ -171,7 +172,7 @@ test('a lost attempt says so and has no tick, also after a reload, until Undo', 
 
 test('an attempt that is lost by waiting begins again', async ({ page }) => {
   const { area, button, cluster } = await playerOf(page, '27-commit-a-write-twice');
-  await cluster.button('Play').click();
+  await transport(cluster.page).play.click();
   await expect(area).toContainText('This attempt is lost. The client has its response', SLOW);
   await button('Start again').click();
   await expect(area).not.toContainText('This attempt is lost.');
@@ -183,11 +184,11 @@ test('a solution counts if the page is reloaded between its last command and the
   const { area, cluster, command } = await playerOf(page, '27-commit-a-write-twice');
   await cluster.node(1).locator('> g[data-role]').first().click();
   await command(cluster.button('Crash: Node 1'));
-  await cluster.button('Pause').click();
+  await transport(cluster.page).pause.click();
   await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}\\b`));
   await page.reload();
   await expect(area).toContainText('Not met: Both entries are committed');
-  await cluster.button('Play').click();
+  await transport(cluster.page).play.click();
   await hurry(page);
   await area.getByRole('button', { name: /^Continue/ }).click(SLOW);
   await expect(cardOf(page, '27').getByRole('img')).toBeVisible();

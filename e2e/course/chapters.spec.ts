@@ -2,6 +2,7 @@
 import { sampleOf } from '#testkit/sample';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, learn } from '../support/controls.ts';
 import { presentOwnLecture } from '../support/own-lecture.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -32,21 +33,21 @@ test('Inside etcd plays a scenario in its view, and an exercise returns to its c
   await page.goto('./#learn?part=etcd');
   await page.getByRole('link', { name: /The etcd server/ }).click();
   const figure = page.locator('[data-figure="etcd-put"]');
-  await figure.getByRole('button', { name: 'Start' }).click();
+  await learn(figure).start.click();
   await expect(figure.locator('[data-live] [data-part="stage"]')).toHaveAttribute('data-view', 'etcd');
   expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   const exercise = page.getByRole('link', { name: /Lease-based reads/ });
   await exercise.click();
-  await page.getByRole('button', { name: 'Back to the chapter' }).click();
+  await header(page).backToChapter.click();
   await expect(exercise).toBeInViewport();
-  await page.getByRole('link', { name: 'All chapters' }).click();
+  await learn(page).allChapters.click();
   await expect(page.getByRole('heading', { name: 'Inside etcd' })).toBeVisible();
 });
 
 test('a scene in the Inside view shows the outcome of its event, because a chapter has no substeps', async ({ page }) => {
   await page.goto('./#learn?chapter=library');
   const figure = page.locator('[data-figure="inside-write"]');
-  await figure.getByRole('button', { name: 'Start' }).click();
+  await learn(figure).start.click();
   await expect(figure.locator('[data-live] [data-field="Entries"]')).toHaveAttribute('data-tone', 'busy');
   await expect(figure.locator('[data-live]')).not.toContainText(/step \d/i);
 });
@@ -55,7 +56,7 @@ test('on a phone, the figure of raftexample fits the window, and its curl line i
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#learn?chapter=transport');
   const figure = page.locator('[data-figure="inside-raftexample"]');
-  await figure.getByRole('button', { name: 'Start' }).click();
+  await learn(figure).start.click();
   await figure.getByRole('button', { name: 'Next' }).click();
   await expect(figure.locator('[data-live] code')).toContainText('curl');
   await expect(figure.locator('[data-live] textarea')).toHaveCount(0);
@@ -101,7 +102,7 @@ for (const [width, height] of [
     await expect(page.getByRole('main')).toContainText('Node 1 has committed x=1, and is then cut off.');
     await new ClusterPage(page).settled();
     await page.reload();
-    await page.getByRole('button', { name: 'Back to the chapter' }).click();
+    await header(page).backToChapter.click();
     await expect(picture).toBeInViewport({ ratio: 1 });
 
     const other = page.locator('[data-picture="find-leader"]');
@@ -112,7 +113,7 @@ for (const [width, height] of [
     await other.getByRole('link').click();
     await new ClusterPage(page).settled();
     await page.reload();
-    await page.getByRole('button', { name: 'Back to the chapter' }).click();
+    await header(page).backToChapter.click();
     await expect(other).toBeInViewport({ ratio: 1 });
   });
 }
@@ -173,18 +174,18 @@ test('the last chapter leads to the summary, which prints on one page with its l
 test('Back to the lesson returns to the end of a finished lesson', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#?lesson=lessons/unit-retry');
-  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
-  await lesson.getByRole('button', { name: 'Start' }).click();
+  const lesson = learn(page).lesson;
+  await learn(lesson).start.click();
   await lesson.getByRole('button', { name: 'x = 1' }).click();
-  await lesson.getByRole('button', { name: 'Continue' }).click();
-  await lesson.getByRole('button', { name: 'Explore this run' }).click();
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await learn(lesson).continue.click();
+  await learn(lesson).explore.click();
+  await learn(page).backToLesson.click();
   await expect(lesson).toContainText('Lesson complete. Correct answers: 0 of 1.');
 });
 
 test('repeating a chapter’s run in the laboratory does not improve its first answer', async ({ page }) => {
   await page.goto('./#?lesson=lessons/unit-retry');
-  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  const lesson = learn(page).lesson;
   for (const name of ['Start', 'x = 1', 'Step 2 of', 'x = 2', 'Continue']) await lesson.getByRole('button', { name }).click();
   await page.goto('./#learn');
   await expect(page.getByRole('link', { name: /Clients and reads/ })).toContainText('Right at the first try: 0/1.');

@@ -1,5 +1,6 @@
 /** Proofs, runs, pairs and generated questions are taken in their chapter. */
 import { expectNoViolation } from '../support/axe.ts';
+import { header, learn } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const button = (parent, name) => parent.getByRole('button', { name, exact: true });
@@ -33,7 +34,7 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await expect(proof).toBeHidden();
   await page.goBack();
   await expect(proof.getByRole('link')).toBeInViewport();
-  await page.getByRole('link', { name: 'All chapters' }).click();
+  await learn(page).allChapters.click();
   await expect(page.getByRole('link', { name: /Why replicate.*first try: 1\/3.*2 of 4/ })).toBeVisible();
 });
 
@@ -82,7 +83,7 @@ test('a generated question is answered in its chapter, which keeps its place acr
   await expect(practice).toBeInViewport();
   await practice.getByText('Practice: what becomes').click();
   await practice.getByRole('radio').first().check();
-  await button(practice, 'Submit answer').click();
+  await learn(practice).submit.click();
   await expect(practice.getByRole('status')).not.toBeEmpty();
   await button(practice, 'Another question').click();
   await expect(practice.getByRole('status')).toBeEmpty();
@@ -120,7 +121,7 @@ test('a double click on the last Next does not replay the run', async ({ page })
   for (const name of ['Start', 'Next', 'Next']) await button(run, name).click();
   await button(run, 'Next').dblclick({ delay: 150 });
   await expect(run).toContainText('4 of 4');
-  await button(run, 'Replay').click();
+  await learn(run).replay.click();
   await expect(run).toContainText('1 of 4');
 });
 
@@ -141,13 +142,13 @@ test('practice keeps its question and its answer under a rule and across a reloa
   await practice.getByText('Practice: can these').click();
   await button(practice, 'Another question').click();
   await practice.getByRole('radio').first().check();
-  await button(practice, 'Submit answer').click();
+  await learn(practice).submit.click();
   const expectPlace = async () => {
     await expect(practice.getByRole('heading', { name: 'Question 2' })).toBeVisible();
     await expect(practice.getByRole('radio').first()).toBeChecked();
   };
   await page.locator('a[href="#rule-last-term"]').click();
-  await button(page, 'Back to the chapter').click();
+  await header(page).backToChapter.click();
   await expectPlace();
   await page.reload();
   await expectPlace();
@@ -215,7 +216,7 @@ test('a chapter keeps an unsubmitted answer and the scene of its story under a r
   await button(pair, 'Step by step').click();
   await button(pair, 'Next').click();
   await expect(pair).toContainText('2 of 4');
-  for (const goBack of [() => button(page, 'Back to the chapter').click(), () => page.goBack()]) {
+  for (const goBack of [() => header(page).backToChapter.click(), () => page.goBack()]) {
     await pair.getByRole('link').click();
     await expect(pair).toBeHidden();
     await expect(page.locator('[data-settled="true"]')).toHaveCount(1);

@@ -1,6 +1,6 @@
 /** The speaker window has the presentation's keys, and no press is lost while a story opens. */
 import { ruleById, scenesOfRule } from '#scenario';
-import { ClusterPage } from '../support/cluster-page.ts';
+import { presenter, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -11,15 +11,14 @@ const link = (page) => page.getByRole('link', { name: 'Why?' });
 
 /** Presents a slide whose link is the address that Share gives for a rule. */
 async function presentSlide(page) {
-  const cluster = new ClusterPage(page);
   await page.goto('./#teach');
-  await cluster.button(/New lecture/).click();
-  await cluster.button(/Add a part/).click();
+  await teach(page).newLecture.click();
+  await teach(page).addPart.click();
   await page.getByRole('searchbox').fill(ruleById('one-vote').en.title);
   await page.getByRole('dialog').getByRole('button', { name: DECISION }).first().click();
   await page.getByLabel('Text of the slide').fill('[Why?](#rule-one-vote?step=13&versus=change+vote-twice)');
   await page.getByLabel('Speaker notes').last().fill('Let the class vote.');
-  await cluster.button('Present from here').click();
+  await teach(page).presentFromHere.click();
   await expect(link(page)).toBeVisible();
 }
 
@@ -43,7 +42,7 @@ test('the speaker window tells a story, keeps its notes, and closes it', { tag: 
   await speaker.keyboard.press('Escape');
   await link(page).click();
   await expect(headline(page)).toHaveText(SITUATION);
-  await speaker.getByRole('button', { name: 'Back to the slide' }).click();
+  await presenter(speaker).backToSlide.click();
   await expect(link(page)).toBeVisible();
 });
 

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header, transport } from '../support/controls.ts';
 import { dragUntilSeen } from '../support/handing.ts';
 import { expect, type Locator, OFTEN, type Page, test } from '../support/test.ts';
 
@@ -42,14 +43,14 @@ class Terminals {
 async function openCluster(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('button', { name: /^Scenario: / }).click();
-  await page.getByRole('button', { name: /^New cluster/ }).click();
-  const dialog = page.getByRole('dialog', { name: 'New cluster' });
-  await dialog.getByRole('spinbutton', { name: 'Voters' }).fill('3');
+  await header(page).scenario.click();
+  await dialogs(page).openNewCluster.click();
+  const dialog = dialogs(page).newCluster;
+  await dialogs(dialog).voters.fill('3');
   await dialog.getByRole('spinbutton', { name: 'Seed' }).fill('2');
-  await dialog.getByRole('checkbox', { name: 'Run etcd on each node' }).check();
+  await dialogs(dialog).runEtcd.check();
   await dialog.getByRole('spinbutton', { name: 'Database quota, KiB' }).fill('128');
-  await dialog.getByRole('button', { name: 'Create' }).click();
+  await dialogs(dialog).createCluster.click();
   await expect(workbenchOf(page)).toBeVisible();
   await cluster.settled();
   await cluster.faster();
@@ -82,7 +83,7 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
     expect(top).toBeLessThan(0);
     const shown = await cluster.frame();
     await expect.poll(() => cluster.frame(), OFTEN).toBeGreaterThan(shown);
-    await cluster.button('Pause').click();
+    await transport(page).pause.click();
     expect(await log.evaluate((box) => box.scrollTop)).toBe(top);
   });
   await expectNoViolation(page, ['light', 'dark'], 'etcd');
@@ -119,7 +120,7 @@ test('a watch at a member that is cut off ends, and a new one hears of what was 
   await input.fill('etcdctl endp');
   await input.press('Tab');
   await expect(input).toHaveValue('etcdctl endpoint ');
-  await cluster.button('Pause').click();
+  await transport(page).pause.click();
   await cluster.open(`${await cluster.share()}`.replace(/step=\d+/, `step=${before}`));
   await terminals.at(watcher);
   await expect(terminals.log).toContainText('etcdctl watch city');
@@ -167,7 +168,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(log.getByRole('button', { name: /^m1/ })).toBeVisible();
   await expect(log).toContainText('Entry 7, term 2: Put city = Paris. Proposed by m1');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await log.getByRole('button', { name: 'Copy link' }).click();
+  await dialogs(log).copyLink.click();
   await expect(log.getByText('The link contains the whole log.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
@@ -297,7 +298,7 @@ test('the quorum is lost for good, a backup is restored, and its keys are read b
   const note = workbenchOf(page).getByRole('note', { name: 'Recovery' });
   await expect(note).toContainText('1 acknowledged write was lost:Revision 3: put city = BernThis does not violate Raft.');
   await test.step('after a reload, the restored cluster takes an interactive transaction', async () => {
-    await cluster.button('Pause').click();
+    await transport(page).pause.click();
     await cluster.settled();
     await page.reload();
     await cluster.settled();

@@ -1,6 +1,7 @@
 /** Experiments: from the Tools menu to a single run and back, and from a link to the same numbers as the command. */
 import { readFileSync } from 'node:fs';
 import { expectNoViolation } from '../support/axe.ts';
+import { scenarioNamed } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -35,7 +36,7 @@ test('a question becomes a plot, a point opens its run, and edits survive Back a
   const workers: string[] = [];
   page.on('worker', (worker) => workers.push(worker.url()));
   await click(page, 'Step through this run');
-  await expect(page.getByRole('button', { name: 'Scenario: The first election' })).toBeVisible();
+  await expect(scenarioNamed(page, 'The first election')).toBeVisible();
   await page.goBack();
   await expect(page.getByText('No violation in 800 runs')).toBeVisible();
   expect(workers.filter((url) => url.includes('task-worker'))).toEqual([]);

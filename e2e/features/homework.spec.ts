@@ -15,6 +15,7 @@ import {
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header, learn, teach, transport } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -25,7 +26,7 @@ const region = (page: Page, name: string) => page.getByRole('region', { name, ex
 const golden = (name: string) => readFileSync(new URL(`../../src/features/homework/core/golden/${name}`, import.meta.url), 'utf8');
 
 async function shownLink(page: Page): Promise<string> {
-  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/homework=/);
   return link.inputValue();
 }
@@ -74,12 +75,12 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await button(phone, 'Back to the assignment').tap();
   await expect(region(phone, 'Hand in')).toContainText('Your score: 1 of 4. 2 questions still unanswered.');
 
-  await button(phone, 'Start').tap();
+  await learn(phone).start.tap();
   await solveTwoLeaders(phone);
   await button(phone, 'Back to the assignment').tap();
   const question = region(phone, 'Question 3.1');
   for (const node of await winnersIn(question)) await question.getByRole('checkbox', { name: `Node ${node}` }).tap();
-  await button(question, 'Submit answer').tap();
+  await learn(question).submit.tap();
   await expect(question.getByRole('status')).toContainText('Correct.');
   await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 4.');
   expect(await phone.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
@@ -87,7 +88,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   const result = JSON.parse(await download(phone, 'Download file'));
   const link = await shownLink(phone);
 
-  await button(page, 'Back to Teach').click();
+  await header(page).backToTeach.click();
   await letAllFall(page, {
     'a.json': JSON.stringify({ ...result, score: 4 }),
     'b.txt': `My result: ${link}`,
@@ -123,20 +124,20 @@ test('an unfinished graded challenge survives the way back and a reload, and its
   await page.goto(await shownLink(page));
   await page.getByRole('textbox', { name: 'Student id' }).fill('7');
   await button(page, 'Begin').click();
-  await button(page, 'Start').click();
+  await learn(page).start.click();
   await expect(lessonArea(page)).toContainText('Your commands: 0');
   await cluster.settled();
   await cluster.node(1).locator('> g[data-role]').first().click();
   await cluster.button('Crash: Node 1').click();
-  await cluster.button('Pause').click();
+  await transport(page).pause.click();
   await button(page, 'Back to the assignment').click();
-  await button(page, 'Start').click();
+  await learn(page).start.click();
   await expect(lessonArea(page)).toContainText('Your commands: 1');
   await cluster.settled();
   await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}\\b`));
   await page.reload();
   await expect(lessonArea(page)).toContainText('Your commands: 1');
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   for (const key of '++') await page.keyboard.press(key);
   await expect(lessonArea(page)).toContainText('Solved.', { timeout: 60_000 });
   await button(page, 'Back to the assignment').first().click();
@@ -152,7 +153,7 @@ test('an assignment file opens for answering, and its results are graded in anot
     .locator('input[type="file"]')
     .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(golden('assignment-v1.json')) });
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('s1234Ada20/20');
-  await button(page, 'Back to Teach').click();
+  await header(page).backToTeach.click();
   await letAllFall(page, { 'a.json': golden('assignment-v1.json') });
   await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'Student id' })).toBeVisible();
@@ -169,8 +170,8 @@ test('variants are printed in black and white, with the key on its own page', as
   await page.emulateMedia({ colorScheme: 'dark' });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  await cluster.button('Teach').click();
-  await page.getByRole('button', { name: /^New assignment/ }).click();
+  await header(page).teach.click();
+  await teach(page).newAssignment.click();
   await button(page, 'Print').click();
   await page.getByRole('textbox', { name: 'Variants' }).fill('101');
   await expect(page.getByRole('alert').last()).toHaveText('Enter a whole number from 1 to 100.');
@@ -278,7 +279,7 @@ test('the page takes a class archive with an oversized project, and a lone Word 
   await new ClusterPage(page).open('', 'remembered');
   await letAllFall(page, { 'result.docx': CONTAINERS.docx(golden('links-v1.txt').split('\n')[2], '')[1] });
   await expect(button(page, 'Continue this work')).toBeVisible();
-  await button(page, 'Learn').click();
+  await header(page).learn.click();
   const project = zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, at) => [`${at}.py`, new Uint8Array()])), { level: 0 });
   const archive = zipSync({ 'ada/result.json': strToU8(golden('result-v1.json')), 'bob/project.zip': project });
   await letAllFall(page, { 'class.zip': archive, 'a.json': golden('assignment-v1.json') });

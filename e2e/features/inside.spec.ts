@@ -1,6 +1,7 @@
 /** Looking into nodes: in by mouse, keyboard and touch, along a write through all of its steps, and out again on the same moment. */
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, learn } from '../support/controls.ts';
 import { momentOfPreset } from '../support/moments.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -76,9 +77,9 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
 test('a lesson leads into nodes, and out again where one of them is the answer', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./?lesson=lessons/12b-inside-a-write');
-  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  const lesson = learn(page).lesson;
   await expect(lesson).toContainText('The next steps look inside the leader.');
-  await lesson.getByRole('button', { name: 'Start' }).press('Enter');
+  await learn(lesson).start.press('Enter');
   await expect(inside(page, 3)).toBeVisible();
   for (const step of [1, 2, 3, 4, 5]) {
     await expect(lesson.getByRole('status')).toContainText(`Step ${step} of 13.`);
@@ -100,7 +101,7 @@ test('a preset opens inside its node with the scene’s text and start button, a
   await cluster.open('#inside-write', 'learn');
   await expect(steps(page)).toContainText('Step 1 of 13');
   await expect(narration(page).getByRole('heading')).toHaveText('The leader receives a write');
-  await expect(cluster.button('Start')).toBeVisible();
+  await expect(learn(page).start).toBeVisible();
   const [label, diskRow] = await Promise.all(
     ['power failure', 'On disk'].map((text) => inside(page).locator('svg').getByText(text).boundingBox()),
   );
@@ -115,7 +116,7 @@ test('in Present a scene shows the outcome of its event, and the step’s contro
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await new ClusterPage(page).open('#inside-snapshot', 'learn');
   await page.keyboard.press('p');
-  await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
+  await expect(header(page).share).toBeHidden();
   await expect(page.getByText('Too far behind', { exact: true })).toBeVisible();
   await page.keyboard.press('ArrowRight');
   await expect(steps(page).locator('[aria-current]')).toHaveAttribute('aria-label', /A message is sent to node 3/);
@@ -150,7 +151,7 @@ test('the palette opens the substep of one of etcd’s names, and the Text view 
 test('a link opens a substep, an arriving message points inward, and the step buttons stand still', async ({ page }) => {
   await new ClusterPage(page).open('#inside-election?step=6&view=inside:2&substep=2', 'learn');
   await expect(steps(page)).toContainText('Substep 2 of 5');
-  const back = steps(page).getByRole('button', { name: 'Previous step' });
+  const back = learn(steps(page)).previous;
   const box = await back.boundingBox();
   await back.click();
   await expect(inside(page).locator('[data-kind="vote"] > path')).toHaveAttribute('transform', 'scale(-1 1)');

@@ -1,17 +1,18 @@
 /** A student causes an incident in a simulated etcd cluster, and finds its cause in the members' logs. */
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 test('the log of a member stands beside its terminal, and the analysis finds the cause', async ({ page }) => {
   await new ClusterPage(page).open();
-  await page.getByRole('button', { name: /^Scenario: / }).click();
-  await page.getByRole('button', { name: /^New cluster/ }).click();
-  const dialog = page.getByRole('dialog', { name: 'New cluster' });
-  await dialog.getByRole('spinbutton', { name: 'Voters' }).fill('1');
-  await dialog.getByRole('checkbox', { name: 'Run etcd on each node' }).check();
+  await header(page).scenario.click();
+  await dialogs(page).openNewCluster.click();
+  const dialog = dialogs(page).newCluster;
+  await dialogs(dialog).voters.fill('1');
+  await dialogs(dialog).runEtcd.check();
   await expect(dialog.getByRole('checkbox', { name: 'PreVote' })).toBeChecked();
-  await dialog.getByRole('button', { name: 'Create' }).click();
+  await dialogs(dialog).createCluster.click();
 
   const workbench = page.getByRole('region', { name: 'etcd terminals and store' });
   await workbench.getByRole('button', { name: 'Log', exact: true }).click();

@@ -4,6 +4,7 @@ import { firefox } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header } from '../support/controls.ts';
 import { StaticSite } from '../support/static-site.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -151,7 +152,7 @@ test.describe('with the service worker', () => {
     await site.close();
     await context.setOffline(true);
     await page.reload();
-    await page.getByRole('button', { name: 'Learn' }).first().click();
+    await header(page).learn.first().click();
     await page.getByRole('link', { name: /^Programming exercises/ }).click();
     await page.getByRole('link', { name: /Bug 2: vanishing entries/ }).click();
     await expect(editor(page)).toContainText('This program has one bug');

@@ -3,6 +3,7 @@ import { decodeLink, encodeLink, parseLogs, RULE_CHANGES, runScenario } from '#s
 import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, learn, teach, transport } from '../support/controls.ts';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -17,7 +18,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox', { name: 'Search for' }).fill('New cluster');
+  await dialogs(page).searchField.fill('New cluster');
   await page.keyboard.press('Enter');
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('paper');
   await expect(page.getByRole('checkbox', { name: /PreVote/i })).toHaveCount(0);
@@ -26,7 +27,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
     .getByRole('button', { name: /^Create/ })
     .click();
   await expect(page.getByRole('region', { name: 'Algorithm' })).toContainText('The paper’s Raft (Figure 2)');
-  await button(page, 'Play').click();
+  await transport(page).play.click();
   await expect(cluster.leader()).toHaveCount(1, SLOW);
   await cluster.pause();
   for (const act of ['write', 'crash', 'restart']) {
@@ -116,11 +117,11 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   page.on('worker', (worker) => workers.push(worker.url()));
   // The lesson then jumps from scene to scene.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await button(page, 'Preview as a student').click();
+  await teach(page).preview.click();
   await expect(page.getByText(RULE_CHANGES.find(({ id }) => id === 'longer-log-wins')?.en[1] ?? 'no such change').first()).toBeVisible();
-  await button(page, 'Start').click();
+  await learn(page).start.click();
   await expect(page.getByText(/^The change first acts in step/).first()).toBeVisible();
-  await button(page, 'Continue').click();
+  await learn(page).continue.click();
   await expect(page.getByText(/^Violated: Leader Completeness/i).first()).toBeVisible();
   expect(workers.filter((url) => url.includes('task-worker'))).toEqual([]);
 });
@@ -158,7 +159,7 @@ test('a rule is switched in the open run, which goes on in workers, and its link
     .toBe('unanimous-election');
   await page.reload();
   await expect(banner).toBeVisible();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect.poll(() => page.workers().length).toBeGreaterThanOrEqual(3);
   await expect(page.getByText(/needs all \d/).first()).toBeVisible({ timeout: 60_000 });
   await cluster.button('Show the harm').click();

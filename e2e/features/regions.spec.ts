@@ -3,6 +3,7 @@ import { encodeLink, presetScenario, runScenario, type Scenario } from '#scenari
 import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { transport } from '../support/controls.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -37,7 +38,7 @@ test('sixteen regions on four nodes are one worker and one database a node, and 
   const cluster = new ClusterPage(page);
   await cluster.open(await encodeLink({ scenario: SIXTEEN, step: 590 }, presetScenario));
   for (let step = 0; step < 3; step += 1) {
-    await cluster.button('Step: next event').click();
+    await transport(page).step.click();
     await cluster.settled();
   }
   await expect.poll(() => nodeWorkers(page).length).toBe(4);
@@ -102,7 +103,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   await page.keyboard.press('Enter');
   await cluster.settled();
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(region(page, /^Region 3, keys from g, before m, leader: node 1$/)).toBeVisible();
   await cluster.pause();
   await region(page, /^Region 3/).click();
@@ -127,7 +128,7 @@ async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: 
   await press(cluster.button('Transfer leadership here'));
   await cluster.settled();
   for (const key of '+++') await page.keyboard.press(key);
-  await press(cluster.button('Play'));
+  await press(transport(cluster.page).play);
   await expect(region(page, /^Region 1, keys before t, leader: node 2$/)).toBeVisible();
   await openPanel(page, press);
   await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');

@@ -3,6 +3,7 @@ import { presetScenario, runScenario, type Scenario, writeTrace } from '#scenari
 import { LEADER_KILLED } from '#testkit/features/server-logs/core/incident';
 import { LEADER_CRASHED } from '#testkit/features/server-logs/core/read/trace';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, transport } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -30,7 +31,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await expect(report.getByRole('button', { name: 'Copied as Markdown' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`**${CAUSE}**`);
 
-  await report.getByRole('button', { name: 'Share', exact: true }).click();
+  await header(report).share.click();
   const field = report.getByRole('textbox', { name: 'Link to this report' });
   await expect(field).toHaveValue(/server-logs=/);
   await expect(field).toBeInViewport({ ratio: 1 });
@@ -68,7 +69,7 @@ test('a reload, Back and Forward restore the names and the lines, and the labora
   await report.getByRole('button', { name: 'Replay in the simulator' }).click();
   await expect(page.getByRole('complementary', { name: 'Server logs' })).toContainText('The simulator elects');
   await cluster.button('Back to Log analysis').click();
-  await cluster.button('Back to Laboratory').click();
+  await header(page).backToLaboratory.click();
   await expect(page.getByRole('button', { name: /^Node 5, / })).toBeVisible();
 
   await letAllFall(page, { 'm3.log': FILES['m3.log'] ?? '' });
@@ -87,8 +88,8 @@ test('a reload, Back and Forward restore the names and the lines, and the labora
 /** Opens the way in, and pastes into it. */
 async function pasteField(page: Page): Promise<(text: string) => Promise<void>> {
   if (!page.url().includes('#log-analysis')) {
-    await page.getByRole('button', { name: 'Tools', exact: true }).click();
-    await page.getByRole('button', { name: 'Log analysis' }).click();
+    await header(page).tools.click();
+    await header(page).logAnalysis.click();
   }
   const field = page.getByRole('textbox', { name: 'or paste log lines' });
   return (text) =>
@@ -179,9 +180,9 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
 }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await tabTo(page, cluster.button('Tools'));
+  await tabTo(page, header(page).tools);
   await page.keyboard.press('Enter');
-  await tabTo(page, page.getByRole('button', { name: 'Log analysis' }));
+  await tabTo(page, header(page).logAnalysis);
   await page.keyboard.press('Enter');
   // The browser is told to hand the choice over; on a busy machine that takes longer than the key does.
   const choosing = page.waitForEvent('filechooser');
@@ -194,7 +195,7 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   await page.keyboard.press('Enter');
 
   const real = page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' });
-  const said = real.getByRole('region', { name: 'What just happened' });
+  const said = transport(real).narration;
   await expect(said).toContainText('m1 ended, and the logs do not say why');
   await expect(said.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP/ })).toBeVisible();
   await expect(real.getByRole('button', { name: 'm1: crashed, term 2' })).toBeVisible();
@@ -206,7 +207,7 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   await tabTo(page, cluster.button('Back to Log analysis'));
   await page.keyboard.press('Enter');
   await expect(real).toBeHidden();
-  await tabTo(page, cluster.button('Back to Laboratory'));
+  await tabTo(page, header(page).backToLaboratory);
   await page.keyboard.press('Enter');
   await cluster.settled();
   await expect(page.getByRole('button', { name: /^Node 5, / })).toBeVisible();

@@ -19,6 +19,7 @@ import {
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header, learn, teach } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -29,7 +30,7 @@ const region = (page: Page, name: string) => page.getByRole('region', { name, ex
 const items = (page: Page) => region(page, 'Items').getByRole('listitem');
 
 async function shownLink(page: Page): Promise<string> {
-  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/(homework|lecture)=/);
   await link.focus();
   return link.inputValue();
@@ -43,8 +44,8 @@ async function download(page: Page, name: string): Promise<string> {
 /** Writes a lesson worth 6 points, adds a changed rule worth 1, and returns the link for students. */
 async function assign(page: Page): Promise<string> {
   await authorElectionLesson(page);
-  await button(page, 'Back to Teach').click();
-  await button(page, /^New assignment/).click();
+  await header(page).backToTeach.click();
+  await teach(page).newAssignment.click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
   await page.getByRole('textbox', { name: /^Instructions/ }).fill('Work <alone>.');
   await page.getByLabel('Due date').fill('2027-03-01');
@@ -55,11 +56,11 @@ async function assign(page: Page): Promise<string> {
   await expect(items(page)).toHaveCount(1);
   await page.keyboard.press('ControlOrMeta+z');
 
-  await button(page, 'Back to Teach').click();
-  await expect(page.getByRole('list', { name: 'Your work' }).getByRole('listitem')).toHaveText([/^Who leads\?Lesson/, /^Week 3Assignment/]);
+  await header(page).backToTeach.click();
+  await expect(teach(page).ownWork.getByRole('listitem')).toHaveText([/^Who leads\?Lesson/, /^Week 3Assignment/]);
   await button(page, /^Who leads/).click();
-  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Elections');
-  await button(page, 'Preview as a student').click();
+  await teach(page).lessonTitle.fill('Elections');
+  await teach(page).preview.click();
   await expect(lessonArea(page)).toContainText('Preview');
   await button(page, 'Back to editing').click();
   await button(page, 'Add to an assignment').click();
@@ -83,10 +84,10 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await phone.getByRole('textbox', { name: 'Student id' }).fill('007');
   await button(phone, 'Begin').tap();
   await expect(button(phone, /Edit|Grade|Teach|Print/)).toHaveCount(0);
-  await button(phone, 'Start').tap();
+  await learn(phone).start.tap();
   await expect(lessonArea(phone)).toContainText('Graded work · Week 3, item 1, 6 points. Only your first answer counts.');
   await answerQuestion(phone, first.text, first.correct);
-  await button(phone, 'Previous step').tap();
+  await learn(phone).previous.tap();
   await expect(lessonArea(phone)).toContainText('You have answered this question.');
   await button(phone, 'Back to the assignment').tap();
   await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 7.');
@@ -98,11 +99,11 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await laptop.goto(early);
   await button(laptop, 'Continue this work').click();
   await laptop.goto(link);
-  await button(laptop, 'Learn').click();
+  await header(laptop).learn.click();
   await region(laptop, 'Your assignments').getByRole('link', { name: 'Week 3 1 of 3 answered · Due March 1, 2027' }).click();
   await button(laptop, 'Open again').click();
   await expect(lessonArea(laptop)).toContainText('Correct. Node 3');
-  await button(laptop, 'Continue').click();
+  await learn(laptop).continue.click();
   await button(laptop, 'Two').click();
   await expect(button(laptop, /Show me|Teach|Present/)).toHaveCount(0);
   await answerQuestion(laptop, second.text, second.correct);
@@ -113,7 +114,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
 
   const gradebook = ['Student,ID,SIS User ID,SIS Login ID,Section', 'Points Possible,,,,', 'Ada,101,007,ada,A', 'Bob,102,008,bob,A'];
   const submissions = zipSync({ 'ada_101_link.html': strToU8(`<a href="${early}">Mine</a>`), 'ada_101_2_result.json': strToU8(late) });
-  await button(page, 'Back to Teach').click();
+  await header(page).backToTeach.click();
   await letAllFall(page, { 'submissions.zip': submissions, 'export.csv': gradebook.join('\n') });
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('6/7');
   expect(await download(page, 'Download with scores')).toBe(gradebook.map((row, at) => `${row},${['Week 3', 7, 6, ''][at]}`).join('\n'));
@@ -153,10 +154,10 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await expect(lessonText(page)).toContainText('step 5: scene "": {explanation}');
   await typeRow(3, '1 1 2 4');
   await expect(lessonCards(page)).toContainText('This question no longer fits the run.');
-  await expect(button(page, 'Get the link')).toBeDisabled();
+  await expect(teach(page).getLink).toBeDisabled();
   await page.keyboard.press('ControlOrMeta+z');
   await expect(button(page, /^Node 3, index 4, term 2/)).toBeVisible();
-  await expect(button(page, 'Get the link')).toBeEnabled();
+  await expect(teach(page).getLink).toBeEnabled();
 
   await button(page, 'Delete item 1').click();
   await expect(lessonCards(page)).toHaveCount(0);
@@ -190,12 +191,12 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   test.slow();
   await startDraft(page, /^New lesson/, 'Welcome');
   await addScene(page, 'Hello', 'Five followers.');
-  await button(page, 'Back to Teach').click();
-  await button(page, /^New lecture/).click();
+  await header(page).backToTeach.click();
+  await teach(page).newLecture.click();
   await page.getByRole('textbox', { name: 'Title of the lecture' }).fill('Monday');
   await pick(page, /^Welcome/);
   await button(page, 'Edit the lesson').click();
-  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Start');
+  await teach(page).lessonTitle.fill('Start');
   await page.goBack();
   await expect(button(page, /^1\. Welcome/)).toBeVisible();
   await button(page, 'Use the edited lesson').click();
@@ -210,11 +211,7 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
 
   const hall = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   await hall.goto(await shownLink(page));
-  await expect(hall.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveText([
-    /^1\. Start/,
-    /^2\. New slide/,
-    /^3\. Leader crash/,
-  ]);
+  await expect(teach(hall).parts.getByRole('listitem')).toHaveText([/^1\. Start/, /^2\. New slide/, /^3\. Leader crash/]);
   await button(hall, 'Present the lecture').click();
   for (const slide of [/^Monday/, /Five followers\./, /One <b>leader<\/b>/, /A leaderScene 1\//]) {
     await expect(region(hall, 'Presentation')).toContainText(slide);
@@ -240,19 +237,19 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
 });
 
 test('the unit is presented with one click, and its copies give a handout and an assignment', async ({ page }) => {
-  const unit = page.getByRole('list', { name: 'Raft in two weeks' }).getByRole('listitem');
+  const unit = teach(page).preparedUnit.getByRole('listitem');
   await page.goto('./#teach');
   await button(unit.first(), 'Present').click();
   await expect(region(page, 'Presentation')).toContainText('Raft 1: Elections and replication');
   await page.goBack();
   await button(unit.nth(3), 'Edit a copy').click();
   await expect(items(page)).toHaveText(Array(17).fill(/· \d points?/));
-  await button(page, 'Back to Teach').click();
+  await header(page).backToTeach.click();
   await button(unit.last(), 'Edit a copy').click();
   await pick(page, /^Split votes Learn/);
-  await button(page, 'Handout').click();
+  await teach(page).openHandout.click();
   await expect(button(page, 'Print or save as PDF')).toBeEnabled({ timeout: 30_000 });
-  const handout = page.getByRole('article', { name: 'Handout' });
+  const handout = teach(page).handout;
   await expect(handout.getByRole('img', { name: 'Two candidates' })).toHaveAttribute('src', /candidate/);
   await expect(handout).toContainText(/What to hand in.*Which node wins term 1\?.*Answer: C/);
   await expect(handout.getByRole('img', { name: 'Two candidates' })).toHaveAttribute('alt', /Node \d, candidate/);
@@ -278,7 +275,7 @@ test('the address of work in another browser says how to bring it', async ({ pag
 
 test('a damaged lecture file names its part', async ({ page }) => {
   await page.goto('./#teach');
-  await expect(button(page, /^New lecture/)).toBeVisible();
+  await expect(teach(page).newLecture).toBeVisible();
   const file = JSON.stringify({ format: 'flotilla-lecture', version: 2, title: '', parts: [{ type: 'slide', title: '' }] }, null, 2);
   await letAllFall(page, { 'a.json': file });
   await expect(page.getByRole('alert')).toContainText('Part 1 needs “text”');
@@ -288,14 +285,14 @@ test('a damaged lecture file names its part', async ({ page }) => {
 
 test('the notice of a dropped file is not printed, and stays behind on its screen', async ({ page }) => {
   await page.goto('./#teach');
-  await expect(button(page, /^New lecture/)).toBeVisible();
+  await expect(teach(page).newLecture).toBeVisible();
   await letAllFall(page, { 'a.raft': 'scenario: a\nsteps:\n  when leader: crash leader\n' });
   const notice = page.getByText(/^The run is open/);
   await expect(notice).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await expect(notice).toBeHidden();
   await page.emulateMedia({ media: null });
-  await button(page, 'Present').click();
+  await header(page).present.click();
   await expect(notice).toBeHidden();
 });
 
@@ -349,6 +346,6 @@ test('the handout tells a rule that is a part of the lecture, and prints its add
   await page.goto('./#lecture');
   await button(page, 'Add a slide').click();
   await page.getByLabel('Text of the slide').fill('[Why?](#rule-one-vote)');
-  await button(page, 'Handout').click();
+  await teach(page).openHandout.click();
   await expect(page.getByText(/Without this rule, term 1 has two leaders. http\S+#rule-one-vote/)).toBeVisible();
 });

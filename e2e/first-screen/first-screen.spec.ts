@@ -1,11 +1,12 @@
 /** The first screen, and the places of the commands and the panels. */
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, transport } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 664 };
-const narration = (page) => page.getByRole('region', { name: 'What just happened' });
+const narration = (page) => transport(page).narration;
 const commands = (page) => page.getByRole('group', { name: 'Actions' }).getByRole('button');
 const namesOf = (locator) => locator.evaluateAll((all) => all.map((each) => each.ariaLabel ?? each.textContent));
 
@@ -75,7 +76,7 @@ test('playback states the rule at work, and Pause shows the step’s own reason'
   await expect(narration(page).getByRole('heading')).toHaveText('The leader, node 3, crashes');
   const reason = narration(page).locator('h2 + p > span');
   await expect(reason).toHaveText(/election timers run down/);
-  await cluster.button('Pause').click();
+  await transport(page).pause.click();
   await expect(reason).toHaveText(/safe on disk/);
 });
 
@@ -125,11 +126,11 @@ for (const width of sampleOf([920, 1366], 2)) {
     for (const address of [...runs, ...['learn', 'teach', 'code', 'log-analysis'].map((screen) => `#?screen=${screen}`)]) {
       await page.goto('about:blank');
       await page.goto(`./${address}`);
-      const header = page.locator('header').first();
-      await expect(header.getByRole('button', { name: 'Tools' })).toBeVisible();
+      const controls = header(page.locator('header').first());
+      await expect(controls.tools).toBeVisible();
       await page.waitForLoadState('networkidle');
-      for (const name of ['Learn', 'Teach', 'Tools', 'Present', 'Export', 'Share', 'Settings and help']) {
-        for (const button of await header.getByRole('button', { name, exact: true }).all()) {
+      for (const name of ['learn', 'teach', 'tools', 'present', 'export', 'share', 'settings']) {
+        for (const button of await controls[name].all()) {
           const { x } = await button.boundingBox();
           if (!places.has(name)) places.set(name, x);
           expect(x, `${name} in ${address}`).toBeCloseTo(places.get(name), 0);

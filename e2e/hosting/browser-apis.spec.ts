@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { launchOptions, shortLived } from '../../scripts/testing/find-browser.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header, transport } from '../support/controls.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
 import { chromium, expect, type Page, test } from '../support/test.ts';
 
@@ -50,8 +51,8 @@ interface Api {
 const says = (text: string) => (cluster: ClusterPage) => expect(cluster.page.getByText(text).first()).toBeVisible({ timeout: 30_000 });
 
 async function inShare(cluster: ClusterPage, check: () => Promise<void>): Promise<void> {
-  await cluster.button('Share').click();
-  await expect(cluster.page.getByRole('textbox', { name: 'Link' })).toHaveValue(/#/);
+  await header(cluster.page).share.click();
+  await expect(dialogs(cluster.page).link).toHaveValue(/#/);
   await check();
   await cluster.page.keyboard.press('Escape');
 }
@@ -116,7 +117,7 @@ async function playElection(page: Page): Promise<ClusterPage> {
   await page.goto(`${site.url}?layout=lab`);
   await expect(page.locator('[data-settled="true"]')).toBeVisible({ timeout: 60_000 });
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(cluster.leader().first()).toBeVisible({ timeout: 60_000 });
   await cluster.pause();
   return cluster;
@@ -182,7 +183,7 @@ test('where the script cannot run, the HTML says what to do; a sandbox with CORS
   }
   site.allowsAnyOrigin = true;
   await embed('allow-scripts');
-  await frame.getByRole('button', { name: 'Play', exact: true }).click();
+  await transport(frame).play.click();
   await expect(frame.getByRole('button', { name: /^Node \d+, leader, / })).toBeVisible({ timeout: 40_000 });
   await expect(frame.getByText(advice)).toHaveCount(0);
 });

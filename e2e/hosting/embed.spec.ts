@@ -1,5 +1,6 @@
 /** A run inside another page: what it shows, what it keeps, whom it obeys. */
 import type { FrameLocator, Page } from 'playwright/test';
+import { header, transport } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const inside = (page: Page): FrameLocator => page.frameLocator('iframe').first();
@@ -47,10 +48,10 @@ test('the example page moves the run in it and hears what happens', async ({ pag
   await page.getByRole('button', { name: 'Go to step 60' }).click();
   await expect(shown(page)).toHaveAttribute('data-frame', '60');
   await expect(page.getByRole('listitem').filter({ hasText: '"step":60' }).first()).toBeVisible();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(inside(page).getByRole('button', { name: 'Pause' })).toBeVisible();
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(inside(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await transport(page).play.click();
+  await expect(transport(inside(page)).pause).toBeVisible();
+  await transport(page).pause.click();
+  await expect(transport(inside(page)).play).toBeVisible();
   await page.getByRole('button', { name: 'Show a split vote instead' }).click();
   await expect(shown(page)).toHaveAttribute('data-frame', '20');
 });
@@ -58,11 +59,11 @@ test('the example page moves the run in it and hears what happens', async ({ pag
 test('an embedded run shows what it is asked to, does not play by itself and keeps nothing', async ({ page, context }) => {
   await around(page, '&controls=step', '#leader-crash?step=30');
   const frame = inside(page);
-  await expect(frame.getByRole('button', { name: 'Step: next event' })).toBeVisible();
-  await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
+  await expect(transport(frame).step).toBeVisible();
+  await expect(transport(frame).play).toHaveCount(0);
   await expect(frame.getByRole('slider')).toHaveCount(0);
-  await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
-  await frame.getByRole('button', { name: 'Step: next event' }).click();
+  await expect(header(frame).share).toHaveCount(0);
+  await transport(frame).step.click();
   await frame.getByRole('button', { name: /^Node 2, / }).click();
   await frame.getByRole('button', { name: /^Node 2, / }).press('k');
   await expect(frame.getByRole('button', { name: /^Node 2, crashed/ })).toBeVisible();
@@ -112,7 +113,7 @@ test('only the page around is obeyed, and only with the origin that the address 
     const script = 'parent.frames[0].postMessage({ flotilla: 1, type: "seek", step: 11 }, "*")';
     (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
   });
-  await inside(page).getByRole('button', { name: 'Step: next event' }).click();
+  await transport(inside(page)).step.click();
   // The next round of heartbeats after step 40.
   await expect(shown(page)).toHaveAttribute('data-frame', '50');
   expect(await told(page, 'frame')).toEqual([]);
@@ -154,7 +155,7 @@ test('messages from a sibling frame and malformed messages do nothing', async ({
   for (const message of hostile) await say(page, message);
   await expect.poll(async () => (await told(page, 'refused')).length).toBeGreaterThanOrEqual(8);
   await expect(shown(page)).toHaveAttribute('data-frame', '40');
-  await expect(inside(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(transport(inside(page)).play).toBeVisible();
 
   await page.evaluate(() => {
     const frame = document.querySelector('iframe')?.contentWindow;

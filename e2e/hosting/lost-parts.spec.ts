@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { transport } from '../support/controls.ts';
 import { chromium, expect, OFTEN, type Page, test } from '../support/test.ts';
 
 test.use({ savesData: false });
@@ -94,7 +95,7 @@ test('without a network a panel says so in its place, the run goes on, and a but
   await cluster.show('rules');
   const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await expect(said.first()).toBeVisible();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(cluster.leader()).toBeVisible();
   await page.unroute(files);
   await said.first().getByRole('button', { name: 'Try again' }).click();

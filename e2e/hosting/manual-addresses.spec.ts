@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { learn, presenter } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -31,9 +32,9 @@ const PROMISES = {
   '?embed=1&controls=step,scrub,play#leader-crash?step=30': (page: Page) => page.locator('[data-frame="30"]').getByRole('slider'),
   '#?screen=code': editor('Begin here'),
   '#?screen=code&exercise=two-votes': editor('This program has one bug'),
-  '#?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
-  '?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
-  '#figure-8?screen=present': (page: Page) => page.getByRole('region', { name: 'Presentation' }),
+  '#?lesson=lessons/04-log': (page: Page) => learn(page).lesson.getByText('Log replication').first(),
+  '?lesson=lessons/04-log': (page: Page) => learn(page).lesson.getByText('Log replication').first(),
+  '#figure-8?screen=present': (page: Page) => presenter(page).slide,
   '#experiment': (page: Page) => page.getByRole('radio', { name: 'The first election' }),
   '#?lesson=decide/2': (page: Page) =>
     page

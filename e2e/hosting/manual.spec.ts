@@ -1,5 +1,6 @@
 /** The manual opens from Help, under a sub-path and without a network. */
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header } from '../support/controls.ts';
 import { StaticSite } from '../support/static-site.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -32,7 +33,7 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
   await new ClusterPage(page).settled();
   await new ClusterPage(page).menu('settings');
   await page.getByRole('button', { name: 'Dark', exact: true }).click();
-  await page.getByRole('button', { name: 'Help', exact: true }).click();
+  await header(page).help.click();
   const manual = await openManual(page, 'Open the docs');
   await manual.setViewportSize({ width: 390, height: 844 });
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, learn, presenter } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
 import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
@@ -88,7 +89,7 @@ test('after one visit the page opens without a network, elects a leader on its w
   await expect(page.getByRole('dialog')).toBeVisible();
   // Lessons were never opened before, either.
   await page.goto(`${site.url}?lesson=lessons/01-why-replicate`);
-  await page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('button', { name: 'Start', exact: true }).click();
+  await learn(page).lesson.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(page.getByRole('group', { name: 'When the server restarts, will it still have x?' })).toBeVisible();
 });
 
@@ -181,7 +182,7 @@ test('the speaker window, a card, two tabs at once and full storage leave the co
   const cluster = await visit(page);
   const files = await storedFiles(page);
   await page.keyboard.press('p');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).slide).toBeVisible();
   const opened = context.waitForEvent('page');
   await page.keyboard.press('n');
   const speaker = await opened;
@@ -294,9 +295,9 @@ test('a host that breaks a file is reported; a later visit fetches only what is 
   const stored = await storedFiles(page);
   await page.goto('about:blank');
   site.asked.length = 0;
-  const cluster = await visitAndReloadOffline(page, context);
+  await visitAndReloadOffline(page, context);
   expect(site.asked.filter((file) => stored.includes(file))).toEqual([]);
-  await cluster.button('Share').click();
+  await header(page).share.click();
   await expect(page.getByRole('dialog').or(page.getByRole('menu')).first()).toBeVisible();
 });
 

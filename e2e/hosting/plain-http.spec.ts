@@ -2,6 +2,7 @@
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { shortLived, windowlessOptions } from '../../scripts/testing/find-browser.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, presenter, transport } from '../support/controls.ts';
 import { duplicate } from '../support/duplicate-tab.ts';
 import { test as base, chromium, expect, INSECURE_HOST, type Page } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
@@ -34,7 +35,7 @@ test('an election, a crash, a reload, Share and Present all work', async ({ clus
   await page.keyboard.press('k');
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(cluster.leader().first()).toBeVisible({ timeout: 40_000 });
   await cluster.pause();
   const hash = await cluster.hash();
@@ -44,7 +45,7 @@ test('an election, a crash, a reload, Share and Present all work', async ({ clus
   await expect(page.getByRole('alert')).toHaveCount(0);
   await cluster.expectInHelp('Not available offline. Browsers allow offline use only over HTTPS or from localhost.');
 
-  await cluster.button('Share').click();
+  await header(page).share.click();
   await page.getByRole('dialog').getByRole('button', { name: /^Copy/ }).click();
   await expect(page.getByText('Copied to the clipboard.')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -57,7 +58,7 @@ test('an election, a crash, a reload, Share and Present all work', async ({ clus
 
   await page.bringToFront();
   await page.keyboard.press('p');
-  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await expect(presenter(page).slide).toBeVisible();
   await page.keyboard.press('q');
   await expect(page.getByRole('dialog')).toContainText(INSECURE_HOST);
   await page.keyboard.press('q');

@@ -3,6 +3,7 @@ import type { Page, Worker } from 'playwright/test';
 import { Random } from '#raft';
 import { decodeLink, isRuleName, presetScenario, presetWords, ruleById } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header } from '../support/controls.ts';
 import { expect } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -82,7 +83,7 @@ export class Wanderer {
   }
 
   async #settled(): Promise<void> {
-    if (this.#page.url().includes('#teach')) await this.#cluster.button('Back to Laboratory').waitFor();
+    if (this.#page.url().includes('#teach')) await header(this.#page).backToLaboratory.waitFor();
     else await this.#cluster.settled();
   }
 
@@ -102,10 +103,10 @@ export class Wanderer {
   }
 
   async #showLaboratory(): Promise<void> {
-    if (this.#page.url().includes('#teach')) await this.#cluster.button('Back to Laboratory').click();
+    if (this.#page.url().includes('#teach')) await header(this.#page).backToLaboratory.click();
     // The first press may only clear the selection.
     while (this.#page.url().includes('screen=present')) await this.#page.keyboard.press('Escape');
-    await this.#cluster.button('Share').waitFor();
+    await header(this.#page).share.waitFor();
     await this.#cluster.settled();
   }
 
@@ -115,11 +116,11 @@ export class Wanderer {
     await this.#page.keyboard.press('Shift+F');
     await this.#page.getByRole('dialog').getByRole('button', { name: rule.en.title }).click();
     await expect.poll(() => this.#page.evaluate('navigation.currentEntry.key')).not.toBe(entry);
-    await this.#cluster.button('Back to my run').waitFor();
+    await header(this.#page).backToRun.waitFor();
   }
 
   async #closeRule(): Promise<void> {
-    const button = this.#cluster.button('Back to my run');
+    const button = header(this.#page).backToRun;
     if (!(await button.isVisible())) return;
     const entry = await this.#page.evaluate('navigation.currentEntry.key');
     await button.click();

@@ -1,6 +1,7 @@
 /** A run that the user has changed: on a slide, in a challenge, and under another rule. */
 import { readScenarioFile, runScenarioFile } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, presenter } from '../support/controls.ts';
 import { momentOf } from '../support/moments.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -28,7 +29,7 @@ async function reload(cluster) {
   await expect(cluster.page).toHaveURL(new RegExp(`#v1/.*step=${await cluster.frame()}\\b`));
   await cluster.page.reload();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
-  await expect(cluster.button('Back to the slide')).toBeVisible();
+  await expect(presenter(cluster.page).backToSlide).toBeVisible();
 }
 
 test('a changed slide of a lecture is shared as shown, after Undo and a reload', async ({ page, browser }) => {
@@ -67,14 +68,14 @@ test.describe('after a reload, a changed scenario in Present', () => {
       const { cluster, slide } = await changeAndReload(page);
       await page.keyboard.press(key);
       await expect(cluster.root).toHaveAttribute('data-hash', slide);
-      await expect(cluster.button('Back to the slide')).toBeHidden();
+      await expect(presenter(cluster.page).backToSlide).toBeHidden();
     });
   }
 
   test('has all its scenes', async ({ page }) => {
     await changeAndReload(page);
     await page.keyboard.press('End');
-    await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('Scene 6/6');
+    await expect(presenter(page).slide).toContainText('Scene 6/6');
   });
 });
 
@@ -148,7 +149,7 @@ for (const [name, keys] of [
     await expect(cluster.root).toHaveAttribute('data-frame', '36');
     await press(cluster, ...keys);
     await expect(cluster.root).not.toHaveAttribute('data-frame', '36');
-    await cluster.button('Share').click();
+    await header(page).share.click();
     const field = page.getByRole('dialog').getByRole('textbox').first();
     await expect(field).toHaveValue(/step=\d/);
     const link = await field.inputValue();

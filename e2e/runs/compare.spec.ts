@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, presenter, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const slide = (item) => `#?screen=present&from=lecture&unit=safety&item=${item}`;
@@ -73,7 +74,7 @@ test.describe('a change of a slide’s run shows both outcomes', () => {
         await page.keyboard.press('Escape');
       }
 
-      await cluster.button('Back to the slide').click();
+      await presenter(page).backToSlide.click();
       await expect(cluster.root).toHaveAttribute('data-hash', hash);
       await expect(side(page, 1)).toBeHidden();
     });
@@ -90,7 +91,7 @@ test('a comparison on a slide survives a reload, and still leads back', async ({
   await expect(page).toHaveURL(new RegExp(`versus=.*step=${await cluster.frame()}\\b`));
   await page.reload();
   await expect(headlines(page)).toHaveText(shown);
-  await cluster.button('Back to the slide').click();
+  await presenter(page).backToSlide.click();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
 });
 
@@ -203,26 +204,26 @@ test('a kept comparison is a slide of a lecture, and a picture of its handout', 
   await cluster.button('Kept. Edit the slide').click();
   await expect(page).toHaveURL(/screen=create|#create/);
   await expect(side(page, 1)).toBeVisible();
-  await page.getByRole('link', { name: 'Teach' }).or(cluster.button('Teach')).first().click();
-  await cluster.button(/New lecture/).click();
-  await cluster.button(/Add a part/).click();
+  await header(page).teach.click();
+  await teach(page).newLecture.click();
+  await teach(page).addPart.click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /versus Raft/ })
     .click();
   await page.keyboard.press('Escape');
-  await cluster.button('Handout').click();
-  const picture = page.getByRole('article', { name: 'Handout' }).getByRole('img', { name: /versus Raft/ });
+  await teach(page).openHandout.click();
+  const picture = teach(page).handout.getByRole('img', { name: /versus Raft/ });
   await expect.poll(async () => decodeURIComponent(await picture.getAttribute('src'))).toMatch(/Leader completeness.*No violation/s);
   await page.goBack();
   await cluster
     .button(/^Present/)
     .first()
     .click();
-  await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('Untitled lecture');
+  await expect(presenter(page).slide).toContainText('Untitled lecture');
   await page.keyboard.press('ArrowRight');
   await expect(side(page, 1)).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('An acknowledged write is lost');
+  await expect(presenter(page).slide).toContainText('An acknowledged write is lost');
 });
 
 test('an image and a file hold both runs', async ({ page }) => {
@@ -241,9 +242,9 @@ test('an image and a file hold both runs', async ({ page }) => {
 });
 
 test('an image of two space-time diagrams holds both, and a key', async ({ page }) => {
-  const cluster = await open(page, '#figure-8?versus=brokenRules&view=space-time');
+  await open(page, '#figure-8?versus=brokenRules&view=space-time');
   for (const position of [0, 1]) await expect(side(page, position).locator('[data-event]').first()).toBeAttached();
-  await cluster.button('Export').click();
+  await header(page).export.click();
   const download = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: /SVG/ }).first().click();
   const image = readFileSync(await (await download).path(), 'utf8');

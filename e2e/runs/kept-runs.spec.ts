@@ -1,5 +1,6 @@
 /** The page never replaces a user's run without saying so. */
 import { ClusterPage } from '../support/cluster-page.ts';
+import { presenter } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 /** The address bar of 1.2.0 after node 2 was crashed in the lesson on Figure 8, whose script has changed since. */
@@ -16,9 +17,9 @@ test('a run that no longer fits its lesson or challenge opens, and offers it', a
   await expect(cluster.root).toHaveAttribute('data-frame', '19');
   const hash = await cluster.hash();
   await page.reload();
-  await expect(cluster.button('Back to the slide')).toBeVisible();
+  await expect(presenter(page).backToSlide).toBeVisible();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
-  await cluster.button('Back to the slide').click();
+  await presenter(page).backToSlide.click();
   await expect(page.locator('[data-stop]')).toBeVisible();
 
   await cluster.follow(CHANGED_IN_1_2_0.replace('lessons/unit-figure-8', 'challenges/06-standstill'));

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { presetWords, ruleById, scenesOfRule } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, presenter, scenarioNamed, teach, transport } from '../support/controls.ts';
 import { presentOwnLecture } from '../support/own-lecture.ts';
 import { expect, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
@@ -70,7 +71,7 @@ test('a run keeps its branch under a rule and a reload', async ({ page }) => {
   const hash = await cluster.hash();
   await openRule(page);
   await page.reload();
-  await cluster.button('Back to my run').click();
+  await header(page).backToRun.click();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
   await page.keyboard.press('Shift+F');
   await expect(page.getByRole('dialog').getByRole('button', { name: /branch/i })).toHaveCount(1);
@@ -88,7 +89,7 @@ test('another rule takes the place of a changed one, which stays in the browser�
   await openRule(page, ruleById('one-vote'));
   await expect(page.getByText('Back button returns to that work')).toBeVisible();
   await page.reload();
-  await cluster.button('Back to my run').click();
+  await header(page).backToRun.click();
   await expect(cluster.root).toHaveAttribute('data-hash', ownRun);
   await page.goBack();
   await page.goBack();
@@ -105,11 +106,11 @@ test('a scenario closes a rule, gets its workers, and outlasts Teach', { tag: '@
   await cluster.settled();
   await press(cluster, page, ['2', 'k', 'u']);
   expect(nodeWorkers(page), 'a worker for each running node').toHaveLength(4);
-  await expect(cluster.button('Learn')).toBeVisible();
+  await expect(header(page).learn).toBeVisible();
   await expect(cluster.button('Edit these logs')).toBeVisible();
   const work = await cluster.hash();
-  await cluster.button('Teach').click();
-  await cluster.button('Back to Laboratory').click();
+  await header(page).teach.click();
+  await header(page).backToLaboratory.click();
   await expect(cluster.root).toHaveAttribute('data-hash', work);
 });
 
@@ -130,21 +131,21 @@ test('a file closes a rule, and keeps its scenes', async ({ page }) => {
   const source = readFileSync(new URL('../../src/scenario/presets/leader-crash.raft', import.meta.url));
   await page.locator('dialog input[type="file"]').first().setInputFiles({ name: 'mine.raft', mimeType: 'text/plain', buffer: source });
   await expect(page).toHaveURL(/#leader-crash.*beats=/);
-  await expect(cluster.button('Learn')).toBeVisible();
+  await expect(header(page).learn).toBeVisible();
 });
 
 test('an old entry of a rule does not replace later work', { tag: '@ci' }, async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   await openRule(page);
-  await cluster.button('Back to my run').click();
-  await expect(cluster.button('Learn')).toBeVisible();
+  await header(page).backToRun.click();
+  await expect(header(page).learn).toBeVisible();
   await press(cluster, page, ['2', 'k', 'u', '3', 'k', 'u']);
   const work = await cluster.hash();
   await page.goBack();
   await expect(headline(page)).toBeVisible();
   await page.reload();
-  await cluster.button('Back to my run').click();
+  await header(page).backToRun.click();
   await expect(cluster.root).toHaveAttribute('data-hash', work);
 });
 
@@ -154,7 +155,7 @@ test('a second rule returns to the run, also after an undone command in the firs
   await openRule(page);
   await press(cluster, page, ['2', 'k', 'Control+z']);
   await openRule(page, ruleById('one-vote'));
-  await cluster.button('Back to my run').click();
+  await header(page).backToRun.click();
   await expect(page).toHaveURL(/#calm-election/);
 });
 
@@ -191,9 +192,9 @@ test('a tab of release 1.5.0 opens each run of its stack', { tag: '@ci' }, async
   const cluster = new ClusterPage(page);
   for (const hash of hashes.toReversed()) {
     await expect(cluster.root).toHaveAttribute('data-hash', hash);
-    if (hash !== hashes[0]) await cluster.button('Back to my run').click();
+    if (hash !== hashes[0]) await header(page).backToRun.click();
   }
-  await expect(cluster.button('Learn')).toBeVisible();
+  await expect(header(page).learn).toBeVisible();
 });
 
 test('keys do not change the run behind a text slide', async ({ page }) => {
@@ -214,11 +215,11 @@ test('a scenario over a slide moves to the page’s own session when Present end
   await expect(page.getByRole('heading', { name: 'The election restriction' })).toBeVisible();
   await page.keyboard.press('a');
   await cluster.button(/^Leader crash/).click();
-  await expect(cluster.button('Back to the slide')).toBeVisible();
+  await expect(presenter(page).backToSlide).toBeVisible();
   await page.getByRole('button', { name: /^More/ }).click();
-  await cluster.button('Exit (Esc)').click();
-  await expect(cluster.button('Scenario: Leader crash')).toBeVisible();
-  await expect(cluster.button('Learn')).toBeVisible();
+  await presenter(page).exit.click();
+  await expect(scenarioNamed(page, 'Leader crash')).toBeVisible();
+  await expect(header(page).learn).toBeVisible();
   await cluster.settled();
   await press(cluster, page, ['2', 'k']);
   expect(nodeWorkers(page), 'a worker for each running node').toHaveLength(4);
@@ -231,7 +232,7 @@ test('a chapter’s link begins with the situation, and returns to its place aft
   const [situation] = scenesOfRule(ruleById('last-term'));
   await expect(headline(page)).toHaveText(situation.en.headline);
   await page.reload();
-  await page.getByRole('button', { name: 'Back to the chapter' }).click();
+  await header(page).backToChapter.click();
   await expect(link).toBeInViewport();
 });
 
@@ -254,7 +255,7 @@ for (const key of ['Shift+F', 'Control+k']) {
     await page.getByRole('dialog').locator('input').fill('clock skew');
     await page.getByRole('dialog').getByText(presetWords('lease-drift', 'en').title).first().click();
     await expect(page).toHaveURL(/#lease-drift/);
-    await page.getByRole('button', { name: 'Back to the slide' }).click();
+    await presenter(page).backToSlide.click();
     await expect(slide).toBeVisible();
   });
 }
@@ -262,11 +263,11 @@ for (const key of ['Shift+F', 'Control+k']) {
 test('a lecturer adds a rule as a part, whose link opens it within Present', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#teach');
-  await cluster.button(/New lecture/).click();
-  await cluster.button(/Add a part/).click();
+  await teach(page).newLecture.click();
+  await teach(page).addPart.click();
   await page.getByRole('searchbox').fill('stale candidate');
   await page.getByRole('dialog').getByRole('button', { name: RULE.en.title }).click();
-  await cluster.button('Present from here').click();
+  await teach(page).presentFromHere.click();
   await expect(cluster.button('Compare')).toBeVisible();
   const link = page.getByRole('link', { name: 'Why is this rule needed?' });
   await link.click();
@@ -284,9 +285,9 @@ test('Play stops at the question, Next plays on, and only the harm has verdicts'
   const verdicts = page.locator('[data-part="picture"] [data-violation]').filter({ hasText: /No violation|Violated/ });
   const next = page.getByRole('button', { name: 'Next', exact: true });
   await cluster.button('From the start').click();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(headline(page)).toHaveText(question.en.headline);
-  await expect(cluster.button('Play')).toBeVisible();
+  await expect(transport(page).play).toBeVisible();
   await expect(page.getByText('2 of 4')).toBeVisible();
   await next.click();
   await expect(headline(page)).toHaveText(decision.en.headline);
@@ -309,7 +310,7 @@ test('closing a rule says how to return only if it holds work', async ({ page })
   for (const keys of [[], ['2', 'k']]) {
     await openRule(page);
     await press(cluster, page, keys);
-    await cluster.button('Back to my run').click();
+    await header(page).backToRun.click();
     await expect(page).toHaveURL(/#calm-election/);
     await expect(page.getByText('Back button returns to that work')).toHaveCount(keys.length === 0 ? 0 : 1);
   }

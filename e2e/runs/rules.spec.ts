@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header, presenter, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -57,7 +58,7 @@ test('from a slide, two inputs open a rule, which can be kept and left', async (
   await expect(headline(page)).toHaveText(/^Without CheckQuorum/);
   await cluster.button('Keep as a slide').click();
   await expect(cluster.button('Kept. Edit the slide')).toBeVisible();
-  await cluster.button('Back to the slide').click();
+  await presenter(page).backToSlide.click();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
 });
 
@@ -85,8 +86,8 @@ test('a rule is found by Ctrl+K, and opens from its shared link and in an embed'
   await page.keyboard.type(savedVote.en.title);
   await page.getByRole('option', { name: savedVote.en.title }).first().click();
   await expect(headline(page)).toHaveText(TWO_LEADERS);
-  await cluster.button('Share').click();
-  const link = page.getByRole('textbox', { name: 'Link' });
+  await header(page).share.click();
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/#rule-/);
   const shared = await link.inputValue();
   for (const address of [shared, `./?embed=1${new URL(shared).hash}`]) {
@@ -101,20 +102,20 @@ test('a rule states its harm in an image and in the handout', async ({ page }) =
   const cluster = new ClusterPage(page);
   await page.goto(`./${ruleAddress(savedVote)}`);
   await expect(headline(page)).toHaveText(TWO_LEADERS);
-  await cluster.button('Export').click();
+  await header(page).export.click();
   const download = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: /SVG/ }).first().click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(TWO_LEADERS);
   await page.keyboard.press('Escape');
 
   await cluster.button('Keep as a slide').click();
-  await page.getByRole('link', { name: 'Teach' }).or(cluster.button('Teach')).first().click();
-  await cluster.button(/New lecture/).click();
-  await cluster.button(/Add a part/).click();
+  await header(page).teach.click();
+  await teach(page).newLecture.click();
+  await teach(page).addPart.click();
   await page.getByRole('dialog').getByRole('button', { name: savedVote.en.title }).first().click();
   await page.keyboard.press('Escape');
-  await cluster.button('Handout').click();
-  const picture = page.getByRole('article', { name: 'Handout' }).getByRole('img').first();
+  await teach(page).openHandout.click();
+  const picture = teach(page).handout.getByRole('img').first();
   await expect.poll(async () => decodeURIComponent(await picture.getAttribute('src'))).toMatch(/No violation.*Election safety/s);
 });
 

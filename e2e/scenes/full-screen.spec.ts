@@ -6,6 +6,7 @@ import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { presenter } from '../support/controls.ts';
 import { chromium, expect, test } from '../support/test.ts';
 import { startXServer, tied } from '../support/x-server.ts';
 
@@ -42,8 +43,8 @@ for (const hasKeyboardLock of [true, false]) {
       };
       const press = (key) => xdotool('key', key);
       const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null);
-      const presentation = page.getByRole('region', { name: 'Presentation' });
-      const black = page.getByRole('img', { name: /screen is black/ });
+      const presentation = presenter(page).slide;
+      const black = presenter(page).blackScreen;
       focus();
 
       // The buttons of a presenter remote.
@@ -69,7 +70,7 @@ for (const hasKeyboardLock of [true, false]) {
       const opened = context.waitForEvent('page');
       press('n');
       const speaker = await opened;
-      await speaker.getByRole('button', { name: 'Next scene' }).click();
+      await presenter(speaker).nextScene.click();
       await expect(presentation).toContainText('Scene 3/8');
 
       // The speaker window notices the end of the presentation, and joins the next one.
@@ -81,7 +82,7 @@ for (const hasKeyboardLock of [true, false]) {
       await expect(presentation).toHaveCount(0);
       await expect(speaker.getByText(/Press P/)).toBeVisible();
       press('p');
-      await speaker.getByRole('button', { name: 'Next scene' }).click();
+      await presenter(speaker).nextScene.click();
       await expect(presentation).toContainText('Scene 4/8');
     } finally {
       await browser.close();

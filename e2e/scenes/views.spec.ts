@@ -2,6 +2,7 @@
 
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, learn, presenter } from '../support/controls.ts';
 import { letFall } from '../support/handing.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -14,7 +15,7 @@ test('the switch changes the view, and the link and a reload keep the choice', a
   const cluster = new ClusterPage(page);
   await cluster.open('#figure-7', 'learn');
   await showsView(page, 'logs');
-  await expect(cluster.button('Start')).toBeVisible();
+  await expect(learn(page).start).toBeVisible();
   await cluster.button('Space-time view').click();
   await showsView(page, 'space-time');
   const link = await cluster.share();
@@ -32,7 +33,7 @@ test('a choice lasts until a scene asks for another view', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#minority-partition', 'learn');
   await page.keyboard.press('p');
-  const presentation = page.getByRole('region', { name: 'Presentation' });
+  const presentation = presenter(page).slide;
   await expect(presentation).toContainText('Scene 1/6');
   await page.keyboard.press('v');
   await page.keyboard.press('PageDown');
@@ -103,7 +104,7 @@ for (const viewport of [
       ['etcd clusters', 'etcd'],
       ['Multi-Raft', 'regions'],
     ]) {
-      await cluster.button(/^Scenario: /).click();
+      await header(page).scenario.click();
       await click(cluster.button(chapter));
       await click(page.getByRole('region', { name: chapter }).getByRole('button').first());
       await showsView(page, view);
@@ -116,7 +117,7 @@ for (const viewport of [
 test('the chapter index leads to a chapter', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('', 'learn');
-  await cluster.button(/^Scenario: /).click();
+  await header(page).scenario.click();
   await page.getByRole('navigation', { name: 'Chapters' }).getByRole('button', { name: 'Multi-Raft' }).click();
   await expect(page.getByRole('heading', { name: 'Multi-Raft' })).toBeInViewport();
 });

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const storedBy = (release) => JSON.parse(gunzipSync(readFileSync(new URL(`../storage/releases/${release}.json.gz`, import.meta.url))));
@@ -21,7 +22,7 @@ test('the theme, the layout, the message names and the keys of c46ae4a2 come bac
   await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'debug');
   await expect(cluster.button(/^MsgApp from node 3 to node 1/).first()).toBeVisible();
   await cluster.menu('settings');
-  await cluster.button('Help').click();
+  await header(page).help.click();
   await expect(page.getByRole('dialog').getByRole('checkbox')).not.toBeChecked();
   await cluster.button('Change shortcuts').click();
   await expect(cluster.button('Next term: Q')).toBeVisible();

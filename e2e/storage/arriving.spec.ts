@@ -2,6 +2,7 @@
 import { mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, scenarioNamed, transport } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 const SCENARIO = 'scenario: Cities\nsteps:\n  when established: put city = 北京 at leader\n  expect value city = 北京 on all within 1s\n';
@@ -11,7 +12,7 @@ const UTF16 = Buffer.from(`\ufeff${SCENARIO.replaceAll('\n', '\r\n')}`, 'utf16le
 const fileStatus = (page: Page) => page.getByRole('dialog').getByRole('status').first();
 
 async function pick(page: Page, file: string | readonly [name: string, bytes: Uint8Array]): Promise<void> {
-  if (!(await page.getByRole('dialog').isVisible())) await page.getByRole('button', { name: /^Scenario: / }).click();
+  if (!(await page.getByRole('dialog').isVisible())) await header(page).scenario.click();
   const picked = typeof file === 'string' ? file : { name: file[0], mimeType: '', buffer: Buffer.from(file[1]) };
   await page.getByLabel('Open a file …').first().setInputFiles(picked);
 }
@@ -31,7 +32,7 @@ test('a scenario opens with the same hash from UTF-8, UTF-16 and a zip', async (
   ]) {
     await cluster.open('#calm-election?step=5');
     await pick(page, file);
-    await expect(page.getByRole('button', { name: 'Scenario: Cities' })).toBeVisible();
+    await expect(scenarioNamed(page, 'Cities')).toBeVisible();
     await cluster.settled();
     hashes.add(await cluster.hash());
   }
@@ -73,7 +74,7 @@ test('a changed link opens, and one that cannot be read stays in the address bar
   await page.goto('./#v9/newer?step=60');
   await expect(page.getByRole('alert')).toBeVisible();
   // Pausing writes the address at once.
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await cluster.pause();
   await expect(page).toHaveURL(/#v9\/newer\?step=60$/);
   await cluster.follow('#leader-crash?step=soon');

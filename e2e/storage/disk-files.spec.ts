@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { transport } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 let folder: string;
@@ -31,7 +32,7 @@ async function onDisk(cluster: ClusterPage): Promise<readonly string[]> {
   const isCached = (row: string) => row.includes('may lose');
   const waits = async () => (await records(cluster.page)).some((row) => row.includes('entry') && isCached(row));
   for (let i = 0; i < 40 && (await waits()); i += 1) {
-    await cluster.button('Step: next event').click();
+    await transport(cluster.page).step.click();
     await cluster.settled();
   }
   expect(await waits()).toBe(false);
@@ -84,7 +85,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   await expect(said(page)).toContainText(`Loaded one file as the disk of node ${node}.`);
   await cluster.settled();
   expect(await records(page)).toEqual(before);
-  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText(`Node ${node}’s disk is replaced`);
+  await expect(transport(page).narration).toContainText(`Node ${node}’s disk is replaced`);
 
   await page.keyboard.press('k');
   await cluster.settled();

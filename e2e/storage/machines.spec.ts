@@ -1,4 +1,5 @@
 import { ClusterPage } from '../support/cluster-page.ts';
+import { transport } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -43,7 +44,7 @@ test('every node is a worker of its own over a database of its own, and a restar
   await page.getByRole('textbox', { name: 'Value', exact: true }).fill('amber');
   await cluster.button('Send').click();
   await page.keyboard.press('Escape');
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByText(/^done/).first()).toBeVisible();
   await cluster.pause();
 

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { lessonCards, lessonText } from '../support/authoring.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, learn, scenarioNamed } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -49,7 +50,7 @@ for (const [release, previousTerm] of [
     await expect(page.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
     await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
-    await page.getByRole('button', { name: 'Share' }).click();
+    await header(page).share.click();
     await expect(page.getByRole('dialog').locator('input[readonly]')).toHaveValue(/bp=role:leader:0&mark=\d+:/);
     await page.keyboard.press('Escape');
     await page.keyboard.press('?');
@@ -64,9 +65,9 @@ for (const [release, previousTerm] of [
 test('a kept run and the course progress of ff16131 come back', async ({ page }) => {
   const { tab } = await restore(page, 'ff16131', 1);
   expect(tab.fragment).toMatch(/^#kept\//);
-  await expect(page.getByRole('button', { name: 'Scenario: Long' })).toBeVisible();
+  await expect(scenarioNamed(page, 'Long')).toBeVisible();
   await page.goto('./?lesson=lessons/02-election');
-  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  const lesson = learn(page).lesson;
   await expect(lesson).toContainText('Does the candidate need every node’s vote?');
 });
 
@@ -144,7 +145,7 @@ test('the answers and assignments of c46ae4a2 come back', async ({ page }) => {
   await expect(region(page, 'Hand in')).toContainText(WORK.score);
   await page.goto('./#assignment');
   await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 3');
-  await page.getByRole('button', { name: 'Back to Teach' }).click();
+  await header(page).backToTeach.click();
   await page
     .getByRole('button', { name: /Assignment · / })
     .last()

@@ -1,6 +1,7 @@
 /** What only the browser itself can do to a page's storage, done through its developer tools. */
 
 import { ClusterPage } from '../support/cluster-page.ts';
+import { transport } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 async function devtools(page: Page) {
@@ -48,7 +49,7 @@ test('eviction under a running cluster: databases that are closed by force and d
   await page.keyboard.press('k');
   await cluster.settled();
   await cluster.faster();
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect.poll(() => stored(page), { timeout: 40_000 }).toBeGreaterThanOrEqual(3);
   await cluster.pause();
   await expect(page.getByText('The browser stopped a node’s worker')).toHaveCount(0);
@@ -80,7 +81,7 @@ test('a storage that is full: people are told, and logs are kept in memory', asy
   const cluster = new ClusterPage(page);
   await cluster.open();
   await (await devtools(page)).limitStorage(1);
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(page.getByText(FULL)).toBeVisible();
   await expect(cluster.leader().first()).toBeVisible();
 });
@@ -123,15 +124,15 @@ test('a storage that becomes full in the middle of a run: people are told, and t
   await cluster.show('client');
   await page.getByRole('textbox', { name: 'Key', exact: true }).fill('tide');
   await page.getByRole('textbox', { name: 'Value', exact: true }).fill('high');
-  await cluster.button('Play').click();
+  await transport(page).play.click();
   await expect(async () => {
     await cluster.button('Send').click();
     await expect(page.getByText(FULL)).toBeVisible({ timeout: 1_000 });
   }).toPass({ timeout: 30_000 });
   const before = await cluster.head();
   expect(before).toBeGreaterThan(head);
-  await cluster.button('Play').or(cluster.button('Pause')).waitFor();
-  if (await cluster.button('Play').isVisible()) await cluster.button('Play').click();
+  await transport(page).play.or(transport(page).pause).waitFor();
+  if (await transport(page).play.isVisible()) await transport(page).play.click();
   await expect.poll(() => cluster.head(), { timeout: 30_000 }).toBeGreaterThan(before);
   await expect(cluster.leader().first()).toBeVisible();
 });

@@ -1,5 +1,6 @@
 /** Only the user's own change replaces stored work, and a backup holds all of it. */
 import { ClusterPage } from '../support/cluster-page.ts';
+import { header, teach } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 import { type Visit, WORK_SAMPLES } from './work-samples.ts';
 
@@ -43,7 +44,7 @@ test('every kind of work survives an idle tab and another person’s link, and m
   }
 
   await page.getByText('Keep a backup.').click();
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download all work' }).click()]);
+  const [file] = await Promise.all([page.waitForEvent('download'), teach(page).downloadAll.click()]);
   const fresh = await (await browser.newContext({ viewport: { width: 390, height: 664 } })).newPage();
   await visit(fresh, LEARN);
   await fresh.getByText('Keep a backup.').click();
@@ -63,7 +64,7 @@ test('a challenge resumes the latest attempt after an idle tab or a link has sho
     await expect.poll(async () => (await storageOf(tab))['flotilla/attempts']).not.toBe(before);
   };
   const reopenFromChapter = async (): Promise<void> => {
-    await page.getByRole('button', { name: 'Back to the chapter' }).click();
+    await header(page).backToChapter.click();
     await page.locator(`a[href*="challenges/${CHALLENGE}"]`).click();
   };
   await visit(page, [`#?lesson=challenges/${CHALLENGE}`, 'Your commands: 0']);

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { createPanel, lessonText, pick } from '../support/authoring.ts';
+import { dialogs, header, teach } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { type BrowserContext, expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -12,8 +13,8 @@ const button = (within: Page | Locator, name: string) => within.getByRole('butto
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const title = (page: Page) => page.getByRole('textbox', { name: 'Title' });
 const items = (page: Page) => region(page, 'Items').getByRole('listitem');
-const work = (page: Page) => page.getByRole('list', { name: 'Your work' }).getByRole('listitem');
-const link = (page: Page) => page.getByRole('textbox', { name: 'Link', exact: true });
+const work = (page: Page) => teach(page).ownWork.getByRole('listitem');
+const link = (page: Page) => dialogs(page).link;
 
 /** A tab that does not follow is one to which the browser has not yet delivered the other tab's changes. */
 async function openTab(context: BrowserContext, address: string, follows = true): Promise<Page> {
@@ -48,7 +49,7 @@ for (const follows of [true, false]) {
     await first.reload();
     await expect(items(first)).toHaveCount(3);
     await expect(title(first)).toHaveValue(follows ? 'Week 3x' : 'Week 3');
-    await button(first, 'Back to Teach').click();
+    await header(first).backToTeach.click();
     await expect(work(first)).toHaveText(follows ? [/^Week 3x/] : [/^Week 3/, /^xAssignment · 0 items/]);
   });
 
@@ -74,7 +75,7 @@ for (const follows of [true, false]) {
         await first.evaluate(() => {
           navigator.clipboard.writeText = async (text) => void Object.assign(window, { copied: text });
         });
-        await button(first, 'Copy link').click();
+        await dialogs(first).copyLink.click();
         const copied = await (await first.waitForFunction(() => window.copied)).jsonValue();
         expect(JSON.parse(inflateRawSync(Buffer.from(/homework=([\w-]+)/.exec(copied)[1], 'base64url')).toString()).answers).toEqual({
           '1.1': '2',
@@ -97,7 +98,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await expect(page.getByText('it is not valid JSON. Nothing was restored.')).toBeVisible();
   expect(await page.evaluate(() => window.hasAsked)).toBeUndefined();
   await letAllFall(page, { 'work.json': BACKUP });
-  await expect(page.getByRole('list', { name: 'Your work' })).toContainText('Who leads?');
+  await expect(teach(page).ownWork).toContainText('Who leads?');
   expect(await page.evaluate(() => window.hasAsked)).toBe(true);
   expect(await download(page, 'Download all work')).toBe(BACKUP);
 
@@ -111,7 +112,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await title(page).dispatchEvent('drop', { dataTransfer });
   await expect(page.getByText('were added as copies.')).toBeVisible();
   await expect(title(page)).toHaveValue('Changed');
-  await button(page, 'Back to Teach').click();
+  await header(page).backToTeach.click();
   await expect(work(page)).toHaveText([/^Who leads/, /^Changed/, /^Week 2/, /^Week 3/]);
 
   await page.getByText('Browsers may delete stored work.').click();
@@ -122,8 +123,8 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
 
 test('an undone edit is redone, and a draft that another tab deletes is not called saved', async ({ page, context }) => {
   await page.goto('./#teach');
-  await page.getByRole('button', { name: /^New lesson/ }).click();
-  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Mine');
+  await teach(page).newLesson.click();
+  await teach(page).lessonTitle.fill('Mine');
   await button(page, 'Undo the last edit').click();
   await expect(lessonText(page)).not.toContainText('Mine');
   await button(page, 'Redo the edit').click();
@@ -135,8 +136,8 @@ test('an undone edit is redone, and a draft that another tab deletes is not call
   await expect(createPanel(page)).toContainText('Saved in this browser');
   await button(other, 'Delete “Mine”').click();
   await expect(createPanel(page)).toContainText('This draft was deleted outside this tab.');
-  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Mine again');
-  await expect(other.getByRole('list', { name: 'Your work' })).toContainText('Mine again');
+  await teach(page).lessonTitle.fill('Mine again');
+  await expect(teach(other).ownWork).toContainText('Mine again');
 });
 
 test('a tab follows the theme of another, but not its layout', async ({ page, context }) => {

@@ -1,10 +1,11 @@
 /** The steps of a lecturer who writes a lesson in Create, and of a student who answers it. */
 import type { Browser } from 'playwright/test';
 import { ClusterPage } from './cluster-page.ts';
+import { dialogs, header, learn, scenarioNamed, teach, transport } from './controls.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
-export const createPanel = (page: Page): Locator => page.getByRole('complementary', { name: 'Create' });
-export const lessonArea = (page: Page): Locator => page.getByRole('region', { name: 'Lesson', exact: true });
+export const createPanel = (page: Page): Locator => teach(page).editor;
+export const lessonArea = (page: Page): Locator => learn(page).lesson;
 export const lessonText = (page: Page): Locator => page.getByRole('textbox', { name: 'The lesson as text' });
 export const lessonCards = (page: Page): Locator => createPanel(page).getByRole('list', { name: 'Scenes' }).getByRole('listitem');
 
@@ -16,12 +17,12 @@ export async function startDraft(page: Page, option: RegExp, title: string): Pro
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  await cluster.button('Teach').click();
+  await header(page).teach.click();
   await click(page.getByRole('main'), option);
   await expect(cluster.button(/^Scenario: (Untitled|Questions about)/)).toBeVisible();
   await cluster.settled();
   await field(page, 'Title of the lesson').fill(title);
-  await expect(cluster.button(`Scenario: ${title}`)).toBeVisible();
+  await expect(scenarioNamed(page, title)).toBeVisible();
   await cluster.settled();
 }
 
@@ -61,7 +62,7 @@ export async function askMultipleChoice(page: Page, question: string, choices: r
 
 /** Returns the link in the Share dialog, which must be opening, and closes the dialog. */
 export async function sharedLink(page: Page): Promise<string> {
-  const link = page.getByRole('textbox', { name: 'Link' });
+  const link = dialogs(page).link;
   await expect(link).toHaveValue(/^http/);
   const address = await link.inputValue();
   await page.keyboard.press('Escape');
@@ -89,7 +90,7 @@ export async function authorElectionLesson(page: Page): Promise<string> {
   await addScene(page, 'Five followers', 'Compare the election timers.');
   await askOffered(page, /^Which node will be the next leader\?/);
   await cluster.button(/^Crash the leader/).click();
-  await cluster.button('Pause').click();
+  await transport(page).pause.click();
   await cluster.settled();
   await askMultipleChoice(page, ELECTION_LESSON.questions[1].text, ['Two', 'Three', 'Four'], 1);
   return draftLink(page);
@@ -118,7 +119,7 @@ export async function answerQuestion(page: Page, question: string, answer: RegEx
   await continueTo(page, choices);
   const button = choices.getByRole('button', { name: answer });
   await expect(button).toBeInViewport({ ratio: 1 });
-  const submit = choices.getByRole('button', { name: 'Submit answer' });
+  const submit = learn(choices).submit;
   const isGraded = await submit.isVisible();
   await button.tap();
   if (isGraded) await submit.tap();

@@ -1,5 +1,6 @@
 /** What a person does and sees on the page, by role and label. */
 import type { Locator, Page } from 'playwright/test';
+import { dialogs, header, transport } from './controls.ts';
 import { expect, OFTEN } from './expect.ts';
 
 export class ClusterPage {
@@ -132,7 +133,7 @@ export class ClusterPage {
   /** Opens the Export dialog, which a phone has in its menu. */
   async openExport(): Promise<void> {
     if (this.isNarrow()) await this.menu('tools');
-    await this.button('Export').click();
+    await header(this.page).export.click();
   }
 
   /** Shows a place of the side panel by clicking, in either language. `name` is its value of the page parameter `tab`. */
@@ -184,16 +185,16 @@ export class ClusterPage {
   }
 
   async pause(): Promise<void> {
-    const pause = this.button('Pause');
+    const pause = transport(this.page).pause;
     if (await pause.isVisible()) await this.page.keyboard.press('Space');
-    await expect(this.button('Play')).toBeVisible();
+    await expect(transport(this.page).play).toBeVisible();
     await this.settled();
   }
 
   /** Opens Help, waits until it has the text, and closes it. The offline copy, whose state it shows, can take long on a busy machine. */
   async expectInHelp(text: string | RegExp): Promise<void> {
     await this.menu('settings');
-    await this.button('Help').click();
+    await header(this.page).help.click();
     await expect(this.page.getByRole('dialog')).toContainText(text, { timeout: 60_000 });
     await this.page.keyboard.press('Escape');
     await expect(this.page.getByRole('dialog')).toBeHidden();
@@ -201,8 +202,8 @@ export class ClusterPage {
 
   /** The fragment of the link that Share gives. */
   async share(): Promise<string> {
-    await this.button('Share').click();
-    const field = this.page.getByRole('textbox', { name: 'Link' });
+    await header(this.page).share.click();
+    const field = dialogs(this.page).link;
     await expect(field).toHaveValue(/#/);
     const address = await field.inputValue();
     await this.page.keyboard.press('Escape');

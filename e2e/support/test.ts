@@ -13,6 +13,7 @@ import {
   type Request,
   type TestInfo,
 } from 'playwright/test';
+import { transport } from './controls.ts';
 import { ReusedTab } from './reused-tab.ts';
 
 export { type BrowserContext, chromium, type Locator, type Page } from 'playwright/test';
@@ -104,7 +105,7 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
 
 async function pausePlayback(page: Page): Promise<void> {
   if (page.isClosed()) return;
-  await page.getByRole('button', { name: 'Pause', exact: true }).evaluateAll(([button]) => (button as HTMLElement | undefined)?.click());
+  await transport(page).pause.evaluateAll(([button]) => (button as HTMLElement | undefined)?.click());
 }
 
 /** Also watches the browsers that a test starts itself. */

@@ -1,0 +1,132 @@
+/**
+ * The controls that many tests use, by their roles and their names in the English catalogue. When a control is reworded, no test
+ * changes, and when its role changes, only this file does.
+ *
+ * @example await header(page).share.click();
+ */
+import type { FrameLocator, Locator, Page } from 'playwright/test';
+import { EN } from '#view/text';
+import { CREATE_EN as create } from '../../src/features/create/text/en.ts';
+import { SERVER_LOGS } from '../../src/features/server-logs/about.ts';
+import { LAB_SCREEN, LEARN_SCREEN } from '../../src/ui/app/screens/own-screens.ts';
+
+type Scope = Page | FrameLocator | Locator;
+type Control = readonly [role: Parameters<Page['getByRole']>[0], name: string | RegExp];
+
+const { course, newCluster, present, screen, share } = EN;
+const { top } = screen;
+
+const startingWith = (text: string): RegExp => new RegExp(`^${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}`);
+
+/** Returns a function that locates the controls within a page, a frame or an element. */
+function group<Key extends string>(controls: Record<Key, Control>): (scope: Scope) => Record<Key, Locator> {
+  const entries = Object.entries<Control>(controls);
+  return (scope) =>
+    Object.fromEntries(entries.map(([key, [role, name]]) => [key, scope.getByRole(role, { name, exact: true })])) as Record<Key, Locator>;
+}
+
+/** The header, and the ways back to another screen. */
+export const header = group({
+  learn: ['button', LEARN_SCREEN.title.en],
+  teach: ['button', create.teach],
+  tools: ['button', EN.layout.menus.tools],
+  logAnalysis: ['button', SERVER_LOGS.screens[0].title.en],
+  scenario: ['button', startingWith(`${top.scenario}: `)],
+  search: ['button', EN.palette.title],
+  present: ['button', top.present],
+  export: ['button', top.export],
+  share: ['button', top.share],
+  settings: ['button', EN.layout.menus.settings],
+  help: ['button', top.help],
+  backToLaboratory: ['button', top.backTo(LAB_SCREEN.title.en)],
+  backToLearn: ['button', top.backTo(LEARN_SCREEN.title.en)],
+  backToTeach: ['button', top.backTo(create.teach)],
+  backToRun: ['button', top.backFromRule.run],
+  backToChapter: ['button', course.backToChapter],
+});
+
+/** The header's button while the scenario with this title is open. */
+export function scenarioNamed(scope: Scope, title: string): Locator {
+  return scope.getByRole('button', { name: `${top.scenario}: ${title}`, exact: true });
+}
+
+/** The controls of playback, and the narration. */
+export const transport = group({
+  play: ['button', screen.transport.play],
+  pause: ['button', screen.transport.pause],
+  step: ['button', screen.transport.next],
+  back: ['button', screen.transport.previous],
+  narration: ['region', screen.narration.label],
+});
+
+/** Learn, its chapters, and an open lesson. */
+export const learn = group({
+  allChapters: ['link', course.allChapters],
+  resetProgress: ['button', course.forget],
+  lesson: ['region', course.label],
+  start: ['button', EN.views.start],
+  continue: ['button', course.goOn],
+  previous: ['button', course.back],
+  leave: ['button', course.leave],
+  submit: ['button', course.submit],
+  replay: ['button', course.again],
+  explore: ['button', course.try],
+  backToLesson: ['button', top.backToLesson],
+  hint: ['button', course.hint],
+  shareSolution: ['button', course.share],
+});
+
+/** Teach, and its editors of lessons and lectures. */
+export const teach = group({
+  newLesson: ['button', startingWith(create.start.lesson.title)],
+  newLecture: ['button', startingWith(create.start.lecture.title)],
+  newAssignment: ['button', startingWith(create.start.assignment.title)],
+  ownWork: ['list', create.drafts.title],
+  preparedUnit: ['list', create.unit.title],
+  downloadAll: ['button', EN.storedWork.download],
+  editor: ['complementary', create.label],
+  lessonTitle: ['textbox', create.title],
+  preview: ['button', create.preview],
+  getLink: ['button', create.getLink],
+  editCopy: ['button', course.editCopy],
+  parts: ['list', create.lecture.parts],
+  addPart: ['button', create.lecture.add],
+  presentFromHere: ['button', create.lecture.presentFrom],
+  openHandout: ['button', create.lecture.handout.title],
+  handout: ['article', create.lecture.handout.title],
+});
+
+/** The page's dialogs, and their main controls. */
+export const dialogs = group({
+  search: ['dialog', EN.palette.title],
+  searchField: ['combobox', EN.palette.find],
+  help: ['dialog', startingWith(EN.top.help.title)],
+  goTo: ['dialog', EN.goto.title],
+  rules: ['dialog', EN.compare.why],
+  scenarios: ['dialog', EN.top.gallery.title],
+  openNewCluster: ['button', startingWith(newCluster.title)],
+  newCluster: ['dialog', newCluster.title],
+  voters: ['spinbutton', startingWith(newCluster.voters)],
+  runEtcd: ['checkbox', startingWith(newCluster.etcd)],
+  createCluster: ['button', newCluster.create],
+  export: ['dialog', EN.exports.title],
+  imageOf: ['combobox', startingWith(EN.exports.picture.view)],
+  saveSvg: ['button', EN.exports.picture.svg],
+  saveVideo: ['button', EN.exports.picture.film],
+  share: ['dialog', share.title],
+  link: ['textbox', share.link],
+  copyLink: ['button', share.copy],
+  embedCode: ['textbox', share.embedCode],
+});
+
+/** Present, and the speaker's window. */
+export const presenter = group({
+  slide: ['region', present.label],
+  controls: ['group', present.controls],
+  backToSlide: ['button', present.backToSlide],
+  showLogs: ['button', present.showLogs],
+  exit: ['button', present.leave],
+  nextScene: ['button', startingWith(present.window.buttons.next)],
+  blackScreen: ['img', present.dark],
+  qrCode: ['img', share.qrLabel],
+});
