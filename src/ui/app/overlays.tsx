@@ -2,6 +2,7 @@
 
 import { type ComponentType, useEffect, useState } from 'react';
 import { lazy } from '../controls/loading/lazy.ts';
+import { OverlayBoundary } from '../controls/notices/failure.tsx';
 import type { DialogProps } from '../feature.ts';
 import { keepDrops } from '../files/share/early-drop.ts';
 import { features } from '../installed-features.ts';
@@ -30,9 +31,14 @@ const DropZone = lazy(async () => (await import('../files/share/drop-zone.tsx'))
 export function Overlays() {
   const { open, part } = usePageDialog();
   const Dialog = open === null ? null : (ALL_DIALOGS[open] ?? null);
+  const close = (): void => closeDialog(open);
   return (
     <>
-      {Dialog !== null && <Dialog part={part} onClose={() => closeDialog(open)} />}
+      {Dialog !== null && (
+        <OverlayBoundary key={open} onClose={close}>
+          <Dialog part={part} onClose={close} />
+        </OverlayBoundary>
+      )}
       <Drops />
     </>
   );

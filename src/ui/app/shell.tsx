@@ -7,19 +7,19 @@ import { LanguageMissing } from '../controls/loading/not-loaded.tsx';
 import { SessionContext, WithWords } from '../session-context.tsx';
 import '../styles/base.css';
 import '../styles/tokens.css';
-import { FailureBoundary } from '../controls/notices/failure.tsx';
+import { PageBoundary } from '../controls/notices/failure.tsx';
 
 export function Shell({ session, children }: { readonly session: Session; readonly children: ReactNode }) {
   useKeepFocus();
   return (
-    <FailureBoundary>
+    <PageBoundary>
       <WithWords>
         <SessionContext value={session}>
           {children}
           <LanguageMissing />
         </SessionContext>
       </WithWords>
-    </FailureBoundary>
+    </PageBoundary>
   );
 }
 

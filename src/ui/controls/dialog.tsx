@@ -4,6 +4,7 @@ import { useText } from '../session-context.tsx';
 import { Button } from './button.tsx';
 import styles from './dialog.module.css';
 import { Icon } from './icon.tsx';
+import { OverlayBoundary } from './notices/failure.tsx';
 import { useModal } from './use-modal.ts';
 
 interface DialogProps {
@@ -16,7 +17,15 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-export function Dialog({ title, onClose, className = '', tools, children }: DialogProps) {
+export function Dialog(props: DialogProps): ReactNode {
+  return (
+    <OverlayBoundary onClose={props.onClose}>
+      <Modal {...props} />
+    </OverlayBoundary>
+  );
+}
+
+function Modal({ title, onClose, className = '', tools, children }: DialogProps): ReactNode {
   const { screen } = useText();
   const modal = useModal(onClose);
   const id = useId();

@@ -17,6 +17,7 @@ import { Button } from './button.tsx';
 import { useEscape } from './escape-stack.ts';
 import { Icon } from './icon.tsx';
 import styles from './menu.module.css';
+import { PartBoundary } from './notices/failure.tsx';
 
 interface MenuProps {
   /** Accessible name of the button, when its face does not say it all. */
@@ -92,7 +93,9 @@ export function Menu({
       </Button>
       {open && (
         <Panel title={title} anchor={button} placement={`${opensUp ? 'top' : 'bottom'}-${align}`}>
-          <CloseContext value={close}>{children}</CloseContext>
+          <CloseContext value={close}>
+            <PartBoundary>{children}</PartBoundary>
+          </CloseContext>
         </Panel>
       )}
     </div>

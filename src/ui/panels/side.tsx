@@ -4,6 +4,7 @@ import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
 import { lazy } from '../controls/loading/lazy.ts';
+import { PartBoundary } from '../controls/notices/failure.tsx';
 import { Segmented } from '../controls/segmented.tsx';
 import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
@@ -69,9 +70,11 @@ export function Side({ isSheet, hasEvents, canClose, hasTabs = true }: SideProps
         aria-label={tabTitle(text, pane === 'inspector' ? (tool ?? 'details') : pane)}
       >
         <Throttled rate={isLarge ? 'slow' : 'medium'}>
-          {pane === 'events' && <Events />}
-          {pane === 'legend' && <Legend />}
-          {pane === 'inspector' && <Inspector />}
+          <PartBoundary resetKey={pane}>
+            {pane === 'events' && <Events />}
+            {pane === 'legend' && <Legend />}
+            {pane === 'inspector' && <Inspector />}
+          </PartBoundary>
         </Throttled>
       </div>
     </div>
@@ -137,7 +140,7 @@ function Inspector(): ReactNode {
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
       <div key={tool ?? `${hasSelection}`} ref={box} className={styles.body} tabIndex={0}>
-        {tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <Overview />}
+        <PartBoundary>{tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <Overview />}</PartBoundary>
       </div>
     </>
   );

@@ -4,6 +4,7 @@ import { type CSSProperties, type ReactNode, useContext } from 'react';
 import { isFigureView } from '#scenario';
 import { insetHeight } from '#view/stage';
 import { lazy } from '../controls/loading/lazy.ts';
+import { PartBoundary } from '../controls/notices/failure.tsx';
 import { useView } from '../current-view.ts';
 import { SideContext } from '../state/comparison.ts';
 import { useIsPhone } from '../state/layout.ts';
@@ -58,7 +59,14 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
       data-diagram={Boolean(diagram)}
     >
       <div className={styles.main} data-part="main-view">
-        <Body />
+        {/* An open panel outlives a failed view. Elsewhere the stage's host catches the error. */}
+        {hasPanels ? (
+          <PartBoundary resetKey={Body}>
+            <Body />
+          </PartBoundary>
+        ) : (
+          <Body />
+        )}
       </div>
       <div className={styles.inset}>
         <Board place="side" hasNodes={!drawsNodes} hasLogs={hasLogs} />

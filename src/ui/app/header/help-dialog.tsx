@@ -11,21 +11,20 @@ import styles from '../../controls/dialog.module.css';
 import { Dialog } from '../../controls/dialog.tsx';
 import { ManualLink } from '../../controls/manual-link.tsx';
 import { OfflineLine } from '../../controls/notices/offline-status.tsx';
+import { releaseName } from '../../controls/notices/release-name.ts';
 import { useText } from '../../session-context.tsx';
 import { EntryPoints } from './entry-points.tsx';
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { keys, top } = useText();
   const { help } = top;
-  // The version and commit, from scripts/build/version.ts.
-  const release = document.querySelector<HTMLMetaElement>('meta[name="generator"]')?.content;
   return (
     <Dialog title={`${help.title} · ${keys.title}`} onClose={onClose}>
       <h3>{help.what}</h3>
       <p className={styles.note}>{help.whatText}</p>
       <ManualLink>{help.manual}</ManualLink>
       <OfflineLine />
-      <p className={styles.note}>{release}</p>
+      <p className={styles.note}>{releaseName()}</p>
       <h3>{help.tryThis}</h3>
       <TryThis onDone={onClose} />
       <p className={styles.ways}>

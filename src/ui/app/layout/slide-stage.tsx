@@ -13,6 +13,7 @@ import { useLesson } from '../../state/open-lesson.ts';
 import { type SlideLayout, useShowScene, useStoryPicture } from '../../state/stage-scene.ts';
 import { closeSidePanel, useSidePanel } from '../../tabs.ts';
 import styles from './slide-stage.module.css';
+import { ViewBoundary } from './view-boundary.tsx';
 
 const MIN_SCALE = 20 / 12;
 /** The height at which the stage is laid out, and the size below which its parts would overlap. */
@@ -54,14 +55,18 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
       {width > 0 && (
         <div className={styles.scaled} data-upright={isUpright} style={{ width: size, height: size, transform: `scale(${scale})` }}>
           {comparison === undefined ? (
-            <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
+            <ViewBoundary>
+              <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
+            </ViewBoundary>
           ) : (
-            <ComparedStage
-              open={comparison}
-              timeline={comparison.story === undefined ? 'row' : undefined}
-              hasCaptions={isOwnRun}
-              slideFactor={single / scale}
-            />
+            <ViewBoundary>
+              <ComparedStage
+                open={comparison}
+                timeline={comparison.story === undefined ? 'row' : undefined}
+                hasCaptions={isOwnRun}
+                slideFactor={single / scale}
+              />
+            </ViewBoundary>
           )}
           {panel && (isUpright || comparison !== undefined) && <div className={styles.panel}>{panel}</div>}
         </div>

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { currentRoute, LAB, navigate, useRoute } from '#page/route.ts';
 import { ComparedStage, ComparisonLoader, InspectedRun } from '../../compare/comparison-parts.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
+import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { useStateAttributes } from '../../controls/screens/page-marks.ts';
 import { useView } from '../../current-view.ts';
 import { type FeatureId, features } from '../../installed-features.ts';
@@ -23,6 +24,7 @@ import { allowsFreePlay, useIsOwnRun, useLesson } from '../../state/open-lesson.
 import { useHidesLogs, useSceneAttributes, useStageScene } from '../../state/stage-scene.ts';
 import { changeSidePanel, isLongTool, openTab, sidePanel, useSidePanel } from '../../tabs.ts';
 import { Caption } from './caption.tsx';
+import { ViewBoundary } from './view-boundary.tsx';
 import { useViewParameter } from './view-parameter.ts';
 import styles from './workspace.module.css';
 
@@ -99,32 +101,34 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
         <Throttled rate={isLarge ? 'medium' : 'fast'}>
           {header}
           <div className={styles.middle} data-part="middle">
-            {hasCaption && <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} isEmbed={embed !== undefined} bar={bar} />}
+            {hasCaption && (
+              <PartBoundary resetKey={lesson}>
+                <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} isEmbed={embed !== undefined} bar={bar} />
+              </PartBoundary>
+            )}
             {!isDeciding && <ViewHeading />}
-            {comparison !== undefined && (
-              <ComparedStage
-                open={comparison}
-                bar={!hasCaption && bar}
-                hasWords={lesson === null || isFreePlay}
-                timeline={embed !== undefined && (lesson === null || isFreePlay) ? 'buttons' : undefined}
-              />
-            )}
-            {hasStage && comparison === undefined && (
-              <Stage
-                panel={!parts.hasSheet && !parts.hasSideColumn && side}
-                diagram={parts.hasDiagram && <SpaceTime />}
-                hasDivider={withCommands}
-                hasPanels={mode === 'panels'}
-                hasSheet={parts.hasSheet || (parts.isLong && !parts.hasSideColumn)}
-              />
-            )}
+            <ViewBoundary>
+              {comparison !== undefined && (
+                <ComparedStage
+                  open={comparison}
+                  bar={!hasCaption && bar}
+                  hasWords={lesson === null || isFreePlay}
+                  timeline={embed !== undefined && (lesson === null || isFreePlay) ? 'buttons' : undefined}
+                />
+              )}
+              {hasStage && comparison === undefined && (
+                <Stage
+                  panel={!parts.hasSheet && !parts.hasSideColumn && side}
+                  diagram={parts.hasDiagram && <Diagram />}
+                  hasDivider={withCommands}
+                  hasPanels={mode === 'panels'}
+                  hasSheet={parts.hasSheet || (parts.isLong && !parts.hasSideColumn)}
+                />
+              )}
+            </ViewBoundary>
           </div>
           {(parts.hasSheet || parts.hasSideColumn) && side}
-          {parts.hasEventsColumn && (
-            <div className={styles.events} data-part="events" data-paper="no">
-              <Events />
-            </div>
-          )}
+          {parts.hasEventsColumn && <EventsColumn />}
           {!isStoryLoading && footer}
           {aside}
         </Throttled>
@@ -132,6 +136,24 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       {children}
       <ComparisonLoader />
     </main>
+  );
+}
+
+function Diagram(): ReactNode {
+  return (
+    <PartBoundary>
+      <SpaceTime />
+    </PartBoundary>
+  );
+}
+
+function EventsColumn(): ReactNode {
+  return (
+    <div className={styles.events} data-part="events" data-paper="no">
+      <PartBoundary>
+        <Events />
+      </PartBoundary>
+    </div>
   );
 }
 

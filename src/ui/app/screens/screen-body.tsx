@@ -1,7 +1,9 @@
 /** The component of a screen, which is fetched when the screen first opens. */
 
 import type { ComponentType, ReactNode } from 'react';
+import { LAB, navigate, useRoute } from '#page/route.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
+import { OverlayBoundary, PartBoundary } from '../../controls/notices/failure.tsx';
 import type { FeatureScreen } from '../../feature.ts';
 import { LEARN_SCREEN, SCREENS, UNKNOWN_SCREEN } from './screen-list.ts';
 import { UnknownScreen } from './unknown-screen.tsx';
@@ -14,5 +16,17 @@ const BODIES = new Map<FeatureScreen, ComponentType>([
 
 export function ScreenBody({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const Body = BODIES.get(screen);
-  return Body === undefined ? null : <Body />;
+  const route = useRoute();
+  if (Body === undefined) return null;
+  if (!screen.showsRun)
+    return (
+      <PartBoundary resetKey={route}>
+        <Body />
+      </PartBoundary>
+    );
+  return (
+    <OverlayBoundary resetKey={screen} onClose={() => navigate({ screen: screen.parent ?? LAB.screen })}>
+      <Body />
+    </OverlayBoundary>
+  );
 }

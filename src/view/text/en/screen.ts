@@ -19,6 +19,7 @@ export const SCREEN_EN = {
   dismiss: 'Dismiss',
   takeCopy: 'Continue here with a copy',
   failed: {
+    part: 'This part of the page could not be shown.',
     title: 'The page has stopped working.',
     text: 'The page could not be drawn. Your run is saved.',
     reload: 'Reload the page',

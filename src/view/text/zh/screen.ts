@@ -126,6 +126,7 @@ export const SCREEN_ZH: Screen = {
   dismiss: '关闭提示',
   takeCopy: '复制一份并在此继续',
   failed: {
+    part: '页面的这一部分无法显示。',
     title: '页面出错了。',
     text: '页面渲染失败。当前运行已保存。',
     reload: '重新加载页面',
