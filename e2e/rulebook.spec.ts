@@ -1,7 +1,7 @@
 /** The rulebook: what the rules decided, breaking one, and finding what goes wrong without it. */
 import type { Page } from 'playwright/test';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, transport } from './support/controls.ts';
+import { transport } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 async function open(page: Page, fragment = ''): Promise<ClusterPage> {
@@ -151,7 +151,7 @@ test('the page plays and answers while a search is running, and cancelling it is
 test('what is not found is said plainly, with how much was tried', async ({ page }) => {
   await open(page);
   await openSearch(page);
-  await dialogs(page).searchField.selectOption('a stale read');
+  await page.getByRole('combobox', { name: 'Search for' }).selectOption('a stale read');
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('100,000 events');
   await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('10 s');
   await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();

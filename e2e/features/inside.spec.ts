@@ -151,7 +151,7 @@ test('the palette opens the substep of one of etcd’s names, and the Text view 
 test('a link opens a substep, an arriving message points inward, and the step buttons stand still', async ({ page }) => {
   await new ClusterPage(page).open('#inside-election?step=6&view=inside:2&substep=2', 'learn');
   await expect(steps(page)).toContainText('Substep 2 of 5');
-  const back = learn(steps(page)).previous;
+  const back = steps(page).getByRole('button', { name: 'Previous step' });
   const box = await back.boundingBox();
   await back.click();
   await expect(inside(page).locator('[data-kind="vote"] > path')).toHaveAttribute('transform', 'scale(-1 1)');

@@ -89,7 +89,7 @@ for (const screen of SAMPLE.keys()) {
   });
 }
 
-test('a story that loses most of its width draws nothing with a negative size', async ({ page }) => {
+test('a story that loses most of its width draws nothing with a negative size', async ({ page, complaints }) => {
   await new ClusterPage(page).open('#rule-odd-size', 'learn');
   const side = page.locator('section > div[data-side="1"]');
   await expect(side.locator('[data-copies-of]').first()).toBeVisible();
@@ -100,4 +100,5 @@ test('a story that loses most of its width draws nothing with a negative size', 
       for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
     }
   });
+  expect(complaints).toEqual([]);
 });

@@ -7,7 +7,8 @@ import { duplicate } from '../support/duplicate-tab.ts';
 import { expect, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
-test('commands, undo, reloads, second tabs, failed workers and deleted databases change no hash', async ({ page }) => {
+test('commands, undo, reloads, second tabs, failed workers and deleted databases change no hash', async ({ page, expectError }) => {
+  expectError('planted worker failure');
   const [cluster, random] = [new ClusterPage(page), new Random(Number(process.env.FLOTILLA_SEED ?? 1))];
   await cluster.open('#calm-election?step=40');
   const devtools = await page.context().newCDPSession(page);

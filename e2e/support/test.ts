@@ -135,13 +135,16 @@ function followedBy<Args extends unknown[], Opened>(
 
 const BREACH = 'The page broke its policy';
 
+/** The browser's messages about the policy, and about an invalid SVG attribute. Failed downloads are allowed, because many tests cause them. */
+const BROWSER_COMPLAINT = /Content Security Policy|Trusted(HTML|Script)|<\w+> attribute /;
+
 async function watch(context: BrowserContext): Promise<void> {
   // This includes unhandled rejections, the errors of workers and frames, and the errors that a boundary has caught.
   context.on('weberror', (event) => complaints.push(`${event.error()}\n${event.error().stack}`));
   context.on('console', (message) => {
-    // The browser's own messages have no arguments. Many tests make a download fail on purpose.
+    // The browser's own messages have no arguments.
     const isLoggedError = message.type() === 'error' && message.args().length > 0;
-    if (isLoggedError || /Content Security Policy|Trusted(HTML|Script)/.test(message.text())) complaints.push(message.text());
+    if (isLoggedError || BROWSER_COMPLAINT.test(message.text())) complaints.push(message.text());
   });
   context.on('request', (request) => {
     if (isElsewhere(request)) complaints.push(`a request to ${request.url()}`);
@@ -151,7 +154,20 @@ async function watch(context: BrowserContext): Promise<void> {
       console.error(breach, event.effectiveDirective, event.blockedURI, event.sample),
     );
   }, BREACH);
+  await context.addInitScript(logWorkerErrors);
   if (isSavingData) await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+}
+
+/** Runs in the page. The page ends a worker that has thrown, and the browser then reports nothing. */
+function logWorkerErrors(): void {
+  globalThis.Worker = new Proxy(Worker, {
+    construct(...args) {
+      const worker: Worker = Reflect.construct(...args);
+      // A failed download has no message.
+      worker.addEventListener('error', ({ message }) => message && console.error(`In a worker: ${message}`));
+      return worker;
+    },
+  });
 }
 
 /** Where a journey goes by itself is its own affair, as long as it stays on this machine; pages ask only the server they come from. */
