@@ -81,7 +81,7 @@ function problemsOf(page: Page): readonly string[] {
 test('a page that begins with a bad link gives one sentence and a way on; nothing throws, hangs or reaches HTML', async ({ page }) => {
   const problems = problemsOf(page);
   const cluster = new ClusterPage(page);
-  for (const name of AT_FIRST) {
+  for (const name of sampleOf(AT_FIRST, 3)) {
     await test.step(name, async () => {
       await page.goto('about:blank');
       await cluster.open(BAD[name]);

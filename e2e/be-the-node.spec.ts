@@ -1,7 +1,9 @@
 /** A student decides for a node: in a round, on a slide, and as homework. */
-import { authorElectionLesson, ELECTION_LESSON, lessonArea, pick } from './support/authoring.ts';
+
+import { sampleOf } from '#testkit/sample';
+import { lessonArea, pick } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
-import { dialogs, header, learn, presenter, teach } from './support/controls.ts';
+import { dialogs, learn, presenter, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
@@ -98,17 +100,6 @@ test('Practice offers one generated question after another', async ({ page }) =>
   await expect(page.getByRole('radio').first()).toBeEnabled();
 });
 
-test('Present asks the questions of the draft that is open in Create', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await authorElectionLesson(page);
-  await header(page).present.click();
-  const slide = presenter(page).slide;
-  await expect(async () => {
-    await page.keyboard.press('PageDown');
-    await expect(slide).toContainText(ELECTION_LESSON.questions[0].text, { timeout: 2_000 });
-  }).toPass({ timeout: 20_000 });
-});
-
 test('on a small phone, a decision opens at its top, and its focus has a name', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
   await page.goto('./#?lesson=decide/2');
@@ -196,7 +187,7 @@ test('a backup takes a half-done round to a new profile', async ({ page, browser
 
 test('on a phone, each decision shows all its controls, under no cut header', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  for (const [round, count] of Object.entries({ 'replication-1': 4, 'terms-1': 7 })) {
+  for (const [round, count] of sampleOf(Object.entries({ 'replication-1': 4, 'terms-1': 7 }), 2)) {
     await page.goto(`./#?lesson=decide/${round}`);
     for (let place = 1; place <= count; place += 1) {
       await button(page, new RegExp(`^Step ${place} of ${count}`)).click();

@@ -1,4 +1,6 @@
 /** The course: lessons are taken, challenges solved, and nothing gives an answer away. */
+
+import { sampleOf } from '#testkit/sample';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { dialogs, header, learn, presenter, transport } from './support/controls.ts';
@@ -284,12 +286,13 @@ const wordsOf = (page: Page) =>
   });
 
 test('nothing on the page or in Present gives away the answer to a lesson’s first question', async ({ page, firstVisit }) => {
-  for (const [id, goOn, answer] of [
+  const lessons = [
     ['02-election', 0, /node 3.{0,40}(about|candidate|first)|timer (is about|fires)/i],
     ['06-partition', 1, /two leaders|2 leaders|can elect|cannot commit/i],
     ['07-majority-is-not-enough', 2, /(cannot|can’t) commit|not committed/i],
     ['08-returner', 0, /repeated elections|keeps? increasing/i],
-  ] as const) {
+  ] as const;
+  for (const [id, goOn, answer] of sampleOf(lessons, 4)) {
     await firstVisit(id, async () => {
       await calm(page);
       await page.goto(`./?lesson=lessons/${id}&tab=text`);

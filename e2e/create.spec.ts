@@ -49,6 +49,15 @@ test('a lesson is written by mouse, and answered from its link in a new profile 
   expect(await courseProgress(phone)).toBeNull();
   await header(phone).share.tap();
   expect(await sharedLink(phone)).toBe(link);
+
+  await test.step('Present asks the questions of the open draft', async () => {
+    await header(page).present.click();
+    const slide = presenter(page).slide;
+    await expect(async () => {
+      await page.keyboard.press('PageDown');
+      await expect(slide).toContainText(ELECTION_LESSON.questions[0].text, { timeout: 2_000 });
+    }).toPass({ timeout: 20_000 });
+  });
 });
 
 test('a draft is reordered and previewed, survives a reload, and is not replaced by a link', async ({ page }) => {

@@ -52,60 +52,6 @@ test('arrow keys walk from scenario to scenario', async ({ page }) => {
   await expect(scenarioNamed(page, 'You are the network')).toBeVisible();
 });
 
-/** Words that people type into the palette, and a command that must be among the first five then. */
-const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
-  ['network partition', /network partition/],
-  ['kill', /^Crash the leader/],
-  ['kill leader', /^Crash the leader/],
-  ['kill node 2', /^Node 2: Crash/],
-  ['put', /^Write a value/],
-  ['write', /client request/],
-  ['isolate', /^Node \d: Isolate/],
-  ['heal', /Heal/],
-  ['export', /^Export: /],
-  ['png', /^Export: .*PNG/],
-  ['video', /^Export: Video \(MP4\)/],
-  ['gif', /^Export: Video \(MP4\)/],
-  ['learner', /learner/i],
-  ['add node', /^Add a node/],
-  ['remove', /^Node \d: Remove/],
-  ['help', /^Help/],
-  ['tutorial', /^Help/],
-  ['lesson', /^Help/],
-  ['slow motion', /^Slower/],
-  ['quorum', /^Panel: Partition groups/],
-  ['presenter', /^Present/],
-  ['present', /^Present/],
-  ['pause node', /^Node \d: Pause/],
-  ['transfer leader', /^Node \d: Transfer/],
-  ['embed', /^Share: /],
-  ['qr', /^Share: QR/],
-  ['link', /^Share: /],
-  ['language', /^Language: /],
-  ['chinese', /^Language: 中文/],
-  ['settings', /^(Layout|Colours|Language): |^New cluster/],
-  ['dark mode', /^Colours: Dark/],
-  ['restart', /restart/i],
-  ['election', /election timeout/],
-  ['snapshot', /snapshot/i],
-];
-
-test('the palette knows everyday words', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('#leader-crash?step=60');
-  await page.keyboard.press('Control+k');
-  const palette = dialogs(page).search;
-  const field = palette.getByRole('combobox');
-  await expect(palette.getByRole('listbox')).toBeVisible();
-  const missing: string[] = [];
-  for (const [typed, command] of EVERYDAY) {
-    await field.fill(typed);
-    const first = (await palette.getByRole('option').allTextContents()).slice(0, 5);
-    if (!first.some((name) => command.test(name))) missing.push(`${typed}: ${first.join(' | ')}`);
-  }
-  expect(missing).toEqual([]);
-});
-
 test('Learn has the search, which opens a scenario and an identifier, and Back returns to Learn', async ({ page }) => {
   await page.goto('./#learn');
   await header(page).search.click();

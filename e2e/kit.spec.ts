@@ -61,9 +61,14 @@ test('the menu of each node stays inside a narrow window', async ({ page }) => {
 test('the focus stays in the page when the pressed control is disabled or removed', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
-  for (const name of ['Crash the leader', /^Restart node/, 'Learn', 'Back to Laboratory']) {
-    await cluster.button(name).press('Enter');
-    await expect.poll(() => page.evaluate(() => document.activeElement.matches('body, :disabled')), `${name}`).toBe(false);
+  for (const control of [
+    cluster.button('Crash the leader'),
+    cluster.button(/^Restart node/),
+    header(page).learn,
+    header(page).backToLaboratory,
+  ]) {
+    await control.press('Enter');
+    await expect.poll(() => page.evaluate(() => document.activeElement.matches('body, :disabled')), `${control}`).toBe(false);
   }
 });
 

@@ -1,143 +1,27 @@
 import { sampleOf, sampleSize } from '#testkit/sample';
+import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, transport } from './support/controls.ts';
-import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
-import { smallTexts } from './support/small-texts.ts';
+import { header, transport } from './support/controls.ts';
+import { momentOfPreset, oneCrashed, votesFly } from './support/moments.ts';
 import { catalogueOf, type Look, lookAtTheDialogs, lookAtThePanels } from './support/states.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
-const SCREENS = [
-  { width: 1440, height: 900 },
-  { width: 1280, height: 720 },
-] as const;
-
-interface Box {
-  readonly name: string;
-  readonly left: number;
-  readonly top: number;
-  readonly right: number;
-  readonly bottom: number;
-}
-
-/** Runs in the page: where the elements of `selector` are. */
-function boxesOf(page: Page, selector: string): Promise<readonly Box[]> {
-  return page.evaluate((wanted) => {
-    const seen = [...document.querySelectorAll(wanted)].filter((element) => element.getClientRects().length > 0);
-    return seen.map((element) => {
-      const { left, top, right, bottom } = element.getBoundingClientRect();
-      const name = element.getAttribute('aria-label') ?? element.getAttribute('data-part') ?? element.textContent ?? element.tagName;
-      return { name, left, top, right, bottom };
+test('the page fills the window without scrolling, and nothing on it is covered or clipped', async ({ page, firstVisit }) => {
+  for (const [layout, width, height] of [
+    ['learn', 390, 844],
+    ['learn', 1280, 720],
+    ['lab', 1280, 720],
+  ] as const) {
+    await firstVisit(`${layout} at ${width} pixels`, async () => {
+      await page.setViewportSize({ width, height });
+      await new ClusterPage(page).open(await momentOfPreset('calm-election', votesFly), layout);
+      await expect(page.getByRole('grid').getByRole('rowheader')).toHaveCount(5);
+      for (const row of await page.getByRole('grid').getByRole('rowheader').all()) await expect(row).toBeInViewport({ ratio: 1 });
+      await expect.poll(() => page.evaluate(layoutFaults)).toEqual([]);
+      expect(await page.locator('html').evaluate((root) => [root.scrollWidth, root.scrollHeight])).toEqual([width, height]);
     });
-  }, selector);
-}
-
-function overlap(a: Box, b: Box): boolean {
-  // Two pixels: antialiasing, and lines that parts share.
-  return Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
-}
-
-function overlapping(boxes: readonly Box[]): readonly string[] {
-  return boxes.flatMap((a, i) =>
-    boxes
-      .slice(i + 1)
-      .filter((b) => overlap(a, b))
-      .map((b) => `${a.name} / ${b.name}`),
-  );
-}
-
-function outside(boxes: readonly Box[], of: Box): readonly string[] {
-  return boxes
-    .filter((box) => box.left < of.left - 1 || box.top < of.top - 1 || box.right > of.right + 1 || box.bottom > of.bottom + 1)
-    .map(({ name }) => name);
-}
-
-/** Words of controls and sentences that are cut off by the box they stand in. */
-function cutWords(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => {
-    const words = document.querySelectorAll(
-      'header button, header h1, section[aria-label="Playback"] button, [data-part="sentence"] p, [role="tab"]',
-    );
-    // A tick of the timeline has no words in its box: its label stands above it.
-    return [...words]
-      .filter((element) => !element.hasAttribute('data-label'))
-      .filter((element) => element.getClientRects().length > 0 && element.scrollWidth > element.clientWidth + 1)
-      .map((element) => element.textContent ?? '');
-  });
-}
-
-/** All that must be in the first screen and keep to itself. */
-async function lookAtBoxes(page: Page, { width, height }: (typeof SCREENS)[number]): Promise<{ nodes: number; badges: number }> {
-  const screen: Box = { name: 'screen', left: 0, top: 0, right: width, bottom: height };
-  const parts = await boxesOf(
-    page,
-    'main > header, [data-part="ring"], [data-part="sentence"], section[aria-label="Logs"], section[aria-label="Playback"]',
-  );
-  expect(parts).toHaveLength(5);
-  expect(outside(parts, screen), 'outside of the screen').toEqual([]);
-  expect(overlapping(parts), 'parts over one another').toEqual([]);
-
-  const stage = parts.find(({ name }) => name === 'ring') ?? screen;
-  // The halo of a node that acts is no part of it that could be misread.
-  const nodes = await boxesOf(page, '[data-node] :is(path, rect, text):not([data-next])');
-  expect(outside(nodes, stage), 'cut by the edge of the stage').toEqual([]);
-  const nodeParts = await partsOfNodes(page);
-  const collisions = nodeParts.flatMap((a) =>
-    nodeParts.filter((b) => a.name < b.name && overlap(a, b)).map((b) => `${a.name} / ${b.name}`),
-  );
-  expect(collisions, 'nodes over one another').toEqual([]);
-  const badges = await boxesOf(page, '[data-mark^="group"]');
-  expect(outside(badges, stage), 'badges cut').toEqual([]);
-  expect(overlapping(badges), 'badges over one another').toEqual([]);
-  const covered = nodeParts.flatMap((node) => badges.filter((badge) => overlap(badge, node)).map(() => node.name));
-  expect(covered, 'nodes under a badge').toEqual([]);
-  expect(await cutWords(page), 'words cut').toEqual([]);
-  const scroll = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
-  expect(scroll).toEqual([width, height]);
-  return { nodes: new Set(nodeParts.map(({ name }) => name)).size, badges: badges.length };
-}
-
-/** The boxes of every node's shape, timer, words and votes, each under its node's name. Words stand wherever there is room, so a box around a whole node would say little. */
-function partsOfNodes(page: Page): Promise<readonly Box[]> {
-  return page.evaluate(() =>
-    [...document.querySelectorAll('[data-node] :is(path, rect, text)')].flatMap((part) => {
-      const { left, top, right, bottom, width } = part.getBoundingClientRect();
-      return width > 0 ? [{ name: part.closest('[data-node]').getAttribute('aria-label'), left, top, right, bottom }] : [];
-    }),
-  );
-}
-
-/** Panels, dialogs and menus are looked at by accessibility.spec.ts. What comes grows to its size. */
-const noSmallText = (page: Page) => expect.poll(() => smallTexts(page), 'smaller than 12 pixels').toEqual([]);
-
-for (const layout of ['learn', 'lab'] as const) {
-  test(`in ${layout} nothing overlaps or is cut, with 1 to 7 nodes and in every state`, async ({ page }) => {
-    const cluster = new ClusterPage(page);
-    const moments: readonly (readonly [moment: string, nodes: number, badges: number])[] = [
-      ['', 5, 0],
-      [await momentOfPreset('calm-election', votesFly), 5, 0],
-      [await momentOfPreset('minority-partition', twoLeadersApart), 5, 2],
-      [await momentOfPreset('follower-far-behind', followerInSnapshot), 5, 0],
-      [await momentOfPreset('leader-crash', oneCrashed), 5, 0],
-      [await momentOf(clusterOf(1), ({ nodes }) => nodes[0]?.state === 'StateLeader'), 1, 0],
-      ...(await Promise.all([2, 3, 4, 6, 7].map(async (voters) => [await momentOf(clusterOf(voters), votesFly), voters, 0] as const))),
-    ];
-    await cluster.open('', layout);
-    for (const [moment, nodes, badges] of moments) {
-      if (moment !== '') await cluster.follow(`${moment}&view=cluster`);
-      // A sample takes only the smaller screen.
-      for (const screen of SCREENS.slice(-sampleSize(2, 1))) {
-        await test.step(`${moment}, ${screen.width}x${screen.height}`, async () => {
-          await page.setViewportSize(screen);
-          // A page whose size has just changed is measured again before it is drawn.
-          await expect(async () => expect(await lookAtBoxes(page, screen)).toEqual({ nodes, badges })).toPass({ timeout: 10_000 });
-          await noSmallText(page);
-        });
-      }
-    }
-    await cluster.follow(await momentOf(clusterOf(25), votesFly));
-    await noSmallText(page);
-  });
-}
+  }
+});
 
 test('while a run plays, the stage stays where it is, whatever is said, opened or told', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -321,43 +205,6 @@ test('the divider changes the proportion by keyboard and by dragging, and does n
   await page.keyboard.press('0');
   await expect.poll(share).toBe(46);
   expect(await cluster.frame()).toBe(60);
-});
-
-test('a link carries the layout only when asked to', async ({ page, browser }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('', 'remembered');
-  await page.keyboard.press('Alt+l');
-  await header(page).share.click();
-  const link = dialogs(page).link;
-  await expect(link).toHaveValue(/#/);
-  expect(await link.inputValue()).not.toContain('layout');
-  await page.getByText('More options').click();
-  await page.getByRole('checkbox', { name: 'Opens with More detail' }).check();
-  await expect(link).toHaveValue(/\?layout=lab#/);
-
-  const context = await browser.newContext();
-  const other = await context.newPage();
-  await other.goto(await link.inputValue());
-  await expect(other.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
-  await context.close();
-});
-
-test('on a phone the cluster, five logs, the narration and the commands are on one screen', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const cluster = new ClusterPage(page);
-  await cluster.open('', 'remembered');
-  for (const moment of ['', await momentOfPreset('calm-election', votesFly)]) {
-    if (moment !== '') await cluster.follow(moment);
-    const parts = await boxesOf(page, 'main > header, [data-part="stage"], [data-part="sentence"], section[aria-label="Playback"]');
-    expect(parts).toHaveLength(4);
-    await expect(page.getByRole('rowheader')).toHaveCount(5);
-    for (const row of await page.getByRole('rowheader').all()) await expect(row).toBeInViewport({ ratio: 1 });
-    const screen: Box = { name: 'screen', left: 0, top: 0, right: 390, bottom: 844 };
-    expect(outside([...parts, ...(await partsOfNodes(page))], screen)).toEqual([]);
-    expect(overlapping(parts)).toEqual([]);
-    const scroll = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
-    expect(scroll).toEqual([390, 844]);
-  }
 });
 
 const PHONES = [

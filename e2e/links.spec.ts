@@ -97,6 +97,7 @@ test('a link may open in a layout, at a panel and in a language, which is not re
   await cluster.open('#leader-crash?step=30', 'debug');
   await cluster.show('rules');
   await header(page).share.click();
+  await expect(dialogs(page).link, 'by default, the link has no layout').toHaveValue(/\/#leader-crash/);
   await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: /Opens with More detail and the space-time/ }).check();
   await page.getByRole('checkbox', { name: 'Opens with the Rules panel' }).check();

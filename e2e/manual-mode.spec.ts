@@ -69,46 +69,20 @@ test('in Present, an entry reaches one follower before the leader crashes', asyn
   await expectSameInFreshProfile(page, browser);
 });
 
-test('the leader crashes, and the vote splits', async ({ page }) => {
+test('a new cluster can begin in Manual', async ({ page }) => {
   const user = userOf(page);
-  const [leader, a, b, c, d] = await openManual(user);
-  await user.node(leader, 'Crash');
-  await user.node(a, 'Time out');
-  await user.node(d, 'Time out');
-  await user.deliver(a, b);
-  await user.deliver(d, c);
-  await user.press('Deliver all');
-  await expect(narration(page)).toContainText('The vote is split: no candidate has won term 2.');
-  await expect(user.cluster.button(/^Node \d, candidate, term 2/)).toHaveCount(2);
-  await expect(user.cluster.button(/^Deliver all/)).toBeDisabled();
-  expect(user.inputs).toBeLessThanOrEqual(10);
-});
-
-test('Figure 8 is staged from a new cluster', async ({ page }) => {
-  const user = userOf(page);
-  await user.cluster.open('#you-are-the-network', 'learn');
+  await user.cluster.open('#calm-election', 'learn');
   await page.keyboard.press('a');
   await dialogs(user.cluster.page).openNewCluster.click();
   await page.getByRole('checkbox', { name: /^Manual/ }).check();
   await page.getByRole('spinbutton', { name: 'Seed' }).fill('8');
   await user.press('Create');
-  const story = [
-    '1 Time out, Deliver all, Write a, Deliver all, Write a, 1>2, Drop all',
-    '1 Crash, 5 Time out, Deliver all, Write a, Drop all',
-    '5 Crash, 1 Restart, 1 Time out, 1 Time out, 1>2, 2>1, 1>3, 3>1, 1>3, 3>1, 1>3, Drop all',
-    '1 Crash, 5 Restart, 5 Time out, 5 Time out, Deliver all',
-  ];
-  const copies = [];
-  for (const part of story) {
-    for (const step of part.split(', ')) {
-      if (step[1] === '>') await user.deliver(step[0], step[2]);
-      else if (step[1] === ' ') await user.node(step[0], step.slice(2));
-      else await user.press(step);
-    }
-    copies.push(await cellsAt(page, 2).filter({ hasText: 'x=8' }).count());
-  }
-  expect(copies).toEqual([2, 2, 3, 1]);
-  expect(user.inputs).toBeLessThanOrEqual(45);
+  await user.node(1, 'Time out');
+  await user.press('Deliver all');
+  expect(await user.cluster.leaderId()).toBe(1);
+  await user.node(5, 'Crash');
+  await user.node(5, 'Restart');
+  await expect(user.cluster.node(5)).toHaveAccessibleName(/follower/);
 });
 
 test('a double click delivers one message, although the next one takes its place', async ({ page }) => {

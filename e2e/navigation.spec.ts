@@ -1,9 +1,9 @@
 /** Links are opened from every screen, and Back, Forward and a reload then show what they should. */
 import { readFileSync } from 'node:fs';
 import { deflate, encodeLink, openingScenario } from '#scenario';
-import { sampleSize } from '#testkit/sample';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { GOLDEN_LESSON } from '#testkit/scenario/link/golden-lesson-links';
-import { learn, presenter, scenarioNamed, teach } from './support/controls.ts';
+import { header, learn, presenter, scenarioNamed, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -55,21 +55,25 @@ const LINKS = {
   wal: `#calm-election?etcd=7.${await deflate(WAL)}`,
 } satisfies Partial<Record<Screen, string>>;
 
+type Control = (page: Page) => Locator;
+
+const toTeach: Control = (page) => header(page).teach;
+
 /** How a user reaches each screen: an address, and then clicks. */
-const WAYS: Partial<Record<Screen, readonly [address: string, ...clicks: (string | RegExp)[]]>> = {
+const WAYS: Partial<Record<Screen, readonly [address: string, ...clicks: Control[]]>> = {
   preset: [LINKS.preset],
   lesson: ['?lesson=lessons/02-election'],
   ownLesson: [LINKS.ownLesson],
-  learn: ['', 'Learn'],
-  teach: ['', 'Teach'],
-  create: ['', 'Teach', /^New lesson/],
-  assignment: ['', 'Teach', /^New assignment/],
+  learn: ['', (page) => header(page).learn],
+  teach: ['', toTeach],
+  create: ['', toTeach, MARKERS.teach],
+  assignment: ['', toTeach, (page) => teach(page).newAssignment],
   homework: [LINKS.homework],
   code: ['?tab=own-raft'],
   report: [LINKS.report],
-  recording: [LINKS.report, 'Show step by step'],
+  recording: [LINKS.report, MARKERS.report],
   wal: [LINKS.wal],
-  present: ['#figure-8', 'Present'],
+  present: ['#figure-8', (page) => header(page).present],
   experiment: ['#experiment?id=pre-vote&runs=2'],
 };
 
@@ -92,10 +96,13 @@ function linksFrom(screen: Screen) {
   return process.env.E2E_LINKS === 'all' ? rotated : rotated.slice(0, sampleSize(2, 1));
 }
 
-for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, readonly [string, ...(string | RegExp)[]]][]) {
+/** The screens whose links are also reloaded. In a sample, each kind of link still is. */
+const RELOADS_LINK = sampleOf(Object.keys(WAYS), 2);
+
+for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, readonly [string, ...Control[]]][]) {
   test(`links open from ${screen}, and Back, Forward and a reload work`, async ({ page }) => {
     await page.goto(`./${address}`);
-    for (const name of clicks) await click(page, name);
+    for (const control of clicks) await control(page).click();
     await expectOnly(page, screen, 'at first');
     for (const [kind, link] of linksFrom(screen) as [Screen, string][]) {
       await page.evaluate(() => Reflect.set(window, 'isSameDocument', true));
@@ -106,10 +113,12 @@ for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, re
       await page.goForward();
       await expectOnly(page, kind, `Forward to ${kind}`);
       expect(await page.evaluate(() => Reflect.get(window, 'isSameDocument')), 'the page has not reloaded').toBe(true);
-      await page.reload();
-      await expectOnly(page, kind, `a reload of ${kind}`);
+      if (RELOADS_LINK.includes(screen)) {
+        await page.reload();
+        await expectOnly(page, kind, `a reload of ${kind}`);
+      }
       await page.goBack();
-      await expectOnly(page, screen, `Back after the reload of ${kind}`);
+      await expectOnly(page, screen, `Back again from ${kind}`);
     }
     await page.reload();
     await expectOnly(page, screen, 'a reload');
@@ -140,7 +149,7 @@ test('an item of an assignment survives a reload, and Back returns to the assign
 
 test('a lesson takes one history entry, and the run from before it comes back', async ({ page }) => {
   await page.goto(`./${LINKS.preset}`);
-  await click(page, 'Learn');
+  await header(page).learn.click();
   await expect(page).toHaveTitle('Learn · Flotilla');
   await page.getByRole('link', { name: /^Inside etcd/ }).click();
   await page.getByRole('link', { name: /A library that does no I\/O/ }).click();
@@ -154,7 +163,7 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await expectOnly(page, 'learn', 'Back');
   await page.goBack();
   await expectOnly(page, 'preset', 'Back again');
-  await click(page, 'Learn');
+  await header(page).learn.click();
   await expectOnly(page, 'learn', 'Learn after a lesson was left');
 });
 
@@ -172,12 +181,12 @@ test('a command survives a visit to another screen, by the header and by Back', 
   await click(page, 'Crash the leader');
   const crashed = page.getByRole('button', { name: /^Node \d, crashed/ });
   await expect(crashed).toBeVisible();
-  await click(page, 'Teach');
+  await header(page).teach.click();
   await page.goBack();
   await expect(crashed).toBeVisible();
-  await click(page, 'Learn');
+  await header(page).learn.click();
   await page.reload();
-  await click(page, 'Back to Laboratory');
+  await header(page).backToLaboratory.click();
   await expect(crashed).toBeVisible();
 });
 

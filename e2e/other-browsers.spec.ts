@@ -24,7 +24,7 @@ function translate(page: Page): Promise<number> {
   });
 }
 
-for (const layout of sampleOf(['learn', 'lab', 'debug'] as const, 2)) {
+for (const layout of sampleOf(['debug', 'learn', 'lab'] as const, 3)) {
   test(`a translated page shows the same text as an untranslated one: ${layout}`, async ({ page, context }) => {
     const [translated, plain] = [new ClusterPage(page), new ClusterPage(await context.newPage())];
     for (const cluster of [translated, plain]) {

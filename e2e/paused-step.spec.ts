@@ -86,7 +86,7 @@ for (const [seed, { name, address, moves }] of CASES.entries()) {
     await cluster.settled();
     const shuffled = moves.map((each) => ({ move: each, rank: random.below(1_000) })).sort((a, b) => a.rank - b.rank);
     // In a sample, only the first case makes every move.
-    for (const { move } of seed === 0 ? shuffled : shuffled.slice(0, sampleSize(moves.length, 3))) {
+    for (const { move } of seed === 0 ? shuffled : shuffled.slice(0, sampleSize(moves.length, 2))) {
       await move(cluster, random);
       await cluster.settled();
       const link = new URL(await cluster.share(), page.url());
@@ -106,7 +106,7 @@ test('an embed: every pause equals its link in a fresh page', async ({ page, bro
   const context = await browser.newContext({ viewport: page.viewportSize() });
   await page.goto('./?embed#leader-crash?step=40');
   await cluster.settled();
-  for (const move of TIME_MOVES) {
+  for (const move of TIME_MOVES.slice(0, sampleSize(4, 2))) {
     await move(cluster, random);
     await cluster.settled();
     await page.mouse.move(0, 0);

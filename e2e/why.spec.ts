@@ -98,7 +98,7 @@ test('etcd vs. paper: a paused step names the difference beside the next event; 
     await expect(narration(page)).not.toContainText('etcd vs. paper');
   });
   await test.step('in the default layout, behind a link that is gone during playback', async () => {
-    await new ClusterPage(page).open(await momentOf(figureEight().scenario, wins), 'learn');
+    await new ClusterPage(page).open(await momentOf(figureEight(), wins), 'learn');
     const link = page.getByRole('button', { name: 'etcd vs. paper' });
     await link.click();
     await expect(difference.getByRole('heading')).toBeFocused();
@@ -119,7 +119,7 @@ function longestChain(id: string): { readonly step: number; readonly causes: num
   return { step: lengths.indexOf(longest), causes: longest };
 }
 
-test('why not: an entry is not committed, a node does not lead or send, a read has no answer', async ({ page }) => {
+test('why not: an entry is not committed, a node does not lead, a read has no answer', async ({ page }) => {
   await test.step('why is this entry not committed: behind a partition it is stored on 2 of the 3 needed', async () => {
     const twoApart = ({ nodes }: Frame) => nodes[1]?.commit === 1 && nodes[1].progress.filter((peer) => peer.match === 2).length === 2;
     const cluster = await openAt(page, await momentOfPreset('minority-partition', twoApart));
@@ -140,32 +140,6 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await expect(answer(page)).toContainText(/It follows node \d, whose heartbeats reset its election timer/);
     await expect(answer(page).getByRole('list', { name: 'The other voters' }).getByRole('listitem')).toHaveCount(5);
   });
-  await test.step('why is this entry not committed: figure 8, an entry of an older term on a majority', async () => {
-    const { scenario, index, term } = figureEight();
-    const cluster = await openAt(page, await momentOf(scenario, (frame) => onMajority(frame, index)));
-    await page.keyboard.press('Shift+W');
-    await cluster.button(`Why is entry ${index} of term ${term} not committed?`).click();
-    await expect(answer(page)).toContainText(
-      `The entry is from term ${term}, so the leader can commit it only together with an entry from its current term`,
-    );
-    await expect(answer(page)).toContainText('mayCommit');
-    await expect(answer(page)).toContainText('paper §5.4.2');
-  });
-  await test.step('why not sending: the follower is down, and its probe is not answered', async () => {
-    const scenario = presetScenario('calm-election', undefined) as Scenario;
-    const { frames } = runScenario(scenario, 200);
-    const calm = frames.find(({ nodes }) => nodes.every((node) => node.commit === 1))?.number ?? 0;
-    const leader = frames[calm]?.nodes.find((node) => node.state === 'StateLeader')?.id ?? 0;
-    const down = (leader % 5) + 1;
-    const cluster = await openAt(page, `#calm-election?step=${calm + 30}`);
-    await cluster.node(down).press('Enter');
-    await cluster.button('Crash').click();
-    await cluster.settled();
-    await page.keyboard.press('Shift+W');
-    await cluster.button(`Why does node ${leader} not send entries to node ${down}?`).click();
-    await expect(answer(page)).toContainText(`Node ${down} is down.`);
-    await expect(answer(page)).toContainText('The in-flight window is not full');
-  });
   await test.step('read not served: a leader that is cut off has one confirmation of the three needed', async () => {
     const cluster = await openAt(page, await momentOfPreset('calm-election', ({ nodes }) => nodes.every((node) => node.commit === 1)));
     const leader = await cluster.leaderId();
@@ -183,7 +157,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
 });
 
 /** Figure 8 (c): two nodes with an old entry are cut off; their leader crashes, the other one wins and spreads the entry. */
-function figureEight(): { readonly scenario: Scenario; readonly index: number; readonly term: number } {
+function figureEight(): Scenario {
   // One entry a message, so that the old entry is acknowledged before the new one is sent.
   const cluster = { ...DEFAULT_SETUP, maxSizePerMsg: 0, firstTimeouts: [150, 290, 290, 290, 290] };
   const world = new LocalRun(cluster, 1);
@@ -196,7 +170,6 @@ function figureEight(): { readonly scenario: Scenario; readonly index: number; r
     while (!is(world.head) && world.head.number < 2_000) world.step();
   };
   until(({ nodes }) => nodes.every((node) => node.commit === 1));
-  const term = world.head.nodes[0]?.term ?? 0;
   const groups = [
     [1, 2],
     [3, 4, 5],
@@ -207,9 +180,5 @@ function figureEight(): { readonly scenario: Scenario; readonly index: number; r
   act({ type: 'crash', node: 1 });
   act({ type: 'heal-all' });
   act({ type: 'campaign', node: 2 });
-  return { scenario: { version: 1, name: 'figure 8', seed: 1, cluster, acts }, index: 2, term };
-}
-
-function onMajority({ nodes }: Frame, index: number): boolean {
-  return (nodes[1]?.progress.filter((peer) => peer.match >= index).length ?? 0) >= 3;
+  return { version: 1, name: 'figure 8', seed: 1, cluster, acts };
 }

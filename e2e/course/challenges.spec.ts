@@ -137,7 +137,7 @@ const HINTS = {
 const EVERY_CONTROL = ['22-commit-by-hand', '23-overwrite-by-hand', '26-catch-up-by-snapshot', '11-replace-a-member'];
 const OTHERS = Object.keys(HINTS).filter((id) => !EVERY_CONTROL.includes(id));
 
-for (const id of [...EVERY_CONTROL, ...sampleOf(OTHERS, 3)]) {
+for (const id of [...EVERY_CONTROL, ...sampleOf(OTHERS, 6)]) {
   const [hint, follow] = HINTS[id];
   test(`${id} is solved by its hint, with the best known number of commands`, async ({ page }) => {
     const player = await playerOf(page, id);

@@ -20,7 +20,7 @@ async function expectDrawn(page) {
 test('every picture of a chapter is drawn, and fits a phone', async ({ page }) => {
   test.slow();
   await page.setViewportSize({ width: 390, height: 664 });
-  for (const [at, id] of sampleOf([...CHAPTERS.entries()], 3)) {
+  for (const [at, id] of sampleOf([...CHAPTERS.entries()], 5)) {
     await page.goto(`./#learn?chapter=${id}`);
     await expect(page.getByRole('heading', { name: new RegExp(`^${at + 1}\\. `) })).toBeVisible();
     await expectDrawn(page);
@@ -77,22 +77,12 @@ test('on a phone, an etcd figure shows its cluster and both watches', async ({ p
   await expect(figure.getByText('n3 watches from revision 4: too old', { exact: true })).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a picture opens both runs, and Back returns to it', async ({ page }) => {
-  await page.goto('./#learn?chapter=commit-rule');
-  await expectDrawn(page);
-  const picture = page.locator('[data-pair="commit-rule"]');
-  await picture.getByRole('link').click();
-  await expect(page.locator('[data-part="picture"] div[data-side="1"]').first()).toBeVisible();
-  await expect(page.getByRole('main')).toContainText('Leader completeness');
-  await new ClusterPage(page).settled();
-  await page.goBack();
-  await expect(picture).toBeInViewport();
-});
-
-for (const [width, height] of [
-  [1366, 768],
+const SIZES = [
   [390, 664],
-]) {
+  [1366, 768],
+];
+
+for (const [width, height] of sampleOf(SIZES, 2)) {
   test(`a picture opens its story or its run, and leads back to the picture after a reload, at ${width} pixels`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./#learn?chapter=clients');

@@ -1,12 +1,14 @@
 /** A lecturer gives the second lecture with only the keys of a clicker. */
 import { ruleById, scenesOfRule } from '#scenario';
+import { IS_WHOLE, sampleOf, sampleSize } from '#testkit/sample';
 import { presentOwnLecture } from '../support/own-lecture.ts';
 import { shownText } from '../support/shown-text.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
-const LAST_PART = 16;
+/** A sample ends after the first story. stories.test.ts checks which story follows each part. */
+const LAST_PART = sampleSize(16, 4);
 const STORY_AFTER_PART = { 3: 'consistency-check', 5: 'election-restriction', 8: 'no-op', 14: 'fsync' };
 
 const openPart = (page, part, unit = 'safety') => page.goto(`./#?screen=present&from=lecture&unit=${unit}&item=${part}`);
@@ -51,16 +53,11 @@ test('a demonstration ends with its story, and Page Up takes back one press too 
   await expect(partNumber(page, 15)).toBeVisible();
 });
 
-test('a question keeps the cluster in sight', async ({ page }) => {
-  await openPart(page, 12);
-  await expect(restartQuestion(page)).toBeVisible();
-  await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
-});
-
-test('a question keeps its plain wording after Present is left', async ({ page }) => {
+test('a question keeps the cluster in sight, and its plain wording after Present is left', async ({ page }) => {
   await openPart(page, 12);
   const question = restartQuestion(page);
   await expect(question).toBeVisible();
+  await expect(page.locator('[data-part="stage"] [data-node]').first()).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page).not.toHaveURL(/screen=present/);
   await expect(page.getByRole('button', { name: 'It has none yet' })).toBeVisible();
@@ -95,8 +92,8 @@ test('Page Down alone gives the lecture, and shows each of its rules on the way'
       await expect(partNumber(page, part)).toBeVisible();
     }
   }
-  expect(told).toEqual(STORY_AFTER_PART);
-  await expect(page.getByRole('heading', { name: 'Summary' })).toBeVisible();
+  expect(Object.entries(told)).toEqual(Object.entries(STORY_AFTER_PART).filter(([part]) => Number(part) < LAST_PART));
+  if (IS_WHOLE) await expect(page.getByRole('heading', { name: 'Summary' })).toBeVisible();
 });
 
 test('a lecturer skips one story or all the others, also after a reload', async ({ page }) => {
@@ -237,7 +234,7 @@ for (const [unit, parts] of Object.entries({
   practice: [1, 3, 5, 10],
 })) {
   test(`the text of the lecture on ${unit} stays legible beside its pictures`, async ({ page }) => {
-    for (const part of parts) {
+    for (const part of sampleOf(parts, 2)) {
       await openPart(page, part, unit);
       await expect(partNumber(page, part)).toBeVisible();
       await expect(page.locator('[data-picture]').first()).toBeVisible();

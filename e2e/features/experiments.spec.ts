@@ -1,7 +1,7 @@
 /** Experiments: from the Tools menu to a single run and back, and from a link to the same numbers as the command. */
 import { readFileSync } from 'node:fs';
 import { expectNoViolation } from '../support/axe.ts';
-import { scenarioNamed } from '../support/controls.ts';
+import { header, scenarioNamed } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -11,7 +11,7 @@ const click = (page: Page, name: string) => page.getByRole('button', { name, exa
 
 test('a question becomes a plot, a point opens its run, and edits survive Back and a reload, and are kept in Teach', async ({ page }) => {
   await page.goto('./#leader-crash');
-  await click(page, 'Tools');
+  await header(page).tools.click();
   await click(page, 'Run many times');
   await page.getByRole('radio', { name: 'The first election' }).check();
   await page.getByRole('combobox', { name: 'Compare' }).selectOption('Cluster size');

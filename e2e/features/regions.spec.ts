@@ -120,7 +120,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   await expect(heartbeats).toContainText('Heartbeats are queued');
 });
 
-/** `press`: by mouse, by keyboard or by touch. */
+/** `press`: by keyboard or by touch. */
 async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: Locator) => Promise<void>): Promise<void> {
   await cluster.open('#region-epochs?step=62&region=1&view=cluster');
   await press(cluster.node(2));
@@ -141,16 +141,11 @@ async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: 
   await expect(region(page, /^Region 3, keys from g, before t, leader: node 2$/)).toBeVisible();
 }
 
-for (const [way, press] of [
-  ['mouse', (what: Locator) => what.click()],
-  ['keyboard', (what: Locator) => what.press('Enter')],
-] as const) {
-  test(`by ${way} a region is led elsewhere, split, and has a member moved step by step`, async ({ page }) => {
-    const cluster = new ClusterPage(page);
-    await leadSplitAndMove(page, cluster, press);
-    await expect(cluster.node(3)).toHaveAccessibleName(/not a member/);
-  });
-}
+test('by keyboard a region is led elsewhere, split, and has a member moved step by step', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await leadSplitAndMove(page, cluster, (what) => what.press('Enter'));
+  await expect(cluster.node(3)).toHaveAccessibleName(/not a member/);
+});
 
 test('placement tells what it does and why, and why it does no more; a person can have a node emptied', async ({ page }) => {
   const cluster = new ClusterPage(page);

@@ -161,10 +161,12 @@ for (const viewport of [{ width: 1280, height: 720 }, PHONE]) {
   });
 }
 
-for (const viewport of [
-  { width: 1280, height: 720 },
+const PROJECTORS = [
   { width: 1024, height: 768 },
-]) {
+  { width: 1280, height: 720 },
+];
+
+for (const viewport of sampleOf(PROJECTORS, 2)) {
   for (const [subject, name, fact] of [
     ['message', /^AppendEntries from node 4 to node 1/, 'prevLogIndex'],
     ['node', /^Node 1, /, 'Term'],
@@ -234,7 +236,7 @@ test.describe('on a phone', () => {
     expect((await page.locator('[data-part="board"]').boundingBox()).height).toBeGreaterThan(200);
   });
 
-  for (const width of [390, 360]) {
+  for (const width of sampleOf([360, 390], 2)) {
     test(`${width} pixels wide, More has Manual, and the row then has Deliver all`, async ({ page }) => {
       await page.setViewportSize({ ...PHONE, width });
       const cluster = new ClusterPage(page);

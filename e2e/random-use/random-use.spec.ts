@@ -1,7 +1,7 @@
 /**
  * Seeded random use of the built page, with real workers. The page must keep answering, throw nothing, and share the run that it shows.
  * Where use begins in a comparison or at a rule, Undo followed by Redo must also restore the same page.
- * FLOTILLA_SEED is the first seed; further seeds follow until E2E_RANDOM_MINUTES have passed. With 0 minutes, only that seed runs.
+ * FLOTILLA_SEED is the first seed; a fixed number follow, or as many as fit in E2E_RANDOM_MINUTES. With 0 minutes, only that seed runs.
  */
 import { readdirSync } from 'node:fs';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright/test';
@@ -16,7 +16,8 @@ import { RandomUser, WINDOWS } from './user.ts';
 import { watchForFreeze } from './watchdog.ts';
 
 const FIRST_SEED = numberFrom('FLOTILLA_SEED', 1);
-const MINUTES = numberFrom('E2E_RANDOM_MINUTES', sampleSize(3, 0.75));
+const MINUTES = numberFrom('E2E_RANDOM_MINUTES', 0);
+const MIN_SEEDS = process.env.E2E_RANDOM_MINUTES === undefined ? sampleSize(10, 2) : 1;
 const ACTIONS_PER_SEED = 50;
 
 function numberFrom(variable: string, fallback: number): number {
@@ -127,7 +128,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
 test.use({ screenshot: 'off' });
 
 test('random use never freezes the page, throws an error or shares another run', { tag: '@ci' }, async ({ browser, page, baseURL }) => {
-  test.setTimeout((MINUTES + 10) * 60_000);
+  test.setTimeout((MINUTES + MIN_SEEDS + 10) * 60_000);
   const deadline = performance.now() + MINUTES * 60_000;
   const shortcuts = await readShortcuts(page);
   expect(shortcuts.map(({ label }) => label)).toEqual(
@@ -140,7 +141,7 @@ test('random use never freezes the page, throws an error or shares another run',
     const outcome = await playSeed(browser, options, FIRST_SEED + outcomes.length, shortcuts);
     if (outcome.failure !== undefined) console.log(`${outcome.failure}\n`);
     outcomes.push(outcome);
-  } while (performance.now() < deadline);
+  } while (outcomes.length < MIN_SEEDS || performance.now() < deadline);
   const links = outcomes.filter(({ isLinkCompared }) => isLinkCompared).length;
   const redos = outcomes.reduce((sum, { comparedRedos = 0 }) => sum + comparedRedos, 0);
   console.log(

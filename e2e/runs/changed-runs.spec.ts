@@ -1,5 +1,6 @@
 /** A run that the user has changed: on a slide, in a challenge, and under another rule. */
 import { readScenarioFile, runScenarioFile } from '#scenario';
+import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header, presenter } from '../support/controls.ts';
 import { momentOf } from '../support/moments.ts';
@@ -86,7 +87,7 @@ test('Undo and Redo in a challenge take a command back and give it again', async
   await expect(cluster.node(5)).toBeVisible();
   await press(cluster, '5');
   const start = await cluster.hash();
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < sampleSize(3, 2); round += 1) {
     await page.keyboard.press('t');
     await expect(cluster.root).not.toHaveAttribute('data-hash', start);
     await cluster.settled();

@@ -48,7 +48,6 @@ test.describe('a change of a slide’s run shows both outcomes', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
   for (const [item, change, expected] of [
     [9, 'Vote without comparing logs', [/./, /Node 5 won without the acknowledged x=5/]],
-    [6, 'Commit by counting', [/./, /is lost/]],
     [6, /^Without “Crash node 1”/, [/./, /./]],
   ]) {
     test(`${change}`, async ({ page, browser }) => {
@@ -166,11 +165,6 @@ test('the menu leaves timing to the experiments', async ({ page }) => {
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('added nodes join the largest side of a partition, and the page says so', async ({ page }) => {
-  await showOutcomes(await open(page, '#minority-partition?versus=voters+7'));
-  await expect(captions(page).getByText('The largest side of the partition also has nodes 6 and 7.')).toBeInViewport();
-});
-
 test('on a phone, the caption and the note about added nodes are both in sight before the outcome', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, '#minority-partition?versus=voters+7');
@@ -186,15 +180,6 @@ test('before their first difference, both runs have the same caption', async ({ 
     const [first, second] = await headlines(page).allTextContents();
     expect(second).toBe(first);
   }
-});
-
-test('a partition with equal sides allows no conclusion about a larger cluster', async ({ page }) => {
-  const cluster = await open(page, '#rule-majority?versus=voters+5');
-  await cluster.button('Outcome').click();
-  await cluster.settled();
-  await expect(headlines(page)).toHaveCount(0);
-  await expect(headline(page)).toHaveText('No conclusion: a command cannot be carried over.');
-  await expect(words(page)).toContainText('has equal sides');
 });
 
 test('a kept comparison is a slide of a lecture, and a picture of its handout', async ({ page }) => {

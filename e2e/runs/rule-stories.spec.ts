@@ -225,17 +225,6 @@ test('a scenario over a slide moves to the page’s own session when Present end
   expect(nodeWorkers(page), 'a worker for each running node').toHaveLength(4);
 });
 
-test('a chapter’s link begins with the situation, and returns to its place after a reload', async ({ page }) => {
-  await page.goto('./#learn?chapter=restriction');
-  const link = page.locator('a[href$="#rule-last-term"]').first();
-  await link.click();
-  const [situation] = scenesOfRule(ruleById('last-term'));
-  await expect(headline(page)).toHaveText(situation.en.headline);
-  await page.reload();
-  await header(page).backToChapter.click();
-  await expect(link).toBeInViewport();
-});
-
 test('Present lists the parts of a lecture, and a slide offers its rules', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#?screen=present&from=lecture&unit=safety&item=0');

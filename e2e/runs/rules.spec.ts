@@ -1,7 +1,6 @@
-/** "Why is this rule needed?": the list, and each rule at its harm. */
+/** "Why is this rule needed?": the ways to a rule, and from it. scenes/rules.spec.ts walks their scenes. */
 import { readFileSync } from 'node:fs';
 import { RULE_CATALOGUE, ruleAddress } from '#scenario';
-import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { dialogs, header, presenter, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
@@ -10,40 +9,6 @@ test.use({ reducedMotion: 'reduce' });
 
 const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
 const harmedSide = (page) => page.locator('[data-part="picture"] div[data-side="1"]');
-
-const LOST = { marks: '[data-lost]', count: 1 };
-const LEADERS = { marks: '[data-mark="node"][data-role="leader"][data-violating="true"]', count: 2 };
-const STALE = { marks: '[data-mark="client"][data-state="stale"]', count: 1 };
-
-/** The harm's own marks, by the words of the consequence. Delay and waste show at the subject's node. */
-function marksOf({ en: { consequence }, pair: { subject } }) {
-  if (/is lost|overwrit|deletes/.test(consequence)) return LOST;
-  if (/two leaders/.test(consequence)) return LEADERS;
-  return /a read/.test(consequence) ? STALE : { marks: `[data-mark="node"][data-node="${subject.node || 1}"]`, count: 1 };
-}
-
-// Each size starts its sample at another rule.
-for (const [width, height, rules] of [
-  [1280, 720, RULE_CATALOGUE],
-  [390, 664, RULE_CATALOGUE.toReversed()],
-]) {
-  test(`at ${width}x${height}, every rule opens with its harm in sight`, async ({ page }) => {
-    test.slow();
-    await page.setViewportSize({ width, height });
-    for (const rule of sampleOf(rules, 3)) {
-      // Only the first address loads the page.
-      await page.goto(`./${ruleAddress(rule)}`);
-      await expect(page, rule.id).toHaveURL(new RegExp(`#rule-${rule.id}\\?.*step=${rule.pair.harm[0]}\\b`));
-      const { marks, count } = marksOf(rule);
-      const parts = [
-        page.getByRole('heading', { name: rule.en.consequence }),
-        page.getByRole('heading', { name: rule.en.results[1] }),
-        ...Array.from({ length: count }, (_, position) => harmedSide(page).locator(marks).nth(position)),
-      ];
-      for (const part of parts) await expect(part, rule.id).toBeInViewport({ ratio: 0.95 });
-    }
-  });
-}
 
 test('from a slide, two inputs open a rule, which can be kept and left', async ({ page }) => {
   const cluster = new ClusterPage(page);
@@ -94,7 +59,7 @@ test('a rule is found by Ctrl+K, and opens from its shared link and in an embed'
     await page.goto('about:blank');
     await page.goto(address);
     await expect(headline(page), address).toHaveText(TWO_LEADERS);
-    await expect(harmedSide(page).locator(LEADERS.marks), address).toHaveCount(LEADERS.count);
+    await expect(harmedSide(page).locator('[data-mark="node"][data-role="leader"][data-violating="true"]'), address).toHaveCount(2);
   }
 });
 

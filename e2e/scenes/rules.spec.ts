@@ -53,6 +53,28 @@ async function faultsOf(page: Page, { en: { headline, detail, captions = [] } }:
   return [...cut, ...(await page.evaluate(hiddenSubjects, subjects)), ...(await page.evaluate(layoutFaults))];
 }
 
+const LOST = { marks: '[data-lost]', count: 1 };
+const LEADERS = { marks: '[data-mark="node"][data-role="leader"][data-violating="true"]', count: 2 };
+const STALE = { marks: '[data-mark="client"][data-state="stale"]', count: 1 };
+
+/** The harm's own marks, by the words of the consequence. Delay and waste show at the subject's node. */
+function marksOf({ en: { consequence }, pair: { subject } }) {
+  if (/is lost|overwrit|deletes/.test(consequence)) return LOST;
+  if (/two leaders/.test(consequence)) return LEADERS;
+  return /a read/.test(consequence) ? STALE : { marks: `[data-mark="node"][data-node="${subject.node || 1}"]`, count: 1 };
+}
+
+async function expectHarmInSight(page: Page, rule: CatalogueRule): Promise<void> {
+  await expect(page).toHaveURL(new RegExp(`#rule-${rule.id}\\?.*step=${rule.pair.harm[0]}\\b`));
+  const { marks, count } = marksOf(rule);
+  const parts = [
+    page.getByRole('heading', { name: rule.en.consequence }),
+    page.getByRole('heading', { name: rule.en.results[1] }),
+    ...Array.from({ length: count }, (_, position) => page.locator('div[data-side="1"]').locator(marks).nth(position)),
+  ];
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.95 });
+}
+
 for (const screen of SAMPLE.keys()) {
   test.describe(screen.name, () => {
     test.use({ viewport: screen.viewport, reducedMotion: 'reduce', hasTouch: screen === PHONE || screen === SIDEWAYS_PHONE });
@@ -60,6 +82,7 @@ for (const screen of SAMPLE.keys()) {
       test(`${rule.id}: every scene shows what it names, and nothing is covered or clipped`, async ({ page }) => {
         const cluster = new ClusterPage(page);
         await cluster.open(ruleAddress(rule), 'learn');
+        if (screen !== SIDEWAYS_PHONE) await expectHarmInSight(page, rule);
         if (screen.host === 'present') {
           await page.keyboard.press('p');
           await expect(page.locator('[data-ink] [data-part="stage"]')).toBeVisible();

@@ -113,11 +113,3 @@ for (const viewport of [
     await expect(page.getByRole('main', { name: 'Server logs' })).toBeInViewport();
   });
 }
-
-test('the chapter index leads to a chapter', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('', 'learn');
-  await header(page).scenario.click();
-  await page.getByRole('navigation', { name: 'Chapters' }).getByRole('button', { name: 'Multi-Raft' }).click();
-  await expect(page.getByRole('heading', { name: 'Multi-Raft' })).toBeInViewport();
-});

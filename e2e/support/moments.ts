@@ -3,7 +3,7 @@ import { encodeLink, type PRESETS, presetScenario, type Scenario } from '#scenar
 import { DEFAULT_SETUP, type Frame } from '#sim';
 import { firstStepWhere } from '#testkit/scenario/moments';
 
-export { followerInSnapshot, oneCrashed, twoLeadersApart, votesFly } from '#testkit/scenario/moments';
+export { oneCrashed, twoLeadersApart, votesFly } from '#testkit/scenario/moments';
 
 /** The first frame at which `is` holds, as the fragment of a link to it. */
 export async function momentOf(scenario: Scenario, is: (frame: Frame) => boolean): Promise<string> {

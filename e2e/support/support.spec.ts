@@ -91,7 +91,7 @@ test('an error is noticed in a worker, a frame, a second tab, another context an
   const sources = {
     rejection: (message) => page.evaluate((text) => void Promise.reject(new Error(text)), message),
     worker: (message) => page.evaluate((code) => void new Worker(URL.createObjectURL(new Blob([code]))), throwLater(message)),
-    attribute: (message) =>
+    svg: (message) =>
       page.evaluate((text) => document.createElementNS('http://www.w3.org/2000/svg', 'rect').setAttribute('width', text), message),
     frame: (message) => page.frames()[1].evaluate(throwLater(message)),
     tab: async (message) => (await page.context().newPage()).evaluate(throwLater(message)),

@@ -24,11 +24,6 @@ export function twoLeadersApart({ links, nodes }: Frame): boolean {
   return links.some((link) => link.cut) && nodes.filter((node) => node.state === 'StateLeader').length > 1;
 }
 
-/** A leader waits for a follower to take a snapshot. */
-export function followerInSnapshot({ nodes }: Frame): boolean {
-  return nodes.some((node) => node.progress.some((progress) => progress.state === 'StateSnapshot'));
-}
-
 export function oneCrashed({ nodes }: Frame): boolean {
   return nodes.some((node) => node.health === 'down' && node.incarnation > 0) && nodes.some((node) => node.state === 'StateLeader');
 }
