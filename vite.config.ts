@@ -15,7 +15,6 @@ import { thirdParty } from './scripts/build/third-party.ts';
 import { versionTag } from './scripts/build/version.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { windowlessOptions } from './scripts/testing/find-browser.mjs';
-import { longUnitFiles } from './scripts/testing/long-tests.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
@@ -122,11 +121,7 @@ export default defineConfig({
           environment: 'node',
           include: process.env.FLOTILLA_SLOW ? [...SLOW_TESTS] : ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
           // Vitest does not pass its --exclude option on to projects, so the quick tier sets a variable.
-          exclude: [
-            '**/*.browser.test.ts',
-            ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : []),
-            ...(process.env.FLOTILLA_SLOW === 'without-long' ? longUnitFiles() : []),
-          ],
+          exclude: ['**/*.browser.test.ts', ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : [])],
           setupFiles: ['scripts/testing/default-seed.ts', 'scripts/testing/own-imports.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.

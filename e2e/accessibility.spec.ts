@@ -30,7 +30,7 @@ function axeAndTextSize(): Look {
   };
 }
 
-test('axe finds nothing to complain about on the stage', { tag: '@ci' }, async ({ page }) => {
+test('axe finds nothing to complain about on the stage', async ({ page }) => {
   await lookAtTheStage(page, EN, axeIn(['dark', 'high contrast', 'high contrast, dark']));
 });
 
@@ -78,7 +78,7 @@ test('axe finds nothing to complain about on any screen, and no text is too smal
   }
 });
 
-test('elect, propose, partition, heal, share: by keyboard alone', { tag: '@ci' }, async ({ page }) => {
+test('elect, propose, partition, heal, share: by keyboard alone', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
 

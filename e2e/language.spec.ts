@@ -34,7 +34,7 @@ async function expectChinese(page: Page): Promise<void> {
 test.describe('a browser that prefers Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
-  test('elects, proposes, partitions, heals and shares', { tag: '@ci' }, async ({ page }) => {
+  test('elects, proposes, partitions, heals and shares', async ({ page }) => {
     const cluster = new ChinesePage(page);
     await cluster.open();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');

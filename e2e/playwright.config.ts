@@ -1,7 +1,6 @@
 /** Journeys in a real browser, on the built product. `npm test` builds it first; `npx playwright test -c e2e` alone needs dist/. */
 import { defineConfig } from 'playwright/test';
 import { launchOptions, shortLived, windowlessOptions } from '../scripts/testing/find-browser.mjs';
-import { longTestPatterns } from '../scripts/testing/long-tests.mjs';
 import './support/scenario-text.mjs';
 
 /** The server takes the first free port from this one on. */
@@ -9,9 +8,6 @@ const FIRST_PORT = Number(process.env.E2E_PORT ?? 8_091);
 
 /** In the tags of a journey that opens a window beside the first, or looks at where the pointer is. */
 const WINDOWS = /@windows/;
-
-/** `npm test -- --ci` sets the variable. */
-const LEFT_OUT = process.env.E2E_WITHOUT_LONG ? longTestPatterns() : [];
 
 export default defineConfig({
   testDir: '.',
@@ -41,10 +37,10 @@ export default defineConfig({
   projects: [
     {
       name: 'chromium',
-      grepInvert: [WINDOWS, ...LEFT_OUT],
+      grepInvert: WINDOWS,
       use: { browserName: 'chromium', launchOptions: shortLived(windowlessOptions()) },
     },
-    { name: 'windows', grep: WINDOWS, grepInvert: LEFT_OUT, use: { browserName: 'chromium', launchOptions: shortLived(launchOptions()) } },
+    { name: 'windows', grep: WINDOWS, use: { browserName: 'chromium', launchOptions: shortLived(launchOptions()) } },
   ],
   webServer: {
     command: `node ../scripts/start.mjs --no-open --no-build --port=${FIRST_PORT}`,

@@ -8,7 +8,6 @@ import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:f
 import { relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { TIMES_FILE } from './testing/long-tests.mjs';
 import { measureMachine } from './testing/machine.mjs';
 import { LIMIT, SLOW_TESTS, unlistedSlowFiles, updateSlowTests } from './testing/slow-tests.mjs';
 import { STAGES, selectStages } from './testing/stages.mjs';
@@ -30,8 +29,8 @@ Without options it runs a selection: check, the fast unit tests, the build, and 
 If no browser is found, runs the other stages and then installs Chromium; on a terminal it asks first.
 
 Options:
-  --all              run every test, with the chaos campaigns at ten times their size, as before a release
-  --ci               run every test except the long ones in scripts/testing/long-tests.txt, as .ci/run does
+  --all              run every test with all its inputs, as before a release
+  --ci               run every test, with a fixed sample where a check repeats over many inputs, as .ci/run does
   --folder PATH      run every test in a folder of src, scripts or e2e
   --only STAGE       run every test of one stage (unit includes slow; e2e builds first)
   --shard I/N        run the I-th of N parts of every test; N is at most ${MAX_SHARDS}
@@ -80,8 +79,7 @@ function readOptions() {
     throw new Error('--ci cannot be combined with --all, --folder, --only, --quick or --shard.');
   if (values.folder !== undefined && isNarrowed) throw new Error('--folder cannot be combined with --only, --quick or --shard.');
   const folder = values.folder === undefined ? undefined : testFolder(values.folder);
-  const runsEveryTest = isUnfiltered && !isNarrowed && !values.ci && folder === undefined;
-  return { ...values, folder, all, isUnfiltered, runsEveryTest };
+  return { ...values, folder, all, isUnfiltered };
 }
 
 /** Returns the folder as a path from the project's root. */
@@ -168,12 +166,6 @@ function reportSlowFiles(outcomes, workload, isUpdating) {
   console.log(unlisted.map(timeLine).join('\n'));
 }
 
-/** Stores the times from which long-tests.mjs updates its list. */
-function storeTimes(outcomes, workload) {
-  const outcomeOf = (stage) => outcomes.find(({ name }) => name === stage);
-  writeFileSync(TIMES_FILE, JSON.stringify({ workload, slowFiles: outcomeOf('slow').files, endToEndTests: outcomeOf('e2e').tests ?? [] }));
-}
-
 function summary(outcomes) {
   const total = (key) => outcomes.reduce((sum, outcome) => sum + outcome[key], 0);
   console.log('');
@@ -207,13 +199,11 @@ async function runStages(options) {
   }
   reportTimes(outcomes, machine.description);
   reportSlowFiles(outcomes, machine.workload, options['update-slow']);
-  // With --all, sampled tests take longer than they do in CI.
-  if (options.ci || (options.runsEveryTest && !options.all)) storeTimes(outcomes, machine.workload);
   console.log(`\nall stages: ${minutes(BEGAN)}`);
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');
   }
-  if (!options.isUnfiltered || options.ci) console.log('This was a selection. `npm test -- --all` runs every test.');
+  if (!options.isUnfiltered && !options.ci) console.log('This was a selection. `npm test -- --ci` runs every test.');
   process.exitCode = summary(outcomes) > 0 ? 1 : 0;
 }
 

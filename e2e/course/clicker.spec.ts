@@ -36,7 +36,7 @@ async function pageThroughStory(page, id) {
   }
 }
 
-test('a demonstration ends with its story, and Page Up takes back one press too many', { tag: '@ci' }, async ({ page }) => {
+test('a demonstration ends with its story, and Page Up takes back one press too many', async ({ page }) => {
   await openPart(page, 14);
   for (const scene of ['Written, but not yet safe', 'The power fails', 'First fsync, then the reply']) {
     await expect(page.getByText(scene).first()).toBeVisible();

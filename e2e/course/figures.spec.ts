@@ -171,7 +171,7 @@ test('the first challenge has no button that crashes the leader', async ({ page 
   await expect(page.locator('[data-act="crash"]')).toBeHidden();
 });
 
-test('a pair tells its story in place, and has one link', { tag: '@ci' }, async ({ page }) => {
+test('a pair tells its story in place, and has one link', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#learn?chapter=elections');

@@ -122,17 +122,15 @@ class Journey {
   }
 }
 
-const tagsOf = (engine: string): string[] => (engine === 'Firefox' ? ['@ci'] : []);
-
 for (const name of MISSING) {
-  test(`${name} runs the same scenarios`, { tag: tagsOf(name) }, () => {
+  test(`${name} runs the same scenarios`, () => {
     // biome-ignore lint/suspicious/noSkippedTests: the browser is optional, except Firefox in CI.
     test.skip(name !== 'Firefox' || !process.env.CI, `${name} is not installed; try npm test -- --install-engines.`);
     throw new Error('Firefox is not installed, and CI must test in it.');
   });
 }
 
-for (const engine of ENGINES) test.describe(engine.name, { tag: tagsOf(engine.name) }, () => journeys(engine));
+for (const engine of ENGINES) test.describe(engine.name, () => journeys(engine));
 
 function journeys(engine: Engine): void {
   let screen: Screen;

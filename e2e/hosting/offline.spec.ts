@@ -71,9 +71,10 @@ async function reloadOffline(page: Page, context: BrowserContext): Promise<Clust
   return cluster;
 }
 
-test('after one visit the page opens without a network, elects a leader on its workers and shows panels never opened before', {
-  tag: '@ci',
-}, async ({ page, context }) => {
+test('after one visit the page opens without a network, elects a leader on its workers and shows panels never opened before', async ({
+  page,
+  context,
+}) => {
   const cluster = await visitAndReloadOffline(page, context);
   const assets = readdirSync(join(DIST, 'assets')).filter((file) => !file.endsWith('.map'));
   expect(await storedFiles(page)).toEqual(expect.arrayContaining(assets.map((file) => `assets/${file}`)));

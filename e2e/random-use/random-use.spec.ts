@@ -127,7 +127,7 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
 // Playwright would take a picture of every page that closes, and wait for one of a frozen page.
 test.use({ screenshot: 'off' });
 
-test('random use never freezes the page, throws an error or shares another run', { tag: '@ci' }, async ({ browser, page, baseURL }) => {
+test('random use never freezes the page, throws an error or shares another run', async ({ browser, page, baseURL }) => {
   test.setTimeout((MINUTES + MIN_SEEDS + 10) * 60_000);
   const deadline = performance.now() + MINUTES * 60_000;
   const shortcuts = await readShortcuts(page);

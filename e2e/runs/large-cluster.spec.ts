@@ -11,7 +11,7 @@ async function openLargestCluster(page: Page): Promise<void> {
   await new ClusterPage(page).open(fragment, 'learn');
 }
 
-test('on a phone, a list selects any of 101 nodes', { tag: '@ci' }, async ({ page }) => {
+test('on a phone, a list selects any of 101 nodes', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openLargestCluster(page);
   const list = page.getByRole('combobox', { name: 'Select a node' });

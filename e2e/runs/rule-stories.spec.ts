@@ -96,7 +96,7 @@ test('another rule takes the place of a changed one, which stays in the browserâ
   await expect(cluster.root).toHaveAttribute('data-hash', work);
 });
 
-test('a scenario closes a rule, gets its workers, and outlasts Teach', { tag: '@ci' }, async ({ page }) => {
+test('a scenario closes a rule, gets its workers, and outlasts Teach', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   await openRule(page);
@@ -134,7 +134,7 @@ test('a file closes a rule, and keeps its scenes', async ({ page }) => {
   await expect(header(page).learn).toBeVisible();
 });
 
-test('an old entry of a rule does not replace later work', { tag: '@ci' }, async ({ page }) => {
+test('an old entry of a rule does not replace later work', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   await openRule(page);
@@ -159,7 +159,7 @@ test('a second rule returns to the run, also after an undone command in the firs
   await expect(page).toHaveURL(/#calm-election/);
 });
 
-test('each story of a slide begins with nothing to undo', { tag: '@ci' }, async ({ page }) => {
+test('each story of a slide begins with nothing to undo', async ({ page }) => {
   await presentOwnLecture(page, 1);
   const slide = page.getByRole('heading', { name: 'The election restriction' });
   await expect(slide).toBeVisible();
@@ -176,7 +176,7 @@ test('each story of a slide begins with nothing to undo', { tag: '@ci' }, async 
   await expect(headline(page)).toHaveText(second);
 });
 
-test('a tab of release 1.5.0 opens each run of its stack', { tag: '@ci' }, async ({ page }) => {
+test('a tab of release 1.5.0 opens each run of its stack', async ({ page }) => {
   const golden = new URL('../../src/session/keep/golden/stacked-rules-1.5.0.json', import.meta.url);
   const { hashes, entries, storage } = JSON.parse(readFileSync(golden, 'utf8'));
   await page.route('**/?stored', (route) => route.fulfill({ contentType: 'text/html', body: '<title>Empty</title>' }), { times: 1 });
@@ -265,7 +265,7 @@ test('a lecturer adds a rule as a part, whose link opens it within Present', asy
   await expect(link).toBeVisible();
 });
 
-test('Play stops at the question, Next plays on, and only the harm has verdicts', { tag: '@ci' }, async ({ page }) => {
+test('Play stops at the question, Next plays on, and only the harm has verdicts', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.setViewportSize({ width: 390, height: 664 });
   const cluster = new ClusterPage(page);

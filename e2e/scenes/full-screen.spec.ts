@@ -92,7 +92,7 @@ for (const hasKeyboardLock of [true, false]) {
   });
 }
 
-test('Firefox stays in full screen when progress is saved and when Esc closes a dialog', { tag: '@ci' }, async ({ baseURL }) => {
+test('Firefox stays in full screen when progress is saved and when Esc closes a dialog', async ({ baseURL }) => {
   const executablePath = findFirefox();
   // biome-ignore lint/suspicious/noSkippedTests: only where the programs are missing. CI installs them.
   test.skip([XVFB, OPENBOX, XDOTOOL, executablePath].includes(undefined), 'Needs Firefox, Xvfb, openbox and xdotool on PATH.');

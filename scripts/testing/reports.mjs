@@ -2,28 +2,12 @@
 
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
-/** Returns the tests of a suite that were not skipped, including those of nested suites. `groups` are the titles of the suites around them. */
-function testsOf({ specs = [], suites = [] }, groups = []) {
-  const own = specs
-    .filter(({ tests }) => tests.some(({ status }) => status !== 'skipped'))
-    .map(({ file, title, tags, tests }) => {
-      const millis = sum(tests.flatMap(({ results }) => results.map(({ duration }) => duration)));
-      const hasFailed = tests.some(({ status }) => status !== 'expected');
-      return { file, titles: [...groups, title], tags, millis, hasFailed };
-    });
-  return [...own, ...suites.flatMap((suite) => testsOf(suite, [...groups, suite.title].filter(Boolean)))];
-}
-
-/** Returns every test of a report as its file and titles, whether it ran or not. */
-export function listedTests({ specs = [], suites = [] }, titles = []) {
-  return [
-    ...specs.map(({ title }) => [...titles, title]),
-    ...suites.flatMap((suite) => listedTests(suite, [...titles, suite.title].filter(Boolean))),
-  ];
+function millisOf({ specs = [], suites = [] }) {
+  const results = specs.flatMap(({ tests }) => tests).flatMap((test) => test.results);
+  return sum([...results.map(({ duration }) => duration), ...suites.map(millisOf)]);
 }
 
 export function readPlaywright({ stats, suites }) {
-  const files = suites.map((suite) => ({ path: `e2e/${suite.file}`, millis: sum(testsOf(suite).map(({ millis }) => millis)) }));
-  const tests = suites.flatMap((suite) => testsOf(suite));
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped, files, tests };
+  const files = suites.map((suite) => ({ path: `e2e/${suite.file}`, millis: millisOf(suite) }));
+  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped, files };
 }

@@ -43,11 +43,6 @@ export const STAGES = [
 
 const withArguments = (stage, args) => ({ ...stage, command: [...stage.command, ...args] });
 
-function withoutLongTests(stage) {
-  if (stage.name === 'slow') return { ...stage, env: { ...stage.env, FLOTILLA_SLOW: 'without-long' } };
-  return stage.name === 'e2e' ? { ...stage, env: { E2E_WITHOUT_LONG: 'yes' } } : stage;
-}
-
 /** Returns the stages that have a test in a folder, each limited to it. `folder` is a path from the project's root. */
 function stagesOfFolder(folder) {
   const files = readdirSync(resolve(import.meta.dirname, '../..', folder), { recursive: true });
@@ -60,7 +55,7 @@ function stagesOfFolder(folder) {
 
 /** Returns the stages to run, each with its whole command. */
 export function selectStages({ quick, only, shard, ci, folder, isUnfiltered }) {
-  if (ci) return STAGES.map(withoutLongTests);
+  if (ci) return STAGES;
   if (folder !== undefined) return stagesOfFolder(folder);
   if (quick) return STAGES.filter(({ name }) => name === 'check' || name === 'unit');
   if (!isUnfiltered) return STAGES.filter(({ byDefault }) => byDefault).map((stage) => withArguments(stage, stage.byDefault));

@@ -25,10 +25,8 @@ test.each([
   expect(selected(options)).toEqual(stages);
 });
 
-test('only --ci leaves out the long tests', () => {
-  const shortened = (options) => selectStages(options).filter((stage) => /without.long/i.test(JSON.stringify(stage)));
-  expect(shortened({ ci: true }).map(({ name }) => name)).toEqual(['slow', 'e2e']);
-  expect(shortened({ isUnfiltered: true })).toEqual([]);
+test('--ci runs the same commands as --all', () => {
+  expect(selectStages({ ci: true })).toEqual(selectStages({ all: true, isUnfiltered: true }));
 });
 
 test('the GitHub workflow runs every shard', () => {

@@ -20,7 +20,6 @@ export default class Reporter {
     const files = modules.map((module) => ({
       path: module.relativeModuleId,
       millis: millisOf(module),
-      hasFailed: !module.ok(),
       isWhole: module.ok() && statesOf(module).every((state) => state === 'passed'),
     }));
     const report = { passed: count('passed'), failed: count('failed'), skipped: count('skipped', 'pending'), files };
