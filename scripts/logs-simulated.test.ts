@@ -11,7 +11,7 @@ import { readTexts } from './logs-recordings.testkit.ts';
 const ORIGIN = Date.parse('2010-01-01T00:00:00Z') * 1_000;
 const SECOND = 1_000_000;
 const THREE = '--initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380';
-const RUNS = Number(process.env.LOG_RUNS ?? sampleSize(100, 30));
+const RUNS = Number(process.env.LOG_RUNS ?? sampleSize(100, 15));
 
 function analyse({ run }: TestLab): Report {
   const { lines } = extendMemberLogs(undefined, (number) => run.frames[number] ?? expect.unreachable(), run.head.number);

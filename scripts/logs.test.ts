@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { EXTERNAL_VARIABLE, externalFolders } from '#recordings';
+import { sampleOf } from '#testkit/sample';
 import { compare, type Truth } from '../src/cli/logs-truth.ts';
 import {
   diagnose,
@@ -50,23 +51,21 @@ describe('logs of real clusters', () => {
     expect(wrong(read(files, truth), truth)).toEqual([]);
   });
 
-  test.each(whole.filter(({ files }) => files.length > 1))(
-    '$name: with one log left out it says which, and never that all is well',
-    ({ files, truth }) => {
-      for (const { name } of files) {
-        const run = runOf(
-          files.filter((file) => file.name !== name),
-          truth,
-        );
-        const codes = diagnose(run).map(({ code }) => code);
-        expect(codes).not.toContain('healthy-start');
-        // A member that was removed long before the others' logs end may be gone from the last list, but not from the logs.
-        expect(run.missing).toHaveLength(1);
-      }
-    },
-  );
+  const withSeveralLogs = whole.filter(({ files }) => files.length > 1);
+  test.each(sampleOf(withSeveralLogs, 3))('$name: with one log left out it says which, and never that all is well', ({ files, truth }) => {
+    for (const { name } of files) {
+      const run = runOf(
+        files.filter((file) => file.name !== name),
+        truth,
+      );
+      const codes = diagnose(run).map(({ code }) => code);
+      expect(codes).not.toContain('healthy-start');
+      // A member that was removed long before the others' logs end may be gone from the last list, but not from the logs.
+      expect(run.missing).toHaveLength(1);
+    }
+  });
 
-  test.each(plain)('$name: the same in every wrapper', ({ files, truth }) => {
+  test.each(sampleOf(plain, 6))('$name: the same in every wrapper', ({ files, truth }) => {
     // Nobody can know which of several time zones is the right one.
     const known = { ...truth, clockAheadSeconds: truth.clockAheadSeconds ?? {} };
     const isZap = files[0]?.text.includes('"msg":"') === true;

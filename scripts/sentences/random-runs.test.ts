@@ -5,7 +5,7 @@ import { outcomeAt } from '#view/step';
 import { randomRun } from '../../src/view/summary/random-run.testkit.ts';
 import { problemsOfComparison, problemsOfOutcome } from './verify.testkit.ts';
 
-const seeds = (count) => Array.from({ length: sampleSize(10 * count, count) }, (_, seed) => seed);
+const seeds = (count) => Array.from({ length: sampleSize(10 * count, count / 2) }, (_, seed) => seed);
 
 const CORE_RULES = ['M01', 'M04', 'M06', 'M07', 'M13'];
 const PAPER_RULES = ['vote-for-any-log', 'commit-any-term', 'vote-twice', 'always-truncate', 'check-index-only'];

@@ -89,7 +89,9 @@ describe('grading', () => {
 
   test('the report is the same on one thread and on three', () => {
     const file = fileWith('raft.js', LATE.replaceAll('this.env.persist();', ''));
-    const [one, three] = ['1', '3'].map((threads) => own(file, '--runs', '6', '--all-stages', '--json', '--threads', threads).out);
+    const [one, three] = ['1', '3'].map(
+      (threads) => own(file, '--runs', `${sampleSize(6, 3)}`, '--all-stages', '--json', '--threads', threads).out,
+    );
     expect(JSON.parse(one ?? '')).toMatchObject({ safeAndLive: false, stages: { length: 5 } });
     expect(three).toBe(one);
   }, 180_000);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { BREAK_IDS, BREAKS, isOfRegions, RULES, type RuleName } from '#raft';
 import { presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP } from '#sim';
+import { sampleOf } from '#testkit/sample';
 import { chaosRun } from './chaos.ts';
 import { CountedRun, REFUSING } from './tally.ts';
 
@@ -23,7 +24,7 @@ test.each([1, 2, 3, 4, 5, 6])('counting changes no frame of random scenario %i',
 /** The region rules are tested in view/rulebook/regions.test.ts. */
 const OF_ONE_CLUSTER = BREAK_IDS.filter((id) => !isOfRegions(id));
 
-test.each(OF_ONE_CLUSTER)('counting changes no frame where %s is broken, and only that rule can decide otherwise', (id) => {
+test.each(sampleOf(OF_ONE_CLUSTER, 3))('counting changes no frame where %s is broken, and only that rule can decide otherwise', (id) => {
   const scenario = randomScenario(7);
   const broken = { ...scenario, cluster: { ...scenario.cluster, brokenRules: [id] } };
   const plain = runScenario(broken, 400).last;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { deliverableFlights, entriesOf, LIMITS, LocalRun, leaderOf, NEW_CLUSTER } from './index.ts';
 import { finishManualCommand } from './run.testkit.ts';
@@ -38,7 +39,7 @@ function runUntil(run, holds, micros = 10_000_000) {
   return holds(run.head);
 }
 
-const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: sampleSize(50, 10) }, (_, i) => i + 1);
 
 describe.each(Object.entries(ALGORITHMS))('%s', (_, options) => {
   test('a timeout makes one candidate, whose requests wait', () => {
@@ -152,7 +153,7 @@ describe('random choices, faults and switches', () => {
 
   let runs = null;
   function forEachRun(check) {
-    runs ??= fc.sample(plans, 60).map(([setup, seed, choices]) => {
+    runs ??= fc.sample(plans, sampleSize(60, 20)).map(([setup, seed, choices]) => {
       const { run } = stage(setup, seed);
       for (const each of choices) {
         run.act(commandOf(each, run.head), run.head.time + each.pick * 100);

@@ -2,6 +2,7 @@
 import { type Arbitrary, array, assert as check, constantFrom, integer, oneof, property, record, subarray } from 'fast-check';
 import { expect, test } from 'vitest';
 import type { MessageType } from '#raft';
+import { sampleSize } from '#testkit/sample';
 import type { Command } from './command.ts';
 import type { Frame, NodeView } from './frame.ts';
 import { LocalRun } from './local-run.ts';
@@ -102,7 +103,7 @@ test('whatever is done to a cluster, the properties of Raft hold and no machine 
       expect(head.violations).toEqual([]);
       expect(head.nodes.map((view) => view.failure)).toEqual(head.nodes.map(() => undefined));
     }),
-    { numRuns: 400 },
+    { numRuns: sampleSize(400, 100) },
   );
 }, 120_000);
 
@@ -128,7 +129,7 @@ test('whatever happens to disks within the model, no property breaks, and a mach
       const codes = head.nodes.map((view) => view.failure?.code);
       expect(codes.filter((code) => code === 'assumption-broken' || code === 'snapshot-unreadable')).toEqual([]);
     }),
-    { numRuns: 400 },
+    { numRuns: sampleSize(400, 100) },
   );
 }, 120_000);
 
@@ -138,7 +139,7 @@ test('the same commands and the same seed give the same hashes', () => {
       const hashes = play(setup, seed, list).frames.map((frame) => frame.hash);
       expect(play(setup, seed, list).frames.map((frame) => frame.hash)).toEqual(hashes);
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(60, 15) },
   );
 }, 120_000);
 
@@ -201,6 +202,6 @@ test('ticks that are given only when they matter come to the same as ticks one b
       const [lazy, eager] = [false, true].map((eagerTicks) => happenings(playByArrivals(slow, seed, inOrder, eagerTicks), 690_000));
       expect(eager).toEqual(lazy);
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(60, 15) },
   );
 }, 120_000);

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampleSize } from '#testkit/sample';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { COURSE } from '../course/library.ts';
 import { questionsOf, runLesson } from '../course/own-lesson.ts';
 import { lessonPlayed } from '../course/played.testkit.ts';
@@ -165,7 +165,7 @@ test('no sequence of edits changes the run or the answer to a question', () => {
 });
 
 describe('a copy of a built-in file', () => {
-  test.each(COURSE)('$id plays as the original does, in Chinese too', ({ id, text }) => {
+  test.each(sampleOf(COURSE, 4))('$id plays as the original does, in Chinese too', ({ id, text }) => {
     const [copy, original] = [runOf(editableCopy(text, 'zh')), lessonPlayed(id, 'zh')];
     expect([copy.steps, copy.scenario.acts]).toEqual([original.steps, original.scenario.acts]);
     const { lesson, challenge, next, goal = '课', hint = '课', reached } = copy.file.course;
@@ -174,7 +174,7 @@ describe('a copy of a built-in file', () => {
     expect(texts.filter((each) => !/\p{Script=Han}|^PreVote$|^ReadIndex$/u.test(each))).toEqual([]);
   });
 
-  test.each(LESSONS)('$id takes a new scene without any other change', ({ id, text }) => {
+  test.each(sampleOf(LESSONS, 4))('$id takes a new scene without any other change', ({ id, text }) => {
     const { steps, scenario } = runOf(add(editableCopy(text, 'en'), at(20), { name: 'New', note: '' }));
     const withoutView = (list: typeof steps) => list.map(({ view = { name: 'cluster' }, ...step }) => ({ ...step, view }));
     expect(withoutView(steps.filter(({ name }) => name !== 'New'))).toEqual(withoutView(lessonPlayed(id).steps));

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
-import { sampleSize } from '#testkit/sample';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { BOOKMARKS_KEPT } from '../bookmark.ts';
 import { playedOnce } from '../played.testkit.ts';
 import { PRESETS, presetScenario } from '../presets/library.ts';
@@ -44,7 +44,7 @@ function comesBack(scenario: Scenario): void {
   expect(hashes(frames)).toEqual(wanted);
 }
 
-test.each(PRESETS.map(({ id }) => id))('%s, written as a file, is the same run', (id) => {
+test.each(sampleOf(PRESETS, 4).map(({ id }) => id))('%s, written as a file, is the same run', (id) => {
   comesBack(presetScenario(id, undefined, WITH_PROGRAMS) as Scenario);
 });
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { leaderOf } from '#sim';
+import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { readScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
@@ -46,7 +47,7 @@ test('an unchanged cluster gives the same scenario and the same hashes', () => {
       expect(result.commands.filter(({ notRepeated, otherRole }) => notRepeated !== undefined || otherRole !== undefined)).toEqual([]);
       expect(result.counterpartOf(run.frames.length - 1)).toBe(run.frames.length - 1);
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(60, 15) },
   );
 });
 
@@ -68,7 +69,7 @@ test('on a changed cluster, each command is repeated on the same kind of message
           expect(routeOf(result.frames[frame - 1], event.command.message)).toEqual(routeOf(run.frames[sourceFrame - 1], command.message));
       }
     }),
-    { numRuns: 120 },
+    { numRuns: sampleSize(120, 30) },
   );
   expect(Math.min(seen.repeated, seen.listed)).toBeGreaterThan(10);
 });
@@ -80,7 +81,7 @@ test('the result is an ordinary scenario: its link replays to the same frames', 
       const linked = fromCompact(JSON.parse(JSON.stringify(toCompact(scenario))));
       expect(hashes(runScenario(linked.value, frames.length - 1, WITH_PROGRAMS).frames)).toEqual(hashes(frames));
     }),
-    { numRuns: 40 },
+    { numRuns: sampleSize(40, 10) },
   );
 });
 
@@ -93,7 +94,7 @@ test('corresponding frames exist and never go backwards', () => {
       expect(counterparts).toEqual(counterparts.toSorted((a, b) => a - b));
       expect(counterparts.at(-1)).toBeLessThan(result.frames.length);
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(60, 15) },
   );
 });
 

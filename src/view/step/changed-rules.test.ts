@@ -110,7 +110,7 @@ test.each(CHANGE_IDS)('no sentence or mark under %s is false', (change) => {
       for (const [claim, holds] of CLAIMS) if (claim.test(said)) expect(holds({ frame, frames: world.frames }), said).toBe(true);
     }
   });
-  fc.assert(property, { numRuns: Number(process.env.FLOTILLA_OWN_RUNS ?? 3) });
+  fc.assert(property, { numRuns: Number(process.env.FLOTILLA_OWN_RUNS ?? sampleSize(3, 1)) });
 });
 
 test.each(Object.entries(FALSE_PHRASES))('without %s, Raft’s narration has the phrases that the test forbids', (_change, phrases) => {

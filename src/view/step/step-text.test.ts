@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
 import { framesOfActs, PRESETS, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, entriesOf, entryAt, LocalRun, lastIndexOf, leaderOf, Moments, nodeIn, nodeOf, storedOn } from '#sim';
-import { sampleOf } from '#testkit/sample';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { entryName } from '../log/cell-text.ts';
@@ -217,7 +217,7 @@ function expectTrue(frame, previous, seen) {
 
 test('every count, node and index in the headlines of the presets agrees with its frame', () => {
   const seen = new Set();
-  for (const { id } of PRESETS) {
+  for (const { id } of sampleOf(PRESETS, 4)) {
     const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
     if (scenario.cluster.regions.length > 0) continue;
     const { frames } = playedOnce(scenario, framesOfActs(scenario) + 300);
@@ -235,7 +235,7 @@ test('every count, node and index in the headlines of the presets agrees with it
 test.each([undefined, 'paper'])('and so do those of random runs with faults, algorithm %s', async (algorithm) => {
   const program = algorithm && (await fetchProgram({ algorithm }));
   const seen = new Set();
-  for (let seed = 1; seed <= 6; seed++) {
+  for (let seed = 1; seed <= sampleSize(6, 3); seed++) {
     const setup = { ...DEFAULT_SETUP, ...(algorithm && { algorithm }), loss: 50, duplicate: 50, reorder: true };
     const run = new LocalRun(setup, seed, { program });
     for (let step = 1; step < 700; step++) {

@@ -1,4 +1,4 @@
-/** Steps through every built-in scenario, in both languages. */
+/** Steps through the built-in scenarios, in both languages. */
 import { describe, expect, test } from 'vitest';
 import { PRESETS } from '#scenario';
 import { sampleOf } from '#testkit/sample';
@@ -12,7 +12,7 @@ import { slideLayoutOf } from './slide-layout.ts';
 const MAX_STOPS = 60;
 const ZH = await fetchChinese();
 
-describe.each(PRESETS.map(({ id }) => id))('%s', (id) => {
+describe.each(sampleOf(PRESETS, 4).map(({ id }) => id))('%s', (id) => {
   const runs = {};
   const played = (language) => {
     runs[language] ??= presetRun(id, language);

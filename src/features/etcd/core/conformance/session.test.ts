@@ -1,5 +1,6 @@
 /** The terminal prints what etcdctl 3.6 has printed against a real cluster, letter for letter. */
 import { describe, expect, test } from 'vitest';
+import { sampleOf } from '#testkit/sample';
 import { checkSession, isLeftOut, isSession } from './session.ts';
 import { isPlayedChanged, textsOf, withChangedByte } from './transcripts.testkit.ts';
 
@@ -18,7 +19,7 @@ describe('recorded sessions of etcdctl', () => {
   });
 
   test('one changed byte of expected output is found, at exactly its command', () => {
-    for (const [i, [name, text]] of played.entries()) {
+    for (const [i, [name, text]] of sampleOf([...played.entries()], 4)) {
       if (!isPlayedChanged(text)) continue;
       const { changed, step } = withChangedByte(text, i);
       expect({ name, step: checkSession(changed)?.step }).toEqual({ name, step });

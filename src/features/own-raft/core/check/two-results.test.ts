@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Program } from '#node';
 import { LocalRun, type NodeView } from '#sim';
-import { sampleSize } from '#testkit/sample';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { BUGS } from '../../bugs.testkit.ts';
 import { edited, native, REFERENCE, SAFE_PROGRAMS, withRenamedTimers } from '../../programs.testkit.ts';
 import { type CheckOptions, type CheckReport, check, finish, OWN_CLUSTER } from './check.ts';
@@ -59,7 +59,8 @@ describe('timer names', () => {
     expect(usual.some(({ isSet }) => isSet)).toBe(true);
   });
 
-  test.each(SAFE_PROGRAMS.filter(([name]) => !name.includes('slow-loop')))('do not change the runs of %s', (_name, source) => {
+  const fastPrograms = SAFE_PROGRAMS.filter(([name]) => !name.includes('slow-loop'));
+  test.each(sampleOf(fastPrograms, 3))('do not change the runs of %s', (_name, source) => {
     const options = { shrinks: false, runs: 5, stages: [5] } as const;
     expect(summaryOf(finish(check(withRenamedTimers(source, rename), options)))).toEqual(summaryOf(reportOf(source, options)));
   });
