@@ -54,7 +54,7 @@ export async function measureOpening(
   await page.goto(`${address}?layout=lab#etcd-put`);
   await page.locator('[data-settled="true"]').waitFor();
   await page.evaluate(() => location.assign('#etcd-files'));
-  const input = page.getByLabel('Choose files…');
+  const input = page.getByLabel('Choose files');
   await input.waitFor({ state: 'attached' });
   const pid = await processOf(browser);
   const liveBefore = await liveMemoryOf(page);

@@ -3,7 +3,7 @@
 import { sampleOf } from '#testkit/sample';
 import { lessonArea, pick } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
-import { dialogs, learn, presenter, teach } from './support/controls.ts';
+import { card, dialogs, learn, presenter, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
@@ -26,7 +26,7 @@ test('a correct first try sends the reply, and Learn ticks its kind', async ({ p
   await page.goBack();
   await expect(page.locator('[data-mastered="true"]')).toHaveText(['Grant a vote']);
   await page.reload();
-  await page.getByRole('link', { name: /Continue the round that you began/ }).click();
+  await card(page, 'a voter').filter({ hasText: 'Continue the round that you began' }).click();
   await button(lessonArea(page), 'Continue').click();
   await expect(page.getByRole('region', { name: 'Decision 2 of 3' })).toBeVisible();
 });
@@ -151,7 +151,7 @@ async function missFirstDecision(page: Page): Promise<void> {
 }
 
 async function finishFromLearn(page: Page): Promise<void> {
-  await page.getByRole('link', { name: /Continue the round that you began/ }).click();
+  await card(page, 'a voter').filter({ hasText: 'Continue the round that you began' }).click();
   await expect(secondDecision(page)).toBeVisible();
   for (const name of ['Grant', 'Continue', 'Deny', 'Continue']) await button(lessonArea(page), name).click();
   await expect(lessonArea(page)).toContainText('Right at the first try: 2 of 3.');
@@ -180,7 +180,9 @@ test('a backup takes a half-done round to a new profile', async ({ page, browser
   await other.goto(new URL('#learn', page.url()).href);
   await other.getByText('Keep a backup.').click();
   await other.locator('details input[type="file"]').setInputFiles(await file.path());
-  await other.getByRole('link', { name: /^Practice/ }).click();
+  await learn(other)
+    .contents.getByRole('link', { name: /^Practice/ })
+    .click();
   await finishFromLearn(other);
   await other.close();
 });

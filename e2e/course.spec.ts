@@ -168,7 +168,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
 
   // Practice: one question after another; what has been done is kept, until it is forgotten.
   await courseButton(page).click();
-  await expect(page.getByRole('link', { name: /Leader election.*in progress/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /Leader election.*0 of/ })).toBeVisible();
   await page.goto('./#?lesson=practice/1');
   for (const again of ['Another question', 'Another question']) {
     await expect(lesson.getByRole('heading')).toHaveText('Practice');
@@ -178,17 +178,17 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   }
   await courseButton(page).click();
   await learn(page).resetProgress.click();
-  await expect(page.getByRole('link', { name: /in progress/ })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: /0 of/ })).toHaveCount(0);
   expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toBeNull();
   await cluster.button('Undo').click();
-  await expect(page.getByRole('link', { name: /Leader election.*in progress/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /Leader election.*0 of/ })).toBeVisible();
 });
 
 test('a lesson left halfway in 1.1.0 resumes from its chapter', async ({ page }) => {
   await page.goto('./#learn?chapter=restriction');
   await page.evaluate(() => localStorage.setItem('flotilla/course', '{"05-crash":2}'));
   await page.reload();
-  await page.getByRole('link', { name: /in progress/ }).click();
+  await page.locator('[data-activity]', { hasText: 'in progress' }).click();
   await expect(page.locator('[data-stop^="2 "]')).toBeVisible();
 });
 

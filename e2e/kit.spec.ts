@@ -65,7 +65,7 @@ test('the focus stays in the page when the pressed control is disabled or remove
     cluster.button('Crash the leader'),
     cluster.button(/^Restart node/),
     header(page).learn,
-    header(page).backToLaboratory,
+    header(page).laboratory,
   ]) {
     await control.press('Enter');
     await expect.poll(() => page.evaluate(() => document.activeElement.matches('body, :disabled')), `${control}`).toBe(false);

@@ -10,7 +10,7 @@ test('a menu stays open when the screen behind it finishes loading', async ({ pa
   await cluster.open('#leader-crash');
   const release = await holdRequests(page, '**/assets/*.js');
   await page.evaluate(() => location.assign('#grade'));
-  await expect(page.getByRole('button', { name: /^Back to / })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Docs' })).toBeVisible();
   const menu = await cluster.menu('settings');
   await expect(page.getByRole('main')).toHaveCount(0);
   release();

@@ -65,8 +65,14 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   await moreDetail.check();
   expect(await cluster.share()).not.toContain('layout');
   await header(page).learn.click();
-  await page.getByRole('link', { name: /^Inside etcd/ }).click();
-  await page.getByRole('link', { name: /A library that does no I\/O/ }).click();
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /^Inside etcd/ })
+    .click();
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /A library that does no I\/O/ })
+    .click();
   await page.getByRole('link', { name: /Rejoining with PreVote/ }).click();
   await header(page).backToChapter.click();
   await expect(page.getByRole('heading', { name: /A library that does no I\/O/ })).toBeVisible();
@@ -114,7 +120,7 @@ const PLACES: Record<string, (page: Page) => Locator> = {
   regions: tool('Regions'),
   'inside-node': (page) => page.getByRole('button', { name: 'Inside view', pressed: true }),
   'own-raft': (page) => page.getByRole('textbox', { name: 'Code of your Raft' }),
-  'server-logs': (page) => page.getByText('Drop log files here'),
+  'server-logs': (page) => page.getByText('Drop the logs'),
 };
 
 for (const [turn, query] of ['', 'layout=debug&', 'embed=1&layout=lab&'].entries()) {

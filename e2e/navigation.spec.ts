@@ -27,7 +27,7 @@ const MARKERS = {
       .first(),
   ownLesson: (page: Page) => lesson(page).getByText('Who wins?').first(),
   item: (page: Page) => page.locator('[data-lesson="challenges"]'),
-  learn: (page: Page) => page.getByRole('link', { name: /Log replication/ }),
+  learn: (page: Page) => page.getByRole('heading', { name: /Log replication/ }),
   teach: (page: Page) => teach(page).newLesson,
   create: (page: Page) => teach(page).lessonTitle,
   assignment: (page: Page) => page.getByRole('button', { name: 'Add an item' }),
@@ -151,8 +151,14 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await page.goto(`./${LINKS.preset}`);
   await header(page).learn.click();
   await expect(page).toHaveTitle('Learn · Flotilla');
-  await page.getByRole('link', { name: /^Inside etcd/ }).click();
-  await page.getByRole('link', { name: /A library that does no I\/O/ }).click();
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /^Inside etcd/ })
+    .click();
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /A library that does no I\/O/ })
+    .click();
   await page.getByRole('link', { name: /The paper and etcd/ }).click();
   await expectOnly(page, 'lesson', 'the lesson');
   await page.goBack();
@@ -186,7 +192,7 @@ test('a command survives a visit to another screen, by the header and by Back', 
   await expect(crashed).toBeVisible();
   await header(page).learn.click();
   await page.reload();
-  await header(page).backToLaboratory.click();
+  await header(page).laboratory.click();
   await expect(crashed).toBeVisible();
 });
 

@@ -2,7 +2,7 @@
 import { sampleOf } from '#testkit/sample';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { header, learn } from '../support/controls.ts';
+import { card, header, learn } from '../support/controls.ts';
 import { presentOwnLecture } from '../support/own-lecture.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -22,7 +22,7 @@ test('every picture of a chapter is drawn, and fits a phone', async ({ page }) =
   await page.setViewportSize({ width: 390, height: 664 });
   for (const [at, id] of sampleOf([...CHAPTERS.entries()], 5)) {
     await page.goto(`./#learn?chapter=${id}`);
-    await expect(page.getByRole('heading', { name: new RegExp(`^${at + 1}\\. `) })).toBeVisible();
+    await expect(page.getByText(`Chapter ${at + 1} · `)).toBeVisible();
     await expectDrawn(page);
     expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth), id).toBe(0);
   }
@@ -146,7 +146,7 @@ test('a user’s slide shows its rule beside both runs', async ({ page }) => {
 
 test('the last chapter leads to the summary, which prints on one page with its links', async ({ page }) => {
   await page.goto('./#learn?chapter=clients');
-  await page.getByRole('button', { name: 'Continue: Raft on one page' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Raft on one page' }).click();
   await expect(page.getByRole('heading', { name: 'Why Raft is safe' })).toBeVisible();
   await expectNoViolation(page, ['light', 'dark'], 'the summary', 'main');
   for (const format of ['A4', 'Letter']) {
@@ -178,7 +178,7 @@ test('repeating a chapter’s run in the laboratory does not improve its first a
   const lesson = learn(page).lesson;
   for (const name of ['Start', 'x = 1', 'Step 2 of', 'x = 2', 'Continue']) await lesson.getByRole('button', { name }).click();
   await page.goto('./#learn');
-  await expect(page.getByRole('link', { name: /Clients and reads/ })).toContainText('Right at the first try: 0/1.');
+  await expect(card(page, 'Clients and reads')).toContainText('Right at the first try: 0/1.');
 });
 
 test('Back returns to a picture above the activity from which the reader had continued', async ({ page }) => {
@@ -192,4 +192,22 @@ test('Back returns to a picture above the activity from which the reader had con
   await page.goBack();
   await expectDrawn(page);
   await expect(link).toBeInViewport();
+});
+
+test('the contents lead to a section, and Back and a reload return to the reader’s place after it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?chapter=elections');
+  await learn(page).openContents.click();
+  await learn(page).contents.getByRole('link', { name: 'Heartbeats' }).click();
+  await expect(page).toHaveURL(/section=heartbeats/);
+  await expect(page.getByRole('heading', { name: 'Heartbeats' })).toBeInViewport();
+  const later = page.getByRole('heading', { name: 'Choosing the timeout' });
+  await later.evaluate((heading) => heading.scrollIntoView());
+  await header(page).laboratory.click();
+  await page.goBack();
+  await expect(later).toBeInViewport();
+  await page.reload();
+  await expect(later).toBeInViewport();
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
 });

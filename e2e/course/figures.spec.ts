@@ -1,6 +1,6 @@
 /** Proofs, runs, pairs and generated questions are taken in their chapter. */
 import { expectNoViolation } from '../support/axe.ts';
-import { header, learn } from '../support/controls.ts';
+import { card, header, learn } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const button = (parent, name) => parent.getByRole('button', { name, exact: true });
@@ -35,7 +35,7 @@ test('a proof and a run are finished in their chapter, with mistakes', async ({ 
   await page.goBack();
   await expect(proof.getByRole('link')).toBeInViewport();
   await learn(page).allChapters.click();
-  await expect(page.getByRole('link', { name: /Why replicate.*first try: 1\/3.*2 of 4/ })).toBeVisible();
+  await expect(card(page, 'Why replicate')).toContainText(/first try: 1\/3.*2 of 4/);
 });
 
 test('on a phone, the schematic covers no line until one is selected, and then stays in sight', async ({ page }) => {

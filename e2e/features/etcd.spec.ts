@@ -176,7 +176,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(log).toContainText('Store after entry 7, at revision 4');
   await log.getByRole('button', { name: 'Close the log' }).click();
   const choosing = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Choose files…' }).click();
+  await page.getByRole('button', { name: 'Choose files' }).click();
   await (await choosing).setFiles({ name: 'db', mimeType: '', buffer: Buffer.from('no log') });
   await expect(page.getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
@@ -186,7 +186,7 @@ test('a snapshot file and the directory of a restored member show their keys', a
   await openCluster(page);
   await new ClusterPage(page).show('etcd');
   await panelOf(page).getByRole('button', { name: 'Open the files of a real etcd' }).click();
-  await page.getByLabel('Choose files…').setInputFiles(`${recorded}/backup.db`);
+  await page.getByLabel('Choose files').setInputFiles(`${recorded}/backup.db`);
   const snapshot = page.getByRole('main', { name: 'Snapshot of a real etcd' });
   await expect(snapshot.getByRole('region', { name: 'Keys at revision 5' }).getByRole('row', { name: /^city Bern/ })).toBeVisible();
   await expectNoViolation(page, ['light', 'dark'], 'opened snapshot');
@@ -194,7 +194,7 @@ test('a snapshot file and the directory of a restored member show their keys', a
   await snapshot.getByRole('spinbutton', { name: 'Revision' }).fill('1');
   await expect(snapshot.getByText('No keys.')).toBeVisible();
   await snapshot.getByRole('button', { name: 'Close the file' }).click();
-  await page.getByLabel('Choose a folder…').setInputFiles(`${recorded}/member`);
+  await page.getByLabel('Choose a folder').setInputFiles(`${recorded}/member`);
   const keys = page.getByRole('region', { name: 'Keys at revision 7' });
   await expect(keys.getByRole('row', { name: /^result kept/ })).toBeVisible();
   await keys.getByRole('searchbox', { name: 'Prefix' }).pressSequentially('af');

@@ -12,8 +12,8 @@ const click = (page: Page, name: string) => page.getByRole('button', { name, exa
 test('a question becomes a plot, a point opens its run, and edits survive Back and a reload, and are kept in Teach', async ({ page }) => {
   await page.goto('./#leader-crash');
   await header(page).tools.click();
-  await click(page, 'Run many times');
-  await page.getByRole('radio', { name: 'The first election' }).check();
+  await click(page, 'Experiments');
+  await page.getByRole('combobox', { name: 'Measure' }).selectOption('The first election');
   await page.getByRole('combobox', { name: 'Compare' }).selectOption('Cluster size');
   await page.getByRole('textbox', { name: 'Values' }).fill('1, 3');
   await click(page, 'Run');

@@ -88,7 +88,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   const result = JSON.parse(await download(phone, 'Download file'));
   const link = await shownLink(phone);
 
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await letAllFall(page, {
     'a.json': JSON.stringify({ ...result, score: 4 }),
     'b.txt': `My result: ${link}`,
@@ -153,7 +153,7 @@ test('an assignment file opens for answering, and its results are graded in anot
     .locator('input[type="file"]')
     .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(golden('assignment-v1.json')) });
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('s1234Ada20/20');
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await letAllFall(page, { 'a.json': golden('assignment-v1.json') });
   await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'Student id' })).toBeVisible();

@@ -153,7 +153,10 @@ test.describe('with the service worker', () => {
     await context.setOffline(true);
     await page.reload();
     await header(page).learn.first().click();
-    await page.getByRole('link', { name: /^Programming exercises/ }).click();
+    await page
+      .getByRole('main')
+      .getByRole('link', { name: /^Programming exercises/ })
+      .click();
     await page.getByRole('link', { name: /Bug 2: vanishing entries/ }).click();
     await expect(editor(page)).toContainText('This program has one bug');
     await checkAndRunExercise(page);

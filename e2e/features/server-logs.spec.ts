@@ -16,7 +16,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letAllFall(page, FILES);
-  const report = page.getByRole('main', { name: 'Server logs' });
+  const report = page.getByRole('main', { name: 'Log analysis' });
   await expect(report.getByText(CAUSE)).toBeVisible();
   await expect(report.getByText('No leader for 1.5 s.')).toBeVisible();
 
@@ -39,7 +39,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
 
   await report.getByRole('button', { name: 'Replay in the simulator' }).click();
   await expect(report).toBeHidden();
-  const panel = page.getByRole('complementary', { name: 'Server logs' });
+  const panel = page.getByRole('complementary', { name: 'Log analysis' });
   await expect(panel).toContainText('The simulator elects the same leaders as the cluster did.');
   await panel.getByRole('button', { name: '12:00:20 m1 restarts' }).click();
   await cluster.settled();
@@ -48,7 +48,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
-  const shared = other.getByRole('main', { name: 'Server logs' });
+  const shared = other.getByRole('main', { name: 'Log analysis' });
   await expect(shared.getByText(CAUSE.replaceAll(/\bm(\d)/g, 'log-$1'))).toBeVisible();
   await expect(shared.getByText('which does not contain the log lines')).toBeVisible();
   await other.context().close();
@@ -58,7 +58,7 @@ test('a reload, Back and Forward restore the names and the lines, and the labora
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letAllFall(page, FILES);
-  const report = page.getByRole('main', { name: 'Server logs' });
+  const report = page.getByRole('main', { name: 'Log analysis' });
   const line = report.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP streaming connection/ });
   await expect(line).toBeVisible();
   await expect(page).toHaveURL(/files=.*server-logs=/);
@@ -67,9 +67,9 @@ test('a reload, Back and Forward restore the names and the lines, and the labora
   await expect(line).toBeVisible();
 
   await report.getByRole('button', { name: 'Replay in the simulator' }).click();
-  await expect(page.getByRole('complementary', { name: 'Server logs' })).toContainText('The simulator elects');
-  await cluster.button('Back to Log analysis').click();
-  await header(page).backToLaboratory.click();
+  await expect(page.getByRole('complementary', { name: 'Log analysis' })).toContainText('The simulator elects');
+  await page.getByRole('link', { name: 'Back to Report' }).click();
+  await header(page).laboratory.click();
   await expect(page.getByRole('button', { name: /^Node 5, / })).toBeVisible();
 
   await letAllFall(page, { 'm3.log': FILES['m3.log'] ?? '' });
@@ -108,7 +108,7 @@ test('on a phone a log is pasted; members without a log are named, and text that
   await paste('Dear all,\nno logs today.');
   await expect(page.getByRole('alert').filter({ hasText: '2 lines read, but none is from etcd' })).toBeVisible();
   await paste(FILES['m3.log'] ?? '');
-  const report = page.getByRole('main', { name: 'Server logs' });
+  const report = page.getByRole('main', { name: 'Log analysis' });
   await expect(report.getByText('The logs of m1 and m2 are missing, so this report may be incomplete.')).toBeVisible();
   expect(await report.evaluate((element) => element.scrollWidth <= element.clientWidth)).toBe(true);
 });
@@ -138,7 +138,7 @@ test('the format of one’s own lab is described once, and known after a reload'
   paste = await pasteField(page);
   await expect(format).toHaveValue('{time} <{member}> term {term}: {text}');
   await paste(lab);
-  const report = page.getByRole('main', { name: 'Server logs' });
+  const report = page.getByRole('main', { name: 'Log analysis' });
   await expect(report.getByText('S2 became leader in term 2')).toBeVisible();
 });
 
@@ -154,7 +154,7 @@ test('the page’s own trace is opened as the run itself; one of Raft’s states
   expect(await cluster.hash()).toBe(frames[40]?.hash.toString(16));
 
   await letAllFall(page, { 'trace.ndjson': LEADER_CRASHED.join('\n') });
-  const report = page.getByRole('main', { name: 'Server logs' });
+  const report = page.getByRole('main', { name: 'Log analysis' });
   await expect(report.getByText(/^The process of the leader 2 ended at .*; 3 became leader/)).toBeVisible();
   await report
     .getByRole('button', { name: /^\d\d:\d\d:\d\d/ })
@@ -190,7 +190,7 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   await page.keyboard.press('Enter');
   const files = Object.entries(FILES).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) }));
   await (await choosing).setFiles(files);
-  const report = page.getByRole('main', { name: 'Server logs' });
+  const report = page.getByRole('main', { name: 'Log analysis' });
   await tabTo(page, report.getByRole('button', { name: '12:00:10' }).first());
   await page.keyboard.press('Enter');
 
@@ -204,10 +204,10 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   await expect(said).toContainText('m3 has not heard from a leader and starts an election.');
   await page.keyboard.press('f');
   await expect(real.getByRole('alert')).toContainText('it cannot be changed');
-  await tabTo(page, cluster.button('Back to Log analysis'));
+  await tabTo(page, page.getByRole('link', { name: 'Back to Report' }));
   await page.keyboard.press('Enter');
   await expect(real).toBeHidden();
-  await tabTo(page, header(page).backToLaboratory);
+  await tabTo(page, header(page).laboratory);
   await page.keyboard.press('Enter');
   await cluster.settled();
   await expect(page.getByRole('button', { name: /^Node 5, / })).toBeVisible();

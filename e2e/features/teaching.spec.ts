@@ -44,7 +44,7 @@ async function download(page: Page, name: string): Promise<string> {
 /** Writes a lesson worth 6 points, adds a changed rule worth 1, and returns the link for students. */
 async function assign(page: Page): Promise<string> {
   await authorElectionLesson(page);
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await teach(page).newAssignment.click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
   await page.getByRole('textbox', { name: /^Instructions/ }).fill('Work <alone>.');
@@ -56,7 +56,7 @@ async function assign(page: Page): Promise<string> {
   await expect(items(page)).toHaveCount(1);
   await page.keyboard.press('ControlOrMeta+z');
 
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await expect(teach(page).ownWork.getByRole('listitem')).toHaveText([/^Who leads\?Lesson/, /^Week 3Assignment/]);
   await button(page, /^Who leads/).click();
   await teach(page).lessonTitle.fill('Elections');
@@ -100,7 +100,10 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await button(laptop, 'Continue this work').click();
   await laptop.goto(link);
   await header(laptop).learn.click();
-  await region(laptop, 'Your assignments').getByRole('link', { name: 'Week 3 1 of 3 answered · Due March 1, 2027' }).click();
+  await region(laptop, 'Your assignments')
+    .getByRole('listitem')
+    .filter({ hasText: /Week 3.*1 of 3 answered · Due March 1, 2027/ })
+    .click();
   await button(laptop, 'Open again').click();
   await expect(lessonArea(laptop)).toContainText('Correct. Node 3');
   await learn(laptop).continue.click();
@@ -114,7 +117,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
 
   const gradebook = ['Student,ID,SIS User ID,SIS Login ID,Section', 'Points Possible,,,,', 'Ada,101,007,ada,A', 'Bob,102,008,bob,A'];
   const submissions = zipSync({ 'ada_101_link.html': strToU8(`<a href="${early}">Mine</a>`), 'ada_101_2_result.json': strToU8(late) });
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await letAllFall(page, { 'submissions.zip': submissions, 'export.csv': gradebook.join('\n') });
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('6/7');
   expect(await download(page, 'Download with scores')).toBe(gradebook.map((row, at) => `${row},${['Week 3', 7, 6, ''][at]}`).join('\n'));
@@ -191,7 +194,7 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   test.slow();
   await startDraft(page, /^New lesson/, 'Welcome');
   await addScene(page, 'Hello', 'Five followers.');
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await teach(page).newLecture.click();
   await page.getByRole('textbox', { name: 'Title of the lecture' }).fill('Monday');
   await pick(page, /^Welcome/);
@@ -244,7 +247,7 @@ test('the unit is presented with one click, and its copies give a handout and an
   await page.goBack();
   await button(unit.nth(3), 'Edit a copy').click();
   await expect(items(page)).toHaveText(Array(17).fill(/· \d points?/));
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await button(unit.last(), 'Edit a copy').click();
   await pick(page, /^Split votes Learn/);
   await teach(page).openHandout.click();

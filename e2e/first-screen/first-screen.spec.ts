@@ -25,10 +25,10 @@ async function expectWholeLogs(page) {
 
 test.use({ viewport: LAPTOP });
 
-test('the first screen has 33 controls outside the picture', async ({ page }) => {
+test('the first screen has 34 controls outside the picture', async ({ page }) => {
   await new ClusterPage(page).open('', 'remembered');
   const controls = page.locator(':is(button, a, input, select, summary, [role="slider"]):visible:not([data-part="picture"] *)');
-  await expect(controls).toHaveCount(33);
+  await expect(controls).toHaveCount(34);
 });
 
 for (const viewport of [LAPTOP, PHONE]) {
@@ -55,7 +55,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     await expect(crash).toBeInViewport({ ratio: 1 });
     expect(await cluster.button('Next scene').boundingBox(), 'a further click on Next scene crashes nothing').toEqual(next);
     await cluster.button('Start the course').click();
-    await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'Raft, step by step', exact: true })).toBeVisible();
   });
 
   test(`at ${viewport.width} pixels, Rules opens with a rule in sight`, async ({ page }) => {

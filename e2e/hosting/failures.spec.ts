@@ -91,7 +91,7 @@ test('a failed screen keeps the header, and a failed stage keeps playback and th
   await expectFailure(page);
   await header(page).teach.click();
   await expect(teach(page).newLesson).toBeVisible();
-  await header(page).backToLaboratory.click();
+  await header(page).laboratory.click();
   await expectFailure(page);
   await transport(page).play.click();
   await expect.poll(() => cluster.frame()).toBeGreaterThan(10);

@@ -50,8 +50,8 @@ const PROMISES = {
   '#assignment': heading('Assignment'),
   '#grade': heading('Grade'),
   '#print': heading('Print'),
-  '#log-analysis': (page: Page) => page.getByText('Drop log files here'),
-  '#etcd-files': (page: Page) => page.getByRole('button', { name: 'Choose a folder…' }),
+  '#log-analysis': (page: Page) => page.getByText('Drop the logs'),
+  '#etcd-files': (page: Page) => page.getByRole('button', { name: 'Choose a folder' }),
 };
 
 /** Addresses that the manuals of earlier releases printed. */

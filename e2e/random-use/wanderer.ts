@@ -83,7 +83,7 @@ export class Wanderer {
   }
 
   async #settled(): Promise<void> {
-    if (this.#page.url().includes('#teach')) await header(this.#page).backToLaboratory.waitFor();
+    if (this.#page.url().includes('#teach')) await header(this.#page).laboratory.waitFor();
     else await this.#cluster.settled();
   }
 
@@ -103,7 +103,7 @@ export class Wanderer {
   }
 
   async #showLaboratory(): Promise<void> {
-    if (this.#page.url().includes('#teach')) await header(this.#page).backToLaboratory.click();
+    if (this.#page.url().includes('#teach')) await header(this.#page).laboratory.click();
     // The first press may only clear the selection.
     while (this.#page.url().includes('screen=present')) await this.#page.keyboard.press('Escape');
     await header(this.#page).share.waitFor();

@@ -110,7 +110,7 @@ test('a scenario closes a rule, gets its workers, and outlasts Teach', async ({ 
   await expect(cluster.button('Edit these logs')).toBeVisible();
   const work = await cluster.hash();
   await header(page).teach.click();
-  await header(page).backToLaboratory.click();
+  await header(page).laboratory.click();
   await expect(cluster.root).toHaveAttribute('data-hash', work);
 });
 

@@ -82,7 +82,7 @@ test('the stage fits in a chapter’s figure', IN_CI, async ({ page }) => {
 test('the stage fits in a recording', IN_CI, async ({ page }) => {
   await open(page, '');
   await letAllFall(page, { 'trace.ndjson': LEADER_CRASHED.join('\n') });
-  const times = page.getByRole('main', { name: 'Server logs' }).getByRole('button', { name: /^\d\d:\d\d:\d\d/ });
+  const times = page.getByRole('main', { name: 'Log analysis' }).getByRole('button', { name: /^\d\d:\d\d:\d\d/ });
   await times.first().press('Enter');
   await expect(page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' })).toBeVisible();
   // On a phone, the stage is under the timeline and the caption.

@@ -110,6 +110,6 @@ for (const viewport of [
       await showsView(page, view);
     }
     await click((await cluster.menu('tools')).getByRole('button', { name: 'Log analysis' }));
-    await expect(page.getByRole('main', { name: 'Server logs' })).toBeInViewport();
+    await expect(page.getByRole('main', { name: 'Log analysis' })).toBeInViewport();
   });
 }

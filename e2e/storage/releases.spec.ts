@@ -145,7 +145,7 @@ test('the answers and assignments of c46ae4a2 come back', async ({ page }) => {
   await expect(region(page, 'Hand in')).toContainText(WORK.score);
   await page.goto('./#assignment');
   await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 3');
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await page
     .getByRole('button', { name: /Assignment · / })
     .last()

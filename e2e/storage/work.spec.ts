@@ -49,7 +49,7 @@ for (const follows of [true, false]) {
     await first.reload();
     await expect(items(first)).toHaveCount(3);
     await expect(title(first)).toHaveValue(follows ? 'Week 3x' : 'Week 3');
-    await header(first).backToTeach.click();
+    await header(first).teach.click();
     await expect(work(first)).toHaveText(follows ? [/^Week 3x/] : [/^Week 3/, /^xAssignment · 0 items/]);
   });
 
@@ -112,7 +112,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await title(page).dispatchEvent('drop', { dataTransfer });
   await expect(page.getByText('were added as copies.')).toBeVisible();
   await expect(title(page)).toHaveValue('Changed');
-  await header(page).backToTeach.click();
+  await header(page).teach.click();
   await expect(work(page)).toHaveText([/^Who leads/, /^Changed/, /^Week 2/, /^Week 3/]);
 
   await page.getByText('Browsers may delete stored work.').click();

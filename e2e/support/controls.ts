@@ -38,9 +38,7 @@ export const header = group({
   share: ['button', top.share],
   settings: ['button', EN.layout.menus.settings],
   help: ['button', top.help],
-  backToLaboratory: ['button', top.backTo(LAB_SCREEN.title.en)],
-  backToLearn: ['button', top.backTo(LEARN_SCREEN.title.en)],
-  backToTeach: ['button', top.backTo(create.teach)],
+  laboratory: ['button', LAB_SCREEN.title.en],
   backToRun: ['button', top.backFromRule.run],
   backToChapter: ['button', course.backToChapter],
 });
@@ -48,6 +46,11 @@ export const header = group({
 /** The header's button while the scenario with this title is open. */
 export function scenarioNamed(scope: Scope, title: string): Locator {
   return scope.getByRole('button', { name: `${top.scenario}: ${title}`, exact: true });
+}
+
+/** The card of a page whose title contains this text. */
+export function card(page: Page, title: string | RegExp): Locator {
+  return page.getByRole('listitem').filter({ has: page.getByRole('heading', { name: title }) });
 }
 
 /** The controls of playback, and the narration. */
@@ -61,7 +64,9 @@ export const transport = group({
 
 /** Learn, its chapters, and an open lesson. */
 export const learn = group({
-  allChapters: ['link', course.allChapters],
+  allChapters: ['link', new RegExp(`^${top.backTo(`(${course.book.title}|${course.sections.etcd})`)}$`)],
+  contents: ['navigation', screen.contents],
+  openContents: ['button', screen.contents],
   resetProgress: ['button', course.forget],
   lesson: ['region', course.label],
   start: ['button', EN.views.start],

@@ -41,6 +41,7 @@ const INTERFACES = [
   'kit/language.ts',
   'kit/lesson.ts',
   'kit/links.ts',
+  'kit/pages.ts',
   'kit/pictures.ts',
   'kit/recording.ts',
   'kit/ring.ts',

@@ -7,6 +7,8 @@ export interface EntryState {
   readonly runId?: number;
   /** Identifies the covering run in the same way. */
   readonly coverId?: number;
+  /** Identifies one visit to a screen. Back, Forward and a reload return to the visit, and a covering run does not end it. */
+  readonly visitId?: number;
   /**
    * The fragment of the covered screen. Its run is used only if the tab has no save.
    * Release 1.5.0 stacked rules, so in its entries the fragments of further covering runs can follow, from the lowest.
@@ -24,6 +26,6 @@ export function newRunId(): number {
 /** An entry that the user has typed or followed has no state, and gets new ids. */
 export function readEntryState({ state }: HistoryEntry): Required<EntryState> {
   const defaultRunId = state === null ? newRunId() : UNIDENTIFIED_RUN;
-  const { isChosen = false, runId = defaultRunId, coverId = newRunId(), covered = [] } = (state ?? {}) as EntryState;
-  return { isChosen, runId, coverId, covered };
+  const { isChosen = false, runId = defaultRunId, coverId = newRunId(), visitId = newRunId(), covered = [] } = (state ?? {}) as EntryState;
+  return { isChosen, runId, coverId, visitId, covered };
 }

@@ -34,6 +34,11 @@ export function currentRoute(): Route {
   return store.getState();
 }
 
+/** Identifies this visit to the open screen. Back, Forward and a reload return to a visit, whereas a link begins another. */
+export function currentVisit(): number {
+  return router?.visitId() ?? 0;
+}
+
 export function onRouteChange(listener: (route: Route, previous: Route) => void): () => void {
   return store.subscribe(listener);
 }

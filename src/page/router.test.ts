@@ -193,3 +193,17 @@ test('a slide that an old entry covers does not replace the run that was opened 
   page.router.uncover();
   expect(page.fragments().at(-1)).toBe('#figure-8');
 });
+
+test('a visit lasts through a rule, Back and a reload, and a link to the same page begins another', () => {
+  const page = open('#learn?chapter=elections');
+  const visit = page.router.visitId();
+  expect(page.reload().router.visitId()).toBe(visit);
+  page.router.prepareCover('#rule-one-vote').show();
+  page.router.uncover();
+  page.router.navigate({ screen: 'teach' });
+  page.back();
+  expect(page.router.visitId()).toBe(visit);
+  page.paste('#learn?chapter=elections');
+  expect(page.router.visitId()).not.toBe(visit);
+  expect(page.reload().router.visitId()).toBe(page.router.visitId());
+});

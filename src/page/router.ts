@@ -90,6 +90,7 @@ export class Router {
   readonly #addresses = new WeakMap<RunPart, RunAddress>();
   readonly #leaveListeners = new Set<() => void>();
   #route: Route;
+  #visitId: number;
   /** Defined while `#cover` is shown. */
   #covered: Covered | undefined;
   /** The route that was covered last. Unlike a fragment, it has its data. */
@@ -110,6 +111,7 @@ export class Router {
     const entry = history.current();
     const state = readEntryState(entry);
     const { run = '', ...target } = parseFragment(screens, entry.fragment);
+    this.#visitId = state.visitId;
     const [below] = state.covered;
     this.#own = runPart(below === undefined ? run : (parseFragment(screens, below).run ?? ''), state.runId);
     this.runAddress = this.#addressOf(this.#own);
@@ -122,6 +124,7 @@ export class Router {
       this.#route = { screen: asked.screen, parameters: { ...asked.parameters, ...target.parameters }, isChosen: false, linkedRun: run };
       history.replace(this.#entry());
     }
+    if (this.#screen()?.showsRun === false) this.#storeState();
     this.#publish(this.#route);
     history.onChange((changed) => this.#follow(changed));
   }
@@ -136,6 +139,7 @@ export class Router {
     const closesCover = !keepsCover && this.#covered !== undefined;
     this.#route = { screen, parameters, data, isChosen: true };
     if (closesCover) this.#covered = undefined;
+    if (this.#covered === undefined) this.#visitId = newRunId();
     const entry = this.#entry();
     const isNew = !replace && (closesCover || entry.fragment !== before);
     if (isNew) this.#history.push(entry);
@@ -158,6 +162,10 @@ export class Router {
     };
     this.#history.replace(this.#entry());
     this.#publish(this.#route);
+  }
+
+  visitId(): number {
+    return this.#visitId;
   }
 
   /** The fragment that opens a destination, for the `href` of a link. */
@@ -275,6 +283,7 @@ export class Router {
     const state = readEntryState(entry);
     const isRevisit = entry.state !== null;
     const { run, ...target } = parseFragment(this.#screens, entry.fragment);
+    this.#visitId = state.visitId;
     const wasCovered = this.#covered !== undefined;
     this.#covered = this.#coveredIn(state);
     const isReturn = isRevisit && wasCovered && this.#covered === undefined && state.runId === this.#own.id;
@@ -292,9 +301,13 @@ export class Router {
       part.fragment = run;
       for (const listener of part.listeners) listener(run, isRevisit, isOfOpenRun);
     }
-    // A reload of this entry must find the run that the page has now.
-    if (isRevisit) this.#history.replace({ ...this.#history.current(), state: this.#entry().state });
+    // A reload of this entry must find the run that the page has now, and the same visit.
+    if (isRevisit || this.#screen()?.showsRun === false) this.#storeState();
     this.#publish(this.#route);
+  }
+
+  #storeState(): void {
+    this.#history.replace({ ...this.#history.current(), state: this.#entry().state });
   }
 
   #coveredIn({ covered: [below, ...stackedRuns], runId }: Required<EntryState>): Covered | undefined {
@@ -317,7 +330,12 @@ export class Router {
   #entry(): HistoryEntry {
     const shown = this.#shownPart();
     const covered = this.#covered && [formatFragment(this.#screens, this.#covered.route, this.#own.fragment), ...this.#covered.stackedRuns];
-    const state: EntryState = { isChosen: this.#route.isChosen, runId: this.#own.id, ...(covered && { coverId: shown.id, covered }) };
+    const state: EntryState = {
+      isChosen: this.#route.isChosen,
+      runId: this.#own.id,
+      visitId: this.#visitId,
+      ...(covered && { coverId: shown.id, covered }),
+    };
     return { fragment: formatFragment(this.#screens, this.#route, shown.fragment), state };
   }
 }

@@ -36,14 +36,14 @@ export interface FeatureFigure {
 
 /** A screen: its addresses, its place on the page, and its component. */
 export interface FeatureScreen extends ScreenRoute {
-  /** Shown in the header and in the browser's tab. */
+  /** Shown in menus and in the browser's tab. */
   readonly title: Label;
   /**
    * Where the component stands if the screen shows the run: beside the stage, or in place of the stage and the header.
    * A screen without a run fills the page under the header.
    */
   readonly place?: 'beside-stage' | 'whole-window';
-  /** The screen to which the header's Back button leads; by default the laboratory. */
+  /** The screen above this one. The header marks the highest. */
   readonly parent?: string;
   /** The page of the manual about the screen: its file name in docs/, without `.md`. The default is the parent's page. */
   readonly manual?: string;

@@ -12,9 +12,9 @@ export const EXPERIMENTS = {
       // core/address.ts lists the parameters.
       name: 'experiment',
       manual: 'experiments',
-      title: { en: 'Run many times', zh: '多次运行' },
+      title: { en: 'Experiments', zh: '实验' },
       showsRun: false,
-      listedAs: { en: 'Experiments, such as Figure 16', zh: '实验，例如图 16' },
+      listedAs: { en: 'Run many times and plot the results, as in Figure 16', zh: '多次运行并绘制结果，例如图 16' },
       load: async () => (await load()).ExperimentScreen,
     },
   ],

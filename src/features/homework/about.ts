@@ -22,6 +22,7 @@ export const HOMEWORK = {
       manual: 'guide-homework',
       title: { en: 'Homework', zh: '作业' },
       showsRun: false,
+      parent: 'learn',
       isForStudents: true,
       linkParameter: 'homework',
       formerTabKey: { key: 'flotilla/homework', read: (formerView) => ({ screen: 'homework', data: { formerView } }) },

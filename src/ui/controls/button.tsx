@@ -3,8 +3,11 @@ import type { ComponentProps, ReactNode } from 'react';
 import styles from './button.module.css';
 
 interface ButtonProps extends ComponentProps<'button'> {
-  /** `quiet` has a border, `plain` has none, and `strong` is the main action. `icon` is a plain button that shows only an icon. */
-  readonly kind?: 'quiet' | 'plain' | 'strong' | 'icon';
+  /**
+   * `quiet` has a border, `plain` has none, and `strong` is the main action. `icon` is a plain button that shows only an icon.
+   * `link` is a plain button in the colour of links, for a secondary action on a page.
+   */
+  readonly kind?: 'quiet' | 'plain' | 'link' | 'strong' | 'icon';
   /** The accessible name and tooltip, where the content does not give them. */
   readonly label?: string | undefined;
 }

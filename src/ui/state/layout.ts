@@ -81,6 +81,9 @@ export const useHasLongRow = mediaQuery('(min-width: 1270px)');
 /** That row has no room for both its labels and the buttons of Manual. */
 export const useHasShortRow = mediaQuery('(900px <= width < 1080px)');
 
+/** A page has room for its contents at the side. */
+export const useHasRoomForContents = mediaQuery('(min-width: 1100px)');
+
 /** There is room for Events in a column of its own. */
 export const useIsWide = mediaQuery('(min-width: 1600px)');
 

@@ -4,13 +4,23 @@ import { expect, test } from 'vitest';
 
 const SRC = join(import.meta.dirname, '../..');
 
-test('style sheets take their type sizes from the five tokens', () => {
+test('style sheets take their type sizes from the tokens', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
   const fixed = files.flatMap((file) => {
-    const sizes = readFileSync(join(SRC, file), 'utf8').matchAll(/(?:font-size:|font:(?: \d{3})?|--size-\w+:) [\d.]+(?:px|r?em|%)/g);
+    const sizes = readFileSync(join(SRC, file), 'utf8').matchAll(/(?:font-size:|font:(?: \d{3})?|--size-[\w-]+:) [\d.]+(?:px|r?em|%)/g);
     return [...sizes].map(([size]) => `${file.replaceAll('\\', '/')} ${size}`);
   });
-  const tokens = ['small: 12', 'text: 14', 'title: 16', 'lead: 20', 'headline: 26'];
+  const tokens = [
+    'small: 12',
+    'text: 14',
+    'title: 16',
+    'lead: 20',
+    'headline: 26',
+    'meta: 13',
+    'reading: 17',
+    'chapter-section: 24',
+    'page-title: 32',
+  ];
   expect(fixed).toEqual(tokens.map((token) => `ui/styles/tokens.css --size-${token}px`));
 });
 

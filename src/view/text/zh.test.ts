@@ -113,6 +113,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   quorum: [QUORUM, { ...QUORUM, outgoing: { voters: 1, of: 3 } }],
   entryRange: [[2, 3], undefined],
   reject: BOTH,
+  sections: ['5.1, 5.2', '6'],
   section: ['figure 8', '5.4.2'],
   self: BOTH,
   slow: BOTH,

@@ -85,7 +85,7 @@ export const CREATE_EN = {
       title: 'Your own experiment',
       about: 'Paste its link or its text.',
       add: 'Add the experiment',
-      invalid: 'This is neither the link nor the text of a valid experiment. Open it in “Run many times”, and copy its link there.',
+      invalid: 'This is neither the link nor the text of a valid experiment. Open it in Experiments, and copy its link there.',
     },
     breaksRule: 'Breaks a rule of Raft on purpose.',
     add: 'Add a part',

@@ -79,7 +79,7 @@ export const CREATE_ZH: CreateWords = {
       title: '你自己的实验',
       about: '粘贴它的链接或文本。',
       add: '添加实验',
-      invalid: '这不是有效实验的链接或文本。请在“多次运行”中打开它并复制链接。',
+      invalid: '这不是有效实验的链接或文本。请在“实验”中打开它并复制链接。',
     },
     breaksRule: '故意破坏了 Raft 的一条规则。',
     add: '添加内容',

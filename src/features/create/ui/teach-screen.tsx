@@ -6,8 +6,8 @@ import { newWorkId } from '#page/work/store.ts';
 import { printWithRecording } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker, SCENARIO_BYTES, withOneFile } from '#ui/kit/files.ts';
+import { Page } from '#ui/kit/pages.ts';
 import { useScenario, useScenes } from '#ui/kit/run.ts';
-import { ScreenPage } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
@@ -42,9 +42,8 @@ export function TeachScreen() {
       else startDraft(source);
     });
   return (
-    <ScreenPage label={words.teach}>
+    <Page title={words.teach} lead={words.about}>
       <div className={styles.teach}>
-        <p className={styles.muted}>{words.about}</p>
         <WorkList />
         <UnitList />
         <h2>{words.drafts.startNew}</h2>
@@ -66,7 +65,7 @@ export function TeachScreen() {
         </div>
         <StoredWork />
       </div>
-    </ScreenPage>
+    </Page>
   );
 }
 

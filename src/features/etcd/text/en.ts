@@ -119,10 +119,24 @@ export const FOUNDING_EN = {
 export const REAL_LOG_EN = {
   title: 'WAL of a real etcd',
   open: 'Open the files of a real etcd',
-  openMeans:
-    'Drop a snapshot file, or a member’s data directory as a folder or archive, on the page. Browse the keys at each revision and step through the log. Nothing leaves your browser.',
-  choose: 'Choose files…',
-  chooseFolder: 'Choose a folder…',
+  page: {
+    title: 'etcd files',
+    about: 'Step through the log of a real etcd member, and browse its keys at each revision.',
+    drop: 'Drop a snapshot or a data directory',
+    kinds: 'A snapshot file, or a member’s data directory as a folder or an archive.',
+    limits: 'Formats and limits',
+    opened: 'Opened files',
+    examples: 'Or open an example',
+    aboutExamples: 'A real etcd server wrote these files.',
+    example: {
+      title: 'A restored member',
+      text: 'The data directory of a member that was restored from a snapshot, and then took more writes.',
+    },
+    namedExample: (title: string) => `Example: ${title}`,
+    noExample: 'This example could not be loaded. Check the address and the network, and reload the page.',
+  },
+  choose: 'Choose files',
+  chooseFolder: 'Choose a folder',
   close: 'Close the log',
   proposedBy: (member: string) => `Proposed by ${member}`,
   voted: (member: string, to: string, term: number) =>

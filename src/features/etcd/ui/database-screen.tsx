@@ -7,6 +7,7 @@ import { ScreenPage } from '#ui/kit/screens.ts';
 import type { Database, OpenedSources, RealStore } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { factsOf, warningsOf } from '../view/index.ts';
+import { FilesCrumbs } from './files-intake.tsx';
 import { KeyBrowser, StoreFacts } from './key-browser.tsx';
 import { leaveLog, useOpenedLog } from './opened-log.ts';
 import styles from './real-run.module.css';
@@ -22,8 +23,9 @@ export function DatabaseScreen({ files, database, store }: DatabaseScreenProps) 
   const words = useWords(ETCD_WORDS);
   const title = database.isSnapshot ? words.storeFiles.snapshot : words.storeFiles.database;
   return (
-    <ScreenPage label={title} width="full" className={styles.database}>
+    <ScreenPage label={title} className={styles.database}>
       <RecordingHead
+        above={<FilesCrumbs />}
         title={
           <>
             {title} <small>{database.file.name}</small>
@@ -62,7 +64,7 @@ export function Skipped() {
   return (
     <>
       {skipped.length > 0 && <p className={styles.hint}>{words.skipped(skipped.join(', '))}</p>}
-      {!isKept && <NotKeptNote className={styles.hint} />}
+      {!isKept && <NotKeptNote />}
     </>
   );
 }

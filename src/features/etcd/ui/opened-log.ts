@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import { type Input, type Source, sourcesOfFiles } from '#input';
+import { exampleId, isExampleId } from '#page/example-files.ts';
 import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate } from '#page/route.ts';
 import { Part } from '#session';
@@ -13,7 +14,7 @@ interface Opened {
   readonly done: { readonly stage: Stage; readonly fraction: number } | undefined;
   readonly files: OpenedSources | undefined;
   /** Why there are none. */
-  readonly problem: Problem | undefined;
+  readonly problem: Problem | 'no-example' | undefined;
   /** The entry that a link led to; else the last one is shown. */
   readonly index: number | undefined;
   /** The link's payload, if the files came from one. */
@@ -34,6 +35,7 @@ const NOTHING: Opened = {
   isKept: true,
 };
 const SCREEN = 'etcd-files';
+export const EXAMPLE_ID: string = exampleId('restored');
 
 const store = create<Opened>(() => NOTHING);
 
@@ -65,12 +67,21 @@ export async function openLog(sources: readonly Source[], index?: number, link?:
   if (isOpen() && !(await keepFiles(filesId, sources)) && isOpen()) store.setState({ isKept: false });
 }
 
-/** Reads the browser's copy of files that were open earlier. */
+/** Reads the example, or the browser's copy of files that were open earlier. */
 export async function reopenFiles(filesId: string): Promise<void> {
   closeLog();
   store.setState({ filesId });
-  const sources = await keptFiles<Source>(filesId);
-  if (sources !== undefined && store.getState().filesId === filesId) await read(sources, { filesId });
+  const isExample = isExampleId(filesId);
+  const sources = await (isExample ? exampleFiles(filesId) : keptFiles<Source>(filesId));
+  if (store.getState().filesId !== filesId) return;
+  if (sources !== undefined) await read(sources, { filesId });
+  else if (isExample) store.setState({ problem: 'no-example' });
+}
+
+async function exampleFiles(filesId: string): Promise<readonly Source[] | undefined> {
+  if (filesId !== EXAMPLE_ID) return undefined;
+  const code = await import('./example-directory.ts').catch(() => undefined);
+  return code?.exampleDirectory();
 }
 
 async function read(sources: readonly Source[], origin: Partial<Pick<Opened, 'index' | 'link' | 'filesId'>>): Promise<void> {

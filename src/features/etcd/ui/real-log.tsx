@@ -1,55 +1,12 @@
-/** The log of a real etcd: the way in, its entries, and the store with one of them in it. */
+/** The log of a real etcd: its entries, and the store with one of them in it. */
 
 import { useMemo } from 'react';
-import { sourcesOfFiles } from '#input';
-import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { Picker } from '#ui/kit/files.ts';
-import { KeptFilesNote } from '#ui/kit/recording.ts';
 import { type RealRun, type Step, textOfBytes } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { askedText, clipped, listedAround, storeAfter } from '../view/index.ts';
 import styles from './etcd.module.css';
-import { closeLog, openLog, useOpenedLog } from './opened-log.ts';
 import { Read, Revisions } from './revisions.tsx';
-import { useProblemText } from './use-problem-text.ts';
-
-export function OpenLog() {
-  const { realLog: words, storeFiles } = useWords(ETCD_WORDS);
-  const { done, problem } = useOpenedLog();
-  const problemText = useProblemText();
-  return (
-    <section className={styles.store} aria-label={words.open}>
-      <h2>{words.open}</h2>
-      <p className={styles.hint}>{words.openMeans}</p>
-      {problem !== undefined && (
-        <p ref={reveal} className={styles.alarm} role="alert">
-          {problemText(problem)}
-        </p>
-      )}
-      <div className={styles.steps}>
-        {done === undefined ? (
-          <>
-            <Picker takes="files" label={words.choose} onPick={(files) => openLog(sourcesOfFiles(files))} />
-            <Picker takes="folder" label={words.chooseFolder} onPick={(files) => openLog(sourcesOfFiles(files))} />
-          </>
-        ) : (
-          <>
-            <Button onClick={closeLog}>{storeFiles.cancel}</Button>
-            <progress ref={reveal} value={done.fraction} aria-label={storeFiles.stage[done.stage]} />
-          </>
-        )}
-        <span role="status">{done && storeFiles.stage[done.stage]}</span>
-      </div>
-      <KeptFilesNote className={styles.hint} />
-    </section>
-  );
-}
-
-/** Files can be dropped while this part of the panel is scrolled out of sight. */
-function reveal(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
-}
 
 interface EntriesProps {
   readonly steps: readonly Step[];

@@ -12,6 +12,7 @@ import type { OpenedSources, Step } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { factsOf, idText, type NamedLog as Log, recordingOf, termsOf, votedOf } from '../view/index.ts';
 import { Skipped, Warnings } from './database-screen.tsx';
+import { FilesCrumbs } from './files-intake.tsx';
 import { KeyBrowser, StoreFacts } from './key-browser.tsx';
 import { LogWays } from './log-ways.tsx';
 import { leaveLog, useOpenedLog } from './opened-log.ts';
@@ -88,7 +89,7 @@ function Screen({ session, files, log, from, choose }: ScreenProps): ReactNode {
       refusal={words.refusedHere}
       showsDetailsFirst
       head={
-        <RecordingHead title={title}>
+        <RecordingHead above={<FilesCrumbs />} title={title}>
           <LogWays log={log} index={step.index} hasDatabase={files.database !== undefined} />
           <Button onClick={leaveLog}>{words.close}</Button>
         </RecordingHead>

@@ -6,7 +6,9 @@ const lowered = (name: string): string => (/^.[^A-Z]*$/.test(name) ? name.toLowe
 
 export const EXPERIMENTS_EN = {
   label: 'Experiment',
-  askTitle: 'Ask about the open cluster',
+  title: 'Experiments',
+  about: 'Repeat a run hundreds of times, plot the results, and step through any of the runs.',
+  askTitle: 'Measure your own cluster',
   askAbout: (nodes: number): string => `Each run starts the laboratory’s ${nodes}-node cluster again, with empty logs and another seed.`,
   ownProgram:
     'The open cluster runs edited code, which experiments cannot run. These questions use the paper’s unchanged algorithm instead.',
@@ -26,9 +28,18 @@ export const EXPERIMENTS_EN = {
   },
   noElection: 'No node has started an election.',
   lostWrite: 'The write is lost: a later leader commits another entry in its place.',
-  builtInTitle: 'Built-in experiments',
+  builtInTitle: 'Prepared experiments',
   failedNodes: (count: number) => `${count} failed ${count === 1 ? 'node' : 'nodes'}`,
   healthyNodes: (count: number) => `${count} healthy nodes`,
+  cards: {
+    'figure-16-top': { title: 'Random timeouts', text: 'How much randomness prevents split votes? (Figure\u00a016)' },
+    'figure-16-bottom': { title: 'Shorter timeouts', text: 'How quickly can a leader be replaced? (Figure\u00a016)' },
+    'split-votes': { title: 'Split votes and latency', text: 'Does a slow network cause more split votes?' },
+    'wan-elections': { title: 'Elections in a WAN', text: 'How much do failed nodes delay an election?' },
+    'commit-latency': { title: 'Cluster size', text: 'Do nine nodes commit more slowly than three?' },
+    'slow-follower': { title: 'One slow follower', text: 'Does a commit wait for the slowest node?' },
+    'pre-vote': { title: 'PreVote', text: 'Does a returning node disturb the leader?' },
+  },
   builtIn: {
     'figure-16-top': {
       title: 'Figure 16: random election timeouts',

@@ -3,7 +3,9 @@ import type { ExperimentWords } from './en.ts';
 
 export const EXPERIMENTS_ZH: ExperimentWords = {
   label: '实验',
-  askTitle: '研究当前集群',
+  title: '实验',
+  about: '把一次运行重复数百次，绘制结果，并逐步查看其中任意一次运行。',
+  askTitle: '测量你自己的集群',
   askAbout: (nodes) => `每次运行都以实验室中集群的选项、空日志和不同的种子启动 ${nodes} 个节点。`,
   ownProgram: '当前集群运行的是修改过的代码，实验无法运行它。以下问题改用论文中未经修改的算法。',
   question: { election: '第一次选举', crash: '替换崩溃的领导者', write: '提交一次写入', needless: '不必要的选举', rejoin: '节点重新加入' },
@@ -18,6 +20,15 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   builtInTitle: '内置实验',
   failedNodes: (count) => `${count} 个故障节点`,
   healthyNodes: (count) => `${count} 个正常节点`,
+  cards: {
+    'figure-16-top': { title: '随机的超时', text: '需要多少随机性才能避免选票瓜分？（图 16）' },
+    'figure-16-bottom': { title: '更短的超时', text: '领导者最快多久能被替换？（图 16）' },
+    'split-votes': { title: '选票瓜分与延迟', text: '网络越慢，选票瓜分就越多吗？' },
+    'wan-elections': { title: '广域网中的选举', text: '故障节点会让选举推迟多久？' },
+    'commit-latency': { title: '集群规模', text: '九个节点的提交比三个节点慢吗？' },
+    'slow-follower': { title: '一个缓慢的跟随者', text: '提交需要等待最慢的节点吗？' },
+    'pre-vote': { title: '预投票（PreVote）', text: '重新加入的节点会干扰领导者吗？' },
+  },
   builtIn: {
     'figure-16-top': {
       title: '图 16：随机的选举超时',

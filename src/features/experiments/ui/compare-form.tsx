@@ -6,6 +6,7 @@ import type { ClusterSetup } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useCloseMenu } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { Alert, Field } from '#ui/kit/pages.ts';
 import { fileProblemText } from '#view/export';
 import {
   COMPARABLE,
@@ -37,9 +38,11 @@ interface CompareFormProps {
   readonly typed?: string;
   readonly onRun: (source: string, choice: Choice) => void;
   readonly onEdit?: (source: string, choice: Choice) => void;
+  /** Further fields, which come first. */
+  readonly children?: ReactNode;
 }
 
-export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }: CompareFormProps): ReactNode {
+export function CompareForm({ source, clusters, compared, typed, onRun, onEdit, children }: CompareFormProps): ReactNode {
   const text = useWords(EXPERIMENT_WORDS);
   const words = text.experiments;
   const closeMenu = useCloseMenu();
@@ -70,8 +73,8 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
   };
   return (
     <div className={styles.form}>
-      <label>
-        {words.compare}
+      {children}
+      <Field label={words.compare}>
         <select data-first value={option ?? ''} onChange={({ target }) => choose(options.find((each) => each === target.value))}>
           <option value="">{words.nothing}</option>
           {options.map((each) => (
@@ -80,10 +83,9 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
             </option>
           ))}
         </select>
-      </label>
+      </Field>
       {hasValues && (
-        <label>
-          {words.values[unitOf(option)]}
+        <Field label={words.values[unitOf(option)]}>
           <input
             value={list}
             aria-invalid={error !== ''}
@@ -94,19 +96,19 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
               submit(onRun);
             }}
           />
-        </label>
+        </Field>
       )}
       <Notes option={option} source={source} />
-      {error !== '' && (
-        <p role="alert" className={styles.error}>
-          {error}
-        </p>
-      )}
+      {error !== '' && <Alert>{error}</Alert>}
       <div className={styles.row}>
         <Button kind="strong" onClick={() => submit(onRun)}>
           {words.run}
         </Button>
-        {onEdit && <Button onClick={() => submit(onEdit)}>{words.edit}</Button>}
+        {onEdit && (
+          <Button kind="link" onClick={() => submit(onEdit)}>
+            {words.edit}
+          </Button>
+        )}
       </div>
     </div>
   );

@@ -6,6 +6,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { Crumbs, Page } from '#ui/kit/pages.ts';
 import { openRun } from '#ui/kit/run.ts';
 import { ScreenPage } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
@@ -29,6 +30,7 @@ import { Verdict } from './status.tsx';
 
 const Editor = lazy(async () => (await import('./editor.tsx')).Editor);
 
+const START = { screen: 'experiment' };
 const RUN_COUNTS = [100, 400, 1_000, 4_000, 10_000];
 
 export function ExperimentScreen(): ReactNode {
@@ -39,9 +41,9 @@ export function ExperimentScreen(): ReactNode {
   return 'file' in open ? (
     <Experiment open={open} />
   ) : (
-    <ScreenPage label={words.label}>
+    <Page title={words.label} above={<Crumbs parents={[{ title: words.title, to: START }]}>{words.edit}</Crumbs>}>
       <Editor source={open.source} />
-    </ScreenPage>
+    </Page>
   );
 }
 
@@ -59,14 +61,16 @@ function Experiment({ open }: { readonly open: OpenExperiment }): ReactNode {
     session.seek(from);
   };
   return (
-    <ScreenPage label={words.label} width="full" className={styles.screen}>
+    <ScreenPage label={words.label} className={styles.screen}>
       <div className={styles.head}>
+        <Crumbs parents={[{ title: words.title, to: START }]} />
+        <h1 className="hidden-text">{describe(open, language).title}</h1>
         <Menu title={words.builtInTitle} face={<strong className={styles.name}>{describe(open, language).title}</strong>} hasArrow>
           {BUILT_IN.map(({ id }) => (
             <MenuItem key={id} title={words.builtIn[id].title} onClick={() => void launch(id)} />
           ))}
           <hr />
-          <MenuItem title={words.askTitle} onClick={() => navigate({ screen: 'experiment' })} />
+          <MenuItem title={words.askTitle} onClick={() => navigate(START)} />
         </Menu>
         <Verdict report={state.report} />
         <Button kind="plain" onClick={() => setRouteParameters({ mode: 'present' })}>

@@ -1,15 +1,17 @@
 /** The first page of the screen: common questions about the open cluster, and the built-in experiments. */
 
 import { type ReactNode, useState } from 'react';
-import { hrefOf } from '#page/route.ts';
 import { type ClusterSetup, NEW_CLUSTER } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
+import { Alert, Box, Card, Cards, Field, Note, Page, Section } from '#ui/kit/pages.ts';
+import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { LinkProblem } from '../core/address.ts';
-import { BUILT_IN } from '../core/built-in.ts';
+import { BUILT_IN, type BuiltInId } from '../core/built-in.ts';
 import { QUESTIONS, type Question, questionSource } from '../core/questions.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
+import { CARD_PLOTS } from '../view/card-plots.ts';
+import { colourOf, FILE_PALETTE } from '../view/marks.ts';
 import { type Choice, CompareForm } from './compare-form.tsx';
 import styles from './experiments.module.css';
 import { launch } from './launch.ts';
@@ -29,44 +31,66 @@ export function Start({ problem }: { readonly problem: LinkProblem | undefined }
     void launch(...launched);
   };
   return (
-    <ScreenPage label={words.label} width="wide">
+    <Page title={words.title} lead={words.about}>
       {problem && (
-        <div role="alert" className={styles.error}>
+        <Alert>
           {words.link[problem]}
           {problem === 'later' && <UpdateOffer />}
-        </div>
+        </Alert>
       )}
-      <div className={styles.start}>
-        <section>
+      <Box className={styles.ask}>
+        <div>
           <h2>{words.askTitle}</h2>
-          <p className={styles.note}>{isOwn ? words.ownProgram : words.askAbout(cluster.voters + cluster.learners)}</p>
-          <div role="radiogroup" aria-label={words.askTitle}>
-            {QUESTIONS.map((each) => (
-              <label key={each} className={styles.row}>
-                <input type="radio" name="question" checked={each === question} onChange={() => setQuestion(each)} />
-                {words.question[each]}
-              </label>
-            ))}
-          </div>
-          <p className={styles.note}>{words.questionAbout[question]}</p>
-          <CompareForm
-            source={questionSource(question, cluster, words)}
-            clusters={[cluster]}
-            {...submitted.choice}
-            onRun={(source, choice) => submit(choice, source)}
-            onEdit={(source, choice) => submit(choice, source, { mode: 'edit' })}
-          />
-        </section>
-        <section>
-          <h2>{words.builtInTitle}</h2>
+          <Note>{isOwn ? words.ownProgram : words.askAbout(cluster.voters + cluster.learners)}</Note>
+        </div>
+        <CompareForm
+          source={questionSource(question, cluster, words)}
+          clusters={[cluster]}
+          {...submitted.choice}
+          onRun={(source, choice) => submit(choice, source)}
+          onEdit={(source, choice) => submit(choice, source, { mode: 'edit' })}
+        >
+          <Field label={words.measure}>
+            <select value={question} onChange={({ target }) => setQuestion(target.value as Question)}>
+              {QUESTIONS.map((each) => (
+                <option key={each} value={each}>
+                  {words.question[each]}
+                </option>
+              ))}
+            </select>
+          </Field>
+          <Note>{words.questionAbout[question]}</Note>
+        </CompareForm>
+      </Box>
+      <Section title={words.builtInTitle}>
+        <Cards columns={4}>
           {BUILT_IN.map(({ id }) => (
-            <a key={id} className={styles.card} href={hrefOf({ screen: 'experiment', parameters: { id } })}>
-              <strong>{words.builtIn[id].title}</strong>
-              <span className={styles.note}>{words.builtIn[id].description}</span>
-            </a>
+            <Card key={id} {...words.cards[id]} picture={<CardPlot id={id} />} to={{ screen: 'experiment', parameters: { id } }} />
           ))}
-        </section>
-      </div>
-    </ScreenPage>
+        </Cards>
+      </Section>
+    </Page>
+  );
+}
+
+/** The experiment's plot in small, from runs that `npm run examples` made. */
+function CardPlot({ id }: { readonly id: BuiltInId }): ReactNode {
+  const { experiments: words } = useWords(EXPERIMENT_WORDS);
+  const { measure, hasBars, series } = CARD_PLOTS[id];
+  return (
+    <svg className={styles.cardPlot} viewBox="-4 -2 208 80" aria-hidden="true">
+      <path d="M0 0V60H200" stroke="var(--line-strong)" />
+      {[...series.entries()].map(([variant, path]) => (
+        <path
+          key={variant}
+          d={path}
+          stroke={`var(--series-${variant}, ${colourOf(FILE_PALETTE, variant)})`}
+          strokeWidth={hasBars ? 7 : 1.5}
+        />
+      ))}
+      <text x={100} y={75}>
+        {words.known[measure].title}
+      </text>
+    </svg>
   );
 }

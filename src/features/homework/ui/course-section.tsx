@@ -4,7 +4,7 @@ import { hrefOf } from '#page/route.ts';
 import { deflate } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { CourseCard, CourseList } from '#ui/kit/screens.ts';
+import { Card, Cards, Section } from '#ui/kit/pages.ts';
 import { type Assignment, fingerprintOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { dueText } from './due-text.ts';
@@ -16,13 +16,15 @@ export function CourseSection(): ReactNode {
   const taken = useStoredHomework().latestTaken();
   if (taken.length === 0) return null;
   return (
-    <CourseList title={words.yours}>
-      {taken
-        .toSorted((a, b) => (b.due ?? '').localeCompare(a.due ?? '') || a.title.localeCompare(b.title))
-        .map((assignment) => (
-          <Line key={fingerprintOf(assignment)} assignment={assignment} />
-        ))}
-    </CourseList>
+    <Section title={words.yours}>
+      <Cards>
+        {taken
+          .toSorted((a, b) => (b.due ?? '').localeCompare(a.due ?? '') || a.title.localeCompare(b.title))
+          .map((assignment) => (
+            <Line key={fingerprintOf(assignment)} assignment={assignment} />
+          ))}
+      </Cards>
+    </Section>
   );
 }
 
@@ -37,8 +39,11 @@ function Line({ assignment }: { readonly assignment: Assignment }): ReactNode {
   }, [assignment]);
   const details = [total === undefined ? '' : words.solve.answered(done, total), dueText(language, assignment)];
   return (
-    <CourseCard href={href} title={assignment.title || words.untitled} about={details.filter(Boolean).join(' · ')}>
-      {done === total && <Icon name="check" />}
-    </CourseCard>
+    <Card
+      href={href}
+      title={assignment.title || words.untitled}
+      text={details.filter(Boolean).join(' · ')}
+      mark={done === total && <Icon name="check" />}
+    />
   );
 }

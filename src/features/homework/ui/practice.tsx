@@ -1,11 +1,10 @@
 /** The generated questions about logs, for practice: no student id, no score, and one after another. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { type Destination, hrefOf, navigate, setRouteParameters, useRoute } from '#page/route.ts';
+import { type Destination, setRouteParameters, useRoute } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { CourseCard, ScreenPage } from '#ui/kit/screens.ts';
+import { Alert, Card, Crumbs, Page } from '#ui/kit/pages.ts';
 import { generateQuestion, QUESTION_KINDS, type QuestionKind } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
@@ -19,39 +18,35 @@ const practiceOf = (question: QuestionKind, number: number): Destination => ({
 export function PracticeCards(): ReactNode {
   const { kinds, practice } = useWords(HOMEWORK_WORDS).homework;
   const [number] = useState(() => 1 + Math.floor(Math.random() * 99_999));
-  return QUESTION_KINDS.map((kind) => (
-    <CourseCard
-      key={kind}
-      href={hrefOf(practiceOf(kind, number))}
-      onOpen={() => navigate(practiceOf(kind, number))}
-      title={kinds[kind]}
-      about={practice.about}
-    >
-      <Icon name="dice" />
-    </CourseCard>
-  ));
+  return QUESTION_KINDS.map((kind) => <Card key={kind} to={practiceOf(kind, number)} title={kinds[kind]} text={practice.about} />);
 }
 
 export function PracticeScreen(): ReactNode {
   const { homework: words, course } = useWords(HOMEWORK_WORDS);
-  const { question = QUESTION_KINDS[0], number = '1' } = useRoute().parameters;
+  const { question = QUESTION_KINDS[0], number = '1', chapter, after } = useRoute().parameters;
   const kind = QUESTION_KINDS.find((each) => each === question);
+  // A question that a chapter has opened returns to its place there.
+  const parent =
+    chapter && after
+      ? { title: course.chapter, to: { screen: 'learn', parameters: { chapter, after } } }
+      : { title: course.kinds.practice, to: { screen: 'learn', parameters: { part: 'practice' } } };
   return (
-    <ScreenPage label={course.kinds.practice}>
+    <Page
+      label={course.kinds.practice}
+      above={<Crumbs parents={[parent]}>{course.book.questions}</Crumbs>}
+      title={kind === undefined ? course.kinds.practice : words.kinds[kind]}
+    >
       {kind === undefined || !/^\d{1,10}$/.test(number) ? (
-        <p role="alert">{words.practice.unknown}</p>
+        <Alert>{words.practice.unknown}</Alert>
       ) : (
-        <div className={styles.card}>
-          <h2>{words.kinds[kind]}</h2>
-          <Exercise
-            key={`${kind} ${number}`}
-            kind={kind}
-            number={Number(number)}
-            onNext={(next) => setRouteParameters({ number: `${next}` })}
-          />
-        </div>
+        <Exercise
+          key={`${kind} ${number}`}
+          kind={kind}
+          number={Number(number)}
+          onNext={(next) => setRouteParameters({ number: `${next}` })}
+        />
       )}
-    </ScreenPage>
+    </Page>
   );
 }
 

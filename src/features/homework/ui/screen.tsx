@@ -57,7 +57,7 @@ export function HomeworkScreen(): ReactNode {
     opened.current = route;
   }, [route, words]);
   return (
-    <ScreenPage label={words.title} width="full" className={styles.screen} onDragOver={takeFiles} onDrop={takeFiles}>
+    <ScreenPage label={words.title} className={styles.screen} onDragOver={takeFiles} onDrop={takeFiles}>
       <div className={styles.top}>
         <Head />
         <p role="alert" className={styles.notice} data-error={isError || isUnsaved} hidden={notice === undefined && !isUnsaved}>
@@ -96,6 +96,7 @@ function Head(): ReactNode {
   if (view !== 'solve') {
     return (
       <div className={styles.head}>
+        <h1>{words.views[view]}</h1>
         <nav aria-label={words.title}>
           {LECTURER_VIEWS.map((each) => (
             <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => show(each)}>
@@ -109,7 +110,7 @@ function Head(): ReactNode {
   }
   return (
     <div className={styles.head}>
-      <h2>{assignment === undefined ? words.title : assignment.title || words.untitled}</h2>
+      <h1>{assignment === undefined ? words.title : assignment.title || words.untitled}</h1>
       {assignment !== undefined && <strong className={styles.badge}>{isPreview ? words.solve.preview : words.solve.graded}</strong>}
       {isPreview && <Button onClick={() => show('compose')}>{words.solve.edit}</Button>}
     </div>

@@ -15,7 +15,7 @@ import { MINUTE, type Micros } from './time.ts';
 
 export type Problem =
   /** `no-fit`: no line has the user's format, or a known one. */
-  | { readonly code: 'no-fit' | 'bad-link' | 'later-version' | 'stopped' }
+  | { readonly code: 'no-fit' | 'bad-link' | 'later-version' | 'stopped' | 'no-example' }
   | { readonly code: 'unreadable'; readonly cause: InputProblem }
   /** The files were read, but name no member. */
   | { readonly code: 'refused'; readonly report: Report };

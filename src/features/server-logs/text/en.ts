@@ -5,22 +5,37 @@ const logOf = (who: string, logs: number) => `The ${logs === 1 ? 'log' : 'logs'}
 
 export const SERVER_LOGS_EN = {
   language: 'en' as string,
-  title: 'Server logs',
+  title: 'Log analysis',
   /** By the code of the diagnosis. */
   findings: FINDINGS,
-  about: 'Find out why a real etcd cluster lost its leader. Open the logs of as many members as you can.',
+  about: 'Find out why a real etcd cluster lost its leader, and watch it happen step by step.',
   privacy: 'Nothing leaves your browser.',
-  drop: 'Drop log files here',
+  drop: 'Drop the logs of as many members as you can',
   choose: 'Choose files',
   chooseFolder: 'Choose a folder',
   paste: 'or paste log lines',
   pasted: 'pasted text',
   kinds:
-    'etcd’s logs as files, folders or archives, from journald, Docker, kubectl or a log service; etcd Raft state traces (.ndjson); 6.5840 lab logs.',
+    'Files, folders or archives from journald, Docker, kubectl or a log service. Raft state traces (.ndjson) and 6.5840 lab logs work too.',
   reading: (percent: number) => `Reading: ${percent} %`,
   cancel: 'Cancel',
+  limits: 'Formats and limits',
+  report: 'Report',
+
+  examples: {
+    title: 'Or open an example',
+    about: 'These were recorded on real etcd clusters.',
+    named: (title: string) => `Example: ${title}`,
+    noLeader: 'no leader',
+    incidents: {
+      'leader-killed': { title: 'The leader is killed', text: 'Its log ends without a reason, and another member takes over.' },
+      'leader-in-minority': { title: 'A network partition', text: 'The leader and one follower are cut off from the other three.' },
+      'stalled-disk-leader': { title: 'A stalled disk', text: 'The leader waits for its disk, and stops sending heartbeats.' },
+    },
+  },
 
   problem: {
+    'no-example': () => 'This example could not be loaded. Check the address and the network, and reload the page.',
     empty: (lines: number) =>
       `${count(lines, 'line', 'lines')} read, but none is from etcd or a 6.5840 lab. Open the log of an etcd member.`,
     'no-fit': () => 'No line that matches your format reports a candidate or a leader. Compare the format with a line of the log.',
@@ -110,7 +125,7 @@ export const SERVER_LOGS_EN = {
 
   format: {
     hint: 'For a lab, describe its log format below, then open the log again.',
-    title: '6.5840: custom log format',
+    title: 'Custom log format',
     label: 'Line format',
     how: 'Copy one line of your log and replace the variable parts with placeholders: {member} for the server number and {text} for the message; {time} and {term} if the line has them. Any other name matches one word.',
     line: 'Example line',

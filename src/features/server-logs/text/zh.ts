@@ -5,11 +5,11 @@ import { after, FINDINGS } from './zh/findings.ts';
 
 export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   language: 'zh',
-  title: '服务器日志',
+  title: '日志分析',
   findings: FINDINGS,
-  about: '查明真实的 etcd 集群为何失去领导者：打开各成员的日志，尽可能全部打开。',
+  about: '查明真实的 etcd 集群为何失去领导者，并逐步查看事情的经过。',
   privacy: '任何内容都不会离开浏览器。',
-  drop: '把日志文件拖放到这里',
+  drop: '把尽可能多的成员的日志拖放到这里',
   choose: '选择文件',
   chooseFolder: '选择文件夹',
   paste: '或粘贴日志内容',
@@ -18,8 +18,23 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     '支持来自 journald、Docker、kubectl 或日志服务的 etcd 日志，可以是文件、文件夹或压缩包；也支持 etcd 的 Raft 状态跟踪（.ndjson）和 6.5840 实验的日志。',
   reading: (percent) => `正在读取：${percent} %`,
   cancel: '取消',
+  limits: '格式与限制',
+  report: '报告',
+
+  examples: {
+    title: '或者打开一个示例',
+    about: '这些日志录制自真实的 etcd 集群。',
+    named: (title) => `示例：${title}`,
+    noLeader: '没有领导者',
+    incidents: {
+      'leader-killed': { title: '领导者进程被终止', text: '它的日志毫无征兆地中断，另一个成员接任。' },
+      'leader-in-minority': { title: '网络分区', text: '领导者和一个跟随者与其余三个成员失去联系。' },
+      'stalled-disk-leader': { title: '磁盘停顿', text: '领导者一直等待磁盘，不再发送心跳。' },
+    },
+  },
 
   problem: {
+    'no-example': () => '无法加载这个示例。请检查地址和网络，然后重新加载页面。',
     empty: (lines) => `读取了 ${lines} 行，但没有一行来自 etcd 或 6.5840 实验。请打开 etcd 成员的日志。`,
     'no-fit': () => '符合该格式的行中没有候选人或领导者的信息。请将格式与日志中的一行对照。',
     'later-version': () => '此报告由更新版本的 Flotilla 生成。',
@@ -95,7 +110,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
 
   format: {
     hint: '如果是实验的日志，请在下方描述其格式，然后重新打开日志。',
-    title: '6.5840：自定义的日志格式',
+    title: '自定义的日志格式',
     label: '行格式',
     how: '复制日志中的一行，把会变化的部分换成花括号中的名称：{member} 是服务器的编号，{text} 是发生的事情；如果行中有时间和任期，则用 {time} 和 {term}；其他名称代表任意一个词。',
     line: '示例行',

@@ -3,6 +3,7 @@
 import { proxy, type Remote, wrap } from 'comlink';
 import { create } from 'zustand';
 import type { Input, InputFile, Source } from '#input';
+import { isExampleId } from '#page/example-files.ts';
 import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
 import { startTaskWorker } from '#page/start-task-worker.ts';
@@ -17,6 +18,7 @@ import {
   type Quote,
   type Report,
 } from '../core/index.ts';
+import { exampleLogs } from './example-logs.ts';
 
 interface Incident {
   /** In percent, while files are being read. */
@@ -72,7 +74,7 @@ async function load(source: readonly Source[] | string, address: Pick<Incident, 
     fail({ code: 'stopped' });
   }
   // Addresses get copied and stay in the browser's history, so this link has neutral names.
-  if (!isLinked) void ask(async (remote) => store.setState({ link: (await remote.share(true))?.link }));
+  if (!isLinked && !isExampleId(address.filesId)) void ask(async (remote) => store.setState({ link: (await remote.share(true))?.link }));
   return store.getState().report !== undefined;
 }
 
@@ -87,12 +89,14 @@ export function readSources(sources: readonly Source[]): void {
   navigate({ screen: 'log-analysis', parameters: { [FILES_PARAMETER]: filesId } }, { replace });
 }
 
-/** Reads the browser's copy of files that were open earlier. Without a copy, it opens the facts that the address holds. */
+/** Reads an example, or the browser's copy of files that were open earlier. Without a copy, it opens the facts that the address holds. */
 export async function reopen(filesId: string | undefined, link: string | undefined): Promise<void> {
   reset({ filesId, link, progress: 0 });
-  const source = (filesId === undefined ? undefined : await keptFiles<Source>(filesId)) ?? link;
+  const isExample = isExampleId(filesId);
+  const filesOf = isExample ? exampleLogs : keptFiles<Source>;
+  const source = (filesId === undefined ? undefined : await filesOf(filesId)) ?? link;
   if (store.getState().filesId !== filesId) return;
-  if (source === undefined) reset({ filesId });
+  if (source === undefined) reset({ filesId, ...(isExample && { problem: { code: 'no-example' } }) });
   else await load(source, { filesId, link });
 }
 
@@ -102,11 +106,14 @@ export function openOtherLogs(): void {
   navigate({ screen: 'log-analysis' });
 }
 
+/** Returns the parameters with which a route names a report. */
+export function reportParameters({ link, filesId }: Incident): RouteParameters {
+  return { ...(filesId !== undefined && { [FILES_PARAMETER]: filesId }), ...(link !== undefined && { [LINK_PARAMETER]: link }) };
+}
+
 /** Opens another screen of the open report. */
 export function showScreen(screen: string, parameters: RouteParameters = {}): void {
-  const { link, filesId } = store.getState();
-  const report = { ...(filesId !== undefined && { [FILES_PARAMETER]: filesId }), ...(link !== undefined && { [LINK_PARAMETER]: link }) };
-  const destination = { screen, parameters: { ...report, ...parameters } };
+  const destination = { screen, parameters: { ...reportParameters(store.getState()), ...parameters } };
   navigate(destination, { replace: currentRoute().screen === screen });
 }
 

@@ -1,29 +1,36 @@
 /** The screens of log analysis: the report, the recording on the stage, and the incident in the simulator. */
 
 import { type ReactNode, useEffect } from 'react';
+import { isExampleId } from '#page/example-files.ts';
 import { FILES_PARAMETER } from '#page/kept-files.ts';
 import { setRouteParameters, useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenAside, ScreenPage } from '#ui/kit/screens.ts';
+import { Page } from '#ui/kit/pages.ts';
+import { ScreenAside } from '#ui/kit/screens.ts';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, noFindingText } from '../view/index.ts';
+import { ReportCrumbs } from './crumbs.tsx';
+import { Examples } from './examples.tsx';
 import { LINK_PARAMETER, reopen, useIncident } from './incident.ts';
 import { Intake } from './intake.tsx';
 import { Observed } from './observed.tsx';
 import { Replayed, useEarlierRun } from './replay.tsx';
-import { ReportView } from './report.tsx';
+import { ReportPage } from './report.tsx';
 import styles from './server-logs.module.css';
 
 export { takeFiles } from './incident.ts';
 
-/** Returns the report that the route names. A route without one shows the open report, and takes its files and facts into the address. */
+/**
+ * Returns the report that the route names. A route without one shows the user's open report, and takes its files and facts into the
+ * address. It closes an example, so that Back leads to the other examples.
+ */
 function useReport(): Report | undefined {
   const route = useRoute();
   const { [LINK_PARAMETER]: linked, [FILES_PARAMETER]: wantedId } = route.parameters;
   const { report, link, filesId } = useIncident();
   const names = (open: { readonly link?: string | undefined; readonly filesId?: string | undefined }): boolean =>
-    wantedId === undefined ? (linked ?? open.link) === open.link : wantedId === open.filesId;
+    wantedId === undefined ? !isExampleId(open.filesId) && (linked ?? open.link) === open.link : wantedId === open.filesId;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another address opens another report.
   useEffect(() => {
     if (!names(useIncident.getState())) void reopen(wantedId, linked);
@@ -42,16 +49,12 @@ export function AnalysisScreen(): ReactNode {
 
 function Analysis({ report }: { readonly report: Report | undefined }): ReactNode {
   const { serverLogs: words } = useWords(LOGS_WORDS);
+  if (report !== undefined) return <ReportPage report={report} />;
   return (
-    <ScreenPage label={words.title} width={report === undefined ? 'text' : 'wide'}>
-      {report === undefined ? (
-        <div className={styles.panel}>
-          <Intake />
-        </div>
-      ) : (
-        <ReportView report={report} />
-      )}
-    </ScreenPage>
+    <Page title={words.title} lead={words.about}>
+      <Intake />
+      <Examples />
+    </Page>
   );
 }
 
@@ -68,6 +71,7 @@ export function ReplayScreen(): ReactNode {
   return (
     <ScreenAside label={text.serverLogs.title} isNarrow>
       <div className={styles.panel}>
+        <ReportCrumbs title={text.serverLogs.replay.name} />
         {report === undefined ? (
           <Intake />
         ) : (

@@ -10,6 +10,7 @@ import { useFrame, useSessionState } from '#ui/session-context.tsx';
 import type { ObservedFrames, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, fineClockOf, recordingOf, saidText } from '../view/index.ts';
+import { ReportCrumbs } from './crumbs.tsx';
 import { Evidence } from './evidence.tsx';
 import { lineName, loadFrames, useIncident } from './incident.ts';
 import { WithMoments } from './moment.tsx';
@@ -51,7 +52,7 @@ function Screen({ session, report, observed, at }: ScreenProps): ReactNode {
       session={session}
       label={words.stage.name}
       refusal={words.stage.recorded}
-      head={<RecordingHead title={title ?? words.stage.name} />}
+      head={<RecordingHead above={<ReportCrumbs title={words.stage.name} />} title={title ?? words.stage.name} />}
       caption={<Caption report={report} observed={observed} />}
       timeline={<Timeline report={report} now={now} onChoose={(time) => session.seek(session.frameAt(time - observed.begin))} />}
       details={<RecordingViews label={text.serverLogs.stage.views} />}

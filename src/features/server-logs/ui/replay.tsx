@@ -4,6 +4,7 @@ import { currentRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { Note } from '#ui/kit/pages.ts';
 import { openRun } from '#ui/kit/run.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Replay, ReplayedFault, Report } from '../core/index.ts';
@@ -66,10 +67,10 @@ export function Replayed({ report, replay }: ReplayProps) {
   const { leaders, simulated, members, faults, isShortened } = replay;
   return (
     <section aria-label={words.name}>
-      <p className={styles.hint}>
+      <Note>
         {words.nodes(members)} {leaders.join() === simulated.join() ? words.same : words.differs(leaders.join(', '), simulated.join(', '))}
         {isShortened && ` ${words.shortened}`}
-      </p>
+      </Note>
       <div className={styles.faults}>
         {faults.map((fault) => (
           <Button key={`${fault.frame} ${fault.type}`} onClick={() => void session.runTo(fault.frame)}>

@@ -6,10 +6,12 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { copyText } from '#ui/kit/links.ts';
+import { Box, Crumbs, Note, Page, Row, Section } from '#ui/kit/pages.ts';
 import { NotKeptNote } from '#ui/kit/recording.ts';
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { caveats, clockNotes, clockOf, dateText, endText, eventText, findingText, markdownOf, noFindingText } from '../view/index.ts';
+import { useExampleLabel } from './crumbs.tsx';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
 import { MomentButton, WithMoments, withWholeFlags } from './moment.tsx';
@@ -20,7 +22,7 @@ import { Share } from './share.tsx';
 import { Accounts, UnexplainedTable } from './tables.tsx';
 import { Timeline } from './timeline.tsx';
 
-export function ReportView({ report }: { readonly report: Report }) {
+export function ReportPage({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
   const { members, findings, lines } = report;
@@ -30,16 +32,23 @@ export function ReportView({ report }: { readonly report: Report }) {
     report.accounts.filter(({ recognized }) => recognized === 0).length +
     report.skipped.filter(({ code }) => code !== 'system' && code !== 'document').length;
   const notes = [...caveats(text, report), unread === 0 ? '' : words.input.unread(unread)].filter(Boolean);
+  const subject = [useExampleLabel(), dateText(text, report)].filter(Boolean).join(' · ');
   return (
-    <div className={styles.report}>
-      <p className={styles.hint}>{dateText(text, report)}</p>
-      <p className={own.end} data-state={report.end.state}>
-        {endText(text, report)}
-      </p>
-      {main === undefined ? (
-        <p className={styles.main}>{noFindingText(text, report)}</p>
-      ) : (
-        <Finding finding={main} report={report} isMain />
+    <Page
+      label={words.title}
+      className={styles.report}
+      above={<Crumbs parents={[{ title: words.title, to: { screen: 'log-analysis' }, onOpen: openOtherLogs }]}>{subject}</Crumbs>}
+      title={<Headline report={report} />}
+      lead={
+        <span className={own.end} data-state={report.end.state}>
+          {endText(text, report)}
+        </span>
+      }
+    >
+      {main !== undefined && (
+        <Box className={own.finding}>
+          <Finding finding={main} report={report} />
+        </Box>
       )}
       {notes.length > 0 && (
         <p className={styles.missing}>
@@ -50,14 +59,12 @@ export function ReportView({ report }: { readonly report: Report }) {
       <Timeline report={report} onChoose={showMoment} />
       <Actions report={report} />
       {main !== undefined && main.proof.length > 0 && (
-        <section aria-label={words.evidence}>
-          <h2>{words.evidence}</h2>
+        <Section title={words.evidence}>
           <Evidence places={main.proof} files={report.files} />
-        </section>
+        </Section>
       )}
       {others.length > 0 && (
-        <section aria-label={words.also}>
-          <h2>{words.also}</h2>
+        <Section title={words.also}>
           {others.map((finding) => (
             <details key={`${finding.code} ${finding.from} ${finding.members}`} className={styles.other}>
               <summary>{findingText(text, finding, clockOf(report)).says}</summary>
@@ -65,16 +72,25 @@ export function ReportView({ report }: { readonly report: Report }) {
               <Evidence places={finding.proof} files={report.files} />
             </details>
           ))}
-        </section>
+        </Section>
       )}
       {report.unexplained.length > 0 && <UnexplainedTable report={report} />}
       {report.events.length > 0 && <Happened report={report} />}
       <Accounts report={report} />
-      {isKept === false && <NotKeptNote className={styles.hint} />}
-      <p className={styles.hint}>
+      {isKept === false && <NotKeptNote />}
+      <Note>
         {words.scope(words.and(members.map(({ label }) => label)), lines)} · {words.privacy}
-      </p>
-    </div>
+      </Note>
+    </Page>
+  );
+}
+
+function Headline({ report }: { readonly report: Report }): ReactNode {
+  const text = useWords(LOGS_WORDS);
+  const [main] = report.findings;
+  if (main === undefined) return noFindingText(text, report);
+  return (
+    <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.onset ?? main.from} line={main.proof[0]} report={report} />
   );
 }
 
@@ -84,7 +100,7 @@ function Actions({ report }: { readonly report: Report }) {
   const [isSharing, setSharing] = useState(false);
   return (
     <>
-      <div className={styles.ways}>
+      <Row className={styles.ways}>
         <Button kind="strong" onClick={() => showMoment(main?.from ?? report.from, main?.proof[0])}>
           {words.stage.open}
         </Button>
@@ -94,7 +110,7 @@ function Actions({ report }: { readonly report: Report }) {
         </Button>
         <CopyButton report={report} />
         <Button onClick={openOtherLogs}>{words.other}</Button>
-      </div>
+      </Row>
       {isSharing && <Share />}
     </>
   );
@@ -134,19 +150,13 @@ function withCommands(advice: string): ReactNode {
 interface FindingProps {
   readonly finding: ReportedFinding;
   readonly report: Report;
-  readonly isMain?: boolean;
 }
 
-/** The sentence of the main one, and what to do. */
-function Finding({ finding, report, isMain = false }: FindingProps) {
-  const { says, steps, links, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report), pageAddress());
+/** What to do about a finding, and how certain it is. */
+function Finding({ finding, report }: FindingProps) {
+  const { steps, links, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report), pageAddress());
   return (
     <>
-      {isMain && (
-        <p className={styles.main}>
-          <WithMoments text={says} at={finding.onset ?? finding.from} line={finding.proof[0]} report={report} />
-        </p>
-      )}
       {steps.length === 1 && <p className={styles.advice}>{withCommands(steps[0] ?? '')}</p>}
       {steps.length > 1 && (
         <ol className={`${styles.advice} ${own.steps}`}>
@@ -176,8 +186,7 @@ function Happened({ report }: { readonly report: Report }) {
   const { serverLogs: words } = text;
   const clock = clockOf(report);
   return (
-    <section aria-label={words.happened}>
-      <h2>{words.happened}</h2>
+    <Section title={words.happened}>
       <ol className={styles.events}>
         {report.events.map((event) => (
           <li key={`${event.at} ${event.type} ${event.member}`} data-type={event.type}>
@@ -188,12 +197,10 @@ function Happened({ report }: { readonly report: Report }) {
           </li>
         ))}
       </ol>
-      {report.events.some(({ type }) => type === 'no-leader') && <p className={styles.hint}>{words.earlier}</p>}
+      {report.events.some(({ type }) => type === 'no-leader') && <Note>{words.earlier}</Note>}
       {clockNotes(text, report).map((note) => (
-        <p key={note} className={styles.hint}>
-          {note}
-        </p>
+        <Note key={note}>{note}</Note>
       ))}
-    </section>
+    </Section>
   );
 }

@@ -7,6 +7,7 @@ import { encodeLink, openingScenario, presetScenario } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
+import { Box, Note } from '#ui/kit/pages.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { ask } from './incident.ts';
 import styles from './server-logs.module.css';
@@ -38,7 +39,7 @@ export function Share() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the note about a long link makes the panel taller.
   useEffect(() => void panel.current?.scrollIntoView({ block: 'nearest' }), [link]);
   return (
-    <div ref={panel} className={styles.share}>
+    <Box ref={panel} className={styles.share}>
       <p>{words.about}</p>
       <label>
         <input type="checkbox" checked={isNeutral} onChange={() => setNeutral(!isNeutral)} />
@@ -54,10 +55,10 @@ export function Share() {
           </Button>
         </div>
       )}
-      <p role="status" className={styles.hint}>
+      <Note role="status">
         {isCopied !== undefined && (isCopied ? text.share.copied : text.share.copyByHand)} <LongLinkWarning link={link} />
-      </p>
+      </Note>
       <LocalAddress />
-    </div>
+    </Box>
   );
 }

@@ -22,6 +22,7 @@ export function SearchButton({ screen }: { readonly screen: FeatureScreen }): Re
     <Button
       kind="plain"
       className={styles.search}
+      data-field={!screen.showsRun}
       label={palette.title}
       title={palette.tooltip(key)}
       aria-haspopup="dialog"
@@ -29,6 +30,7 @@ export function SearchButton({ screen }: { readonly screen: FeatureScreen }): Re
     >
       <Icon name="search" />
       <span className={styles.word}>{palette.title}</span>
+      {!screen.showsRun && <small className={styles.word} data-key={key} />}
     </Button>
   );
 }

@@ -1,16 +1,18 @@
-/** The header of every screen: where the user is, the way back, the other screens, and the page's own tools. */
+/** The header of every screen: where the user is, the other areas, and the page's own tools. */
 import type { ReactNode } from 'react';
 import { LAB, navigate, useRoute } from '#page/route.ts';
 import { UncoverButton } from '../../compare/uncover-button.tsx';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
+import { ManualLink } from '../../controls/manual-link.tsx';
 import type { FeatureScreen } from '../../feature.ts';
 import { useSessionState, useText } from '../../session-context.tsx';
 import { useIsNarrow } from '../../state/layout.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { present } from '../../state/presenting.ts';
-import { LAB_SCREEN, LESSON_SCREEN, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
+import { LAB_SCREEN, LEARN_SCREEN, LESSON_SCREEN, manualPageOf, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
+import { Areas } from './areas.tsx';
 import { SafetyMenu } from './safety-menu.tsx';
 import { ScenarioButton } from './scenario-button.tsx';
 import { SearchButton } from './search-button.tsx';
@@ -20,49 +22,60 @@ import styles from './top-bar.module.css';
 
 const BackToChapter = lazy(async () => (await import('../../course/learn/back-to-chapter.tsx')).BackToChapter);
 
-/** The name and the screens stand at the start, and the buttons at the end. Only what is between them changes its width. */
+/** The name and the areas stand at the start, and the buttons at the end. Only what is between them changes its width. */
 export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNode {
-  const isNarrow = useIsNarrow();
+  const { language, screen: words } = useText();
   const isStudent = useIsStudentScreen();
+  // On a phone, a run needs the row for its own controls, so the areas move into a menu.
+  const isCompact = useIsNarrow() && screen.showsRun;
   // In the laboratory and in a lesson, the scenario's name is the title.
-  const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
-  const { parameters, covered } = useRoute();
-  const { chapter, picture } = parameters;
-  // A comparison has the way back beside its headline.
-  const offersUncover = useSessionState(({ versus }) => versus === null) && covered !== undefined;
-  const isFromChapter = screen === LAB_SCREEN && chapter !== undefined && picture !== undefined;
-  const back = offersUncover ? <UncoverButton /> : isFromChapter && <BackToChapter chapter={chapter} picture={picture} />;
+  const isNamedByRun = screen === LAB_SCREEN || screen === LESSON_SCREEN;
+  const back = useWayBack(screen);
   return (
     <header className={styles.bar}>
-      {!(isNarrow && hasTitle) && <Name isHeading={!hasTitle} />}
-      {isNarrow && back}
-      {!isNarrow && (
-        <div className={styles.tools} data-paper="no">
-          {back || <ScreenButton name="learn" />}
-          <ScreenButton name="teach" isHidden={isStudent} />
-          <ToolsMenu screen={screen} />
-        </div>
+      <Name isHeading={isNamedByRun} isShown={!isCompact} />
+      {!isCompact && <Areas screen={screen} />}
+      {back}
+      {screen.showsRun && !isNamedByRun && (
+        <>
+          {isCompact && <ParentButton screen={screen} />}
+          <h1 className={isCompact ? styles.title : 'hidden-text'}>{screen.title[language]}</h1>
+        </>
       )}
-      {hasTitle && <Title screen={screen} />}
-      {(!hasTitle || (screen.acceptsNewRun && !isNarrow)) && <ScenarioButton />}
-      {isNarrow && !hasTitle && !back && <ScreenButton name="learn" />}
+      {(isNamedByRun || (screen.acceptsNewRun && !isCompact)) && <ScenarioButton />}
+      {isCompact && isNamedByRun && !back && (
+        <Button kind="plain" className={styles.screen} data-paper="no" onClick={() => navigate({ screen: LEARN_SCREEN.name })}>
+          {LEARN_SCREEN.title[language]}
+        </Button>
+      )}
       <span className={styles.space} />
       {screen.showsRun && <SafetyMenu />}
       <div className={styles.tools} data-paper="no">
-        {!isStudent && !(isNarrow && screen.showsRun) && <SearchButton screen={screen} />}
+        {!isStudent && !isCompact && <SearchButton screen={screen} />}
         {screen.showsRun && !isStudent && <RunButtons />}
-        {isNarrow ? <ToolsMenu screen={screen} /> : <SettingsMenu of={screen} />}
+        {!screen.showsRun && <ManualLink page={manualPageOf(screen, language)}>{words.top.docs}</ManualLink>}
+        {isCompact ? <ToolsMenu screen={screen} isCompact /> : <SettingsMenu of={screen} />}
       </div>
     </header>
   );
 }
 
-/** A phone shows the subject in the scenario's button instead. */
-function Name({ isHeading }: { readonly isHeading: boolean }): ReactNode {
+/** Returns the button that leads from a rule, or from the run of a chapter's picture, back to where it was opened. */
+function useWayBack(screen: FeatureScreen): ReactNode {
+  const { parameters, covered } = useRoute();
+  const { chapter, picture } = parameters;
+  // A comparison has the way back beside its headline.
+  const isCompared = useSessionState(({ versus }) => versus !== null);
+  if (covered !== undefined && !isCompared) return <UncoverButton />;
+  return screen === LAB_SCREEN && chapter !== undefined && picture !== undefined && <BackToChapter chapter={chapter} picture={picture} />;
+}
+
+/** A narrow header shows the subject in the scenario's button instead. */
+function Name({ isHeading, isShown }: { readonly isHeading: boolean; readonly isShown: boolean }): ReactNode {
   const { name, subject } = useText().screen;
   const Element = isHeading ? 'h1' : 'p';
   return (
-    <Element className={useIsNarrow() ? 'hidden-text' : styles.name}>
+    <Element className={isShown ? styles.name : 'hidden-text'}>
       <Sail />
       <span>
         {name} <small>{subject}</small>
@@ -99,37 +112,15 @@ function RunButtons(): ReactNode {
   );
 }
 
-/** The screen's title, and the way to its parent. */
-function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+function ParentButton({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { screen: words, language } = useText();
   const parent = screenNamed(screen.parent ?? LAB.screen);
-  const parentTitle = parent.title[language];
-  // A screen that a chapter has opened returns to its place there.
-  const { chapter, after } = useRoute().parameters;
-  const parameters = parent.name === 'learn' && chapter && after ? { chapter, after } : {};
+  // A replay returns to the report on the same files.
+  const { files } = useRoute().parameters;
+  const open = (): void => navigate({ screen: parent.name, parameters: files === undefined ? {} : { files } });
   return (
-    <>
-      <Button
-        kind="plain"
-        className={styles.back}
-        label={words.top.backTo(parentTitle)}
-        data-paper="no"
-        onClick={() => navigate({ screen: parent.name, parameters })}
-      >
-        <Icon name="left" />
-        <span className={styles.word}>{parentTitle}</span>
-      </Button>
-      <h1 className={styles.title}>{screen.title[language]}</h1>
-    </>
-  );
-}
-
-/** A hidden button keeps its place. */
-function ScreenButton({ name, isHidden = false }: { readonly name: string; readonly isHidden?: boolean }): ReactNode {
-  const { language } = useText();
-  return (
-    <Button kind="plain" className={styles.screen} data-hidden={isHidden} data-paper="no" onClick={() => navigate({ screen: name })}>
-      {screenNamed(name).title[language]}
+    <Button kind="icon" label={words.top.backTo(parent.title[language])} data-paper="no" onClick={open}>
+      <Icon name="left" />
     </Button>
   );
 }

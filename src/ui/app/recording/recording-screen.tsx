@@ -64,7 +64,7 @@ export function RecordingScreen({
   const { narration } = useText().screen;
   return (
     <SessionContext value={session}>
-      <ScreenPage label={label} width="full" className={styles.screen} data-details-first={showsDetailsFirst}>
+      <ScreenPage label={label} className={styles.screen} data-details-first={showsDetailsFirst}>
         {head}
         <RecordedStage refusal={refusal} />
         <section className={styles.caption} aria-label={narration.label}>
@@ -80,11 +80,21 @@ export function RecordingScreen({
   );
 }
 
-/** The recording's title, with its buttons as children. */
-export function RecordingHead({ title, children }: { readonly title: ReactNode; readonly children?: ReactNode }): ReactNode {
+interface RecordingHeadProps {
+  /** The way back. */
+  readonly above: ReactNode;
+  readonly title: ReactNode;
+  /** The buttons. */
+  readonly children?: ReactNode;
+}
+
+export function RecordingHead({ above, title, children }: RecordingHeadProps): ReactNode {
   return (
     <div className={styles.head}>
-      <h2>{title}</h2>
+      <div className={styles.titles}>
+        {above}
+        <h1>{title}</h1>
+      </div>
       {children}
     </div>
   );

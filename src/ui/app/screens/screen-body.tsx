@@ -6,11 +6,10 @@ import { lazy } from '../../controls/loading/lazy.ts';
 import { OverlayBoundary, PartBoundary } from '../../controls/notices/failure.tsx';
 import type { FeatureScreen } from '../../feature.ts';
 import { LEARN_SCREEN, SCREENS, UNKNOWN_SCREEN } from './screen-list.ts';
-import { UnknownScreen } from './unknown-screen.tsx';
 
 const BODIES = new Map<FeatureScreen, ComponentType>([
   [LEARN_SCREEN, lazy(async () => (await import('../../course/learn/learn-screen.tsx')).LearnScreen, 'page')],
-  [UNKNOWN_SCREEN, UnknownScreen],
+  [UNKNOWN_SCREEN, lazy(async () => (await import('./unknown-screen.tsx')).UnknownScreen, 'page')],
   ...SCREENS.flatMap((screen) => (screen.load === undefined ? [] : [[screen, lazy(screen.load, 'page')] as const])),
 ]);
 

@@ -17,6 +17,15 @@ export function screenNamed(name: string): FeatureScreen {
   return SCREENS.find((screen) => screen.name === name) ?? UNKNOWN_SCREEN;
 }
 
+/** The screens that have their own place in the header. The others at the highest level are in Tools. */
+export const AREA_SCREENS: readonly string[] = [LAB_SCREEN.name, LEARN_SCREEN.name, 'teach'];
+
+/** Returns one of `AREA_SCREENS`, or `tools`. An unknown screen is in no area. */
+export function areaOf({ name, parent, listedAs }: FeatureScreen): string | undefined {
+  if (parent !== undefined) return areaOf(screenNamed(parent));
+  return AREA_SCREENS.includes(name) ? name : listedAs && 'tools';
+}
+
 /** Returns true while a student does graded work, on its screen or in a lesson that it has opened. */
 export function useIsStudentScreen(): boolean {
   const { screen, parameters } = useRoute();

@@ -2,16 +2,19 @@
 import type { ReactNode } from 'react';
 import { useRoute } from '#page/route.ts';
 import { UpdateOffer } from '../../controls/notices/update-offer.tsx';
-import { ScreenPage } from '../../controls/screens/screen-page.tsx';
+import { Page } from '../../controls/screens/page.tsx';
+import { Alert } from '../../controls/screens/section.tsx';
 import { useText } from '../../session-context.tsx';
+import { UNKNOWN_SCREEN } from './screen-list.ts';
 
 export function UnknownScreen(): ReactNode {
-  const message = useText().screen.top.unknownScreen(useRoute().screen.slice(0, 40));
+  const { screen, language } = useText();
+  const message = screen.top.unknownScreen(useRoute().screen.slice(0, 40));
   return (
-    <ScreenPage label={message}>
-      <p role="alert">
+    <Page title={UNKNOWN_SCREEN.title[language]}>
+      <Alert>
         {message} <UpdateOffer />
-      </p>
-    </ScreenPage>
+      </Alert>
+    </Page>
   );
 }

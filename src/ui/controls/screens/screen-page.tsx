@@ -1,4 +1,4 @@
-/** The body of a screen without a run: a scrolling column under the header. */
+/** The body of a screen without a run: a scrolling area under the header. Most screens use it through `Page`. */
 
 import type { ComponentProps, ReactNode } from 'react';
 import { useSession } from '../../session-context.tsx';
@@ -9,22 +9,12 @@ import { usePlace } from './use-place.ts';
 interface ScreenPageProps extends ComponentProps<'main'> {
   /** The accessible name. */
   readonly label: string;
-  /** `full`: the children take the whole area and lay it out themselves. */
-  readonly width?: 'text' | 'wide' | 'full';
+  /** The screen restores its scroll position itself. */
+  readonly keepsOwnPosition?: boolean;
 }
 
-export function ScreenPage({ label, width = 'text', className = '', children, ...rest }: ScreenPageProps): ReactNode {
+export function ScreenPage({ label, keepsOwnPosition = false, className = '', ...rest }: ScreenPageProps): ReactNode {
   const root = useStateAttributes(useSession());
-  usePlace(root);
-  return (
-    <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest}>
-      {width === 'full' ? (
-        children
-      ) : (
-        <div className={styles.column} data-width={width}>
-          {children}
-        </div>
-      )}
-    </main>
-  );
+  usePlace(root, keepsOwnPosition);
+  return <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest} />;
 }

@@ -24,7 +24,7 @@ function controlsNamed(page: HTMLElement, name: string): readonly HTMLElement[] 
   return [...page.querySelectorAll<HTMLElement>(CONTROLS)].filter((control) => nameOf(control) === name);
 }
 
-export function usePlace(root: RefObject<HTMLElement | null>): void {
+export function usePlace(root: RefObject<HTMLElement | null>, keepsOwnPosition: boolean): void {
   const { screen, parameters } = useRoute();
   const key = JSON.stringify([screen, Object.entries(parameters).sort()]);
   useEffect(() => {
@@ -36,8 +36,10 @@ export function usePlace(root: RefObject<HTMLElement | null>): void {
     const restore = (): void => {
       const control = place && controlsNamed(page, place.name)[place.index];
       if (place === undefined || control === undefined || ![page, control].includes(document.activeElement as HTMLElement)) return;
+      const { top } = control.getBoundingClientRect();
+      if (!keepsOwnPosition) page.scrollTop += top - place.top;
+      else if (top < 0 || top > innerHeight) return;
       offerFocus(control);
-      page.scrollTop += control.getBoundingClientRect().top - place.top;
     };
     // The content may arrive in parts. The place is held until the user acts.
     const observer = new MutationObserver(restore);
@@ -58,5 +60,5 @@ export function usePlace(root: RefObject<HTMLElement | null>): void {
       listening.abort();
       observer.disconnect();
     };
-  }, [root, key]);
+  }, [root, key, keepsOwnPosition]);
 }

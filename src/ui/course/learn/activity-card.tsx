@@ -3,15 +3,22 @@ import type { ReactNode } from 'react';
 import { decisionWords, readRoundId, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { Icon } from '../../controls/icon.tsx';
+import { Card } from '../../controls/screens/card.tsx';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
-import type { Activity } from '../content/chapters/chapters.ts';
-import { type ActivityStatus, type FirstAnswers, firstAnswers, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
+import { type Activity, activitiesOf, type Chapter } from '../content/chapters/chapters.ts';
+import {
+  type ActivityStatus,
+  chapterProgress,
+  type FirstAnswers,
+  firstAnswers,
+  lessonToResume,
+  statusOf,
+} from '../lesson/chapter-progress.ts';
 import { builtInFile } from '../lesson/course-content.ts';
-import { CourseCard } from '../lesson/course-list.tsx';
-import styles from '../lesson/learn-screen.module.css';
 import { useProgress } from '../lesson/progress.ts';
 import { lessonLink } from '../lesson/titles.ts';
+import styles from './learn.module.css';
 
 export function ActivityCard({ of: activity, label }: { readonly of: Activity; readonly label?: string }): ReactNode {
   const progress = useProgress();
@@ -19,10 +26,24 @@ export function ActivityCard({ of: activity, label }: { readonly of: Activity; r
   const of = (status === 'begun' && lessonToResume(progress, activity)) || activity;
   const { title, about } = describeActivity(useText(), of);
   return (
-    <CourseCard href={lessonLink(of)} onOpen={() => openLesson({ kind: of.kind, id: of.id })} label={label} title={title} about={about}>
-      <StatusMark status={status} answers={firstAnswers(progress, [activity])} />
-    </CourseCard>
+    <Card
+      href={lessonLink(of)}
+      onOpen={() => openLesson({ kind: of.kind, id: of.id })}
+      label={label}
+      title={title}
+      text={about}
+      mark={<StatusMark status={status} answers={firstAnswers(progress, [activity])} />}
+      data-activity={of.id}
+    />
   );
+}
+
+export function ChapterMark({ chapter }: { readonly chapter: Chapter }): ReactNode {
+  const { course: words } = useText();
+  const progress = useProgress();
+  const { status, done, total } = chapterProgress(progress, chapter);
+  if (status === 'begun') return <small>{words.partlyDone(done, total)}</small>;
+  return <StatusMark status={status} answers={firstAnswers(progress, activitiesOf(chapter))} />;
 }
 
 /** The tick is filled only if no question needed a second try. */
@@ -33,7 +54,7 @@ export function StatusMark({ status, answers }: { readonly status: ActivityStatu
   const label = isFlawless ? words.finished : words.finishedWithMistakes;
   return (
     <span className={styles.tick} role="img" aria-label={label} title={label} data-flawless={isFlawless}>
-      <Icon name="check" size={16} />
+      <Icon name="check" size={14} />
     </span>
   );
 }

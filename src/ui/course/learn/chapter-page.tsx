@@ -1,83 +1,86 @@
 /** One chapter of Learn: its explanations and activities in reading order, then its optional ones. */
-import { Fragment, type ReactNode, useEffect, useRef } from 'react';
-import { setRouteParameters } from '#page/route.ts';
-import { focusContent, offerFocus } from '../../controls/offer-focus.ts';
-import { ScreenPage } from '../../controls/screens/screen-page.tsx';
+import { Fragment, type ReactNode, useRef } from 'react';
+import { PartBoundary } from '../../controls/notices/failure.tsx';
+import { Cards } from '../../controls/screens/card.tsx';
+import { Crumbs, Page } from '../../controls/screens/page.tsx';
+import { Section } from '../../controls/screens/section.tsx';
 import { useText } from '../../session-context.tsx';
-import { type Activity, type Chapter, chapterAfter, chapterNumber, isEtcdChapter } from '../content/chapters/chapters.ts';
+import { type Activity, type Chapter, chapterNumber, isEtcdChapter } from '../content/chapters/chapters.ts';
 import { activityIntroduction } from '../content/chapters/sections.ts';
 import { minutesOf } from '../lesson/chapter-minutes.ts';
-import { type ChapterPlace, countedActivities, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
-import { ContinueChapter } from '../lesson/continue-chapter.tsx';
-import styles from '../lesson/learn-screen.module.css';
+import { countedActivities, lessonToResume, statusOf } from '../lesson/chapter-progress.ts';
 import { useProgress } from '../lesson/progress.ts';
 import { ActivityCard } from './activity-card.tsx';
+import styles from './chapter.module.css';
+import { optionalSections } from './chapter-sections.ts';
+import { CourseContents } from './course-contents.tsx';
 import { RunFigure } from './figures/run-figure.tsx';
 import { useReadingPosition } from './reading-position.ts';
-import { Prose, Section } from './section.tsx';
-import { ContinueWithPart, ContinueWithSummary } from './ways-on.tsx';
+import { ExplanationSection, Prose } from './section.tsx';
+import { Neighbours, toPart } from './ways-on.tsx';
 
 const PAPER = 'https://raft.github.io/raft.pdf';
 
-interface ChapterPageProps extends ChapterPlace {
-  /** The name of the picture from whose run the reader returns. */
-  readonly picture: string | undefined;
-}
-
-export function ChapterPage({ chapter, after, section, picture }: ChapterPageProps): ReactNode {
+export function ChapterPage({ chapter }: { readonly chapter: Chapter }): ReactNode {
   const text = useText();
-  const { course: words } = text;
-  const { paper } = chapter;
+  const { title, about } = text.course.chapters[chapter.id];
   const article = useRef<HTMLElement>(null);
   useReadingPosition(article, chapter.id);
-  // Each effect removes its parameters: the browser's Back must return to where the reader leaves the page next, not to here.
-  useEffect(() => {
-    if (after === undefined) return;
-    const activities = [...(article.current?.querySelectorAll<HTMLElement>('a, [data-figure]') ?? [])];
-    const card = activities.find((each) => each.dataset.figure === after || each.getAttribute('href')?.split(/[/=]/).at(-1) === after);
-    offerFocus(card);
-    card?.scrollIntoView({ block: 'start' });
-    setRouteParameters({ after: undefined });
-  }, [after]);
-  useEffect(() => {
-    const parts = [...(article.current?.querySelectorAll<HTMLElement>('[data-section], [data-picture], [data-figure]') ?? [])];
-    const figure = picture && parts.find(({ dataset }) => (dataset.picture ?? dataset.figure) === picture);
-    const part = figure || (section && parts.find(({ dataset }) => dataset.section === section));
-    if (!part) return;
-    focusContent(part);
-    part.scrollIntoView({ block: figure ? 'center' : 'start' });
-    setRouteParameters({ section: undefined, picture: undefined });
-  }, [section, picture]);
   return (
-    <ScreenPage label={words.course}>
+    <Page
+      label={text.course.course}
+      above={<ChapterFacts chapter={chapter} />}
+      title={title}
+      lead={about}
+      contents={<CourseContents open={chapter} />}
+      isProse
+      keepsOwnPosition
+    >
       <article ref={article} className={styles.chapter}>
-        <a href={isEtcdChapter(chapter) ? '#learn?part=etcd' : '#learn'}>{words.allChapters}</a>
-        <h2>{words.title(chapterNumber(chapter).toString(), words.chapters[chapter.id].title)}</h2>
-        <p>
-          {text.screen.sentences([words.chapters[chapter.id].about, words.takes(minutesOf(chapter))])}{' '}
-          {paper !== undefined && (
-            <a href={`${PAPER}#page=${paper.page}`} target="_blank" rel="noreferrer">
-              {words.inPaper(paper.sections)}
-            </a>
-          )}
-        </p>
         {chapter.parts.map((part) =>
           part.kind === 'explanation' ? (
-            <Section key={part.id} explanation={part} chapter={chapter} />
+            <ExplanationSection key={part.id} explanation={part} chapter={chapter} />
           ) : (
             <Fragment key={`${part.kind}/${part.id}`}>
-              <div className={styles.introduction}>
-                <Prose text={activityIntroduction(part.id, text.language)} />
-              </div>
-              <ChapterActivity activity={part} chapter={chapter} />
+              <Prose text={activityIntroduction(part.id, text.language)} />
+              <PartBoundary>
+                <ChapterActivity activity={part} chapter={chapter} />
+              </PartBoundary>
             </Fragment>
           ),
         )}
-        <OptionalActivities title={words.extraPractice} about={words.aboutExtraPractice} items={chapter.practice ?? []} />
-        <OptionalActivities title={words.kinds.misconceptions} about={words.aboutMisconceptions} items={chapter.misconceptions} />
-        <ContinueAfter chapter={chapter} />
+        {optionalSections(text, chapter).map((section) => (
+          <Section key={section.id} title={section.title} className={styles.optional} data-section={section.id}>
+            <Prose text={section.about} />
+            <Cards columns={1}>
+              {section.activities.map((activity) => (
+                <ActivityCard key={activity.id} of={activity} />
+              ))}
+            </Cards>
+          </Section>
+        ))}
+        <Neighbours chapter={chapter} />
       </article>
-    </ScreenPage>
+    </Page>
+  );
+}
+
+function ChapterFacts({ chapter }: { readonly chapter: Chapter }): ReactNode {
+  const { book, sections, inPaper } = useText().course;
+  const { paper } = chapter;
+  const course = isEtcdChapter(chapter) ? { title: sections.etcd, to: toPart('etcd') } : { title: book.title, to: toPart() };
+  return (
+    <Crumbs parents={[course]}>
+      {book.chapterNumber(chapterNumber(chapter))} · {book.minutes(minutesOf(chapter))}
+      {paper !== undefined && (
+        <>
+          {' · '}
+          <a href={`${PAPER}#page=${paper.page}`} target="_blank" rel="noreferrer">
+            {inPaper(paper.sections)}
+          </a>
+        </>
+      )}
+    </Crumbs>
   );
 }
 
@@ -91,35 +94,8 @@ function ChapterActivity({ activity, chapter }: { readonly activity: Activity; r
   const isCounted = countedActivities(progress, chapter).includes(activity);
   const label = words.activities[activity.isExercise ? 'exercise' : kind];
   return (
-    <ul className={styles.list} data-activity="">
+    <Cards columns={1} className={styles.activity}>
       <ActivityCard of={activity} label={isCounted ? label : words.extraPractice} />
-    </ul>
-  );
-}
-
-function ContinueAfter({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const next = chapterAfter(chapter);
-  if (next !== undefined) return <ContinueChapter place={{ chapter: next }} />;
-  return isEtcdChapter(chapter) ? <ContinueWithPart part="challenges" /> : <ContinueWithSummary />;
-}
-
-interface OptionalActivitiesProps {
-  readonly title: string;
-  readonly about: string;
-  readonly items: readonly Activity[];
-}
-
-function OptionalActivities({ title, about, items }: OptionalActivitiesProps): ReactNode {
-  if (items.length === 0) return null;
-  return (
-    <section>
-      <h3>{title}</h3>
-      <p>{about}</p>
-      <ul className={styles.list}>
-        {items.map((item) => (
-          <ActivityCard key={item.id} of={item} />
-        ))}
-      </ul>
-    </section>
+    </Cards>
   );
 }

@@ -2,16 +2,18 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '../../controls/button.tsx';
-import { ScreenPage } from '../../controls/screens/screen-page.tsx';
+import { Page } from '../../controls/screens/page.tsx';
+import { Row, Section } from '../../controls/screens/section.tsx';
 import { usePrintedPage } from '../../files/share/printed-page.ts';
 import { useText } from '../../session-context.tsx';
 import { courseSection } from '../content/chapters/sections.ts';
 import { proofText } from '../content/proofs/words.ts';
-import styles from '../lesson/learn-screen.module.css';
 import { ProofLines } from '../slides/proof/lines.tsx';
 import { SlideText } from '../slides/slide-text.tsx';
+import styles from './chapter.module.css';
+import { CourseContents } from './course-contents.tsx';
 import { ruleTable } from './rule-table.ts';
-import { ContinueWithPart } from './ways-on.tsx';
+import { ContinueWithEtcd, SUMMARY } from './ways-on.tsx';
 
 export function SummaryPage(): ReactNode {
   const text = useText();
@@ -21,30 +23,31 @@ export function SummaryPage(): ReactNode {
   const printedPage = usePrintedPage();
   const page = useIsPrinting() ? printedPage : '';
   return (
-    <ScreenPage label={words.course}>
-      <article className={`${styles.chapter} ${styles.summary}`}>
-        <a href="#learn">{words.allChapters}</a>
-        <h2>{words.summary.title}</h2>
-        <section>
-          <h3>{argument.title}</h3>
+    <Page
+      label={words.course}
+      title={words.summary.title}
+      actions={<Button onClick={() => window.print()}>{words.summary.print}</Button>}
+      contents={<CourseContents open={SUMMARY} />}
+      className={styles.summary}
+      isProse
+    >
+      <article className={styles.chapter}>
+        <Section title={argument.title}>
           <SlideText text={argument.problem} page={page} />
-        </section>
-        <section>
-          <h3>{words.proof.title(proof.title)}</h3>
+        </Section>
+        <Section title={words.proof.title(proof.title)}>
           <p>{proof.claim}</p>
           <ProofLines lines={proof.lines.map(({ brief }) => brief)} />
-        </section>
-        <section>
-          <h3>{text.compare.ruleTable.title}</h3>
+        </Section>
+        <Section title={text.compare.ruleTable.title}>
           <SlideText text={ruleTable(text)} page={page} />
-        </section>
+        </Section>
         <p className={styles.address}>{words.summary.online(`${printedPage}#learn?chapter=summary`)}</p>
-        <div className={styles.more} data-paper="no">
-          <Button onClick={() => window.print()}>{words.summary.print}</Button>
-          <ContinueWithPart part="etcd" />
-        </div>
+        <Row data-paper="no">
+          <ContinueWithEtcd />
+        </Row>
       </article>
-    </ScreenPage>
+    </Page>
   );
 }
 

@@ -18,7 +18,18 @@ export const COURSE_EN = {
     programming: 'Work on Raft’s code, and test it in the simulator.',
   },
   aboutCore: (minutes: number) => `These chapters explain Raft, and prove that it is safe. They take about ${minutes} minutes.`,
-  takes: (minutes: number) => `About\u00a0${minutes}\u00a0min.`,
+  book: {
+    title: 'Raft, step by step',
+    overview: 'Overview',
+    minutes: (minutes: number) => `${minutes}\u00a0min`,
+    chapterNumber: (number: number) => `Chapter ${number}`,
+    previous: 'Previous chapter',
+    next: 'Next chapter',
+    lastRead: 'You were last reading:',
+    progress: 'Your progress',
+    decisions: 'Be the node',
+    questions: 'Questions about logs',
+  },
   chapters: {
     consensus: {
       title: 'Why replicate?',
@@ -46,7 +57,7 @@ export const COURSE_EN = {
     server: { title: 'The etcd server', about: 'Puts, reads, membership changes, watches and leases are built on the log.' },
     regions: { title: 'Many groups on the same nodes', about: 'Databases such as TiKV run one Raft group for each range of keys.' },
   },
-  inPaper: (sections: string) => `In the paper: §${sections}`,
+  inPaper: (sections: string) => `§${sections.replace(', ', ' and §')} of the paper`,
   picture: {
     open: 'Open this run',
     openBoth: 'Open both runs',
@@ -102,7 +113,6 @@ export const COURSE_EN = {
   startWith: (title: string) => `Start: ${title}`,
   continueWith: (title: string) => `Continue: ${title}`,
   paperName: 'Paper’s Raft',
-  allChapters: 'All chapters',
   ruleStory: (title: string): string => `See why, step by step: ${title}`,
   backToChapter: 'Back to the chapter',
   /** The same, in a narrow header. */
@@ -179,6 +189,7 @@ export const COURSE_EN = {
   otherSetup: 'This run does not begin with the challenge’s setup. Start again to play the challenge.',
   editCopy: 'Edit a copy',
   create: 'Create your own lesson',
+  aboutCreate: 'Add your own notes and questions to a run, and share it as a link.',
   broken: 'This lesson cannot be played.',
   unknown: (name: string) => `This version of Flotilla has no lesson “${name}”.`,
   /** The checklist of a challenge's goal. */

@@ -16,6 +16,7 @@ export const SCREEN_EN = {
   opening: 'Leader election',
   openingMeans: 'Five nodes elect a leader.',
   close: 'Close',
+  contents: 'Contents',
   dismiss: 'Dismiss',
   takeCopy: 'Continue here with a copy',
   failed: {
@@ -59,6 +60,7 @@ export const SCREEN_EN = {
   top: {
     scenario: 'Scenario',
     open: 'Open…',
+    docs: 'Docs',
     backTo: (screen: string) => `Back to ${screen}`,
     unknownScreen: (name: string) =>
       `This version of Flotilla has no screen “${name}”. The link may be mistyped, or need a newer version. It stays in the address bar, so it opens after an update.`,

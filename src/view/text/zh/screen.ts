@@ -123,6 +123,7 @@ export const SCREEN_ZH: Screen = {
   opening: '领导者选举',
   openingMeans: '五个节点选出一个领导者。',
   close: '关闭',
+  contents: '目录',
   dismiss: '关闭提示',
   takeCopy: '复制一份并在此继续',
   failed: {
@@ -165,6 +166,7 @@ export const SCREEN_ZH: Screen = {
   top: {
     scenario: '场景',
     open: '打开…',
+    docs: '文档',
     backTo: (screen) => `返回“${screen}”`,
     unknownScreen: (name) => `此版本的 Flotilla 没有“${name}”页面。链接可能有误，或需要更新的版本。链接会保留在地址栏中，更新后即可打开。`,
     backFromRule: { run: '回到我的运行', slide: '返回幻灯片', chapter: '返回本章' },

@@ -6,8 +6,9 @@ import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { WorkElsewhere } from '#ui/kit/editing.ts';
+import { Crumbs, Page } from '#ui/kit/pages.ts';
 import { PartRules } from '#ui/kit/rules.ts';
-import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
+import { UpdateOffer } from '#ui/kit/screens.ts';
 import { ExperimentSlide, RESUME_DECK, SlideAnnouncer, SlideText, TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS, type CreateText } from '../../text/index.ts';
 import styles from '../create.module.css';
@@ -45,7 +46,12 @@ export function LectureScreen(): ReactNode {
   const lecture: Lecture | LectureProblem | Damage =
     Object(data).problem ?? given ?? store.read(LECTURE, LECTURE_PREFIX + id) ?? EMPTY_LECTURE;
   return (
-    <ScreenPage label={create.lecture.label} className={styles.lecturePage}>
+    <Page
+      title={create.lecture.label}
+      above={<Crumbs parents={[{ title: create.teach, to: { screen: 'teach' } }]} />}
+      printsHead={false}
+      className={styles.lecturePage}
+    >
       <div className={styles.teach}>
         {!isLecture(lecture) ? (
           <Refusal problem={lecture} />
@@ -59,7 +65,7 @@ export function LectureScreen(): ReactNode {
           </WorkElsewhere>
         )}
       </div>
-    </ScreenPage>
+    </Page>
   );
 }
 

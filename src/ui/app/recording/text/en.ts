@@ -1,7 +1,8 @@
 /** English: the copies of opened files. */
 export const KEPT_FILES_EN = {
+  privacy: 'Nothing leaves your browser.',
   about: (mebibytes: number, sets: number, hours: number) =>
-    `For a reload, this browser keeps a copy of the last ${sets} sets of files, up to ${mebibytes} MiB each, for ${hours} hours.`,
+    `For a reload, it keeps the last ${sets} sets of files, up to ${mebibytes} MiB each, for ${hours} hours.`,
   remove: 'Delete the copies',
   removed: 'The copies are deleted.',
   notKept: (mebibytes: number) =>

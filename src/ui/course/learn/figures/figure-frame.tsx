@@ -73,7 +73,9 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         </p>
       </div>
       <div className={styles.body}>
-        <div className={styles.picture}>{children}</div>
+        <div className={styles.picture} data-density="dense">
+          {children}
+        </div>
         {question === undefined ? (
           <small className={styles.place}>{place && words.partlyDone(place.at + 1, place.count)}</small>
         ) : (

@@ -30,7 +30,14 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
   // The stills of the paper's figures are from other runs than their stories. The link opens the runs that are shown.
   const link = <a href={isTold && story ? ruleAddress(story) : stillsFragment}>{words.figure.open}</a>;
   return (
-    <figure ref={figure} className={`${styles.figure} ${styles.pair}`} aria-label={title} tabIndex={-1} data-pair={withRule.name}>
+    <figure
+      ref={figure}
+      className={`${styles.figure} ${styles.pair}`}
+      aria-label={title}
+      tabIndex={-1}
+      data-density="dense"
+      data-pair={withRule.name}
+    >
       <div className={styles.head}>
         <b>{title}</b>
         {isTold && (

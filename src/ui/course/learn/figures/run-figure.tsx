@@ -1,13 +1,14 @@
 /** A run that is only watched, played in its chapter with its predictions. It shares its progress with the lesson's own screen. */
 
-import { type CSSProperties, type MouseEvent, type ReactNode, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn, stopsOf } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { reveal } from '../../../controls/offer-focus.ts';
+import { PageLink } from '../../../controls/screens/page-link.tsx';
+import { useBox } from '../../../controls/use-box.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
-import { useIsPhone } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
 import type { Activity } from '../../content/chapters/chapters.ts';
 import { PICTURE_WIDTH } from '../../content/pictures/pictures.ts';
@@ -25,7 +26,10 @@ import { FigureFrame } from './figure-frame.tsx';
 const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
 
 /** In pixels. The figure fits a phone's window. */
-const STAGE = { height: 310, wide: 652 } as const;
+const STAGE_HEIGHT = 310;
+
+/** A poster's width is a multiple of this, so that resizing the window does not draw one for every pixel. */
+const POSTER_STEP = 20;
 
 interface Target {
   /** The index of a stop. */
@@ -59,7 +63,7 @@ function questionTexts({ course: words, language }: Catalogue, id: string, file:
 export function RunFigure({ activity }: { readonly activity: Activity }): ReactNode {
   const text = useText();
   const { course: words } = text;
-  const { id, stageHeight = STAGE.height } = activity;
+  const { id, stageHeight = STAGE_HEIGHT } = activity;
   const of = useMemo((): CourseId => ({ kind: 'lessons', id }), [id]);
   const file = useMemo(() => builtInFile(id) as ScenarioFile, [id]);
   const { title, about } = useMemo(() => describeActivity(text, of), [text, of]);
@@ -94,7 +98,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
     </>
   );
   return (
-    <div style={{ '--stage-height': `${stageHeight}px` } as CSSProperties} data-tall={stageHeight > STAGE.height}>
+    <div style={{ '--stage-height': `${stageHeight}px` } as CSSProperties} data-tall={stageHeight > STAGE_HEIGHT}>
       <FigureFrame
         ref={element}
         id={id}
@@ -147,21 +151,17 @@ function useStops(of: CourseId, run: CourseRun | undefined): Stops {
 }
 
 function FirstScene({ id, file, height }: { readonly id: string; readonly file: ScenarioFile; readonly height: number }): ReactNode {
-  const width = useIsPhone() ? PICTURE_WIDTH : STAGE.wide;
+  const [box, size] = useBox();
+  const width = Math.max(PICTURE_WIDTH, size.width - (size.width % POSTER_STEP));
   const spec = useMemo(() => ({ run: id, hide: file.course.hide ?? [], width, height }), [id, file, width, height]);
-  return <Poster spec={spec} />;
+  return <div ref={box}>{size.width > 0 && <Poster spec={spec} />}</div>;
 }
 
 function LessonLink({ of }: { readonly of: CourseId }): ReactNode {
   const { course: words } = useText();
-  const open = (event: MouseEvent): void => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    openLesson({ ...of });
-  };
   return (
-    <a href={lessonLink(of)} onClick={open}>
+    <PageLink href={lessonLink(of)} onOpen={() => openLesson({ ...of })}>
       {words.figure.open}
-    </a>
+    </PageLink>
   );
 }

@@ -3,27 +3,37 @@ import type { ReactNode } from 'react';
 import { decisionWords, ROLE_KINDS, ROUND_ROLES, type RoundRole } from '#scenario';
 import { Icon } from '../../controls/icon.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
+import { Card, Cards } from '../../controls/screens/card.tsx';
+import { Section } from '../../controls/screens/section.tsx';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
-import { CourseCard } from './course-list.tsx';
-import styles from './learn-screen.module.css';
-import { masteredKinds, nextRound, stepReached, useProgress } from './progress.ts';
-import { lessonLink } from './titles.ts';
+import { masteredKinds, nextRound, stepReached, useProgress } from '../lesson/progress.ts';
+import { lessonLink } from '../lesson/titles.ts';
+import styles from './learn.module.css';
 
 const FEATURE_CARDS = features()
   .all.filter(({ inCourse }) => inCourse)
-  .map(({ id }) => ({ id, Cards: lazy(async () => (await features().fetchScreen(id)).PracticeCards ?? (() => null)) }));
+  .map(({ id }) => ({ id, Questions: lazy(async () => (await features().fetchScreen(id)).PracticeCards ?? (() => null)) }));
 
 export function PracticeCards(): ReactNode {
+  const { book } = useText().course;
   return (
     <>
-      {ROUND_ROLES.map((role) => (
-        <RoundCard key={role} of={role} />
-      ))}
-      {FEATURE_CARDS.map(({ id, Cards }) => (
-        <Cards key={id} />
-      ))}
+      <Section title={book.decisions}>
+        <Cards columns={2}>
+          {ROUND_ROLES.map((role) => (
+            <RoundCard key={role} of={role} />
+          ))}
+        </Cards>
+      </Section>
+      <Section title={book.questions}>
+        <Cards columns={2}>
+          {FEATURE_CARDS.map(({ id, Questions }) => (
+            <Questions key={id} />
+          ))}
+        </Cards>
+      </Section>
     </>
   );
 }
@@ -34,9 +44,15 @@ function RoundCard({ of: role }: { readonly of: RoundRole }): ReactNode {
   const round = nextRound(progress, role);
   const mastered = masteredKinds(progress, role);
   const kinds = ROLE_KINDS[role];
-  const about = (
-    <>
-      {words.sentences([stepReached(round) > 0 ? words.halfDone : words.about[role], words.mastered(mastered.length, kinds.length)])}
+  return (
+    <Card
+      href={lessonLink(round)}
+      onOpen={() => openLesson(round)}
+      title={words.titles[role]}
+      text={stepReached(round) > 0 ? words.halfDone : words.about[role]}
+      meta={words.mastered(mastered.length, kinds.length)}
+      mark={mastered.length === kinds.length && <Icon name="check" />}
+    >
       <span className={styles.kinds}>
         {kinds.map((kind) => (
           <span key={kind} data-mastered={mastered.includes(kind)}>
@@ -49,11 +65,6 @@ function RoundCard({ of: role }: { readonly of: RoundRole }): ReactNode {
           </span>
         ))}
       </span>
-    </>
-  );
-  return (
-    <CourseCard href={lessonLink(round)} onOpen={() => openLesson(round)} title={words.titles[role]} about={about}>
-      {mastered.length === kinds.length && <Icon name="check" />}
-    </CourseCard>
+    </Card>
   );
 }

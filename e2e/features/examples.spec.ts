@@ -1,0 +1,21 @@
+/** The tools' examples open with one click, and are not stored as the user's files. */
+import { expect, test } from '../support/test.ts';
+
+for (const [screen, example, result] of [
+  ['log-analysis', 'The leader is killed', 'The process of the leader m1 ended'],
+  ['etcd-files', 'A restored member', 'Keys at revision 7'],
+]) {
+  test(`the example of ${screen} survives a reload, and Back returns to the drop zone`, async ({ page }) => {
+    await page.goto(`./#${screen}`);
+    const link = page.getByRole('link', { name: example });
+    await link.click();
+    await expect(page.getByText(result)).toBeVisible();
+    await page.reload();
+    await expect(page.getByText(`Example: ${example}`)).toBeVisible();
+    await page.goBack();
+    await expect(link).toBeVisible();
+    await page.goto(`./#${screen}?files=example-unknown`);
+    await expect(page.getByRole('alert')).toContainText('This example could not be loaded.');
+    await expect(page.getByRole('button', { name: 'Delete the copies' })).toHaveCount(0);
+  });
+}

@@ -1,0 +1,7 @@
+/** The parts from which every page is built. */
+export { Card, Cards } from '../controls/screens/card.tsx';
+export { DropZone, PasteField } from '../controls/screens/drop-zone.tsx';
+export { Field } from '../controls/screens/field.tsx';
+export { Crumbs, Page } from '../controls/screens/page.tsx';
+export { Alert, Box, Note, Row, Section } from '../controls/screens/section.tsx';
+export { Table } from '../controls/screens/table.tsx';
