@@ -1,11 +1,8 @@
 /** A slide of text in the handout, with its pictures. */
 
 import { type ReactNode, useEffect } from 'react';
-import { type CatalogueRule, ruleAddress } from '#scenario';
 import { usePrintedPage } from '#ui/kit/links.ts';
-import { rulesOnOwnLines } from '#ui/kit/rules.ts';
 import { isProofId, ProofOnPaper, RunPicture, SlideText, takePictures, useAreDrawnForPaper } from '#ui/kit/slides.ts';
-import { useText } from '#ui/session-context.tsx';
 import paper from './handout.module.css';
 
 interface HandoutSlideProps {
@@ -26,9 +23,6 @@ export function HandoutSlide({ text: whole, position, onDone }: HandoutSlideProp
   return (
     <div className={paper.slide} data-pictures={pictures.length}>
       <SlideText text={text} page={page} />
-      {rulesOnOwnLines(text).map((rule) => (
-        <RuleOnPaper key={rule.id} rule={rule} />
-      ))}
       {proofs.map((proof) => (
         <ProofOnPaper key={proof.name} {...proof} />
       ))}
@@ -37,19 +31,5 @@ export function HandoutSlide({ text: whole, position, onDone }: HandoutSlideProp
         <RunPicture key={at} {...picture} page={page} isForPaper />
       ))}
     </div>
-  );
-}
-
-/** A link cannot be followed on paper, so a rule that is a part of the lecture is told in brief, with its address. */
-export function RuleOnPaper({ rule }: { readonly rule: CatalogueRule | undefined }): ReactNode {
-  const page = usePrintedPage();
-  const { language, screen } = useText();
-  if (rule === undefined) return null;
-  const { situation, consequence } = rule[language];
-  const address = page + ruleAddress(rule);
-  return (
-    <p>
-      {screen.sentences([situation, consequence])} <a href={address}>{address}</a>
-    </p>
   );
 }

@@ -1,16 +1,18 @@
 /** A lecture on paper. Its pictures are drawn one part after the other, and printing is offered when all are there. */
+
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { hrefOf, navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { LocalAddress } from '#ui/kit/links.ts';
-import { closingStory, takePictures } from '#ui/kit/slides.ts';
+import { takePictures, useAreDrawnForPaper } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
 import paper from './handout.module.css';
 import { HandoutExperiment } from './handout-experiment.tsx';
 import { HandoutLesson } from './handout-lesson.tsx';
-import { HandoutSlide, RuleOnPaper } from './handout-slide.tsx';
+import { HandoutSlide } from './handout-slide.tsx';
+import { HandoutStories, storyPictureNames } from './handout-stories.tsx';
 import type { LectureDeck } from './lecture-parts.ts';
 
 export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
@@ -20,7 +22,8 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
   const illustrated = deck.parts.flatMap((part, position) =>
     'text' in part && takePictures(part.text).pictures.length === 0 ? [] : position,
   );
-  const drawing = illustrated.find((position) => position > finished);
+  const hasStories = useAreDrawnForPaper(deck.parts.flatMap(storyPictureNames));
+  const drawing = illustrated.find((position) => position > finished) ?? (hasStories ? undefined : deck.parts.length - 1);
   const onDone = useCallback((position: number) => setFinished((before) => Math.max(before, position)), []);
   useDocumentTitle(deck.title);
   useLightTheme(drawing !== undefined);
@@ -65,7 +68,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
               />
             )}
             {part.type === 'experiment' && <HandoutExperiment experiment={part.experiment} position={position} onDone={onDone} />}
-            <RuleOnPaper rule={closingStory(part)} />
+            <HandoutStories part={part} />
             {shown.notes && part.notes !== '' && <p className={paper.notes}>{part.notes}</p>}
           </section>
         ))}

@@ -2,7 +2,7 @@
  * The pictures of runs that chapters and slides show. A line `![CAPTION](picture:NAME)` in their text places one.
  * Copies of the lectures hold these names, so a released name is never removed.
  */
-import type { CatalogueRule } from '#scenario';
+import { type CatalogueRule, topicsOfRule } from '#scenario';
 import type { Point, PropertyName, Side } from '#sim';
 
 export interface RunPictureSpec {
@@ -79,6 +79,12 @@ function rulePair(rule: CatalogueRule['id'], shape: Shape, violates?: PropertyNa
     [`with-${rule}`]: { ...common, compared: { side: 0 } },
     [`without-${rule}`]: { ...common, compared: { side: 1 }, harm: { violates } },
   };
+}
+
+/** Returns the pair of any rule in the catalogue: the course's if it has one, and otherwise one that shows what its story draws. */
+export function picturesOfRule(rule: CatalogueRule): Pictures {
+  const pair = rulePair(rule.id, topicsOfRule(rule).includes('logs') ? logs(5) : RING);
+  return Object.fromEntries(Object.entries(pair).map(([name, spec]) => [name, COURSE_PICTURES[name] ?? spec]));
 }
 
 /** The pictures of the built-in texts. The only pairs that are not from the catalogue are the paper's Figures 8 and 10. */

@@ -17,6 +17,8 @@ interface RunPictureProps extends PlacedPicture {
   /** The chapter that shows the picture. Its run then offers the way back. */
   readonly chapter?: string;
   readonly isForPaper?: boolean;
+  /** The default is the course's picture of that name. */
+  readonly spec?: RunPictureSpec;
 }
 
 /** A rule opens over the chapter, and needs no way back. Any other fragment has a query, because it names a step. */
@@ -30,9 +32,9 @@ export function usePictureFragment(name: string, chapter: string): string | unde
   return fragmentOf(name, useDrawn(name), chapter);
 }
 
-export function RunPicture({ name, caption, page, chapter, isForPaper = false }: RunPictureProps): ReactNode {
+export function RunPicture({ name, caption, page, chapter, isForPaper = false, spec: ownSpec }: RunPictureProps): ReactNode {
   const { course, screen } = useText();
-  const spec = RUN_PICTURES[name] as RunPictureSpec;
+  const spec = ownSpec ?? (RUN_PICTURES[name] as RunPictureSpec);
   const figure = useRef<HTMLElement>(null);
   const { key, drawn, hasEasel, onDrawn } = useDrawing(name, figure, isForPaper);
   const violated = spec.harm?.violates;
