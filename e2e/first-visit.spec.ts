@@ -88,7 +88,7 @@ test('a newcomer is carried from the first election to a healed partition in six
     await button.click();
   };
   // Nobody has pressed anything: it plays by itself, and says what to do when all is quiet.
-  await told(/Node \d wins with a majority of the votes/);
+  await told(/Node \d wins and leads/);
   for (const key of '++') await page.keyboard.press(key);
   await told(/The small tokens are heartbeats.*Try crashing it\./);
   await expect(page.locator('[data-kind="strong"]', { hasText: 'Crash the leader' })).toHaveCount(1);
@@ -107,7 +107,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/The network heals/);
   await told(/Now write a value/);
   await goOn('Write a value', DESK);
-  await told(/A client writes/);
+  await told(/A client sends/);
   // When nothing is left to show, the lessons are.
   await expect(story.getByRole('button', { name: 'Start the course' })).toBeVisible({ timeout: 60_000 });
 });

@@ -57,7 +57,7 @@ test('an election can be followed by what is spoken and what is written', async 
 
 test('it says as much as the picture: each node and each message stands in it', async ({ page }) => {
   const cluster = await listening(page, '#minority-partition');
-  await page.getByRole('button', { name: /Partition: .+, Step/ }).click();
+  await page.getByRole('button', { name: /Network partition: .+, Step/ }).click();
   await cluster.settled();
   const names = await page.locator('[data-node]').evaluateAll((nodes) => nodes.map((node) => node.getAttribute('aria-label') ?? ''));
   expect(names.length).toBeGreaterThan(2);

@@ -49,26 +49,26 @@ test('in a comparison, a request arrives on both sides before their nodes decide
 
 test('in a first visit, a full tally lasts as long as its headline, and no headline returns', async ({ page }) => {
   await page.goto('./');
-  await expect(page.getByText('Raft keeps the same log')).toBeVisible();
+  await expect(page.getByText('is its election timer')).toBeVisible();
   const seen = await page.evaluateHandle(() => {
     const headlines = [];
     const look = () => {
       const text = document.querySelector('[data-part="sentence"] h2').textContent;
       if (headlines.at(-1)?.text !== text) headlines.push({ text, frames: 0, withMajority: 0 });
       headlines.at(-1).frames += 1;
-      headlines.at(-1).withMajority += Number(/3 (votes|copies)/.test(document.querySelector('[data-part="board"]').textContent));
+      headlines.at(-1).withMajority += Number(/3 votes|[345] copies/.test(document.querySelector('[data-part="board"]').textContent));
       requestAnimationFrame(look);
     };
     look();
     return headlines;
   });
-  await expect(page.getByText('an entry without a command')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('Raft keeps the same log')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText('Try crashing it.').first()).toBeVisible({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Write a value' }).click();
-  const afterCommit = (headlines) => headlines[headlines.findIndex(({ text }) => /a majority has it/.test(text)) + 1 || -1]?.frames ?? 0;
+  const afterCommit = (headlines) => headlines[headlines.findIndex(({ text }) => /^x=\d+ is committed$/.test(text)) + 1 || -1]?.frames ?? 0;
   await expect.poll(() => seen.evaluate(afterCommit), { timeout: 60_000 }).toBeGreaterThan(40);
 
-  const aboutMajority = (await seen.jsonValue()).filter(({ text }) => /majority (of the votes|has it)/.test(text));
+  const aboutMajority = (await seen.jsonValue()).filter(({ text }) => /wins and leads|^x=\d+ is committed$/.test(text));
   expect(aboutMajority).toHaveLength(2);
   for (const { frames, withMajority } of aboutMajority) expect(withMajority).toBeGreaterThanOrEqual(frames - 1);
 });

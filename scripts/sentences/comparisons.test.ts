@@ -124,7 +124,7 @@ test('a write keeps its time although only the second run has events before it',
   const outcome = await compare(fileOf([...THREE, 'flushLatency: 100ms'], [`at 250ms: ${WRITE}`]), 'flushLatency 1ms');
   const { runs, second } = outcome.played;
   expect(runs[1].frame(second.firstCommands[1]).time).toBe(250_000);
-  expect(contrastOf(outcome)[1]).toBe('x=1 is committed.');
+  expect(contrastOf(outcome)[1]).toBe('x=1 is committed in this run.');
 });
 
 test('a loss of availability is listed under liveness, and leaves safety intact', async () => {

@@ -95,6 +95,15 @@ export const STATE_CHECKS = [
     (run) => !run.leader && !run.last.nodes.some((node) => mayWin(run, node)),
   ],
   ['outcome.running', `running: ${SHARE}; ${MAJORITY}`, (run, ...share) => run.last.nodes.some((node) => isShare(run, node, runs, share))],
+  [
+    'outcome.divided',
+    `(?:a partition divides the running nodes into (.*)|faulty links keep the running nodes apart); ${MAJORITY}`,
+    (run, sides = '') => {
+      const groups = (sides.match(/\{.*?\}/g) ?? []).map(numbersIn);
+      const isCutOff = (group) => groups.flat().every((to) => group.includes(to) || group.every((from) => linkOf(run, from, to).cut));
+      return run.last.links.length > 0 && groups.every(isCutOff) && groups.flat().every((id) => runs(run.node(id)));
+    },
+  ],
   ['outcome.noElection', 'no election can succeed', isForecast],
   ['outcome.noLeader', 'no running node is the leader', (run) => run.leader === undefined],
   ['outcome.needsTimeout', 'an election starts only when a node times out', isRule],

@@ -84,7 +84,7 @@ export async function problemsOfComparison(first, change) {
       return cells[side] ? problemsOfText(evidence, cells[side].text.text).map((problem) => `${problem} (${label})`) : [];
     });
     evidence.lineKey = undefined;
-    const ofContrast = contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text);
+    const ofContrast = contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text.replace(' in this run', ''));
     return [...problemsOfText(evidence, headlines[side].text), ...ofContrast, ...ofLines].map((problem) => `side ${side + 1}: ${problem}`);
   });
   const areIdentical = identityOf(sides[0]) === identityOf(sides[1]);

@@ -63,6 +63,7 @@ export { type OfflineStatus, offlineStore, type UpdateSearch } from './offline/s
 export { browserUpdates, type Updates } from './offline/updates.ts';
 export { Part, type PartState, stuckParts } from './part.ts';
 export { allowsRandomFaults, startRandomFaults } from './playback/random-faults.ts';
+export type { NotedScene } from './playback/scene-pacer.ts';
 export type { FrameTest, StopCondition, StopCondition as Errand } from './playback/stop-condition.ts';
 export { PrefetchQueue } from './prefetch.ts';
 export type { SpeakerAct, SpeakerLine, SpeakerNews } from './presenter-channel.ts';
@@ -74,4 +75,4 @@ export { loadTransfer } from './run/load-transfer.ts';
 export type { Mark, MarkType } from './run/marks.ts';
 export { trustOwnScripts } from './script-addresses.ts';
 export type { ListedBreakpoint, Notice, Opening, OriginalSlide, Selection, SessionState, SlidePlace } from './state/store.ts';
-export { SPEED } from './state/store.ts';
+export { isMoving, SPEED } from './state/store.ts';

@@ -79,7 +79,7 @@ export class Session extends RunQueries {
     );
     this.#player = new Player(
       this.run,
-      new Pacer(new RunLookahead(this.run, edges.breath)),
+      new Pacer(new RunLookahead(this.run, edges.breath), () => edges.breath.millis()),
       this.store,
       this.#queue,
       this.breakpoints,
@@ -148,9 +148,9 @@ export class Session extends RunQueries {
   }
 
   /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
-  setPlay({ from, scenes, ...play }: PlayOptions): void {
-    if (scenes !== undefined) this.#player.setScenes(scenes);
-    if (from !== undefined) this.#player.setFirstScene(from);
+  setPlay(options: PlayOptions): void {
+    const { from: _from, notedScenes: _notedScenes, scenes, ...play } = options;
+    this.#player.setScenes(options);
     this.store.setState(play);
     if (scenes !== undefined) showRegion(this.run, this.#player, this.store);
   }

@@ -48,6 +48,7 @@ export { foldNode, Machine, tickOf, unborn } from './machine.ts';
 export { deliverableFlights, hasManualMode } from './manual-mode.ts';
 export type { EventKind, Happening, KeyEvents, Moment, MomentType, Pace, RegionScene, StopEvents, StoreChange } from './moments/index.ts';
 export {
+  abortedTarget,
   crossing,
   happeningIn,
   hasUnsavedState,
@@ -57,6 +58,7 @@ export {
   nodeIn,
   paceOf,
   RegionEvents,
+  refusesRequest,
   Stops,
   speedAt,
   storeChanges,

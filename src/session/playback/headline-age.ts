@@ -32,6 +32,12 @@ export class HeadlineAge {
     this.#seconds = HELD_SECONDS;
   }
 
+  /** Ends the headline for good, whatever events its moment still has. */
+  dismiss({ frame }: Moment): void {
+    this.#latest = { frame, parts: Number.POSITIVE_INFINITY };
+    this.expire();
+  }
+
   /** Returns the frame of the headline's moment; null once it has expired. */
   heldSince(): FrameNumber | null {
     return this.#latest !== undefined && this.#seconds < HELD_SECONDS ? this.#latest.frame : null;

@@ -1,24 +1,30 @@
 /** At Auto speed, time stands still for a moment at each decisive event, so that the picture shows what the headline says. */
-import { type FrameNumber, MOMENTS, type Moment, type MomentType, type VirtualTime } from '#sim';
+
+import type { FrameNumber, Moment, MomentType, VirtualTime } from '#sim';
+import { HoldLimits } from './hold-limits.ts';
 
 /** Seconds for which time stands still. */
 export const HOLD_SECONDS = 1.5;
 
 /** The moments that only prepare or sum up other events. */
-const WITHOUT_HOLD: ReadonlySet<MomentType> = new Set<MomentType>(['minor', 'writes', 'no-majority', 'typed', 'compaction', 'retry']);
+const WITHOUT_HOLD: ReadonlySet<MomentType> = new Set<MomentType>([
+  'minor',
+  'writes',
+  'no-majority',
+  'typed',
+  'compaction',
+  'retry',
+  'waiting',
+]);
 
-/** One type of event is held at most this many times within so many seconds, so that repetition stays quick. */
-const REPETITION = { most: 2, seconds: 30 };
-
-/** A cluster of more than `nodes` nodes holds only at moments of this weight, such as a win or a crash. */
-const LARGE_CLUSTER = { nodes: 9, weight: 5 };
+/** The playhead stops this many microseconds after a held event, so that rounding cannot leave it just before. */
+export const JUST_AFTER = 0.5;
 
 /** Invariant: no frame up to `#passed` is held again, and a hold is under way only while `#secondsLeft` is above 0. */
 export class Holds {
   #passed: FrameNumber = 0;
   #secondsLeft = 0;
-  /** The holds of the last `REPETITION.seconds`. */
-  #recent: readonly { readonly type: MomentType; readonly age: number }[] = [];
+  readonly #limits = new HoldLimits();
 
   /** Ends any hold, after a seek or a command. A command's own step is held next, because the user has not seen it yet. */
   restart(cursor: FrameNumber, moment: Moment | null): void {
@@ -29,7 +35,7 @@ export class Holds {
 
   /** After a pause, the next events count as new. */
   forgetRepetition(): void {
-    this.#recent = [];
+    this.#limits.clear();
   }
 
   /** Returns the first of these moments at which time will stand still. The events of a moment share one hold. */
@@ -45,12 +51,12 @@ export class Holds {
     this.#passed = cursor;
     if (due.time !== time) return;
     this.#secondsLeft = HOLD_SECONDS;
-    this.#recent = [...this.#recent, { type: due.type, age: 0 }];
+    this.#limits.count(due.type);
   }
 
   pass(seconds: number): void {
     this.#secondsLeft = Math.max(0, this.#secondsLeft - seconds);
-    this.#recent = this.#recent.map(({ type, age }) => ({ type, age: age + seconds })).filter(({ age }) => age < REPETITION.seconds);
+    this.#limits.pass(seconds);
   }
 
   isHolding(): boolean {
@@ -58,9 +64,6 @@ export class Holds {
   }
 
   #deservesHold({ type }: Moment, nodeCount: number): boolean {
-    if (WITHOUT_HOLD.has(type)) return false;
-    if (nodeCount > LARGE_CLUSTER.nodes && MOMENTS[type].weight < LARGE_CLUSTER.weight) return false;
-    // An entry that is overwritten is in sight only during its hold.
-    return type === 'repair' || this.#recent.filter((each) => each.type === type).length < REPETITION.most;
+    return !WITHOUT_HOLD.has(type) && this.#limits.allows(type, nodeCount);
   }
 }

@@ -101,7 +101,7 @@ test.each([
 test('with an introduction, a first visit starts with full timers', async () => {
   const { session } = await openDesk({ breath });
   expect(session.now()).toBeGreaterThan(0);
-  session.setPlay({ introductionLetters: 80 });
+  session.setPlay({ sentenceLetters: 80 });
   expect(session.now()).toBe(0);
 });
 

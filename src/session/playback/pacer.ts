@@ -1,14 +1,16 @@
 /**
  * Decides how far the playhead moves in one animation frame, so that every headline can be read. Playback is slow near a moment and fast
  * between moments. It stands still at each decisive event, and does not reach the next moment before the current headline has been shown
- * for its minimum time.
+ * for its minimum time. Up to the last scene with a note, `ScenePacer` decides instead.
  */
+
 import { crossing, type FrameNumber, lastAtMost, type Moment, speedAt, type VirtualTime } from '#sim';
 import { type Narration, NO_NARRATION } from '../state/narration.ts';
 import { HeadlineAge } from './headline-age.ts';
-import { Holds } from './holds.ts';
+import { Holds, JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
 import { readingSeconds, type ShownText } from './reading-time.ts';
+import { type NotedScene, type Reach, ScenePacer } from './scene-pacer.ts';
 
 /** The top speed before the first moment, in minimum election timeouts per second. It is low so that the timers can be watched. */
 const FIRST_TOP = 1;
@@ -36,15 +38,6 @@ const LONG_WAIT = 3;
 /** The consequences of the last moment, such as the messages that announce a commit, travel slowly for this many flights. */
 const CONSEQUENCE_FLIGHTS = 1.5;
 
-/** The playhead stops this many microseconds after a held event, so that rounding cannot leave it just before. */
-const JUST_AFTER = 0.5;
-
-/** Where the playhead may go: no further than `time`, and not beyond frame `most`, since several frames may have one time. */
-interface Reach {
-  readonly time: VirtualTime;
-  readonly most: FrameNumber;
-}
-
 type Pacing = Pick<Narration, 'leap' | 'isPast' | 'isPrelude' | 'calm'>;
 
 export class Pacer {
@@ -68,13 +61,16 @@ export class Pacer {
   #hasDestination = false;
   readonly #age = new HeadlineAge();
   readonly #holds = new Holds();
+  readonly #scenes: ScenePacer;
 
-  constructor(lookahead: Lookahead) {
+  constructor(lookahead: Lookahead, millis: () => number = () => 0) {
     this.#lookahead = lookahead;
+    this.#scenes = new ScenePacer(lookahead, millis);
   }
 
   /** Restarts the headline after a seek or a command. */
   begin(cursor: FrameNumber, now: VirtualTime): void {
+    this.#scenes.begin(cursor, now);
     this.#began = now;
     this.#leap = { micros: 0, left: 0 };
     this.#moment = this.#at(cursor);
@@ -85,28 +81,42 @@ export class Pacer {
     this.#playedFrom = cursor;
     this.#age.clear();
     this.#holds.restart(cursor, this.#moment);
-    this.#held(this.#moment, cursor);
+    this.#show(this.#moment, cursor);
     const latest = this.#moment?.parts.findLast(({ frame }) => frame <= cursor);
     if (latest !== undefined && now - latest.time > RECENT_FLIGHTS * this.#lookahead.pace().flight) this.#age.expire();
   }
 
   /** Call it when playback starts after a pause. */
-  forgetRepetition(): void {
+  resume(): void {
+    this.#scenes.resume();
     this.#holds.forgetRepetition();
   }
 
-  /** Notes the moment that is shown, and returns the part of the narration that says what is held. */
-  #held(moment: Moment | null, cursor: FrameNumber): Pick<Narration, 'moment' | 'heldSince' | 'playedFrom' | 'isStill'> {
+  /** Notes the moment that is shown, and returns the part of the narration that describes it. */
+  #show(moment: Moment | null, cursor: FrameNumber): Omit<Narration, keyof Pacing> {
     if (moment !== null) this.#age.show(moment, cursor);
-    return { moment, heldSince: this.#age.heldSince(), playedFrom: this.#playedFrom, isStill: this.#holds.isHolding() };
+    return {
+      scene: null,
+      comingScene: null,
+      moment,
+      heldSince: this.#age.heldSince(),
+      playedFrom: this.#playedFrom,
+      isStill: this.#holds.isHolding(),
+    };
   }
 
   setFirstScene(firstScene: FrameNumber): void {
     this.#firstScene = firstScene;
   }
 
-  setHasDestination(hasDestination: boolean): void {
+  setNotedScenes(scenes: readonly NotedScene[]): void {
+    this.#scenes.setScenes(scenes);
+  }
+
+  /** A user who asks for a later frame, such as the next scene, has finished reading. */
+  setHasDestination(hasDestination: boolean, cursor: FrameNumber, now: VirtualTime): void {
     this.#hasDestination = hasDestination;
+    if (hasDestination) this.#scenes.moveOn(cursor, now);
   }
 
   /** Returns how far the playhead may move in `seconds` of real time, and the narration for that stretch. */
@@ -117,6 +127,7 @@ export class Pacer {
       const time = now + (prelude / PRELUDE.seconds) * seconds;
       return { ...NO_NARRATION, time, most: this.#firstScene, leap: prelude, isPast: true, isPrelude: true };
     }
+    if (this.#scenes.isInCharge(cursor)) return this.#throughScenes(cursor, now, seconds, shownText);
     const moment = this.#at(cursor);
     const [next, after] = this.#comingAfter(cursor);
     const unread = this.#read(moment, shownText, seconds);
@@ -128,16 +139,17 @@ export class Pacer {
     this.#age.pass(seconds, isComingSoon || unread > 0 || moment?.type === 'no-majority');
     this.#holds.pass(seconds);
     this.#holdIfDue(moment, cursor);
-    const held = this.#held(moment, cursor);
-    if (held.isStill) return { time: now, most: cursor, ...held, ...this.#leapOf(0, seconds), isPrelude: false, calm: false };
+    const shown = this.#show(moment, cursor);
+    if (shown.isStill) return { time: now, most: cursor, ...shown, ...this.#leapOf(0, seconds), isPrelude: false, calm: false };
     const isKnown = next !== undefined || known >= now + 2 * pace.election;
-    if (next === undefined && isKnown) return { ...held, ...this.#afterLastMoment(cursor, now, seconds, unread > 0) };
+    if (next === undefined && isKnown) return { ...shown, ...this.#afterLastMoment(cursor, now, seconds, unread > 0) };
     // What is not known yet may be near.
     const ahead = (next?.time ?? known) - now;
     const top = moment === null ? FIRST_TOP : undefined;
     // Fast-forward would soon replace the outcome or the state that has followed a headline.
     const isReadingOutcome = unread > 0 && this.#wasRead && moment !== null;
-    const natural = isReadingOutcome ? speedAt(pace, 0, 0) : speedAt(pace, back, ahead, top);
+    const isReadingReason = unread > 0 && Boolean(shownText.sentenceLetters) && wait > LONG_WAIT * pace.election;
+    const natural = isReadingOutcome || isReadingReason ? speedAt(pace, 0, 0) : speedAt(pace, back, ahead, top);
     const speed = unread === 0 ? natural : natural * Math.min(1, crossing(pace, back + ahead, back, top) / unread);
     const time = now + speed * seconds;
     const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
@@ -145,7 +157,23 @@ export class Pacer {
     const most = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome));
     const reach = this.#upToHold({ time, most }, [moment, next]);
     // The lookahead may lag for a few animation frames, which must not make the text blink.
-    return { ...reach, ...held, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
+    return { ...reach, ...shown, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
+  }
+
+  #throughScenes(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText): Reach & Narration {
+    const reach = this.#scenes.advance(cursor, now, seconds, shownText);
+    if (!this.#scenes.isInCharge(cursor)) this.#leaveLastScene(cursor, now);
+    return { ...reach, ...this.playingAt(cursor) };
+  }
+
+  /** The scene has told what happened up to its frame, so the latest moment gets neither a headline nor a hold. */
+  #leaveLastScene(cursor: FrameNumber, now: VirtualTime): void {
+    this.begin(cursor, now);
+    this.#playedFrom = cursor + 1;
+    this.#holds.restart(cursor, null);
+    // A series of failed elections goes on.
+    if (this.#moment !== null && this.#moment.type !== 'no-majority') this.#age.dismiss(this.#moment);
+    this.#wasRead = true;
   }
 
   /** Advances where no further moment is to come. `isReading`: the text, which may be an outcome by now, needs more time. */
@@ -204,10 +232,11 @@ export class Pacer {
 
   /** Returns the narration for the frame that the playhead has reached, so that its headline appears in the same animation frame. */
   arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Narration): Narration {
+    if (this.#isAmongScenes(cursor)) return this.#scenes.arrive(cursor);
     const here = this.#prelude(cursor) > 0 ? moment : this.#at(cursor);
     if (!isPrelude) this.#holdIfDue(here, cursor);
-    const held = this.#held(here, cursor);
-    return isSame(here, moment) ? { ...held, leap, isPast, isPrelude, calm } : { ...NO_NARRATION, ...held, leap };
+    const shown = this.#show(here, cursor);
+    return isSame(here, moment) ? { ...shown, leap, isPast, isPrelude, calm } : { ...NO_NARRATION, ...shown, leap };
   }
 
   /** The time from where play began to the first scene, if that is left out. */
@@ -217,14 +246,24 @@ export class Pacer {
     return before.length > PRELUDE.moments ? this.#lookahead.timeOf(this.#firstScene) - this.#began : 0;
   }
 
+  #isAmongScenes(cursor: FrameNumber): boolean {
+    return this.#scenes.isInCharge(cursor) && this.#prelude(cursor) === 0;
+  }
+
+  /** Returns the narration with which playback starts or continues at this frame. */
+  playingAt(cursor: FrameNumber): Narration {
+    return this.#isAmongScenes(cursor) ? this.#scenes.arrive(cursor) : this.telling(cursor);
+  }
+
   telling(cursor: FrameNumber): Narration {
-    return { ...NO_NARRATION, ...this.#held(this.#at(cursor), cursor) };
+    return { ...NO_NARRATION, ...this.#show(this.#at(cursor), cursor) };
   }
 
   /** The next moment, looked for as far as an election timeout reaches. */
   async after(cursor: FrameNumber, now: VirtualTime): Promise<Moment | undefined> {
-    if (this.#comingAfter(cursor)[0] === undefined) await this.#lookahead.lookFar(now);
-    return this.#comingAfter(cursor)[0];
+    const find = (): Moment | undefined => this.#lookahead.moments().find((moment) => moment.frame > cursor && isStepTarget(moment));
+    if (find() === undefined) await this.#lookahead.lookFar(now);
+    return find();
   }
 
   /** Returns true if only heartbeats follow this frame, as far as the lookahead reaches. */
@@ -233,7 +272,7 @@ export class Pacer {
   }
 
   before(cursor: FrameNumber): Moment | undefined {
-    return this.#lookahead.moments().findLast(({ frame }) => frame < cursor);
+    return this.#lookahead.moments().findLast((moment) => moment.frame < cursor && isStepTarget(moment));
   }
 
   /** The first moment after a frame, and the one after that. */
@@ -255,6 +294,11 @@ export class Pacer {
     this.#isPast ||= micros > 0;
     return { leap: this.#leap.left > 0 ? this.#leap.micros : 0, isPast: this.#isPast };
   }
+}
+
+/** Only playback tells that a request is overdue or that a transfer has expired. The step buttons do not look ahead for them. */
+function isStepTarget({ type }: Moment): boolean {
+  return type !== 'waiting' && type !== 'transfer-aborted';
 }
 
 function placeOf(moments: readonly Moment[], cursor: FrameNumber): number {

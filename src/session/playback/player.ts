@@ -19,6 +19,7 @@ import type { Partner } from './partner.ts';
 import { isSteady } from './pending.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
+import type { NotedScene } from './scene-pacer.ts';
 import type { FrameTest, StopCondition } from './stop-condition.ts';
 
 /** How far ahead something is looked for: no timeout of a sensible cluster is near it. Virtual time. */
@@ -43,11 +44,13 @@ export interface PlayOptions {
   readonly byMeaning?: boolean;
   readonly tempo?: number;
   readonly headlineLetters?: number;
-  readonly introductionLetters?: number;
+  readonly sentenceLetters?: number;
   /** The frame of the first scene. */
   readonly from?: FrameNumber;
   /** All scenes, at which the step buttons stop too. */
   readonly scenes?: readonly RegionScene[];
+  /** The scenes at which Auto speed holds until their notes have been read. */
+  readonly notedScenes?: readonly NotedScene[];
 }
 
 export class Player {
@@ -109,8 +112,8 @@ export class Player {
     const { number, time, event } = frames.at(this.cursor());
     const next = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
     // A first visit watches the timers run down while it reads the introduction.
-    const { introductionLetters = 0 } = this.#store.getState();
-    const leadsIn = event.type === 'boot' && Number.isFinite(next) && introductionLetters === 0;
+    const { sentenceLetters = 0 } = this.#store.getState();
+    const leadsIn = event.type === 'boot' && Number.isFinite(next) && sentenceLetters === 0;
     return Math.max(this.restsAt, leadsIn ? Math.max(time, next - LEAD_IN) : time);
   }
 
@@ -122,14 +125,15 @@ export class Player {
   play(until: FrameNumber = Number.POSITIVE_INFINITY): void {
     this.#requestCount += 1;
     this.#until = until;
-    this.#pacer.setHasDestination(Number.isFinite(until));
-    if (!this.#isPlaying()) {
+    const isStart = !this.#isPlaying();
+    if (isStart) {
       this.#now = this.#restingTime();
       this.restsAt = 0;
-      this.#pacer.forgetRepetition();
+      this.#pacer.resume();
       this.#pacer.begin(this.cursor(), this.#now);
-      publishNarration(this.#store, this.#pacer.telling(this.cursor()));
     }
+    this.#pacer.setHasDestination(Number.isFinite(until), this.cursor(), this.#now);
+    if (isStart) publishNarration(this.#store, this.#pacer.playingAt(this.cursor()));
     this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
     void this.#queue.enqueue(() => this.#run.goLive());
   }
@@ -167,12 +171,10 @@ export class Player {
     this.seek(this.#pacer.before(this.cursor())?.frame ?? 0);
   }
 
-  setFirstScene(frame: FrameNumber): void {
-    this.#pacer.setFirstScene(frame);
-  }
-
-  setScenes(scenes: readonly RegionScene[]): void {
-    this.#scenes = scenes;
+  setScenes({ from, scenes, notedScenes }: Pick<PlayOptions, 'from' | 'scenes' | 'notedScenes'>): void {
+    this.#scenes = scenes ?? this.#scenes;
+    if (from !== undefined) this.#pacer.setFirstScene(from);
+    if (notedScenes !== undefined) this.#pacer.setNotedScenes(notedScenes);
   }
 
   /** Returns the region that the step is about. Playback changes the region only when it has passed a scene since the frame `since`. */
@@ -395,7 +397,7 @@ export class Player {
     this.#cursor = frame.number;
     this.#now = Math.max(frame.time, now);
     this.#pacer.begin(this.#cursor, this.#now);
-    publishNarration(this.#store, this.#pacer.telling(this.#cursor));
+    publishNarration(this.#store, this.#isPlaying() ? this.#pacer.playingAt(this.#cursor) : this.#pacer.telling(this.#cursor));
     this.#onMove();
   }
 

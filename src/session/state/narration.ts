@@ -1,7 +1,18 @@
 /** What the page says about the playhead's position during playback. */
 import type { FrameNumber, Moment, VirtualTime } from '#sim';
 
+/** A scene with a note, at which playback stands still or towards which it moves. */
+export interface NarratedScene {
+  readonly frame: FrameNumber;
+  /** The seconds that the scene takes to read at normal tempo. */
+  readonly seconds: number;
+}
+
 export interface Narration {
+  /** The scene that is being read. */
+  readonly scene: NarratedScene | null;
+  /** The scene to which playback moves without narrating the events on its way. */
+  readonly comingScene: NarratedScene | null;
   /** The latest moment at or before the frame shown. */
   readonly moment: Moment | null;
   /** The frame of `moment`; null once its headline has expired. */
@@ -21,6 +32,8 @@ export interface Narration {
 }
 
 export const NO_NARRATION: Narration = {
+  scene: null,
+  comingScene: null,
   moment: null,
   heldSince: null,
   isStill: false,

@@ -82,8 +82,8 @@ export interface SessionState {
   readonly tempo: number;
   /** The length of the headline that playback shows. The page reports it, and it decides how long the headline stays. */
   readonly headlineLetters?: number;
-  /** The length of an introduction that must be read under that headline. */
-  readonly introductionLetters?: number;
+  /** The length of a sentence that must be read under that headline. */
+  readonly sentenceLetters?: number;
   /** What takes long to open, and how far it is, in frames; null = nothing. `Session.pause` leaves it. */
   readonly opening: Opening | null;
   /** At constant speed: virtual microseconds shown in one real second; 10_000 = "1 s shows 10 ms". */
@@ -188,7 +188,7 @@ export function update(store: StoreApi<SessionState>, next: Partial<SessionState
 
 /** Publishes that another run is open. Call it after the frames have been replaced. */
 export function enterRun(store: StoreApi<SessionState>, runId: number): void {
-  store.setState({ runId, selection: null, substep: null, isStepping: false });
+  store.setState({ runId, isFirst: false, selection: null, substep: null, isStepping: false });
 }
 
 export function notify(store: StoreApi<SessionState>, code: string, detail: string): void {
@@ -205,4 +205,9 @@ export function stop(store: StoreApi<SessionState>, code: string, detail = ''): 
 export function stopAtQuietEnd(store: StoreApi<SessionState>, last: Frame): void {
   if (last.manual === undefined) stop(store, 'quiet');
   else update(store, { playing: false });
+}
+
+/** True during playback, except while a scene is being read. Such a scene is drawn exactly as if the run were paused there. */
+export function isMoving({ playing, byMeaning, telling }: SessionState): boolean {
+  return playing && !(byMeaning && telling.scene !== null);
 }

@@ -39,6 +39,12 @@ export const MOMENTS = {
   'change-proposed': { weight: 3, hold: 1.6 },
   transfer: { weight: 3, hold: 1.6 },
   read: { weight: 3, hold: 1.6 },
+  'read-request': { weight: 3, hold: 1.6 },
+  /** A request is overdue. */
+  waiting: { weight: 3, hold: 1.6 },
+  /** A node refuses or drops a request, or is down when it arrives. */
+  refused: { weight: 3, hold: 1.6 },
+  'transfer-aborted': { weight: 3, hold: 1.6 },
   retry: { weight: 3, hold: 1.6 },
   'gave-up': { weight: 3, hold: 1.6 },
   network: { weight: 3, hold: 1.6 },

@@ -4,6 +4,8 @@ import type { ClusterSetup } from '../setup.ts';
 import { KeyEvents } from './key-events.ts';
 import { type Happening, MOMENTS, type Moment } from './moment.ts';
 import { type Pace, paceOf } from './pace.ts';
+import { RequestHappenings } from './requests.ts';
+import { SentVotes } from './sent-votes.ts';
 import { tell } from './telling.ts';
 
 /** What a later happening can still be told together with lies within so many flights. */
@@ -14,6 +16,8 @@ const DECISIVE = 5;
 export class Moments {
   readonly pace: Pace;
   readonly keyEvents: KeyEvents;
+  readonly #requests: RequestHappenings;
+  readonly #votes = new SentVotes();
   readonly #happenings: Happening[] = [];
   /** Told for good: those of the happenings before `#open`. */
   readonly #settled: Moment[] = [];
@@ -23,10 +27,12 @@ export class Moments {
   constructor(setup: ClusterSetup) {
     this.pace = paceOf(setup);
     this.keyEvents = new KeyEvents(setup);
+    this.#requests = new RequestHappenings(this.pace);
   }
 
   add(previous: Frame, frame: Frame): void {
-    const happening = this.keyEvents.add(previous, frame);
+    const keyEvent = this.keyEvents.add(previous, frame);
+    const happening = this.#votes.refine(frame, this.#requests.refine(previous, frame, keyEvent));
     if (happening === undefined || happening.type === 'minor') return;
     this.#settle(happening);
     this.#happenings.push(happening);

@@ -14,6 +14,8 @@ const TOGETHER: Partial<Record<MomentType, number>> = {
   compaction: 2,
   'step-down': 1,
   read: 1,
+  'read-request': 1,
+  refused: 1,
   network: 1,
   'snapshot-sent': 4,
 };
@@ -73,9 +75,9 @@ function momentOf(parts: readonly Happening[], atOnce: VirtualTime): Moment {
 }
 
 const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit', 'printed', 'compaction']);
-const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>([
-  ...(['candidate', 'pre-candidate', 'vote', 'refusal', 'split-vote', 'step-down'] as const),
-]);
+const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>(['candidate', 'pre-candidate', 'vote', 'refusal', 'split-vote']);
+/** After these, an election is news again. */
+const ENDS_SERIES: ReadonlySet<MomentType> = new Set<MomentType>(['win', 'step-down', 'crash', 'stop', 'partition', 'heal']);
 
 /** From the third write of a burst, and from the third term without a leader on, one headline counts. */
 function inBrief(moments: readonly Moment[], { flight }: Pace): readonly Moment[] {
@@ -88,7 +90,7 @@ function inBrief(moments: readonly Moment[], { flight }: Pace): readonly Moment[
     if (!OF_WRITES.has(type) || endsBurst) writes = 0;
     if (type === 'write') lastWriteTime = time;
     if (type === 'write' || type === 'printed') writes += 1;
-    if (type === 'win') terms = new Set();
+    if (ENDS_SERIES.has(type)) terms = new Set();
     if (type === 'candidate') terms.add(moment.parts[0]?.term ?? 0);
     const brief = writes >= BRIEF_FROM ? 'writes' : terms.size >= BRIEF_FROM && OF_ELECTIONS.has(type) ? 'no-majority' : undefined;
     const last = told.at(-1);

@@ -19,5 +19,6 @@ export function Stage(props: StageProps): ReactNode {
   return props.variant === 'slide' ? <SlideStage {...props} /> : <EmbeddedPage {...props} />;
 }
 
+export { SceneCountdown } from '../playback/narration/scene-countdown.tsx';
 export { StepAnnouncer } from '../playback/narration/step-announcer.tsx';
 export { useShowScene } from '../state/stage-scene.ts';

@@ -1,11 +1,12 @@
 /** Publishes the scenes of the open scenario: its bookmarks, or the scenes of its preset, which is played in the background. */
 
 import { useLayoutEffect } from 'react';
-import { loadedPreset } from '#session';
+import { isMoving, loadedPreset } from '#session';
 import type { Point } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { isFirstVisit } from '../state/first-visit.ts';
 import { roadNow, usePresetBeats } from '../state/preset-beats.ts';
-import { setScenes } from '../state/scene.ts';
+import { notedScenes, setScenes } from '../state/scene.ts';
 import { useShowScene, useStageScene } from '../state/stage-scene.ts';
 
 export function SceneLoader() {
@@ -20,9 +21,15 @@ export function SceneLoader() {
     setScenes(session, { scenes: beats, tells, openingView: loadedPreset(name)?.head().view });
     session.setPlay({ from: beats[0]?.frame ?? 0, scenes: beats });
   }, [session, key]);
-  const points = useSessionState(({ cursor, playing }) => (playing ? undefined : beats.find(({ frame }) => frame === cursor)?.points));
-  // A lesson marks its own scenes.
+  // A lesson tells and marks its own scenes.
   const isLesson = useStageScene((scene) => scene.isLesson);
+  // The notes describe only one run of a comparison.
+  const hasOwnNarration = useSessionState((state) => isFirstVisit(state) || state.versus !== null) || isLesson;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the scenes.
+  useLayoutEffect(() => {
+    session.setPlay({ notedScenes: hasOwnNarration ? [] : notedScenes(beats) });
+  }, [session, key, hasOwnNarration]);
+  const points = useSessionState((state) => (isMoving(state) ? undefined : beats.find(({ frame }) => frame === state.cursor)?.points));
   return !isLesson && points !== undefined ? <PointedParts points={points} /> : null;
 }
 

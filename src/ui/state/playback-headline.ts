@@ -1,7 +1,7 @@
 /** Tells which kind of text playback at Auto speed shows. The narration and Pause both ask, so that Pause shows what the text describes. */
 import type { SessionState } from '#session';
-import type { ClusterSetup, Frame } from '#sim';
-import { isSettledAfter } from '#view/step';
+import type { Frame, FrameNumber } from '#sim';
+import { isSettledAfter, lostWriteIn, type NarratedRun } from '#view/step';
 
 type Telling = SessionState['telling'];
 
@@ -14,8 +14,19 @@ export function isQuiet({ calm, heldSince, moment }: Telling): boolean {
  * True once the latest event's headline has given way to a sentence about the cluster's state. It stays until an outcome
  * would have appeared, because a sentence in between could not be read.
  */
-export function isHeadlineOver({ calm, heldSince, moment, playedFrom }: Telling, frame: Frame, setup: ClusterSetup): boolean {
+export function isHeadlineOver({ calm, heldSince, moment, playedFrom }: Telling, frame: Frame, run: NarratedRun): boolean {
   if (moment === null || (heldSince === null && moment.frame < playedFrom)) return true;
   if (heldSince !== null && !calm) return false;
-  return isSettledAfter(moment, frame, setup);
+  // No outcome appears before the last scene.
+  const awaitsNoOutcome = calm && run.scenes?.some((scene) => scene.frame > frame.number) === true;
+  return awaitsNoOutcome || isSettledAfter(moment, frame, run.setup());
+}
+
+/** Returns the step of the outcome or the event that playback's headline describes; undefined if it describes a state. */
+export function headlineStep(run: NarratedRun, telling: Telling, cursor: FrameNumber): FrameNumber | undefined {
+  const { moment } = telling;
+  const outcomeStep = run.outcomes?.standingStep(run, cursor, isQuiet(telling));
+  if (outcomeStep !== undefined) return outcomeStep;
+  if (moment === null || moment.type === 'waiting' || isHeadlineOver(telling, run.frame(cursor), run)) return undefined;
+  return lostWriteIn(run, moment, cursor) ?? moment.frame;
 }

@@ -1,8 +1,9 @@
 /** The scenes of the open scenario, as far as they are known. */
 
 import type { Bookmark, StageView } from '#scenario';
-import type { Session } from '#session';
+import type { NotedScene, Session } from '#session';
 import type { FrameNumber } from '#sim';
+import { lettersOf } from '#view/drawing';
 import { sessionState } from './run-state.ts';
 import { stageScene, useStageScene } from './stage-scene.ts';
 
@@ -62,3 +63,8 @@ export function useScene(frame: FrameNumber): ScenePosition {
 
 /** `pending` resolves when the scenes of the open preset are known. */
 export const sceneLoading = sessionState<{ readonly pending: Promise<void> | undefined }>({ pending: undefined });
+
+/** Returns the scenes at which Auto speed holds, with the lengths of their texts. */
+export function notedScenes(scenes: readonly Bookmark[]): readonly NotedScene[] {
+  return scenes.flatMap(({ frame, name, note }) => (note ? { frame, letters: lettersOf(name + note) } : []));
+}

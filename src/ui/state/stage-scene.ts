@@ -134,6 +134,7 @@ export const stageScene = sessionState<StageScene>(PLAIN_SCENE);
  */
 export const useStageScene = stageScene.useValue;
 
+/** True while a lesson's question is open. Whatever could reveal an answer asks `useIsQuestionOpen`, which covers stories too. */
 export function useIsAsking(): boolean {
   return useStageScene(({ isAsking }) => isAsking);
 }

@@ -1,13 +1,14 @@
 /** Gives components the description of a step, and the marks that the stage draws. */
 
 import { useCallback, useMemo } from 'react';
-import type { Session } from '#session';
-import type { Frame, FrameNumber } from '#sim';
+import { isMoving, type Session, type SessionState } from '#session';
+import type { Frame, FrameNumber, VirtualTime } from '#sim';
 import { nodeOf } from '#sim';
 import {
   type EventSentences,
   eventSentences,
   haloMark,
+  historyAt,
   isOldResponse,
   type Mark,
   marksOf,
@@ -17,15 +18,16 @@ import {
   type Step,
   stepAt,
   TOPICS,
+  talliesAt,
   withHeldTallies,
 } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
-import { useSessionState } from '../session-context.tsx';
+import { useFrame, useSessionState } from '../session-context.tsx';
 import { useSession } from './context/use-session.ts';
 import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
-import { isHeadlineOver } from './playback-headline.ts';
+import { headlineStep, isHeadlineOver } from './playback-headline.ts';
 import { scenesOf, useScenes } from './scene.ts';
 import { shownFrame } from './shown-frame.ts';
 import { type StageScene, stageScene, useFocus, useIsQuestionOpen, useStageScene } from './stage-scene.ts';
@@ -98,8 +100,8 @@ export function useStep(at?: FrameNumber): Step {
   const session = useSession();
   useScenes();
   useStageScene();
-  const { number } = useSessionState(({ cursor, playing }) =>
-    playing ? describedFrame(session, at ?? cursor) : session.frame(at ?? cursor),
+  const { number } = useSessionState((state) =>
+    isMoving(state) ? describedFrame(session, at ?? state.cursor) : session.frame(at ?? state.cursor),
   );
   return describeStep(session, number, useMoreDetail());
 }
@@ -115,7 +117,7 @@ export function useIsTimeRunning(): boolean {
   return useSessionState(({ playing, byMeaning, telling }) => playing && !(byMeaning && telling.isStill));
 }
 
-/** Returns the marks to draw. The transient ones, such as the amber arrow, leave as soon as time runs on. */
+/** Returns the marks to draw. The transient ones, such as the amber arrow, leave as soon as time runs on, except for lost entries. */
 export function useMarks(): readonly Mark[] {
   const session = useSession();
   const focus = useFocus();
@@ -126,12 +128,11 @@ export function useMarks(): readonly Mark[] {
   const marking = markedStep === undefined ? current : describeStep(session, markedStep);
   const isAllowed = useMarkFilter();
   const ofMajority = useMajorityMarks();
-  const headlineTime = useSessionState(({ playing, byMeaning, telling }) =>
-    playing && byMeaning ? (telling.moment?.time ?? 0) : undefined,
-  );
+  const losses = useHeadlineLosses();
+  const headlineTime = useSessionState((state) => (isMoving(state) && state.byMeaning ? newsTime(session, state) : undefined));
   const { node = 0, chooseMarks, kind = 'step' } = focus ?? {};
   return useMemo(() => {
-    const transient = isRunning ? [] : marking.marks.filter(({ isTransient }) => isTransient);
+    const transient = isRunning ? losses : marking.marks.filter(({ isTransient }) => isTransient);
     const lasting = current.marks.filter(({ isTransient }) => !isTransient);
     const all = [...transient, ...(isRunning ? lasting.map((mark) => mark.whileRunning ?? mark) : lasting)];
     const hasResponse = marksOf(all, 'request').some(({ state }) => state !== 'waiting' && state !== 'delayed');
@@ -139,23 +140,47 @@ export function useMarks(): readonly Mark[] {
     const marks = withHeldTallies(all, ofMajority).filter((mark) => !isOldResponse(mark, newsFrom, current.frame));
     const marked = node === 0 ? marks : [...marks.filter(({ shape }) => shape !== 'halo'), haloMark(node)];
     return (chooseMarks?.(marked) ?? marked).filter(isAllowed);
-  }, [current, marking, isRunning, ofMajority, headlineTime, node, chooseMarks, kind, isAllowed]);
+  }, [current, marking, isRunning, losses, ofMajority, headlineTime, node, chooseMarks, kind, isAllowed]);
 }
 
 const NO_MARKS: readonly Mark[] = [];
 
-/** While playback holds a headline about a majority, returns the marks of the step in which that majority was reached. */
+/** Returns the time from which playback shows responses: that of its headline, or on the way to a scene, that of the previous scene. */
+function newsTime(session: Session, { telling, cursor }: SessionState): VirtualTime {
+  if (telling.comingScene === null) return telling.moment?.time ?? 0;
+  const previous = scenesOf(session).scenes.findLast(({ frame }) => frame <= cursor);
+  return session.frame(previous?.frame ?? 0).time + 1;
+}
+
+/** Returns the marks of the lost entries that playback's headline is about. */
+function useHeadlineLosses(): readonly Mark[] {
+  const session = useSession();
+  const number = useSessionState(({ playing, byMeaning, cursor, telling }) => {
+    if (!playing || !byMeaning) return undefined;
+    const run = narratedRun(session);
+    return historyAt(run, cursor).truncationsAfter(0).length === 0 ? undefined : headlineStep(run, telling, cursor);
+  });
+  const step = number === undefined ? undefined : describeStep(session, number);
+  return useMemo(() => marksOf(step?.marks ?? NO_MARKS, 'lost'), [step]);
+}
+
+/** While playback shows a headline about a majority, returns the tally that reached it. */
 export function useMajorityMarks(): readonly Mark[] {
   const session = useSession();
   const reachedAt = useSessionState(({ playing, byMeaning, cursor, telling }) => {
     const { moment } = telling;
-    if (!playing || !byMeaning || moment === null || isHeadlineOver(telling, session.frame(cursor), session.setup())) return undefined;
+    if (!playing || !byMeaning || moment === null || isHeadlineOver(telling, session.frame(cursor), narratedRun(session))) return undefined;
     const isAboutMajority = moment.type === 'win' || moment.type === 'commit' || moment.type === 'term-commit';
     const stillLeads = nodeOf(session.frame(cursor).nodes, moment.parts[0]?.node ?? 0)?.state === 'StateLeader';
     return isAboutMajority && stillLeads ? moment.frame : undefined;
   });
   const isDetailed = useMoreDetail();
-  return reachedAt === undefined ? NO_MARKS : describeStep(session, reachedAt, isDetailed).marks;
+  const frame = useFrame();
+  const marks = reachedAt === undefined ? NO_MARKS : describeStep(session, reachedAt, isDetailed).marks;
+  return useMemo(
+    () => (reachedAt === undefined || frame.number === reachedAt ? marks : talliesAt(frame, marks)),
+    [frame, marks, reachedAt],
+  );
 }
 
 /** Returns a test for the marks that the scene and its question allow. */

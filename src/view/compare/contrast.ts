@@ -49,12 +49,16 @@ function ofViolation(runs: Pair<ContrastedRun>, { compare }: Catalogue): Contras
   return sentences[0].text === sentences[1].text ? undefined : { side: isUnsafe[1] ? 1 : 0, sentences };
 }
 
+/** A few milliseconds can decide a request's fate, so the sentences claim nothing beyond these two runs. */
 function ofRequests(runs: Pair<ContrastedRun>, requests: readonly RequestPair[], text: Catalogue): Contrast | undefined {
   for (const [ours, theirs] of requests.toReversed()) {
     if (ours === undefined || theirs === undefined) continue;
     const clauses = mapPair([ours, theirs], (fate, side) => requestClause(fate, runs[side].frame, text));
     if (clauses[0] !== clauses[1])
-      return { side: 1, sentences: mapPair(clauses, (clause) => sentenceOf(text.summary.headline.sentence([clause]))) };
+      return {
+        side: 1,
+        sentences: mapPair(clauses, (clause) => sentenceOf(text.summary.headline.sentence([text.compare.inThisRun(clause)]))),
+      };
   }
   return undefined;
 }

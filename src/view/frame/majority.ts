@@ -7,6 +7,8 @@ export interface Majority {
   readonly of: 'votes' | 'pre-votes' | 'copies' | 'confirmations' | 'contacts';
   /** The term of the votes, if the picture also has votes of another term. */
   readonly term?: Term | undefined;
+  /** The count of an earlier step, which decided an election. */
+  readonly isPast?: boolean;
   /** The voters that count against the node. */
   readonly against?: readonly NodeId[];
   /** The counting node, while its own vote or copy waits for its disk. */
@@ -68,8 +70,8 @@ export function copiesOf(leader: NodeView, index: Index, broken: readonly BreakI
   const holders = leader.progress.filter(({ match }) => match >= index).map(({ id }) => id);
   const isWriting = leader.stable < index && !holders.includes(leader.id);
   const term = entryAt(leader.log, index)?.term ?? leader.term;
-  // A leader with a broken rule may commit such an entry after all.
-  const isOlder = term < leader.term && index > leader.commit && broken.length === 0;
+  // A leader without the commit rule (M01) commits such an entry after all.
+  const isOlder = term < leader.term && index > leader.commit && !broken.includes('M01');
   return {
     of: 'copies',
     index,

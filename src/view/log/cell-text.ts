@@ -26,7 +26,7 @@ export function entryName(text: Catalogue, entry: Entry): string {
  */
 export function commandName(text: Catalogue, op: ClientCall['op']): string {
   const isTooLong = 'value' in op && op.value.length > LIMITS.text;
-  return commandText(text, isTooLong ? { ...op, value: shorten(op.value, LIMITS.text) } : op, UNLIMITED);
+  return commandText(text, isTooLong ? { ...op, value: shorten(op.value, LIMITS.text / 2) } : op, UNLIMITED);
 }
 
 export function onOneLine(lines: string): string {

@@ -57,5 +57,5 @@ test.each(['write-ahead', 'fresh-reads'] as const)('a reply that violates %s mar
 
 test('a sentence shortens a large value of an etcd server, but not its key', () => {
   const key = '/registry/services/endpoints/default/kubernetes';
-  expect(commandName(EN, { type: 'put', key, value: 'v'.repeat(10_000) })).toBe(`${key}=${'v'.repeat(63)}…`);
+  expect(commandName(EN, { type: 'put', key, value: 'v'.repeat(10_000) })).toBe(`${key}=${'v'.repeat(31)}…`);
 });

@@ -37,10 +37,11 @@ export function rankTallies<Each extends Tally>(
 /** Returns the wordings of what has been counted, from long to short. */
 function countWordings({ node, majority, entry, hasRival }: LargeTally, { have }: Half, { marks }: Catalogue): readonly string[] {
   const { of, pending, term } = majority;
-  const { sentences, counts, saving } = marks.largeTally;
+  const { sentences, counts, saving, won } = marks.largeTally;
   const inTerm = (words: string): string => (term === undefined ? words : `${words} ${marks.inTerm(term)}`);
   const isSaving = have.length === 0 && pending !== undefined && (of === 'votes' || of === 'copies');
-  const sentence = isSaving ? saving[of](node, entry) : sentences[of](node, have.length, entry);
+  const counting = majority.isPast ? won : sentences[of];
+  const sentence = isSaving ? saving[of](node, entry) : counting(node, have.length, entry);
   const briefs = isSaving
     ? [saving.brief]
     : [counts[of](have.length, entry), ...(of === 'copies' ? [marks.copies.known(have.length)] : [])];

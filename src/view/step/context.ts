@@ -2,7 +2,7 @@
 
 import { decodeRequest } from '#node';
 import type { Index, Message, NodeId } from '#raft';
-import type { ChangeId, ClusterSetup, Command, Frame, NodeView } from '#sim';
+import type { ChangeId, ClusterSetup, Command, Frame, MomentType, NodeView } from '#sim';
 import { type ClientCall, entryAt, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import type { AnyFact, FactOf } from '../frame/fact-types.ts';
 import { commandName } from '../log/cell-text.ts';
@@ -25,6 +25,8 @@ export interface Clauses {
   readonly details?: string | undefined;
   /** Results that end every reason: a new configuration, a client's response, a violation. */
   readonly outcomes?: string | undefined;
+  /** Playback's headlines, where the step's own is too long or leaves the subject of a moment to its reason. */
+  readonly briefs?: Partial<Record<MomentType, string | undefined>> | undefined;
 }
 
 /** One event, with its node before and after it. */
@@ -136,4 +138,8 @@ export function sentences({ text }: Pick<Context, 'text'>, ...parts: readonly (s
 export function withOutcomes(context: Context, clauses: Clauses, ...outcomes: readonly (string | undefined)[]): Clauses {
   if (outcomes.every((outcome) => outcome === undefined)) return clauses;
   return { ...clauses, outcomes: sentences(context, clauses.outcomes, ...outcomes) };
+}
+
+export function withBrief(clauses: Clauses, type: MomentType, brief: string | undefined): Clauses {
+  return brief === undefined ? clauses : { ...clauses, briefs: { ...clauses.briefs, [type]: brief } };
 }

@@ -10,8 +10,8 @@ import { momentHeadline } from './playback.ts';
 import { narratedRun } from './stories.testkit.ts';
 import { invitation, stateText } from './suggest.ts';
 
-/** A headline is read at a glance. */
-const MOST_WORDS = 9;
+/** Playback waits at most 3.8 seconds for a headline, in which a reader gets through this many letters. */
+const MOST_LETTERS = 57;
 const MOST_HAN = 24;
 
 /** Frames after the last act: a preset without one tells something, too. */
@@ -35,6 +35,16 @@ test('a fault and its end are told apart', () => {
   expect(faults.map(({ told }) => told(EN).replace(/\d/, 'N'))).toEqual(['Node N’s disk is full', 'Node N’s disk has free space again']);
 });
 
+test('while the leader works, the headline of failed elections names the node that is cut off', () => {
+  const [series] = momentsOf('disruptive-returner').filter(({ type }) => type === 'no-majority');
+  expect(series.told(EN)).toBe('Node 2 keeps campaigning, but node 1 still leads');
+});
+
+test('a leader that can still send is not called partitioned', () => {
+  const [cut] = momentsOf('deaf-leader').filter(({ type }) => type === 'partition');
+  expect(cut.told(EN)).toBe('Some links are cut in one direction');
+});
+
 test('long options do not push a command out of its headline', () => {
   const typed = momentsOf('etcd-endpoints').filter(({ type }) => type === 'typed');
   expect(typed.slice(0, 2).map(({ told }) => told(EN))).toEqual(['At node 3: etcdctl … put city Berlin', 'At node 3: etcdctl … get city']);
@@ -48,7 +58,7 @@ test.each(PRESETS.map(({ id }) => id))('%s: every headline is short, in both lan
   for (const { told } of momentsOf(id)) {
     const [english, chinese] = [told(EN), told(ZH)];
     expect(english).not.toMatch(/undefined|NaN/);
-    expect(english.split(/\s+/).length, english).toBeLessThanOrEqual(MOST_WORDS);
+    expect(english.length, english).toBeLessThanOrEqual(MOST_LETTERS);
     expect(chinese).not.toMatch(/undefined|NaN/);
     expect(chinese.match(/\p{Script=Han}/gu)?.length, chinese).toBeLessThanOrEqual(MOST_HAN);
   }
@@ -98,17 +108,21 @@ test('the headline between events says who leads, and forecasts nothing', () => 
   expect(settled(...[1, 2, 3, 4, 5].map(crash)).state).toBe(EN.story.state.down);
 });
 
-test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: the headline of the votes is about the first one', (id) => {
-  const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
-  const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
-  const run = narratedRun(scenario.cluster, frames);
-  const votes = run.moments().filter(({ type }) => type === 'vote');
-  expect(votes.length).toBeGreaterThan(0);
-  for (const moment of votes) {
-    const [{ frame, node, other }] = moment.parts;
-    expect([moment.frame, momentHeadline(run, moment, EN)]).toEqual([frame, `Node ${node} votes for node ${other}`]);
-  }
-});
+test.each(['calm-election', 'split-vote', 'leader-crash'])(
+  '%s: the headline of the votes is about the first one, when its reply leaves',
+  (id) => {
+    const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
+    const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
+    const run = narratedRun(scenario.cluster, frames);
+    const votes = run.moments().filter(({ type }) => type === 'vote');
+    expect(votes.length).toBeGreaterThan(0);
+    for (const moment of votes) {
+      const [{ frame, node, other, term }] = moment.parts;
+      expect([moment.frame, momentHeadline(run, moment, EN)]).toEqual([frame, `Node ${node} votes for node ${other} in term ${term}`]);
+      expect(frames[frame].flights.at(-1)).toMatchObject({ sentIn: frame, message: { type: 'MsgVoteResp', from: node } });
+    }
+  },
+);
 
 test('scene counters and vote counts have different forms', () => {
   expect([EN.story.scene(2, 5), EN.present.beat(2, 5)]).toEqual(['Scene 2/5', 'Scene 2/5']);

@@ -120,7 +120,7 @@ describe.each([{}, PAPER])('%o', (options) => {
     demo.pressUntil(({ nodes }) => nodes.some(({ term }) => term > leaderOf({ nodes }).term));
     const moment = demo.run.moments().find(({ type }) => type === 'store');
     expect(moment.parts.length).toBeGreaterThan(1);
-    expect(momentHeadline(demo.run, moment, EN)).toBe(`Node ${moment.parts[0].node} stores x=7`);
+    expect(momentHeadline(demo.run, moment, EN)).toBe(`Node ${moment.parts[0].node} appends x=7`);
   });
 });
 

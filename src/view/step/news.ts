@@ -1,7 +1,21 @@
 /** Keeps the marks in step with the headline: a full tally stays for as long as its headline, and a response leaves with its own. */
 
+import type { NodeId } from '#raft';
 import { type Frame, nodeOf, type VirtualTime } from '#sim';
-import { type Mark, marksOf } from './mark.ts';
+import { type Mark, marksOf, tally } from './mark.ts';
+
+/** Brings the tallies of an earlier step up to `frame`. A leader goes on counting copies, but it stops counting votes once it has won. */
+export function talliesAt(frame: Frame, earlier: readonly Mark[]): readonly Mark[] {
+  return marksOf(earlier, 'tally').flatMap(({ node, majority }) => {
+    const leader = nodeOf(frame.nodes, node);
+    if (leader?.state !== 'StateLeader') return [];
+    if (majority.of === 'votes') return tally(node, { ...majority, isPast: true });
+    if (majority.of !== 'copies') return [];
+    const hasCopy = (voter: NodeId): boolean => leader.progress.some(({ id, match }) => id === voter && match >= majority.index);
+    const halves = majority.halves.map((half) => ({ ...half, have: half.voters.filter((id) => half.have.includes(id) || hasCopy(id)) }));
+    return tally(node, { ...majority, halves, pending: hasCopy(node) ? undefined : majority.pending });
+  });
+}
 
 /** Replaces a node's current tally by the one of the headline's step. */
 export function withHeldTallies(current: readonly Mark[], ofHeadline: readonly Mark[]): readonly Mark[] {

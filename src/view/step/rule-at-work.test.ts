@@ -44,3 +44,8 @@ test('a run with a broken rule has no sentence', () => {
   expect(elections.length).toBeGreaterThan(0);
   expect(elections.filter(({ rule }) => rule !== undefined)).toEqual([]);
 });
+
+test('a refused write, and the commit that needed two majorities, have no sentence about one majority', () => {
+  expect(rulesIn('uncommitted-limit', ['refused']).map(({ rule }) => rule)).toEqual([undefined]);
+  expect(rulesIn('joint-consensus', ['commit']).find(({ moment }) => moment.frame === 114).rule).toBeUndefined();
+});

@@ -1,12 +1,14 @@
 /** The sentence under a headline of playback that states the rule at work. It stays the same throughout an election or a write. */
+import type { NodeId } from '#raft';
 import { entryAt, type Frame, followsRaft, type Happening, type Moment, type MomentType, nodeOf } from '#sim';
-import { groupsOf } from '../network/partition.ts';
+import { majorityOf } from '../frame/majority.ts';
+import { sidesOf } from '../network/partition.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { hasNewerTerm } from './elections/newer-term.ts';
 import type { NarratedRun } from './run.ts';
 
 const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>(['candidate', 'vote', 'refusal', 'split-vote', 'win']);
-const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit', 'term-commit']);
+const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit', 'term-commit', 'waiting']);
 
 /** Returns undefined unless the sentence is true of this run, which must follow Raft's rules. */
 export function ruleAtWork(run: NarratedRun, moment: Moment, text: Catalogue): string | undefined {
@@ -14,11 +16,16 @@ export function ruleAtWork(run: NarratedRun, moment: Moment, text: Catalogue): s
   if (!followsRaft(setup) || setup.logs !== undefined) return undefined;
   const frame = run.frame(moment.frame);
   if (moment.type === 'crash') return leavesNoLeader(moment, frame) ? text.story.rule.timers : undefined;
-  if (moment.type === 'partition') return groupsOf(frame.nodes.length, frame.links).length > 1 ? text.story.rule.partition : undefined;
+  if (moment.type === 'partition') return sidesOf(frame.nodes.length, frame.links).length > 1 ? text.story.rule.partition : undefined;
   if (moment.type === 'step-down') return hasNewerTerm(run, moment.parts[0] as Happening) ? text.story.rule.newerTerm : undefined;
   if (moment.type === 'mismatch') return text.story.rule.consistency;
   if (moment.type === 'repair') return text.story.rule.conflict;
+  if (moment.parts[0]?.op?.type === 'get') return awaitsConfirmation(moment, frame) ? text.story.rule.readWaits : undefined;
   return majorityRule(run, moment, text);
+}
+
+function awaitsConfirmation({ parts: [first] }: Moment, { nodes }: Frame): boolean {
+  return nodeOf(nodes, first?.node ?? 0)?.reads?.some(({ waitsFor }) => waitsFor === 'majority') === true;
 }
 
 /** True if a leader has crashed, no other node leads, and some follower's timer is running. */
@@ -28,21 +35,27 @@ function leavesNoLeader({ parts }: Moment, { nodes }: Frame): boolean {
   return parts.some(({ other }) => other > 0) && hasTimer && running.every(({ state }) => state !== 'StateLeader');
 }
 
-/** The sentences of an election and of a write need one set of several voters. */
-function majorityRule(run: NarratedRun, moment: Moment, { story }: Catalogue): string | undefined {
-  const [first] = moment.parts;
-  const isElection = OF_ELECTIONS.has(moment.type);
-  if (first === undefined || !(isElection || OF_WRITES.has(moment.type))) return undefined;
-  const { nodes } = run.frame(first.frame);
-  const own = nodeOf(nodes, first.node);
-  const isVoter = moment.type === 'vote' || moment.type === 'refusal';
-  const counter = isElection ? (isVoter ? nodeOf(nodes, first.other) : own) : nodeOf(nodes, own?.lead ?? 0);
-  if (own === undefined || counter === undefined || counter.health !== 'up') return undefined;
-  const { voters, votersOutgoing } = counter.conf;
-  if (votersOutgoing.length > 0 || voters.length < 2) return undefined;
-  const quorum = [(voters.length >> 1) + 1, voters.length, voters.length === nodes.length] as const;
+/** Takes its numbers from the tally of the moment's step. It needs one set of several voters. */
+function majorityRule(run: NarratedRun, { type, parts: [first] }: Moment, { story }: Catalogue): string | undefined {
+  const isElection = OF_ELECTIONS.has(type);
+  if (first === undefined || !(isElection || OF_WRITES.has(type))) return undefined;
+  const frame = run.frame(first.frame);
+  const counter = nodeOf(frame.nodes, counterOf(first, frame));
+  const tally = counter && majorityOf(frame, run.frame(first.frame - 1), counter, []);
+  const [half, otherHalf] = tally?.of === (isElection ? 'votes' : 'copies') ? tally.halves : [];
+  if (half === undefined || otherHalf !== undefined || half.voters.length < 2) return undefined;
+  const quorum = [half.needed, half.voters.length, half.voters.length === frame.nodes.length] as const;
   if (isElection) return story.rule.election(...quorum);
   // Counting copies commits only an entry of the leader's own term.
-  const isOwnEntry = moment.type === 'write' || entryAt(own.log, first.index)?.term === counter.term;
-  return counter.state === 'StateLeader' && isOwnEntry ? story.rule.commit(...quorum) : undefined;
+  const log = nodeOf(frame.nodes, first.node)?.log;
+  const isOlderEntry = first.index > 0 && log !== undefined && entryAt(log, first.index)?.term !== counter?.term;
+  return isOlderEntry ? undefined : story.rule.commit(...quorum);
+}
+
+/** Returns the node that counts the votes or the copies. */
+function counterOf({ type, node, other }: Happening, { nodes }: Frame): NodeId {
+  const own = nodeOf(nodes, node);
+  if (type === 'vote' || type === 'refusal') return other;
+  if (type === 'split-vote') return own?.vote ?? node;
+  return type === 'store' ? (own?.lead ?? node) : node;
 }

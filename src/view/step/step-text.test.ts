@@ -258,7 +258,7 @@ test.each([undefined, 'paper'])('and so do those of random runs with faults, alg
     for (const moment of moments.all().filter(({ type }) => type === 'commit')) {
       const { frame, node, index } = moment.parts[0];
       const [{ have, voters }] = storedOn(nodeOf(run.frames[frame].nodes, node), index);
-      expect(momentHeadline(narratedRun(setup, run.frames), moment, EN)).toContain('a majority has it');
+      expect(momentHeadline(narratedRun(setup, run.frames), moment, EN)).toContain('committed');
       expect(2 * have.length).toBeGreaterThan(voters.length);
     }
   }

@@ -67,11 +67,15 @@ export function keyEventSentences(run: NarratedRun, step: FrameNumber, text: Cat
     run.topics,
     setup,
   );
-  const later = decision === step ? undefined : afterWriteText(clausesOf(frame, run.frame(step - 1), text, run.topics, setup), text);
+  const later = decision === step ? undefined : afterWriteText(stepClauses(run, step, text), text);
   const node = nodeOf(frame.nodes, nodeIn(frame));
   const writing = frame.event.type === 'stored' && frame.event.thread === 'append' ? text.reasons.writesMore : text.reasons.waitsForDisk;
   const wait = node !== undefined && waitsForDisk(node) ? writing(node.id) : undefined;
   return { headline, reason: sentences({ text }, reason, later, wait, waitingText(run, waiting, textUnderRules(text, frame, setup))) };
+}
+
+export function stepClauses(run: NarratedRun, step: FrameNumber, text: Catalogue): Clauses {
+  return clausesOf(run.frame(step), run.frame(step - 1), text, run.topics, run.setup());
 }
 
 function afterWriteText({ result, outcomes }: Clauses, text: Catalogue): string | undefined {

@@ -63,14 +63,16 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   const subject = state === undefined ? eventSubject : { ...eventSubject, nodes: state.nodes, entries: state.entries ?? [] };
   const previousScene = scene && (scene.since ?? scenes.findLast(({ frame }) => frame < number)?.frame);
   const history = historyAt(run, number);
+  const hasLosses = history.truncationsAfter(0).length > 0;
   // The step buttons skip repeated repairs, whose losses the next stop shows. Few runs have any to look for.
-  const skipped = isDetailed || history.truncationsAfter(0).length === 0 ? undefined : stopsOf(run).skippedBefore(number);
+  const skipped = isDetailed || !hasLosses ? undefined : stopsOf(run).skippedBefore(number);
   const context: MarkContext = {
     frame: own.frame,
     previous: own.previous,
     event,
     scene,
     since: Math.min(previousScene ?? consequence?.command ?? skipped?.from ?? number, decision.frame.number - 1),
+    lostWrite: outcome && hasLosses ? run.outcomes?.lostWrite(run, outcome) : undefined,
     subject,
     setup: run.setup(),
     history,

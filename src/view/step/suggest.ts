@@ -45,7 +45,9 @@ export function stateText({ story: { state } }: Catalogue, frame: Frame): string
   const { nodes } = frame;
   const leader = leaderOf(frame);
   const leaders = nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader' && node.term === leader?.term);
-  if (leaders.length > 1) return state.severalLead(leaders.length);
+  // Each etcd cluster counts its own terms.
+  const isOneCluster = leaders.every(({ cluster }) => cluster === leader?.cluster);
+  if (leaders.length > 1 && isOneCluster) return state.severalLead(leaders.length);
   if (leader !== undefined) return state.leads(leader.id);
   // Given logs can have nodes that are down before the others start.
   if (frame.event.type === 'origin') return state.start;

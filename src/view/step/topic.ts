@@ -1,6 +1,6 @@
 /** A topic supplies the sentences, the subject and the marks of the steps that concern it. */
 
-import type { Index, NodeId } from '#raft';
+import type { EntryId, Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, FrameNumber, Happening, History, MessageId, MomentType } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Clauses, Context, RunEvent } from './context.ts';
@@ -15,8 +15,8 @@ export interface Topic {
   /** Returns the parts of the event's subject that this topic knows. Earlier topics have priority. */
   readonly subject?: (event: RunEvent) => Partial<Subject> | undefined;
   readonly marks?: (context: MarkContext) => readonly Mark[];
-  /** Headlines of at most nine words, for the groups of steps that playback shows together. */
-  readonly summaries?: Partial<Record<MomentType, (group: StepGroup) => string>>;
+  /** Playback's headlines for what no single event says, such as a group of steps. Undefined leaves the headline to the moment's step. */
+  readonly summaries?: Partial<Record<MomentType, (group: StepGroup) => string | undefined>>;
 }
 
 /** The nodes, entries and requests that a step is about. */
@@ -39,6 +39,8 @@ export interface MarkContext {
   readonly scene: Scene | undefined;
   /** The step shows what was lost after this frame: the previous scene's, that of Deliver all, the previous stop's, or the one before its event. */
   readonly since: FrameNumber;
+  /** The entry of the discarded write that the step's outcome names in its headline. */
+  readonly lostWrite?: EntryId | undefined;
   readonly subject: Subject;
   readonly setup: ClusterSetup;
   readonly history: History;

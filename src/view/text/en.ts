@@ -1,7 +1,6 @@
 /** The English catalogue, from which the type `Catalogue` is made. */
 
 import { BREAKPOINTS_EN } from './en/breakpoints.ts';
-import { CHANGES_EN } from './en/changes.ts';
 import { NEW_CLUSTER_EN } from './en/cluster.ts';
 import { COMPARING_EN } from './en/comparing.ts';
 import { COURSE_EN } from './en/course.ts';
@@ -59,7 +58,6 @@ export const EN = withoutReferences({
   language: 'en' as const,
   actions: ACTIONS_EN,
   breakpoints: BREAKPOINTS_EN,
-  changes: CHANGES_EN,
   commandMenus: COMMAND_MENUS_EN,
   commands: COMMANDS_EN,
   compare: COMPARE_EN,

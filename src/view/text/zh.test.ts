@@ -216,6 +216,11 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'marks.copies.knows': { leader: ['…', '…'] },
   'marks.copies.knownTo': { leader: ['…', '…'] },
   'marks.copies.writing': { leader: ['…', '…'] },
+  'outcome.divided': { sides: [[[1, 2], [3]], [[1]]] },
+  'story.headline.refused': { request: ['…', '…'] },
+  'story.headline.unreachable': { request: ['…', '…'] },
+  'story.headline.waiting': { request: ['…', '…'] },
+  'story.headline.gaveUp': { request: ['…', '…'] },
   'marks.lost': { entries: ['…', '…'] },
   'breakpoints.problem': { code: ['unknown-sign', 'not-number'] },
   'time.nextOf': { kind: ['commit', 'event'] },
@@ -228,36 +233,6 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'handlers.fails': { handler: ['onTimer', 'constructor'] },
   'reasons.feedback': { state: ['StateProbe', 'StateProbe'] },
 };
-
-/** What a command can hold: changes are told by one function each, which takes all of it, and the message that it is about. */
-const COMMANDS = [
-  {
-    node: 2,
-    from: 1,
-    to: 2,
-    both: false,
-    micros: 30_000,
-    perMille: 1_100,
-    bytes: 0,
-    on: true,
-    drop: ['MsgApp'],
-    hold: [],
-    latency: 30_000,
-  },
-  {
-    node: 2,
-    from: 1,
-    to: 2,
-    both: true,
-    micros: 1_000,
-    perMille: 1_000,
-    bytes: 4_096,
-    on: false,
-    drop: [],
-    hold: ['MsgVote', 'MsgSnap'],
-    loss: 50,
-  },
-] as const;
 
 /** What a fact can hold: facts are told by one function each, which takes all of it. */
 const FACT = {
@@ -300,7 +275,6 @@ function takes(text: Text): readonly string[] {
 function said(path: string, text: Text, names: readonly string[], nameOf: MessageNamer): readonly unknown[] {
   if (typeof text === 'string') return [text];
   return [0, 1].map((turn) => {
-    if (path.startsWith('changes.')) return text(COMMANDS[turn], { type: 'MsgApp', from: 1, to: 2 }, nameOf);
     if (path.startsWith('facts.')) return text({ ...FACTS[turn], reason: REASONS[path.slice('facts.'.length)] }, nameOf);
     return text(
       ...names.map((name) => {

@@ -3,7 +3,6 @@
 import type { Catalogue } from './catalogue.ts';
 import { withoutReferences } from './references.ts';
 import { BREAKPOINTS_ZH } from './zh/breakpoints.ts';
-import { CHANGES_ZH } from './zh/changes.ts';
 import { NEW_CLUSTER_ZH } from './zh/cluster.ts';
 import { COMPARING_ZH } from './zh/comparing.ts';
 import { COURSE_ZH } from './zh/course.ts';
@@ -80,7 +79,6 @@ export const ZH: Catalogue = withoutReferences({
   summary: SUMMARY_ZH,
   reasons: REASONS_ZH,
   breakpoints: BREAKPOINTS_ZH,
-  changes: CHANGES_ZH,
   course: COURSE_ZH,
   differences: DIFFERENCES_ZH,
   disk: DISK_ZH,

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { settledRun } from '#testkit/sim/run';
+import { presetRun } from '../step/presets.testkit.ts';
 import { EN } from '../text/en.ts';
 import { bandWordings, labelChanges, termBands } from './bands.ts';
 import { extendRunIndex } from './run-index.ts';
+import { extendTape } from './timeline.ts';
 
 /** Each piece is [from, term, leader], and each win [frame, term, node]. */
 function runOf(pieces, wins) {
@@ -105,4 +107,12 @@ test('the index of a run has its win once, at the frame of the win', () => {
   const { wins } = extendRunIndex(undefined, (number) => world.frames[number], world.head.number, world.setup);
   const frame = world.frames.findIndex(({ nodes }) => nodes[leader - 1].state === 'StateLeader');
   expect(wins).toEqual([{ frame, term: 1, node: leader }]);
+});
+
+test('a leader’s band lasts until it steps down, although a cut-off follower has begun later terms', () => {
+  const { run, last } = presetRun('disruptive-returner');
+  const frames = Array.from({ length: last + 1 }, (_, number) => run.frame(number));
+  const wins = run.moments().flatMap(({ type, parts }) => (type === 'win' ? parts : []));
+  const [band] = termBands({ tape: frames.reduce(extendTape, []), wins }, last);
+  expect([band.lastTerm, band.to, band.led.at(-1).to]).toEqual([1, 201, 201]);
 });

@@ -1,10 +1,12 @@
 /** The bands of the timeline: one for each term, and one for a series of terms that nobody won. */
+
 import type { Term } from '#raft';
 import type { FrameNumber } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Span } from './marks.ts';
 import type { RunIndex, Win } from './run-index.ts';
+import type { TapePiece } from './timeline.ts';
 
 interface Stretch {
   readonly from: FrameNumber;
@@ -31,15 +33,26 @@ export function termBands({ tape, wins }: Pick<RunIndex, 'tape' | 'wins'>, until
   const winsByTerm = new Map<Term, readonly Win[]>();
   for (const win of wins) if (win.frame <= until) winsByTerm.set(win.term, [...(winsByTerm.get(win.term) ?? []), win]);
   const bands: TermBand[] = [];
-  for (const [position, { from, term, leader }] of tape.entries()) {
+  const pieces = withLastingLeaders(tape, wins);
+  for (const [position, { from, term, leader }] of pieces.entries()) {
     if (from > until || term === 0) continue;
-    const to = Math.min(until, tape[position + 1]?.from ?? until);
+    const to = Math.min(until, pieces[position + 1]?.from ?? until);
     const led = leader === 0 ? [] : [{ from, to }];
     const band = { from, to, firstTerm: term, lastTerm: term, wins: winsByTerm.get(term) ?? [], led, failedAt: Number.POSITIVE_INFINITY };
     const previous = bands.pop();
     bands.push(...(previous === undefined ? [band] : joined(previous, band)));
   }
   return bands;
+}
+
+/** A leader's band lasts until it stops leading or a later term is won, however many terms other nodes begin meanwhile. */
+function withLastingLeaders(tape: readonly TapePiece[], wins: readonly Win[]): readonly TapePiece[] {
+  return tape.map((piece) => {
+    const { from, earlierLeader } = piece;
+    if (earlierLeader === undefined) return piece;
+    const isReplaced = wins.some(({ frame, term }) => frame <= from && term > earlierLeader.term);
+    return isReplaced ? piece : { from, term: earlierLeader.term, leader: earlierLeader.id };
+  });
 }
 
 /** Returns one band if `next` continues `previous`, and otherwise both. */

@@ -4,7 +4,7 @@ import { EN } from '../text/en.ts';
 import { markOf, placeMarks } from './marks.ts';
 
 const mark = (type, frame, label = type) => ({ type, frame, label });
-const labelOf = (type, ...parts) => markOf({ type, frame: 1, parts }, EN)?.label;
+const labelOf = (type, ...parts) => markOf({ type, frame: 1, parts }, { nodes: [], links: [] }, EN)?.label;
 
 test('marks that would overlap are thinned, and the important one stays', () => {
   const marks = Array.from({ length: 1_000 }, (_, frame) => mark(frame === 503 ? 'crash' : 'act', frame));
@@ -61,4 +61,12 @@ test('a label names the command, but no winner', () => {
   expect(labelOf('network', { command: { type: 'manual', on: true } })).toBe('Manual');
   expect(labelOf('win', { node: 2 })).toBe('elected');
   expect(labelOf('vote', { node: 2 })).toBeUndefined();
+});
+
+test('cut links are called a partition only if no message can cross them', () => {
+  const labelWith = (...cuts) => {
+    const network = { nodes: [1, 2], links: cuts.map(([from, to]) => ({ from, to, cut: true })) };
+    return markOf({ type: 'partition', frame: 1, parts: [{}] }, network, EN).label;
+  };
+  expect([labelWith([1, 2]), labelWith([1, 2], [2, 1])]).toEqual(['link cut', 'partition']);
 });

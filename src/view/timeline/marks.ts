@@ -1,6 +1,8 @@
 /** The ticks above the timeline, and their labels: commands, wins, violations, bookmarks and breakpoints. */
-import type { FrameNumber, Happening, Moment } from '#sim';
+
+import type { Frame, FrameNumber, Happening, Moment } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
+import { sidesOf } from '../network/partition.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { frameScale } from './timeline.ts';
 
@@ -42,8 +44,8 @@ const LABEL_GAP = 6;
 /** A longer write is labelled without its key and value. */
 const MAX_WRITE_WIDTH = 80;
 
-/** Returns undefined for a moment that has no mark. */
-export function markOf({ type, frame, parts }: Moment, text: Catalogue): TimelineMark | undefined {
+/** Returns undefined for a moment that has no mark. `network` is the moment's frame. */
+export function markOf({ type, frame, parts }: Moment, network: Pick<Frame, 'nodes' | 'links'>, text: Catalogue): TimelineMark | undefined {
   const words = text.timeline.marks;
   const first = parts[0] as Happening;
   const isOneNode = parts.every(({ node }) => node === first.node);
@@ -55,13 +57,15 @@ export function markOf({ type, frame, parts }: Moment, text: Catalogue): Timelin
       return { type: 'crash', frame, label: words[type](isOneNode ? first.node : undefined) };
     case 'violation':
     case 'restart':
-    case 'partition':
     case 'heal':
       return { type, frame, label: words[type] };
+    case 'partition':
+      return { type, frame, label: sidesOf(network.nodes.length, network.links).length > 1 ? words.partition : words.cut };
     case 'write':
       return { type: 'act', frame, label: writeLabel(first, text) };
     case 'network':
       return { type: 'act', frame, label: networkLabel(first, text) };
+    case 'refused':
     case 'writes':
     case 'fault':
     case 'split':

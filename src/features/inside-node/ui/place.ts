@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useReducer, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
+import { isMoving } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
 import { lookInside, useIsWatched, useLed, walkWith } from '#ui/kit/ring.ts';
 import { useScenes } from '#ui/kit/run.ts';
@@ -83,7 +84,7 @@ export function useWay({ frame, steps, at }: Shown): OnWay | undefined {
   const session = useSession();
   const setup = useSetup();
   const head = useSessionState((state) => state.head);
-  const isPlaying = useSessionState((state) => state.playing);
+  const isPlaying = useSessionState(isMoving);
   const isEmpty = steps.length === 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: more frames make a way longer.
   const ways = useMemo(
@@ -174,7 +175,7 @@ const PACE = { least: 120, most: 700 } as const;
 /** While time flows the steps of an event share the time until the next one. True: there is too little, and its way is shown as a whole. */
 export function usePlay({ frame, steps, at }: Shown): boolean {
   const session = useSession();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const last = useRef({ number: -1, time: 0, gap: 0 });
   if (last.current.number !== frame.number) {
     const time = performance.now();

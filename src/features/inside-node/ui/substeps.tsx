@@ -1,6 +1,7 @@
 /** The row under the picture: controls to go through the small steps of the event. Their sentences go to the narration. */
 
 import type { ReactNode } from 'react';
+import { isMoving } from '#session';
 import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -31,7 +32,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   const follows = useFollows();
   const node = useInside();
   const isHere = steps.length > 0;
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   // For a crash or a disk fault, the step's own sentences are more exact.
   const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
   const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync, reading?.trace) : undefined;

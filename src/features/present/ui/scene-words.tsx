@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { useScene } from '#ui/kit/run.ts';
-import { StepAnnouncer, useNarration } from '#ui/kit/stage.tsx';
+import { SceneCountdown, StepAnnouncer, useNarration } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
 import styles from './present.module.css';
 import { outcomeWithLines, SlideOutcome } from './slide-outcome.tsx';
@@ -29,7 +29,12 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
       {outcome === undefined ? (
         <>
           <p className={styles.title}>{headline.text}</p>
-          {scene !== undefined && <p className={styles.place}>{text.present.beat(place, of)}</p>}
+          {scene !== undefined && (
+            <p className={styles.place}>
+              {text.present.beat(place, of)}
+              <SceneCountdown />
+            </p>
+          )}
           <p className={styles.sentence}>{[line?.text, time].filter(Boolean).join(' ')}</p>
         </>
       ) : (

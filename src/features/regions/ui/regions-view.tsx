@@ -1,5 +1,7 @@
 /** The Regions view of the stage: a row for each region and a column for each node, with the client above and the packets below. */
+
 import { type CSSProperties, type RefObject, useLayoutEffect, useMemo } from 'react';
+import { isMoving } from '#session';
 import type { Frame } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
@@ -29,7 +31,7 @@ export function RegionsView() {
   const { zones, regionKeys } = useSetup();
   const frame = useCalmFrame();
   const shown = useSessionState((state) => state.region);
-  const isPlaying = useSessionState((state) => state.playing);
+  const isPlaying = useSessionState(isMoving);
   useScenes();
   const step = describeStep(session, frame.number);
   const { regions, columns } = useMemo(() => overviewOf(frame, zones), [frame, zones]);

@@ -1,5 +1,7 @@
 /** The frame shown; while the run plays only a few times a second, so that what is read can be read, and costs little. */
+
 import { useCallback, useSyncExternalStore } from 'react';
+import { isMoving } from '#session';
 import type { Frame } from '#sim';
 import { useSession } from '#ui/session-context.tsx';
 
@@ -16,8 +18,8 @@ export function useCalmFrame(): Frame {
         timer = undefined;
         changed();
       };
-      const stop = session.store.subscribe(({ playing }) => {
-        if (!playing) tell();
+      const stop = session.store.subscribe((state) => {
+        if (!isMoving(state)) tell();
         else timer ??= setTimeout(tell, CALM);
       });
       return () => {

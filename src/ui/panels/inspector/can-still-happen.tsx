@@ -10,7 +10,7 @@ import { commitAt } from '#view/summary';
 import type { Catalogue } from '#view/text';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
 import { useLesson } from '../../state/open-lesson.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import { narratedRun } from '../../state/step.ts';
 import styles from './panels.module.css';
 
@@ -55,7 +55,7 @@ export function CanWin({ node, frame }: { readonly node: NodeId; readonly frame:
 function useOffersVerdicts(): boolean {
   const session = useSession();
   const { open } = useLesson();
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   return hasOutcomes(useSetup()) && !isAsking && open?.kind !== 'challenges' && !narratedRun(session).hidesOutcomes;
 }
 

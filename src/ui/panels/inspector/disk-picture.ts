@@ -1,6 +1,8 @@
 /** What stands on a node's disk at the frame shown. */
+
 import { useEffect, useState } from 'react';
 import type { DiskPicture } from '#session';
+import { isMoving } from '#session';
 import { useFrame, useSession, useSessionState } from '../../session-context.tsx';
 
 /**
@@ -10,7 +12,7 @@ import { useFrame, useSession, useSessionState } from '../../session-context.tsx
 export function useDiskPicture(node: number): DiskPicture | undefined {
   const session = useSession();
   const frame = useFrame();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const ready = useSessionState((state) => state.status === 'ready');
   const [last, setLast] = useState<{ readonly node: number; readonly picture: DiskPicture | undefined }>();
   const isKnown = last?.node === node;

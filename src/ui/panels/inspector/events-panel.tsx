@@ -11,7 +11,7 @@ import type { Cause } from '../../stage/ring/flight/flight-mark.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
 import { useMoreDetail } from '../../state/layout.ts';
 import { useScenes } from '../../state/scene.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import { describeEvent, narratedRun } from '../../state/step.ts';
 import { NotYet } from '../why/not-yet.tsx';
 import styles from './events-panel.module.css';
@@ -35,7 +35,7 @@ export function EventsPanel() {
           </label>
         )}
       </header>
-      {useIsAsking() ? <NotYet /> : <EventList all={heartbeats} />}
+      {useIsQuestionOpen() ? <NotYet /> : <EventList all={heartbeats} />}
     </section>
   );
 }

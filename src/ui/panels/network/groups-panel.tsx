@@ -3,7 +3,7 @@
 import type { Frame } from '#sim';
 import { badgeText, partitionGroups, sideReason } from '#view/network';
 import { useFrame, useSetup, useText } from '../../session-context.tsx';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import styles from './groups-panel.module.css';
 import { GroupsTable } from './groups-table.tsx';
 
@@ -24,7 +24,7 @@ function Forecast({ frame }: { readonly frame: Frame }) {
   const text = useText();
   const { network, screen } = text;
   const setup = useSetup();
-  if (useIsAsking() || frame.links.length === 0) return null;
+  if (useIsQuestionOpen() || frame.links.length === 0) return null;
   return (
     <section aria-label={network.groups.forecast}>
       <h2 className={styles.title}>{network.groups.forecast}</h2>

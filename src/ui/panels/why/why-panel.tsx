@@ -7,7 +7,7 @@ import { useDifference } from '../../playback/narration/use-difference.ts';
 import { useText } from '../../session-context.tsx';
 import { type Part, useAsking, useHasKnownRules } from '../../state/asking.ts';
 import { useSession } from '../../state/context/use-session.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import { describeEvent, useStep } from '../../state/step.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
@@ -17,7 +17,7 @@ import { WhyNotSection } from './why-not-section.tsx';
 export function WhyPanel() {
   const why = useFocus('why');
   const not = useFocus('not');
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const hasKnownRules = useHasKnownRules();
   return (
     <div className={styles.panel}>

@@ -1,4 +1,5 @@
 /** The narration of a phone: the headline, as much of the reason as fits, and the buttons. Why? opens the rest over the picture. */
+
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { lettersOf } from '#view/drawing';
 import { pauseAtHeadline } from '../../actions/time/step.ts';
@@ -12,6 +13,7 @@ import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
 import { OutcomeActions } from './outcome/outcome-actions.tsx';
 import { OutcomeLines } from './outcome/outcome-lines.tsx';
+import { SceneCountdown } from './scene-countdown.tsx';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import { Upcoming } from './upcoming.tsx';
@@ -41,6 +43,7 @@ export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): R
       <div className={styles.text}>
         <h2 data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation}>
           <Sentence>{headline}</Sentence>
+          <SceneCountdown />
         </h2>
         {explanation && (
           <p>

@@ -23,7 +23,7 @@ function unreadable(shown) {
 function withoutTheirEntry(session, shown) {
   const run = narratedRun(session);
   return shown.filter(({ headline, holds }) => {
-    const [, name] = headline.match(/(\S+=\S+) is (?:committed|discarded)/) ?? headline.match(/stores (\S+=\S+)$/) ?? [];
+    const [, name] = headline.match(/(\S+=\S+) is (?:committed|discarded)/) ?? headline.match(/appends (\S+=\S+)$/) ?? [];
     return [...holds].some((number) => {
       const stored = run.frame(number).nodes.flatMap(({ log }) => entriesOf(log));
       const lost = marksOf(stepAt(run, number).marks, 'lost').flatMap(({ entries }) => entries);
@@ -49,19 +49,63 @@ test('the same holds in random runs', async () => {
   }
 });
 
-test('a headline does not stay through the long wait for the next event', async () => {
+test('the headline of a lost write stays until its rule has been read, but not through the long wait for the next event', async () => {
   const shown = await playHeadlines(await openDesk({ breath, fragment: '#minority-partition?step=114' }));
   const loss = shown.findIndex(({ headline }) => headline === 'x=lost is discarded');
-  expect(shown[loss].seconds).toBeLessThan(4.5);
+  const { headline, sentence, seconds } = shown[loss];
+  expect(seconds).toBeCloseTo(headlineSeconds(headline) + lettersOf(sentence) / LETTERS_PER_SECOND + 0.4, 0);
   expect(shown[loss + 1].headline).toBe('Node 5 has taken over, and x=lost was discarded.');
 });
 
 test('a first visit leaves time to read each sentence of the introduction as well as its headlines', async () => {
   const shown = await playHeadlines(await openDesk({ breath }), { isFirstVisit: true });
-  const { purpose, timer, noOp } = EN.story.introduction;
-  for (const sentence of [purpose, timer, noOp]) {
+  const { timer, majority, purpose } = EN.story.introduction;
+  for (const sentence of [timer, majority, purpose]) {
     const above = shown.filter((each) => each.sentence === sentence);
     const spare = above.reduce((sum, { headline, seconds }) => sum + seconds - headlineSeconds(headline), 0);
     expect(spare, sentence).toBeGreaterThan(lettersOf(sentence) / LETTERS_PER_SECOND - 0.1);
   }
+});
+
+test('a first visit has a leader after about 12 seconds, and is calm after about 20', async () => {
+  const desk = await openDesk({ breath });
+  desk.session.setPlay({ sentenceLetters: 1 });
+  const shown = await playHeadlines(desk, { isFirstVisit: true, scenes: [{ frame: 300, name: 'Steady state' }] });
+  const secondsUntil = (pattern) =>
+    shown
+      .slice(
+        0,
+        shown.findIndex(({ headline }) => pattern.test(headline)),
+      )
+      .reduce((sum, { seconds }) => sum + seconds, 0);
+  expect(secondsUntil(/wins/)).toBeLessThan(13);
+  expect(secondsUntil(/is the leader/)).toBeLessThan(22);
+});
+
+test('a read at an isolated leader is told as a request, as waiting, and as given up', async () => {
+  const desk = await openDesk({ breath, fragment: '#calm-election?step=60' });
+  await desk.session.act({ type: 'partition', groups: [[3], [1, 2, 4, 5]] });
+  await desk.session.act({ type: 'request', node: 3, op: { type: 'get', key: 'x' } });
+  const shown = (await playHeadlines(desk)).filter(({ headline }) => /read.* x$/.test(headline));
+  expect(shown.map(({ headline, sentence }) => [headline, sentence])).toEqual([
+    ['A client asks node 3 to read x', EN.story.rule.readWaits],
+    ['Node 3 has not answered the read of x', EN.story.rule.readWaits],
+    ['The client gives up on the read of x', EN.events.callTimeoutSo(true)],
+  ]);
+});
+
+test('a failed transfer and the write that it blocks are told with their reasons', async () => {
+  const shown = await playHeadlines(await openDesk({ breath, fragment: '#transfer-timeout' }));
+  expect(shown.slice(0, 3).map(({ headline, sentence }) => [headline, sentence])).toEqual([
+    ['Node 2 is asked to transfer leadership to node 3', undefined],
+    ['Node 2 refuses the write x=1', 'A leadership transfer is in progress.'],
+    ['Node 2 aborts the leadership transfer', EN.reasons.transferOver(3)],
+  ]);
+});
+
+test('after the campaigns of a cut-off follower, the step-down has its own hold', async () => {
+  const shown = await playHeadlines(await openDesk({ breath, fragment: '#disruptive-returner' }));
+  const headlines = shown.map(({ headline }) => headline);
+  expect(headlines).not.toContain(EN.story.headline.noMajority);
+  expect(shown.find(({ headline }) => /steps down/.test(headline)).holds).toEqual(new Set([201]));
 });

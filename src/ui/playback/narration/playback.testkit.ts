@@ -1,9 +1,11 @@
 /** Plays a session at Auto speed with a controlled clock, and records the text that the page would show. */
+
 import type { Desk } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
 import { OUTCOMES, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { isQuiet } from '../../state/playback-headline.ts';
+import { notedScenes } from '../../state/scene.ts';
 import { introductionAt } from './introduction.ts';
 import { playbackNarration } from './playback-narration.ts';
 
@@ -20,24 +22,44 @@ export function narratedRun(session) {
   };
 }
 
+function textOf(run, { telling, cursor }) {
+  if (telling.scene !== null) return { ...stepAt(run, cursor).sentences(EN), step: cursor };
+  const outcomeStep = telling.isPrelude ? undefined : run.outcomes.standingStep(run, cursor, isQuiet(telling));
+  const outcome = outcomeStep === undefined ? undefined : stepAt(run, outcomeStep).sentences(EN);
+  return outcome?.outcome ? { ...outcome, step: 0 } : playbackNarration(run, telling, run.frame(cursor), EN);
+}
+
+/** Gives the session its scenes, as the page does. */
+export function tellScenes(session, scenes) {
+  session.setPlay({ byMeaning: true, from: scenes[0]?.frame ?? 0, scenes, notedScenes: notedScenes(scenes) });
+}
+
 /** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. */
-export async function playHeadlines({ session, pass }: Desk, { seconds = 150, isFirstVisit = false } = {}) {
-  const run = narratedRun(session);
+export async function playHeadlines({ session, pass }: Desk, { seconds = 300, isFirstVisit = false, scenes = [] } = {}) {
+  const run = { ...narratedRun(session), scenes };
   const shown = [];
   const lastCommand = (session.scenario().acts.at(-1)?.after ?? -1) + 1;
   let calmFrames = 0;
-  session.setPlay({ byMeaning: true });
+  let known = {};
+  tellScenes(session, isFirstVisit ? [] : scenes);
   session.play();
   for (let frame = 0; frame < (seconds * 1_000) / FRAME_MILLIS && calmFrames < 250; frame += 1) {
-    const { telling, cursor, playing } = session.store.getState();
+    // A violation pauses playback, and the user then plays on to the remaining scenes.
+    if (!session.store.getState().playing && session.store.getState().cursor < scenes.at(-1)?.frame) {
+      shown.push({ headline: '', pausedAt: session.store.getState().cursor, seconds: 0, holds: new Set() });
+      session.play();
+    }
+    const state = session.store.getState();
+    const { telling, cursor, playing } = state;
     if (!playing) break;
-    const outcomeStep = telling.isPrelude ? undefined : run.outcomes.standingStep(run, cursor, isQuiet(telling));
-    const outcome = outcomeStep === undefined ? undefined : stepAt(run, outcomeStep).sentences(EN);
-    const { headline, step } = outcome?.outcome ? { ...outcome, step: 0 } : playbackNarration(run, telling, session.frame(cursor), EN);
+    const { headline, reason, step, waitsForReason } = known.telling === telling && known.cursor === cursor ? known : textOf(run, state);
+    known = { headline, reason, step, waitsForReason, telling, cursor };
     const introduction = isFirstVisit && !telling.calm ? introductionAt(telling.moment, EN) : undefined;
-    session.setPlay({ introductionLetters: introduction?.letters ?? 0, headlineLetters: lettersOf(headline.text) });
+    const sentenceLetters = introduction?.letters ?? (waitsForReason ? lettersOf(reason?.text ?? '') : 0);
+    session.setPlay({ sentenceLetters, headlineLetters: lettersOf(headline.text) });
+    const sentence = introduction?.sentence ?? reason?.text;
     if (shown.at(-1)?.headline !== headline.text)
-      shown.push({ headline: headline.text, step, cursor, sentence: introduction?.sentence, seconds: 0, holds: new Set() });
+      shown.push({ headline: headline.text, step, cursor, sentence, telling, seconds: 0, holds: new Set() });
     shown.at(-1).seconds += FRAME_MILLIS / 1_000;
     if (telling.isStill) shown.at(-1).holds.add(cursor);
     calmFrames = telling.calm && cursor > lastCommand ? calmFrames + 1 : 0;

@@ -1,6 +1,7 @@
 /** The narration above the picture: one headline and its reason, and the button that continues. */
 
 import type { ReactNode } from 'react';
+import { isMoving } from '#session';
 import { lettersOf } from '#view/drawing';
 import type { Invitation, OutcomeText } from '#view/step';
 import { sentenceOf } from '#view/text';
@@ -13,6 +14,7 @@ import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
 import { RemedyButton } from './outcome/remedy-button.tsx';
 import { SummaryButton } from './outcome/summary-button.tsx';
+import { SceneCountdown } from './scene-countdown.tsx';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
@@ -29,7 +31,7 @@ const LONG_HEADLINE = 52;
 export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
   const { screen } = useText();
   const frame = useFrame();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const narration = useNarration();
   const { outcome, step } = narration;
   const idea = useInvitation(outcome);
@@ -89,8 +91,9 @@ interface StepTextProps {
 
 function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps): ReactNode {
   const { story, views } = useText();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
+  const isOnTheWay = useSessionState((state) => isHolding(state) && state.telling.comingScene !== null);
   const frame = useFrame();
   const { scene, place, of } = useScene(frame.number);
   const { headline, outcome } = narration;
@@ -111,8 +114,14 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
     <>
       <p className={styles.scene} data-sentence={showsSkipped}>
         {position.filter(Boolean).join(' · ')}
+        <SceneCountdown />
       </p>
-      <h2 className={styles.headline} data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation}>
+      <h2
+        className={styles.headline}
+        data-long={lettersOf(headline.text) > LONG_HEADLINE}
+        data-violation={outcome?.hasViolation}
+        data-passing={isOnTheWay}
+      >
         <Sentence>{headline}</Sentence>
       </h2>
       <p className={styles.reason}>

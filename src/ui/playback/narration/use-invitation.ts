@@ -2,9 +2,11 @@
 import { leaderOf } from '#sim';
 import { type Invitation, invitation, type OutcomeText } from '#view/step';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
+import { isUntouchedOpening } from '../../state/first-visit.ts';
+import { headlineStep } from '../../state/playback-headline.ts';
 import { randomFaults } from '../../state/random-faults.ts';
 import { useScene } from '../../state/scene.ts';
-import { isFirstVisit } from './introduction.ts';
+import { narratedRun } from '../../state/step.ts';
 import { isHolding } from './use-narration.ts';
 
 /** `outcome` is the one that the narration shows. Without one, a cluster counts as healthy only if it has a leader and no fault. */
@@ -12,11 +14,15 @@ export function useInvitation(outcome: OutcomeText | undefined): Invitation | un
   const session = useSession();
   const text = useText();
   const frame = useFrame();
-  const isCalm = useSessionState((state) => isHolding(state) && state.telling.calm);
+  const isCalm = useSessionState((state) => {
+    if (!isHolding(state) || !state.telling.calm) return false;
+    // The headline of an event keeps its own sentence.
+    return outcome !== undefined || headlineStep(narratedRun(session), state.telling, state.cursor) === undefined;
+  });
   const hasRandomFaults = randomFaults.useValue().isOn;
   const { scene, next } = useScene(frame.number);
-  const isUntouchedOpening = useSessionState((state) => isFirstVisit(state) && state.byMeaning);
-  const isAtEnd = isUntouchedOpening && scene?.frame === frame.number && next === undefined;
+  const isOpening = useSessionState((state) => isUntouchedOpening(state) && state.byMeaning);
+  const isAtEnd = isOpening && scene?.frame === frame.number && next === undefined;
   if (!(isCalm || isAtEnd) || hasRandomFaults) return undefined;
   const isFaultless = frame.links.length === 0 && frame.nodes.every(({ health, paused }) => health === 'up' && !paused);
   const isHealthy = outcome?.isHealthy ?? (isFaultless && leaderOf(frame) !== undefined);
@@ -26,5 +32,5 @@ export function useInvitation(outcome: OutcomeText | undefined): Invitation | un
   const commands = done.map(({ command }) => command);
   const idea = invitation(text, frame, commands);
   // The introduction ends here, while heartbeats are all that moves.
-  return isCalm && isUntouchedOpening ? { ...idea, text: text.story.introduction.heartbeats } : idea;
+  return isCalm && isOpening ? { ...idea, text: text.story.introduction.heartbeats } : idea;
 }

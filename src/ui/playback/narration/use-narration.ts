@@ -1,22 +1,25 @@
 /** Chooses the headline and the reason above the picture. */
 
 import { useEffect, useMemo } from 'react';
-import type { SessionState } from '#session';
+import { isMoving, type SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { lettersOf } from '#view/drawing';
 import type { OutcomeText, StepSentences } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { isFirstVisit, isUntouchedOpening } from '../../state/first-visit.ts';
 import { isQuiet } from '../../state/playback-headline.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
 import { type Substep, useSubstep } from '../../state/substep.ts';
-import { type Introduction, introductionAt, isFirstVisit } from './introduction.ts';
+import { type Introduction, introductionAt } from './introduction.ts';
 import { playbackNarration } from './playback-narration.ts';
 
 export interface ShownNarration extends StepSentences {
   /** The step that "Why?" explains; 0 if the text is about no event. */
   readonly step: FrameNumber;
+  /** Playback leaves time to read the reason too, because it explains a failure. */
+  readonly waitsForReason?: boolean;
 }
 
 /** Headlines are held only during playback at auto speed. */
@@ -29,15 +32,16 @@ export function useNarration(): ShownNarration {
   const session = useSession();
   const narration = useSentences();
   const isHeld = useSessionState(isHolding);
-  const introductionLetters = useIntroduction()?.letters ?? 0;
+  const reasonLetters = narration.waitsForReason ? lettersOf(narration.reason?.text ?? '') : 0;
+  const sentenceLetters = useIntroduction()?.letters ?? reasonLetters;
   const headlineLetters = isHeld ? lettersOf(narration.headline.text) : undefined;
   useEffect(() => {
     if (headlineLetters !== undefined) session.setPlay({ headlineLetters });
   }, [session, headlineLetters]);
   useEffect(() => {
-    session.setPlay({ introductionLetters });
-    return () => session.setPlay({ introductionLetters: 0 });
-  }, [session, introductionLetters]);
+    session.setPlay({ sentenceLetters });
+    return () => session.setPlay({ sentenceLetters: 0 });
+  }, [session, sentenceLetters]);
   return narration;
 }
 
@@ -47,9 +51,9 @@ export function useIntroduction(): Introduction | undefined {
   const isAtStart = useFrame().time === 0;
   const isEtcd = useSetup().algorithm === undefined;
   const moment = useSessionState((state) => {
-    if (!isEtcd || !isFirstVisit(state)) return undefined;
-    if (!isHolding(state)) return isAtStart ? null : undefined;
-    return state.telling.calm ? undefined : state.telling.moment;
+    if (!isEtcd || !isUntouchedOpening(state)) return undefined;
+    if (!isHolding(state)) return isAtStart ? 'start' : undefined;
+    return state.telling.calm || !isFirstVisit(state) ? undefined : state.telling.moment;
   });
   return moment === undefined ? undefined : introductionAt(moment, text);
 }
@@ -58,8 +62,8 @@ function useSentences(): ShownNarration {
   const session = useSession();
   const text = useText();
   const isOpening = useSessionState(({ status }) => status === 'opening');
-  const held = useSessionState((state) => (isHolding(state) ? state.telling : undefined));
-  const playing = useSessionState((state) => state.playing);
+  const held = useSessionState((state) => (isMoving(state) && state.byMeaning ? state.telling : undefined));
+  const playing = useSessionState(isMoving);
   const current = useFrame();
   const run = narratedRun(session);
   const outcomeStep = held && run.outcomes?.standingStep(run, current.number, isQuiet(held));

@@ -20,7 +20,7 @@ export function useAllMarks(): readonly AnyMark[] {
   const stops = useStops();
   return useMemo(() => {
     const happened = moments.flatMap((moment) => {
-      const mark = markOf(moment, text);
+      const mark = markOf(moment, session.frame(moment.frame), text);
       return mark === undefined ? [] : [{ ...mark, name: momentHeadline(narratedRun(session), moment, text) }];
     });
     const words = timeline.marks;

@@ -6,7 +6,7 @@ import { bandNameSpans, frameScale, lineEnd, placeMarks, termBands } from '#view
 import { useBox } from '../../controls/use-box.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useRunIndex } from '../../state/run-index.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import styles from './scrubber.module.css';
 import { ScrubberLanes } from './scrubber-lanes.tsx';
 import type { AnyMark } from './scrubber-marks.ts';
@@ -96,7 +96,7 @@ const SlimLine = memo(function SlimLine({ width, end }: LineProps): ReactNode {
 
 const Marks = memo(function Marks({ placed }: { readonly placed: readonly PlacedMark<AnyMark>[] }): ReactNode {
   const passedCount = useSessionState(({ cursor }) => placed.findLastIndex(({ mark }) => mark.frame <= cursor) + 1);
-  const visible = useIsAsking() ? placed.slice(0, passedCount) : placed;
+  const visible = useIsQuestionOpen() ? placed.slice(0, passedCount) : placed;
   return (
     <div className={styles.marks}>
       {visible.map((each, position) => (

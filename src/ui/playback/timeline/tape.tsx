@@ -4,7 +4,7 @@ import type { FrameNumber } from '#sim';
 import { termLook } from '#view/frame';
 import { bandWordings, fittingWording, labelChanges, placeAtMost, type RunIndex, termBands } from '#view/timeline';
 import { useSessionState, useText } from '../../session-context.tsx';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import styles from './scrubber-lanes.module.css';
 
 interface TapeProps {
@@ -25,7 +25,7 @@ export interface SharedLabels {
 /** While a question is open, the tape ends at the current step. */
 export function Tape({ run, scale, width, sharedWith }: TapeProps): ReactNode {
   const text = useText();
-  const isAsking = useIsAsking();
+  const isAsking = useIsQuestionOpen();
   const until = useSessionState(({ cursor }) => (isAsking ? Math.min(cursor, run.last.number) : run.last.number));
   const bands = useMemo(() => termBands(run, until), [run, until]);
   const changes = useMemo(() => labelChanges(bands), [bands]);

@@ -1,6 +1,7 @@
 /** The picture of the cluster: its nodes and their logs, as a ring, as bands or as rows. The plan gives each part its place. */
 
 import { type ReactNode, useEffect } from 'react';
+import { isMoving } from '#session';
 import type { LogPlace } from '#view/log';
 import type { StagePlan } from '#view/stage';
 import { useReportRows } from '../../actions/drawing-tool.ts';
@@ -98,7 +99,7 @@ export function Board(props: BoardProps): ReactNode {
 /** Where the rows do not all fit, scrolls just far enough from the top to show the row that a paused step is about. */
 function RevealSubject({ plan: { rows }, board }: { readonly plan: StagePlan; readonly board: HTMLElement | null }): null {
   const { subject } = useStep();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const top = rows?.tops[(subject.entries[0]?.node ?? subject.nodes[0] ?? 1) - 1];
   const bottom = playing || top === undefined ? undefined : top + (rows?.sizes.row ?? 0);
   useEffect(() => {

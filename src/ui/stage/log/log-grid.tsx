@@ -2,6 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
 import type { Index } from '#raft';
+import { isMoving } from '#session';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { leadersOf, shownRole, supersedingTerm } from '#view/frame';
 import type { LogAxis, LogGeometry } from '#view/log';
@@ -53,7 +54,7 @@ interface LogGridProps extends GridRoom {
 
 export function LogGrid(props: LogGridProps): ReactNode {
   const step = useStep();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const sheet = <LogSheet {...props} step={step} playing={playing} allMarks={useMarks()} lit={useHighlight()} />;
   return useThrottled(sheet, playing && step.frame.nodes.length >= FOLD_FROM ? FOLDED_UPDATE : undefined);
 }

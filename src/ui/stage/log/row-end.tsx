@@ -8,7 +8,7 @@ import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
 import { useText } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
-import { useIsAsking } from '../../state/stage-scene.ts';
+import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import { openTab } from '../../tabs.ts';
 import styles from './log-marks.module.css';
 import { markTitle } from './row-marks.tsx';
@@ -32,7 +32,7 @@ function membersFont({ tags, tagFont, cell }: LogGeometry): number {
 export function Tag({ tag, lines }: { readonly tag: MarkOf<'tag'>; readonly lines: readonly string[] }): ReactNode {
   const text = useText();
   // The node whose value has just changed may be the answer to a lesson's question.
-  const tone = useIsAsking() && tag.tone === 'subject' ? undefined : tag.tone;
+  const tone = useIsQuestionOpen() && tag.tone === 'subject' ? undefined : tag.tone;
   // A comparison has no inspector for its second run.
   const opensDiagram = useContext(SideContext) === undefined && tag.column === 'state';
   return (

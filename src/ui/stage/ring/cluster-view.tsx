@@ -2,6 +2,7 @@
 
 import { type ReactNode, useCallback, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
+import { isMoving } from '#session';
 import type { Box, StageLayout } from '#view/stage';
 import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, labelSizes, MOST_IN_BANDS, widthOf } from '#view/stage';
 import { magnified } from '../../controls/magnified.ts';
@@ -94,7 +95,7 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
   const [frame] = useShownFrame();
   const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
   const selectMessage = useSelectMessage();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const drawing = useDrawing(layout, frame, () => session.select(null));
   const models = useNodeModels(frame);
   const annotated = useAnnotations(frame, layout);

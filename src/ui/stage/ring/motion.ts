@@ -4,7 +4,7 @@
  */
 
 import { createContext, useContext, useLayoutEffect, useRef } from 'react';
-import type { Session } from '#session';
+import { isMoving, type Session } from '#session';
 import type { Frame, VirtualTime } from '#sim';
 import type { Pace } from '#view/stage';
 import { ARRIVAL_TIME, arrival } from '../../state/arrival.ts';
@@ -136,7 +136,9 @@ export class Motion {
   #frame(real: number): void {
     this.#handle = 0;
     if (this.#paintArrival(real)) return;
-    const { playing, cursor, region, byMeaning, telling } = this.#session.store.getState();
+    const state = this.#session.store.getState();
+    const { cursor, region, byMeaning, telling } = state;
+    const playing = isMoving(state);
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
     const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();

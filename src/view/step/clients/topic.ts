@@ -2,9 +2,10 @@
 
 import type { ClientCall } from '#sim';
 import { opText, resultText } from '../../log/request-text.ts';
-import { answeredCalls, type Clauses, type Context, factOf, say, withOutcomes } from '../context.ts';
+import { answeredCalls, type Clauses, type Context, factOf, say, withBrief, withOutcomes } from '../context.ts';
 import { proposalResult } from '../replication/proposal.ts';
 import type { Topic } from '../topic.ts';
+import { briefRequest, withRequestBriefs } from './briefs.ts';
 import { duplicateMarks, requestMarks, valueMarks } from './marks.ts';
 
 export const CLIENTS: Topic = {
@@ -12,20 +13,21 @@ export const CLIENTS: Topic = {
     if (event.type !== 'call-timeout' && event.type !== 'retry') return undefined;
     const op = calls.find(({ call }) => call === event.call)?.op;
     const [request, isRead] = [op === undefined ? '' : opText(text, op), op?.type === 'get'];
-    return event.type === 'retry'
-      ? say(t.retry(request, event.node), undefined, t.retrySo(isRead))
-      : say(t.callTimeout(request, event.node), undefined, t.callTimeoutSo(isRead));
+    const { headline } = text.story;
+    if (event.type === 'retry') return say(t.retry(request, event.node), undefined, t.retrySo(isRead));
+    const clauses = say(t.callTimeout(request, event.node), undefined, t.callTimeoutSo(isRead));
+    return withBrief(clauses, 'gave-up', op && headline.gaveUp(briefRequest(text, op)));
   },
   amend: (context, clauses) => {
     const proposal = context.frame.event.type === 'retry' ? proposalResult(context)?.result : undefined;
-    return withOutcomes(context, clauses, proposal, responseText(context, clauses), repeatedText(context));
+    return withOutcomes(context, withRequestBriefs(context, clauses), proposal, responseText(context, clauses), repeatedText(context));
   },
   subject: ({ frame: { calls }, previous }) => {
     const requests = calls === previous?.calls ? [] : changedCalls(calls, previous?.calls ?? []);
     return requests.length === 0 ? undefined : { requests };
   },
   marks: (context) => [...requestMarks(context), ...valueMarks(context), ...duplicateMarks(context)],
-  summaries: { retry: ({ headline, first }) => headline.retry(first.node), 'gave-up': ({ headline }) => headline.gaveUp },
+  summaries: { waiting: ({ text, headline, first: { op, node } }) => op && headline.waiting(briefRequest(text, op), node) },
 };
 
 /** Frames from a worker hold copies, so equal calls need not be the same object. */

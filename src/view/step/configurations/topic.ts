@@ -4,23 +4,23 @@ import type { ConfState, NodeId } from '#raft';
 import type { NodeView } from '#sim';
 import { hasChangeAfter, nodeOf } from '#sim';
 import type { Context } from '../context.ts';
-import { factOf, sentences, withOutcomes } from '../context.ts';
+import { factOf, sentences, withBrief, withOutcomes } from '../context.ts';
 import { proposalResult } from '../replication/proposal.ts';
 import type { Topic } from '../topic.ts';
 import { configurationMarks } from './marks.ts';
 
 export const CONFIGURATIONS: Topic = {
-  amend: (context, clauses) =>
-    withOutcomes(context, clauses, membershipText(context), factOf(context, 'AutoLeaveProposed') && proposalResult(context)?.result),
-  marks: configurationMarks,
-  summaries: {
-    machine: ({ headline }) => headline.machine,
-    'change-proposed': ({ headline, first }) => headline.changeProposed(first.node),
-    configuration: ({ run, headline, first }) => {
-      const { voters = [], learners = [], votersOutgoing = [] } = nodeOf(run.frame(first.frame).nodes, first.node)?.conf ?? {};
-      return headline.configuration(voters, learners, votersOutgoing.length > 0);
-    },
+  amend: (context, clauses) => {
+    const leave = factOf(context, 'AutoLeaveProposed') && proposalResult(context)?.result;
+    const amended = withOutcomes(context, clauses, membershipText(context), leave);
+    const conf = factOf(context, 'ConfApplied') && context.after?.conf;
+    return withBrief(
+      amended,
+      'configuration',
+      conf && context.text.story.headline.configuration(conf.voters, conf.learners, conf.votersOutgoing.length > 0),
+    );
   },
+  marks: configurationMarks,
 };
 
 const votersOf = ({ voters, votersOutgoing }: ConfState): readonly NodeId[] => [...new Set([...voters, ...votersOutgoing])];

@@ -17,7 +17,8 @@ export function narrateCampaign(context: Context): Clauses | undefined {
     if (after?.state === 'StateLeader') return narrateWin(context, id);
     const reason = before?.state === 'StatePreCandidate' ? t.preVoteWon() : because;
     const effect = after && context.text.reasons.needsVotes(grantedVotes(after));
-    return { ...say(t.stands(id, candidate.term), reason, candidacyText(context)), effect };
+    const briefs = { candidate: context.text.story.headline.candidate([id]) };
+    return { ...say(t.stands(id, candidate.term), reason, candidacyText(context)), effect, briefs };
   }
   const barred = factOf(context, 'Unpromotable');
   if (barred !== undefined) return say(t.cannotStand(id), t.cannotStandBecause[barred.reason]);
@@ -41,7 +42,11 @@ export function narrateWin(context: Context, voter: NodeId): Clauses {
   const noOp = appended(context);
   const effect = isFigure2(context) ? (isAlone ? undefined : t.announces()) : noOp && t.winsSo(isAlone, noOp.from);
   const emptyEntry = context.change === 'no-op-on-election' ? noOp && text.rulebook.changed.emptyEntry(noOp.from) : undefined;
-  return { ...say(t.wins(id, after?.term ?? 0), isAlone ? t.standsAlone() : reason), effect: sentences(context, emptyEntry, effect) };
+  return {
+    ...say(t.wins(id, after?.term ?? 0), isAlone ? t.standsAlone() : reason),
+    effect: sentences(context, emptyEntry, effect),
+    briefs: { win: text.story.headline.win(id, after?.term ?? 0) },
+  };
 }
 
 /** etcd counts a candidate's own vote, and usually sends its requests, only after the vote is on disk. */

@@ -1,7 +1,7 @@
 /** The marks of elections, quorum checks and leadership transfers. */
 
 import type { NodeId, Term } from '#raft';
-import { hasMajority, lastIdOf, lastIndexOf, type NodeView, nodeOf, tickOf } from '#sim';
+import { abortedTarget, hasMajority, lastIdOf, lastIndexOf, type NodeView, nodeOf, tickOf } from '#sim';
 import { quorumLeft } from '../../frame/election.ts';
 import { roleOf } from '../../frame/looks.ts';
 import { countVoters, type Majority, majorityOf, underChange } from '../../frame/majority.ts';
@@ -11,7 +11,6 @@ import { factOf } from '../context.ts';
 import { cell, type Mark, note, tag, tally } from '../mark.ts';
 import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
-import { abortedTarget } from './transfer.ts';
 
 export function electionMarks(context: MarkContext): readonly Mark[] {
   const { frame, previous, setup, scene } = context;
@@ -39,7 +38,7 @@ export function electionMarks(context: MarkContext): readonly Mark[] {
 }
 
 function abortMarks({ event }: MarkContext): readonly Mark[] {
-  const target = event === undefined ? 0 : abortedTarget(event);
+  const target = event === undefined ? 0 : abortedTarget(event.previous, event.frame);
   if (event === undefined || target === 0) return [];
   return [note(event.id, ({ marks }) => marks.transferAborted(target), { isProminent: true, isTransient: true, revealsAnswer: true })];
 }

@@ -1,12 +1,12 @@
 /** Leader election, CheckQuorum and leadership transfer. */
 
-import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
+import { decides, type Frame, type Happening, halvesOf, leaderOf, type NodeView } from '#sim';
+import { type Clauses, type Context, factOf, say, sentences, withBrief } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { isTraced } from '../programs/trace.ts';
-import type { Topic } from '../topic.ts';
+import type { StepGroup, Topic } from '../topic.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
 import { electionMarks } from './marks.ts';
-import { hasNewerTerm } from './newer-term.ts';
 import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
 import { narrateVoteAnswer, narrateVoteRequest } from './votes.ts';
 
@@ -27,30 +27,44 @@ export const ELECTIONS: Topic = {
     if (factOf(context, 'BecameLeader') !== undefined) return narrateWin(context, context.id);
     return factOf(context, 'BecameCandidate') && narrateCampaign(context);
   },
-  amend: (context, clauses) =>
-    isTraced(context.frame)
-      ? clauses
-      : { ...withTransfer(context, clauses), details: sentences(context, clauses.details, timerText(context)) },
+  amend: (context, clauses) => {
+    const own = withBrief(clauses, 'step-down', stepDownText(context));
+    if (isTraced(context.frame)) return own;
+    return { ...withTransfer(context, own), details: sentences(context, clauses.details, timerText(context)) };
+  },
   marks: electionMarks,
   summaries: {
-    'pre-candidate': ({ headline, first }) => headline.preCandidate(first.node),
-    candidate: ({ headline, ids }) => headline.candidate(ids),
-    vote: ({ headline, first }) => headline.vote(first.node, first.other),
-    refusal: ({ headline, ids, first }) => headline.refusal(ids, first.other),
+    candidate: ({ headline, ids }) => (ids.length > 1 ? headline.candidate(ids) : undefined),
     'split-vote': ({ headline, first }) => headline.splitVote(first.term),
-    'no-majority': ({ headline }) => headline.noMajority,
-    win: ({ run, headline, first: { frame, node, other, have, of } }) => {
-      // A row of given logs can start as the leader, without an election.
-      if (run.frame(frame).event.type === 'boot') return headline.startsAsLeader(node);
-      return other > 0 ? headline.twoLeaders(node) : headline.win(node, have, of);
-    },
-    'step-down': ({ run, headline, first }) => {
-      if (hasNewerTerm(run, first)) return headline.stepDown(first.node, first.term);
-      return factOf({ frame: run.frame(first.frame) }, 'QuorumLost') ? headline.noQuorum(first.node) : headline.resigns(first.node);
-    },
-    transfer: ({ headline, first: { command, node } }) => headline.transfer(command?.type === 'transfer-leader' ? command.to : node),
+    'no-majority': failedElectionsSummary,
   },
 };
+
+/** A leader can also step down in an event whose headline is a commit or a discarded write. */
+function stepDownText(context: Context): string | undefined {
+  const { before, after, id, t, text } = context;
+  if (before?.state !== 'StateLeader' || after?.health !== 'up' || after.state === 'StateLeader') return undefined;
+  if (after.term > before.term) return t.stepsDown(id, after.term);
+  return factOf(context, 'QuorumLost') ? text.story.headline.noQuorum(id) : t.stepsDownNoQuorum(id);
+}
+
+/** While a majority still follows a leader, the failed elections are those of a few nodes. */
+function failedElectionsSummary({ run, headline, first }: StepGroup): string {
+  const frame = run.frame(first.frame);
+  const leader = followedLeader(frame);
+  if (leader === undefined) return headline.noMajority;
+  const isRival = ({ type, term, frame }: Happening): boolean => type === 'candidate' && term > leader.term && frame <= first.frame;
+  const rivals = new Set(run.moments().flatMap(({ parts }) => parts.filter(isRival).map(({ node }) => node)));
+  const running = frame.nodes.filter(({ id, health }) => rivals.has(id) && health === 'up').map(({ id }) => id);
+  return running.length === 0 ? headline.noMajority : headline.keepsCampaigning(running, leader.id);
+}
+
+/** Returns the leader, if a majority of the voters are running and still in its term. */
+function followedLeader(frame: Frame): NodeView | undefined {
+  const leader = leaderOf(frame);
+  const followers = frame.nodes.filter(({ health, term }) => health === 'up' && term === leader?.term).map(({ id }) => id);
+  return leader && decides(halvesOf(leader.conf, (id) => followers.includes(id))) ? leader : undefined;
+}
 
 function narrateLostQuorum(context: Context): Clauses | undefined {
   const {

@@ -1,6 +1,7 @@
 /** Narrates the phases of a leadership transfer (thesis 3.10). */
 
 import type { Message } from '#raft';
+import { abortedTarget } from '#sim';
 import type { Clauses, Context } from '../context.ts';
 import { factOf, say, sentences, withOutcomes } from '../context.ts';
 import { narrateCampaign } from './campaign.ts';
@@ -45,12 +46,6 @@ export function withTransfer(context: Context, clauses: Clauses): Clauses {
     return { ...clauses, because, effect: sentences(context, sends, t.transferSo()), so: undefined };
   }
   if (isReady) return withOutcomes(context, { ...clauses, result: sends }, text.reasons.transferStarted(target, true));
-  const aborted = abortedTarget(context);
+  const aborted = abortedTarget(context.previous, context.frame);
   return aborted === 0 ? clauses : say(t.abortsTransfer(id), text.reasons.transferOver(aborted));
-}
-
-/** Returns the target of the transfer that has timed out in this event, or 0. */
-export function abortedTarget({ frame, before, after }: Pick<Context, 'frame' | 'before' | 'after'>): number {
-  const isOver = frame.event.type === 'timer' && after?.state === 'StateLeader' && after.leadTransferee === 0;
-  return isOver ? (before?.leadTransferee ?? 0) : 0;
 }

@@ -17,7 +17,7 @@ export function narrateVoteRequest(context: Context, message: Message): Clauses 
   const ignored = factOf(context, 'VoteIgnored');
   if (ignored !== undefined) {
     const because = context.before?.state === 'StateLeader' ? text.reasons.ownLease() : text.reasons.inLease(ignored.remaining);
-    return say(t.ignoresVote(id, message.from), because, text.reasons.inLeaseSo(ignored.term));
+    return say(t.ignoresVote(id, message.from, message.type === 'MsgPreVote'), because, text.reasons.inLeaseSo(ignored.term));
   }
   const rejected = factOf(context, 'VoteRejected');
   if (rejected === undefined) return say(t.receives(id, context.text.messageName(message.type), message.from));

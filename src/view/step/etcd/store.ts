@@ -26,18 +26,13 @@ export const ETCD_STORE: Topic = {
     const because = effect ?? (isRead ? context.text.reasons.store.readServed : context.text.reasons.store.output);
     return { ...clauses, what: headline, result: undefined, because, details: sentences(context, raftEvent, clauses.details) };
   },
-  summaries: {
-    expiry: ({ headline }) => headline.leaseExpires,
-    alarm: ({ headline }) => headline.alarm,
-    'store-compaction': ({ headline }) => headline.storeCompacted,
-  },
 };
 
 const MAX_CHANGES = 3;
 const MAX_OUTPUT_LETTERS = 70;
 
 /** Returns what the event printed, as one sentence. */
-export function outputText({ frame, id, text: { story } }: Context): string | undefined {
+export function outputText({ frame, id, text: { story } }: Context, letters: number = MAX_OUTPUT_LETTERS): string | undefined {
   const output = frame.facts
     .flatMap((fact) => (fact.type === 'Printed' ? fact.text : []))
     .join('')
@@ -46,7 +41,7 @@ export function outputText({ frame, id, text: { story } }: Context): string | un
   // etcdctl logs a line of JSON before its error message.
   const line = (/^Error: .*/m.exec(output)?.[0] ?? output).replaceAll(/\s*\n\s*/g, ' · ').replace(/\.$/, '');
   if (output.startsWith('+-')) return story.sentence(story.headline.printedTable(id));
-  const headline = story.headline.printed(id, shorten(line, MAX_OUTPUT_LETTERS));
+  const headline = story.headline.printed(id, shorten(line, letters));
   return headline.endsWith('…') ? headline : story.sentence(headline);
 }
 

@@ -1,12 +1,12 @@
 /** etcd servers: their processes, terminals and clients. */
 
 import type { AnyFact } from '../../frame/fact-types.ts';
-import { type Clauses, type Context, factOf, say, sentences, withOutcomes } from '../context.ts';
+import { type Clauses, type Context, factOf, say, sentences, withBrief, withOutcomes } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { factSentences } from '../fact-sentences.ts';
 import { failureText } from '../faults/failure-text.ts';
 import { type Mark, note } from '../mark.ts';
-import type { MarkContext, StepGroup, Topic } from '../topic.ts';
+import type { MarkContext, Topic } from '../topic.ts';
 import { outputText } from './store.ts';
 
 const MESSAGES: MessageNarrators = { gRPC: ({ t, id, text }, { from, type }) => say(t.receives(id, type, from), text.reasons.aboveRaft()) };
@@ -17,14 +17,10 @@ export const ETCD_SERVERS: Topic = {
     narrateClient(context, factTexts(context, 'EndpointTried')) ??
     (factOf(context, 'Stopped') ? undefined : narrateDelivery(context, MESSAGES)),
   amend: (context, clauses) => ({
-    ...withOutcomes(context, clauses, ...factTexts(context, 'ClusterRecovered')),
+    ...withOutcomes(context, withTerminalBrief(context, clauses), ...factTexts(context, 'ClusterRecovered')),
     details: sentences(context, clauses.details, ...factTexts(context, 'EndpointTried').filter((sentence) => sentence !== clauses.what)),
   }),
   marks: (context) => [...stoppingNotes(context), ...gapNotes(context)],
-  summaries: {
-    typed: ({ headline, first: { command, node } }) => (command?.type === 'run' ? headline.typed(node, commandLine(command.line)) : ''),
-    printed: outputSummary,
-  },
 };
 
 function stoppingNotes({ frame }: MarkContext): readonly Mark[] {
@@ -78,7 +74,7 @@ function narrateClient(context: Context, way: readonly string[]): Clauses | unde
 }
 
 /** Words and letters of a command or an answer that a headline has room for. */
-const ROOM = { words: 5, letters: 44 } as const;
+const ROOM = { words: 5, letters: 44, outputLetters: 38 } as const;
 
 function oneLine(lines: string): string {
   const words = lines.trim().split(/\s+/);
@@ -90,7 +86,8 @@ function oneLine(lines: string): string {
 const commandLine = (line: string): string =>
   oneLine(oneLine(line) === line ? line : line.replace(/etcdctl( +--(endpoints |[\w-]+=)\S+)+/, 'etcdctl …'));
 
-function outputSummary({ run, headline, last: { frame, node } }: StepGroup): string {
-  const output = factOf({ frame: run.frame(frame) }, 'Printed')?.text ?? '';
-  return output.startsWith('+-') ? headline.printedTable(node) : headline.printed(node, oneLine(output));
+function withTerminalBrief(context: Context, clauses: Clauses): Clauses {
+  const { command, id, text } = context;
+  if (command?.type === 'run') return withBrief(clauses, 'typed', text.story.headline.typed(id, commandLine(command.line)));
+  return withBrief(clauses, 'printed', factOf(context, 'Printed') && outputText(context, ROOM.outputLetters));
 }

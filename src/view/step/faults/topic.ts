@@ -1,12 +1,10 @@
 /** Starts, crashes, faults of disks, clocks and links, and violated properties. */
 
-import type { Message, NodeId } from '#raft';
-import type { Command, Frame } from '#sim';
-import { nodeOf } from '#sim';
-import { namedType } from '../../frame/looks.ts';
-import { groupsOf } from '../../network/partition.ts';
-import type { MessageNamer } from '../../text/message-names.ts';
-import { type Clauses, type Context, factOf, say } from '../context.ts';
+import type { NodeId } from '#raft';
+import type { Frame } from '#sim';
+import { nodeOf, TICK_PER_MILLE } from '#sim';
+import { groupsOf, sidesOf } from '../../network/partition.ts';
+import { type Clauses, type Context, factOf, say, withBrief } from '../context.ts';
 import { propertyLabel } from '../harm.ts';
 import { type Mark, note, tag } from '../mark.ts';
 import { restoreText } from '../snapshots/paper.ts';
@@ -32,21 +30,47 @@ export const FAULTS: Topic = {
     return frame.event.type === 'boot' ? { nodes: [] } : undefined;
   },
   marks: (context) => [...restartMarks(context), ...reconnectionMarks(context)],
+  amend: withFaultBriefs,
   summaries: {
-    violation: ({ headline, text, first: { property } }) =>
-      property === undefined ? '' : headline.violation(property, propertyLabel(text, property)),
-    crash: ({ headline, ids, first }) => (first.other > 0 && ids.length === 1 ? headline.leaderCrash(first.node) : headline.crash(ids)),
-    stop: ({ headline, first }) => headline.stop(first.node),
-    restart: ({ run, headline, first: { frame, node } }) =>
-      nodeOf(run.frame(frame).nodes, node)?.failure === undefined ? headline.restart(node) : headline.stop(node),
-    pause: ({ headline, first }) => headline.pause(first.node),
-    resume: ({ headline, first }) => headline.resume(first.node),
-    partition: ({ run, headline, last }) => headline.partition(groupsOf(run.frame(last.frame).nodes.length, run.frame(last.frame).links)),
-    heal: ({ run, headline, last }) => headline.heal(run.frame(last.frame).links.every(({ cut }) => !cut)),
-    fault: changeSummary,
-    network: changeSummary,
+    violation: ({ headline, text, first: { property } }) => property && headline.violation(property, propertyLabel(text, property)),
+    crash: ({ headline, ids }) => (ids.length > 1 ? headline.crash(ids) : undefined),
+    restart: ({ run, headline, ids, last }) => {
+      const areAllUp = ids.every((id) => nodeOf(run.frame(last.frame).nodes, id)?.health === 'up');
+      return ids.length > 1 && areAllUp ? headline.restart(ids) : undefined;
+    },
+    partition: cutsSummary,
+    heal: cutsSummary,
   },
 };
+
+/** Playback leaves out the details of a fault, such as what became of the node's disk. */
+function withFaultBriefs(context: Context, clauses: Clauses): Clauses {
+  const { command, before, after, id, t, text } = context;
+  const { headline } = text.story;
+  if (command?.type === 'crash')
+    return withBrief(clauses, 'crash', before?.state === 'StateLeader' ? headline.leaderCrash(id) : t.crash(id));
+  if (command?.type === 'restart' && after?.health === 'up') return withBrief(clauses, 'restart', headline.restart([id]));
+  if (command?.type === 'lying-disk' && command.on) return withBrief(clauses, 'fault', headline.lyingDisk(id));
+  if (command?.type === 'tick-period' && command.perMille !== TICK_PER_MILLE.asSetUp)
+    return withBrief(clauses, 'fault', headline.clock(id, command.perMille > TICK_PER_MILLE.asSetUp));
+  return before?.health === 'up' && after?.health === 'stopped' ? withBrief(clauses, 'stop', t.stopped(id)) : clauses;
+}
+
+const MAX_LISTED_NODES = 9;
+
+/** Sums up the cuts after several commands, or after one that lists many links or nodes. */
+function cutsSummary({ run, parts, last, headline, text }: StepGroup): string | undefined {
+  const { nodes, links } = run.frame(last.frame);
+  const sides = sidesOf(nodes.length, links);
+  if (sides.length > 1 && nodes.length > MAX_LISTED_NODES) return headline.sides(sides.length);
+  if (parts.length === 1 && last.command?.type !== 'topology') return undefined;
+  if (sides.length > 1) return text.events.partition(sides);
+  const cuts = links.filter(({ cut }) => cut);
+  if (cuts.length === 0) return text.events.healAll();
+  if (last.type === 'heal') return headline.someHealed;
+  const isOneWay = cuts.every(({ from, to }) => !cuts.some((other) => other.from === to && other.to === from));
+  return headline.cuts(isOneWay);
+}
 
 function restartMarks({ event }: MarkContext): readonly Mark[] {
   const { before, after, command } = event ?? {};
@@ -99,23 +123,4 @@ function narrateFeedback(context: Context, event: Extract<Frame['event'], { read
   const peer = after?.progress.find((each) => each.id === event.peer);
   const so = progress === undefined || peer === undefined ? undefined : text.reasons.feedback(event.peer, peer.state, peer.next);
   return say(t.feedback(event.node, event.peer, event.ok), text.reasons.feedbackBecause(event.ok), so ?? text.reasons.nothingChanges());
-}
-
-type Change = (command: Command, message: Message | undefined, nameOf: MessageNamer) => string;
-
-/** Summarizes a change to a disk, a clock, a link or a message. */
-function changeSummary({ run, parts, last: { command, frame }, text: { changes, messageName } }: StepGroup): string {
-  if (command === undefined) return '';
-  // The same on all links to one node is one thing.
-  const isSame = (each: Command | undefined) => each?.type === command.type && 'to' in each && 'to' in command && each.to === command.to;
-  const isShared = parts.length > 1 && parts.every((part) => isSame(part.command));
-  const told = (isShared ? { ...command, from: 0 } : command) as Command;
-  const message = 'message' in command ? run.frame(frame - 1).flights.find(({ id }) => id === command.message)?.message : undefined;
-  return (
-    (changes as Partial<Record<Command['type'], Change>>)[command.type]?.(
-      told,
-      message && { ...message, type: namedType(message) },
-      messageName,
-    ) ?? ''
-  );
 }

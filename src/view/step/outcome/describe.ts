@@ -20,7 +20,7 @@ import {
 } from './history-lines.ts';
 import type { Outcome, SettledState } from './outcome.ts';
 import { type RemedyButton, remedyButton, remedyText } from './remedy.ts';
-import { keepsCommits } from './request-text.ts';
+import { hasSucceeded, keepsCommits, statusOf } from './request-text.ts';
 import { stateParts } from './state-text.ts';
 
 export interface OutcomeLine {
@@ -82,17 +82,27 @@ export function describeOutcome(
     now === undefined ? undefined : ({ key: 'now', label: text.summary.label.now, text: now, step: to, rank: 'now' } as const),
   ];
   const shown = isBrief && !isWhole ? [] : lines.filter((line) => line !== undefined);
-  const isTroubled = state !== undefined && state.type !== 'healthy';
+  const failed = headline.request && !hasSucceeded(statusOf(headline.request, frame)) ? headline.request : undefined;
+  const isTroubled = state !== undefined && state.type !== 'healthy' && (failed === undefined || blocks(state, failed, frame));
   return {
     headline: sentenceOf(headline.text ?? ownHeadline),
     now: now === undefined ? undefined : sentenceOf(now),
     since: text.summary.since(from),
-    gist: gistOf(shown, { isTroubled, leaderCount: summary.leaders.length }, text),
+    gist: gistOf(shown, { isTroubled, hasFailedRequest: failed !== undefined, leaderCount: summary.leaders.length }, text),
     lines: shown.map(lineOf),
     remedy: state && remedyButton(state, catalogue),
     hasViolation: summary.violations.length > 0,
     isHealthy: state?.type === 'healthy',
   };
+}
+
+/** True if the request is still open because of the present state. Any other failed request has a reason of its own. */
+function blocks(state: SettledState, request: RequestFate, frame: Frame): boolean {
+  const isOpen = ['open', 'unanswered'].includes(statusOf(request, frame));
+  if (!isOpen || state.type === 'behind' || state.type === 'joint') return false;
+  if (request.kind.type === 'read') return state.type !== 'extra-entry' && 'leader' in state && state.leader.id === request.node;
+  if (state.type === 'extra-entry') return request.holders.includes(state.holder.id);
+  return 'leader' in state ? request.holders.includes(state.leader.id) : request.holders.length > 0;
 }
 
 export function lineOf({ key, label, text, step, rank }: TaggedLine): OutcomeLine {

@@ -33,3 +33,18 @@ test('every violation comes before the state of the cluster', () => {
   const lines = [line('safety', 'safety'), line('liveness', 'safety'), line('now', 'now')];
   expect(gistOf(lines, { isTroubled: true, leaderCount: 1 }, EN)).toMatchObject({ text: { text: 'safety. liveness.' }, isUrgent: true });
 });
+
+test('under a write that was forwarded to a crashed leader, the sentence is about the write and not about that node’s log', () => {
+  expect(gistAtOutcome(led({}).give(crash(1)).write('1', 2)).text).toMatch(/^put x=1: Sent to node 2, but in no log\./);
+});
+
+test('under a write that lacks a majority, the sentence explains the state that blocks it', () => {
+  expect(gistAtOutcome(led({}).give(crash(3)).give(crash(4)).give(crash(5)).write('1')).text).toContain('a majority is 3');
+});
+
+test('where a partition prevents every election, the sentence names its sides', () => {
+  const run = led({})
+    .give(crash(1))
+    .give(partition([1, 2, 3], [4, 5]));
+  expect(gistAtOutcome(run).text).toContain('A partition divides the running nodes into {2, 3} and {4, 5}');
+});

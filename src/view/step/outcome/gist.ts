@@ -6,18 +6,23 @@ import { RANKS, type TaggedLine } from './history-lines.ts';
 
 export interface Gist {
   readonly text: Sentence;
-  /** It reports a violation or a lost write, so no invitation may replace it. */
+  /** It reports a violation, a lost write or the failed request of the headline, so no invitation may replace it. */
   readonly isUrgent: boolean;
 }
 
 interface GistOptions {
-  /** The run has settled in a state that needs an explanation. */
+  /** The run has settled in a state that needs an explanation. Under a failed request, that state must be its cause. */
   readonly isTroubled: boolean;
+  readonly hasFailedRequest?: boolean;
   readonly leaderCount: number;
 }
 
 /** Prefers violations and lost writes, then the reason why the cluster is stuck, and then the most important line of the history. */
-export function gistOf(lines: readonly TaggedLine[], { isTroubled, leaderCount }: GistOptions, text: Catalogue): Gist | undefined {
+export function gistOf(
+  lines: readonly TaggedLine[],
+  { isTroubled, hasFailedRequest = false, leaderCount }: GistOptions,
+  text: Catalogue,
+): Gist | undefined {
   const now = lines.find(({ key }) => key === 'now');
   // The headline has reported the loss of its own subject.
   const urgent = lines.filter(({ rank, isLoss }) => rank === 'safety' || (isLoss === true && rank !== 'subject'));
@@ -27,7 +32,7 @@ export function gistOf(lines: readonly TaggedLine[], { isTroubled, leaderCount }
   const ordinary = isTroubled && now !== undefined ? now : mostImportant;
   const chosen = urgent.length > 0 || ordinary === undefined ? urgent : [ordinary];
   const words = sentences({ text }, ...chosen.map((line) => standalone(line, text)));
-  return words ? { text: sentenceOf(words), isUrgent: urgent.length > 0 } : undefined;
+  return words ? { text: sentenceOf(words), isUrgent: urgent.length > 0 || hasFailedRequest } : undefined;
 }
 
 /** Adds the label to a line that has no subject of its own. */

@@ -2,13 +2,15 @@
  * The headline of an outcome. It prefers the consequences of the latest command: a violation, then a request that was lost or cannot
  * finish, then a change of leader. If nothing changed, it says what survived. After a repair, it says whether the node has caught up.
  */
+import type { EntryId } from '#raft';
 import { type CommandType, type Frame, type FrameNumber, leaderOf } from '#sim';
 import { isRunning } from '../../network/channels.ts';
 import { type Leadership, lastChangeOf, type RequestFate, type Summary } from '../../summary/facts.ts';
+import { summarize } from '../../summary/summary.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { harmSentence, mainViolation } from '../harm.ts';
 import type { NarratedRun } from '../run.ts';
-import type { SettledState } from './outcome.ts';
+import type { Outcome, SettledState } from './outcome.ts';
 import { hasSucceeded, requestClause, requestName, statusOf, steadyCount } from './request-text.ts';
 import { returnClauses } from './return-text.ts';
 
@@ -38,13 +40,24 @@ interface Scope {
 
 export function headlineOf(run: NarratedRun, summary: Summary, state: SettledState | undefined, text: Catalogue): Headline {
   const frame = run.frame(summary.to);
+  const scope = { run, summary, state, frame, since: latestCommand(run, summary), text };
+  return violation(scope) ?? failedRequest(scope) ?? changeOfLeader(scope) ?? survival(scope);
+}
+
+/** Returns the entry of the discarded write that the outcome's headline names, if it names one. */
+export function lostWriteOf(run: NarratedRun, { from, to, state }: Outcome): EntryId | undefined {
+  if (state === undefined || state.isInterim) return undefined;
+  const summary = summarize(run, from, to);
+  const request = mainFailure({ summary, frame: run.frame(to), since: latestCommand(run, summary) });
+  return request?.discarded && request.entry;
+}
+
+function latestCommand(run: NarratedRun, { commands, from }: Summary): FrameNumber {
   const isContinuation = (number: FrameNumber): boolean => {
     const { event } = run.frame(number);
     return event.type === 'command' && CONTINUATIONS.has(event.command.type);
   };
-  const since = summary.commands.findLast((number) => !isContinuation(number)) ?? summary.from;
-  const scope = { run, summary, state, frame, since, text };
-  return violation(scope) ?? failedRequest(scope) ?? changeOfLeader(scope) ?? survival(scope);
+  return commands.findLast((number) => !isContinuation(number)) ?? from;
 }
 
 function violation({ run, summary, frame, text }: Scope): Headline | undefined {
@@ -62,12 +75,16 @@ function violation({ run, summary, frame, text }: Scope): Headline | undefined {
 }
 
 /** A request that failed before the latest command counts only while it is still open. */
-function failedRequest(scope: Scope): Headline | undefined {
-  const { summary, frame, since, text } = scope;
+function mainFailure({ summary, frame, since }: Pick<Scope, 'summary' | 'frame' | 'since'>): RequestFate | undefined {
   const failed = summary.requests.filter((fate) => !hasSucceeded(statusOf(fate, frame)));
   const isLeftOver = (fate: RequestFate): boolean =>
     hasLeader(frame) && fate.kind.type !== 'read' && statusOf(fate, frame) === 'open' && fate.holders.length > 0;
-  const request = failed.findLast((fate) => lastChangeOf(fate) >= since) ?? failed.findLast(isLeftOver);
+  return failed.findLast((fate) => lastChangeOf(fate) >= since) ?? failed.findLast(isLeftOver);
+}
+
+function failedRequest(scope: Scope): Headline | undefined {
+  const { frame, since, text } = scope;
+  const request = mainFailure(scope);
   if (request === undefined) return undefined;
   const leader = newLeaderClause(scope, Math.min(since, request.frame)) ?? replacementClause(scope);
   return {

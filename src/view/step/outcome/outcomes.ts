@@ -1,6 +1,8 @@
 /** All that a step needs to state an outcome, as one value. A run without it has no outcomes. */
+
 import { commitAt } from '../../summary/summary.ts';
 import { consequenceAt } from '../manual/consequence.ts';
+import { lostWriteOf } from './headline.ts';
 import { outcomeAt, standingOutcomeStep } from './outcome-at.ts';
 import { outcomeSearch } from './search.ts';
 import { withOutcome } from './with-outcome.ts';
@@ -10,6 +12,7 @@ export const OUTCOMES = {
   addTo: withOutcome,
   standingStep: standingOutcomeStep,
   search: outcomeSearch,
+  lostWrite: lostWriteOf,
   commitAt,
   consequenceAt,
 };

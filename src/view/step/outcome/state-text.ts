@@ -1,8 +1,11 @@
 /** Words what holds in a run that has settled: its facts first, then the rule behind them. */
+
 import { decodeRequest } from '#node';
-import type { Index } from '#raft';
-import { decides, entryAt, type Frame, lastIdOf, type NodeView } from '#sim';
+import type { Index, NodeId } from '#raft';
+import { decides, entryAt, type Frame, lastIdOf, type NodeView, nodeOf } from '#sim';
 import { commandName } from '../../log/cell-text.ts';
+import { isRunning } from '../../network/channels.ts';
+import { sidesOf } from '../../network/partition.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { type ElectionFinding, type Evidence, hasFlowingWrites, type LeaderFinding, type SettledState } from './outcome.ts';
 
@@ -14,10 +17,10 @@ export interface StateParts {
 }
 
 export function stateParts(state: SettledState, frame: Frame, text: Catalogue): StateParts {
-  return 'leader' in state ? leaderParts(state, frame, text) : electionParts(state, text);
+  return 'leader' in state ? leaderParts(state, frame, text) : electionParts(state, frame, text);
 }
 
-function electionParts(state: ElectionFinding & Evidence, { outcome: words }: Catalogue): StateParts {
+function electionParts(state: ElectionFinding & Evidence, frame: Frame, { outcome: words }: Catalogue): StateParts {
   switch (state.type) {
     case 'split-vote': {
       const { term, nodes, votes, needed } = state;
@@ -34,10 +37,16 @@ function electionParts(state: ElectionFinding & Evidence, { outcome: words }: Ca
     case 'majority-down':
       return { headline: words.majorityDown, facts: [words.running(state.running)], rule: words.noElection };
     case 'majority-cut':
-      return { headline: words.majorityCut, facts: [words.running(state.running)], rule: words.noElection };
+      return { headline: words.majorityCut, facts: [words.divided(runningSides(frame), state.running)], rule: words.noElection };
     case 'no-leader':
       return { headline: words.noLeader, facts: [], rule: words.needsTimeout };
   }
+}
+
+/** Returns the running nodes on each side of the partition. */
+function runningSides({ nodes, links }: Frame): readonly (readonly NodeId[])[] {
+  const sides = sidesOf(nodes.length, links).map((side) => side.filter((id) => isRunning(nodeOf(nodes, id))));
+  return sides.filter((side) => side.length > 0);
 }
 
 function leaderParts(state: LeaderFinding & Evidence, frame: Frame, text: Catalogue): StateParts {

@@ -28,7 +28,6 @@ export const READS: Topic = {
   },
   amend: (context, clauses) => withResult(context, withOutcomes(context, clauses, waitingReadsText(context))),
   marks: readMarks,
-  summaries: { read: ({ headline, first }) => headline.read(first.node) },
 };
 
 /** Thesis 6.4, step 1. An index that is in the snapshot has its term there. */

@@ -30,7 +30,6 @@ export const REGIONS: Topic = {
     const acting = regions?.flatMap((each, position) => (each.number === number ? position + 1 : []));
     return acting?.length === 1 && number > 0 ? { region: acting[0] } : undefined;
   },
-  summaries: { split: ({ run, headline, first }) => headline.split(factOf({ frame: run.frame(first.frame) }, 'SplitOff')?.key ?? '') },
 };
 
 /** A split, and a write that it made void, matter more than the commit that applied them. */

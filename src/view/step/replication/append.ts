@@ -72,7 +72,7 @@ function narrateNewEntries(context: Context, { from }: Message, fits: string): C
   const conflict = factOf(context, 'ConflictFound');
   if (conflict !== undefined && conflict.existingTerm !== 0) {
     const because = t.replacesBecause(conflict.index, conflict.existingTerm, conflict.conflictingTerm);
-    return { what: t.replaces(id, conflict.index, from), because, so, effect };
+    return { what: t.replaces(id, conflict.index, from), because, so, effect, briefs: { repair: text.story.headline.repair([id]) } };
   }
   const fresh = appended(context);
   return fresh && { what: t.appends(id, fresh.from, fresh.to, writeName(context, fresh.from, fresh.to)), because: fits, so, effect };

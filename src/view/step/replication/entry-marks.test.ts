@@ -64,11 +64,11 @@ test('a lesson’s scene names its previous scene itself', () => {
   expect(lost(stepAt({ ...FIGURE_8.run, scenes }, FIGURE_8.last))).toEqual(lost(part('d')));
 });
 
-test('without scenes, each lost entry is shown by one stop', () => {
+test('without scenes, each lost entry is shown by its stop, and the stop of a write’s last copy shows the earlier ones again', () => {
   const shown = [];
   const run = { ...FIGURE_8.run, scenes: [] };
   for (let stop = 1; stop <= FIGURE_8.last; stop = stopsOf(run).after(stop)) shown.push(...lost(stepAt(run, stop)));
-  expect(shown.sort()).toEqual(lost(part('d')));
+  expect(shown.sort()).toEqual([...lost(part('d')), '1: 2/2', '2: 2/2'].sort());
 });
 
 test.each(['paper-figure-7', 'paper-figure-8'])('in %s, an acknowledgement counts the entry that it acknowledges', (id) => {

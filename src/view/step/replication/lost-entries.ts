@@ -6,16 +6,26 @@ import { entryName } from '../../log/cell-text.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Mark } from '../mark.ts';
 import type { MarkContext } from '../topic.ts';
-import { removedEntries } from './discarded.ts';
+import { discardedWrites, removedEntries } from './discarded.ts';
 
-/** With `index`, only the entries at that index are marked. */
-export function lostMarks({ frame, history, since }: Pick<MarkContext, 'frame' | 'history' | 'since'>, index?: Index): readonly Mark[] {
+/**
+ * A write that the step discards, or that its outcome names, is marked in every log that has lost it, however long ago.
+ * With `index`, only the entries at that index are marked.
+ */
+export function lostMarks(
+  { frame, history, since, lostWrite }: Pick<MarkContext, 'frame' | 'history' | 'since' | 'lostWrite'>,
+  index?: Index,
+): readonly Mark[] {
+  const discarded = history.truncationsAfter(since).flatMap((each) => discardedWrites(each.frame, each.previous));
+  const named = [...discarded.map(({ entry }) => entry), ...(lostWrite === undefined ? [] : [lostWrite])];
+  const isNamed = (entry: Entry): boolean => named.some((each) => each.index === entry.index && each.term === entry.term);
   const lost = new Map<NodeId, Map<Index, Entry>>();
-  for (const truncation of history.truncationsAfter(since)) {
+  for (const truncation of history.truncationsAfter(named.length > 0 ? 0 : since)) {
     const node = nodeOf(frame.nodes, nodeIn(truncation.frame));
     if (node === undefined) continue;
     for (const entry of removedEntries(truncation.frame, truncation.previous)) {
       if (index !== undefined && entry.index !== index) continue;
+      if (truncation.frame.number <= since && !isNamed(entry)) continue;
       // The node may have received the entry again. A later snapshot hides whether it has.
       const isHidden = entry.index <= node.log.snapshot.index && truncation.frame.number < frame.number;
       if (isHidden || entryAt(node.log, entry.index)?.term === entry.term) continue;

@@ -3,12 +3,10 @@
 import type { Index } from '#raft';
 import { lastIndexOf } from '#sim';
 import { waitsForDisk } from '../../frame/news.ts';
-import { commandName } from '../../log/cell-text.ts';
-import { refer } from '../../text/references.ts';
 import { committedAsLeader, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { type Mark, marksOf, note, tag } from '../mark.ts';
-import type { MarkContext, StepGroup, Topic } from '../topic.ts';
+import type { MarkContext, Topic } from '../topic.ts';
 import { narrateAppend, narrateHeartbeat } from './append.ts';
 import { checkMarks } from './append-check.ts';
 import { copyTallies } from './copies.ts';
@@ -46,17 +44,12 @@ export const REPLICATION: Topic = {
     ...progressMarks(context),
   ],
   summaries: {
-    write: (group) => group.headline.write(writeOf(group), group.first.node),
-    store: (group) => group.headline.store(group.first.node, writeOf(group)),
-    commit: (group) => group.headline.commit(writeOf(group), group.first.have, group.first.of),
     writes: ({ headline, first }) => (first.type === 'printed' ? headline.commands : headline.writes),
-    'term-commit': ({ headline, first }) => headline.termCommit(first.term),
-    mismatch: ({ headline, first }) => headline.mismatch(first.node),
     repair: ({ run, parts, text, headline, ids }) =>
       discardedHeadline(
         text,
         parts.flatMap(({ frame }) => discardedWrites(run.frame(frame), run.frame(frame - 1))),
-      ) ?? headline.repair(ids),
+      ) ?? (ids.length > 1 ? headline.repair(ids) : undefined),
   },
 };
 
@@ -103,8 +96,4 @@ function slowDiskTags({ frame, setup }: MarkContext): readonly Mark[] {
 function limitNotes({ event }: MarkContext): readonly Mark[] {
   if (!event?.frame.facts.some(({ type }) => type === 'ProposalOverLimit')) return [];
   return [note(event.id, ({ marks }) => marks.overLimit, { isProminent: true, isTransient: true })];
-}
-
-function writeOf({ text, first: { op, index } }: StepGroup): string {
-  return op === undefined ? '' : refer('entry', [index], commandName(text, op));
 }

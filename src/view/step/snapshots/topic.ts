@@ -2,7 +2,7 @@
 
 import type { Message } from '#raft';
 import { snapshotLines } from '../../log/contents.ts';
-import { type Clauses, type Context, factOf, isFigure2, say, sentences, withOutcomes } from '../context.ts';
+import { type Clauses, type Context, factOf, isFigure2, say, sentences, withBrief, withOutcomes } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import type { Mark } from '../mark.ts';
 import type { MarkContext, Topic } from '../topic.ts';
@@ -13,7 +13,7 @@ const MESSAGES: MessageNarrators = { MsgSnap: (context, message) => narrateInsta
 export const SNAPSHOTS: Topic = {
   narrate: (context) =>
     context.frame.event.type === 'timer' && isFigure2(context) ? narrateSnapshotTimer(context) : narrateDelivery(context, MESSAGES),
-  amend: (context, clauses) => withOutcomes(context, clauses, snapshotText(context)),
+  amend: (context, clauses) => withOutcomes(context, withSnapshotBriefs(context, clauses), snapshotText(context)),
   subject: (event) => {
     const fact = event.frame.facts.find(
       (each) => each.type === 'SnapshotSent' || each.type === 'SnapshotRestored' || each.type === 'SnapshotInstalled',
@@ -22,12 +22,18 @@ export const SNAPSHOTS: Topic = {
     return index ? { entries: [{ node: event.id, index }] } : undefined;
   },
   marks: snapshotMarks,
-  summaries: {
-    compaction: ({ headline }) => headline.compaction,
-    'snapshot-sent': ({ headline, first }) => headline.snapshotSent(first.other),
-    installed: ({ headline, first }) => headline.installed(first.node),
-  },
 };
+
+/** Snapshots are mostly taken and sent within other events. */
+function withSnapshotBriefs(context: Context, clauses: Clauses): Clauses {
+  const { id, t, text } = context;
+  const { headline } = text.story;
+  const sent = factOf(context, 'SnapshotSent');
+  const taken = factOf(context, 'SnapshotTaken');
+  if (factOf(context, 'SnapshotInstalled') !== undefined) return withBrief(clauses, 'installed', headline.installed(id));
+  if (sent !== undefined) return withBrief(clauses, 'snapshot-sent', headline.snapshotSent(id, sent.progress.id));
+  return withBrief(clauses, 'compaction', taken && t.snapshotTaken(id, taken.snapshot.index));
+}
 
 /** MsgSnap. */
 function narrateSnapshot(context: Context, message: Message): Clauses {

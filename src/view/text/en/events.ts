@@ -104,7 +104,8 @@ export const EVENTS_EN = {
   votesSo: () => 'The vote is persisted before the reply is sent, so a restart cannot lead to a second vote.',
   refuses: (node: NodeId, candidate: NodeId, pre?: boolean) =>
     `${ref.Node(node)} rejects ${ref.node(candidate)}’s ${pre ? 'pre-vote' : 'vote'} request.`,
-  ignoresVote: (node: NodeId, candidate: NodeId) => `${ref.Node(node)} ignores ${ref.node(candidate)}’s vote request.`,
+  ignoresVote: (node: NodeId, candidate: NodeId, pre?: boolean) =>
+    `${ref.Node(node)} ignores ${ref.node(candidate)}’s ${pre ? 'pre-vote' : 'vote'} request.`,
   voteCounted: (node: NodeId, from: NodeId, pre: boolean) => `${ref.Node(node)} receives ${ref.node(from)}’s ${pre ? 'pre-vote' : 'vote'}.`,
   refusalCounted: (node: NodeId, from: NodeId, pre: boolean) =>
     `${ref.Node(node)} learns that ${ref.node(from)} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
@@ -237,7 +238,7 @@ export const EVENTS_EN = {
   callTimeoutSo: (isRead: boolean) =>
     isRead
       ? 'A read has no side effects; the client can retry it.'
-      : 'The client cannot know whether the request has taken effect. It can also take effect later.',
+      : 'The client cannot know whether the request has taken effect, or still will.',
   retry: (what: string, node: NodeId) => `The client got no response and retries at ${ref.node(node)}: ${what}.`,
   retrySo: (isRead: boolean) =>
     isRead ? 'A read is always safe to retry.' : 'The request keeps its serial number, so it takes effect only once.',

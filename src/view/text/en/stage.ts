@@ -77,7 +77,7 @@ export const STAGE_EN = {
       StateSnapshot: 'Sends a snapshot, and no entries',
     } satisfies Record<ProgressState, string>,
     reason: {
-      ack: 'logs match',
+      ack: 'match found',
       reject: 'rejected',
       unreachable: 'unreachable',
       compacted: 'compacted',

@@ -1,4 +1,4 @@
-/** English: the headlines of a run, at most nine words each, and what to try next. */
+/** English: playback's short headlines and summaries, and what to try next. */
 
 import type { NodeId, Term } from '#raft';
 import type { PropertyName } from '#sim';
@@ -41,35 +41,17 @@ export const STORY_EN = {
   sentence: (headline: string) => `${headline}.`,
   headline: {
     violation: (name: PropertyName, called: string) => BROKEN[name] ?? `Violated: ${called}`,
-    win: (node: NodeId, have: number, of: number) =>
-      of === 1
-        ? `${ref.Node(node)}, the only voter, becomes leader`
-        : `${ref.Node(node)} wins ${2 * have > of ? 'with a majority of the votes' : 'the election'}`,
     startsAsLeader: (node: NodeId) => `${ref.Node(node)} starts as the leader`,
-    twoLeaders: (node: NodeId) => `Two leaders: ${ref.node(node)} has the higher term`,
     crash: (ids: readonly NodeId[]) => nodes(ids, 'crashes', 'crash'),
     leaderCrash: (node: NodeId) => `The leader, ${ref.node(node)}, crashes`,
-    stop: (node: NodeId) => `${ref.Node(node)} stops itself`,
-    partition: (groups: readonly (readonly NodeId[])[]) =>
-      groups.length > 1 ? `Partition: ${groups.map((group) => `{${group.join(',')}}`).join(' and ')}` : 'Links are cut',
-    heal: (all: boolean) => (all ? 'The network heals' : 'Some links are restored'),
     candidate: (ids: readonly NodeId[]) => nodes(ids, 'becomes a candidate', 'become candidates'),
     splitVote: (term: Term) => `Split vote: no candidate wins term ${term}`,
-    stepDown: (node: NodeId, term: Term) => `${ref.Node(node)} sees term ${term} and steps down`,
-    resigns: (node: NodeId) => `${ref.Node(node)} steps down`,
     noQuorum: (node: NodeId) => `${ref.Node(node)} loses its quorum and steps down`,
-    write: (what: string, node: NodeId) => `A client writes ${what} to ${ref.node(node)}`,
     typed: (node: NodeId, line: string) => `At ${ref.node(node)}: ${line}`,
     printed: (node: NodeId, line: string) => `${ref.Node(node)} responds: ${line}`,
-    leaseExpires: 'A lease expires',
-    alarm: 'An alarm is raised',
-    storeCompacted: 'Old revisions are compacted',
     printedTable: (node: NodeId) => `${ref.Node(node)} responds with a table`,
-    /** A broken rule can commit without a majority, and a program may hide its count. */
-    commit: (what: string, have: number, of: number) => `${what} is committed${2 * have > of ? ': a majority has it' : ''}`,
     discarded: (what: string, others: number) =>
       others === 0 ? `${what} is discarded` : `${what} and ${others} more ${others === 1 ? 'write' : 'writes'} are discarded`,
-    restart: (node: NodeId) => `${ref.Node(node)} restarts from its disk`,
     repair: (ids: readonly NodeId[]) => nodes(ids, 'overwrites a conflicting entry', 'overwrite a conflicting entry'),
     installed: (node: NodeId) => `${ref.Node(node)} installs the snapshot`,
     configuration: (voters: readonly NodeId[], learners: readonly NodeId[], joint: boolean) => {
@@ -77,34 +59,42 @@ export const STORY_EN = {
       if (learners.length > 0) return `Voters: {${voters}}, learners: {${learners}}`;
       return `The voters are now ${voters.length > 4 ? `{${voters}}` : list(voters)}`;
     },
-    split: (key: string) => `The region splits at ${key}`,
-    pause: (node: NodeId) => `${ref.Node(node)} is paused`,
-    resume: (node: NodeId) => `${ref.Node(node)} resumes`,
-    machine: 'A new node starts',
-    preCandidate: (node: NodeId) => `${ref.Node(node)} requests pre-votes`,
-    snapshotSent: (node: NodeId) => `The leader sends ${ref.node(node)} a snapshot`,
-    changeProposed: (node: NodeId) => `${ref.Node(node)} proposes a membership change`,
-    transfer: (to: NodeId) => `Leadership is transferred to ${ref.node(to)}`,
-    read: (node: NodeId) => `${ref.Node(node)} serves a read`,
     retry: (node: NodeId) => `The client retries at ${ref.node(node)}`,
-    gaveUp: 'The client request times out',
-    vote: (node: NodeId, candidate: NodeId) => `${ref.Node(node)} votes for ${ref.node(candidate)}`,
-    refusal: (ids: readonly NodeId[], candidate: NodeId) =>
-      ids.length === 1
-        ? `${ref.Node(ids[0] ?? 0)} denies ${ref.node(candidate)} its vote`
-        : `${ids.length} nodes deny ${ref.node(candidate)} their votes`,
-    termCommit: (term: Term) => `Term ${term}’s first entry is committed`,
-    mismatch: (node: NodeId) => `${ref.Node(node)} fails the log consistency check`,
-    store: (node: NodeId, what: string) => `${ref.Node(node)} stores ${what}`,
-    compaction: 'The log is compacted into a snapshot',
     writes: 'Clients keep writing',
     commands: 'Clients keep sending commands',
     noMajority: 'Elections have failed repeatedly',
+    keepsCampaigning: (ids: readonly NodeId[], leader: NodeId) =>
+      `${nodes(ids, 'keeps', 'keep')} campaigning, but ${ref.node(leader)} still leads`,
+    win: (node: NodeId, term: Term) => `${ref.Node(node)} wins and leads term ${term}`,
+    restart: (ids: readonly NodeId[]) => nodes(ids, 'restarts from its disk', 'restart from their disks'),
+    cuts: (isOneWay: boolean) => (isOneWay ? 'Some links are cut in one direction' : 'Some links are cut'),
+    sides: (count: number) => `The network is divided into ${count} sides`,
+    lyingDisk: (node: NodeId) => `Fsync on ${ref.node(node)} no longer writes anything`,
+    clock: (node: NodeId, isSlow: boolean) => `${ref.Node(node)}’s clock runs ${isSlow ? 'slow' : 'fast'}`,
+    someHealed: 'Some links are restored',
+    snapshotSent: (node: NodeId, to: NodeId) => `${ref.Node(node)} sends ${ref.node(to)} a snapshot`,
+    write: (what: string, node: NodeId) => `A client sends ${what} to ${ref.node(node)}`,
+    read: (key: string, node: NodeId) => `A client asks ${ref.node(node)} to read ${key}`,
+    changeAsked: (node: NodeId) => `${ref.Node(node)} is asked to change several members`,
+    refused: (node: NodeId, request: string) => `${ref.Node(node)} refuses ${request}`,
+    unreachable: (node: NodeId, request: string) => `${ref.Node(node)} cannot handle ${request}`,
+    waiting: (request: string, node: NodeId) => `${ref.Node(node)} has not answered ${request}`,
+    gaveUp: (request: string) => `The client gives up on ${request}`,
+  },
+  /** The names of requests within those headlines. */
+  request: {
+    write: (what: string) => `the write ${what}`,
+    read: (key: string) => `the read of ${key}`,
+    transfer: 'the leadership transfer',
+    change: 'the membership change',
+    other: 'a request',
   },
   state: {
     opening: 'Opening the run…',
     start: 'No leader yet. Which node times out first?',
     prelude: 'Setting up the scenario',
+    nextScene: (name: string) => (name === '' ? 'Playing to the next scene' : `Next: ${name}`),
+    continues: 'Playback continues shortly',
     silence: 'No heartbeats: election timers are running',
     leads: (node: NodeId) => `${ref.Node(node)} is the leader.`,
     severalLead: (count: number) => `There are ${count} leaders in the same term.`,
@@ -118,6 +108,7 @@ export const STORY_EN = {
       `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
     commit: (needed: number, of: number, isEveryone: boolean) =>
       `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
+    readWaits: 'A leader serves a read only after a majority has confirmed that it still leads.',
     timers: 'Without a leader’s heartbeats, the followers’ election timers run down.',
     partition: 'Only a side with a majority of the voters can elect a leader or commit entries.',
     newerTerm: 'A node that sees a newer term becomes a follower.',
@@ -126,8 +117,8 @@ export const STORY_EN = {
   },
   introduction: {
     purpose: 'Raft keeps the same log on several servers, so that a service survives if some fail.',
-    timer: 'The arc around a node is its election timer. When it runs out, the node requests votes.',
-    noOp: 'A new leader first appends a no-op, an entry without a command, and copies it to the other logs.',
+    timer: 'The arc around each node is its election timer.',
+    majority: 'A candidate needs a majority of the votes.',
     heartbeats: 'The small tokens are heartbeats, which show that the leader is alive. Try crashing it.',
   },
   try: {

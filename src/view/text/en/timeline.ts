@@ -20,6 +20,8 @@ export const TIMELINE_EN = {
     violation: 'violation',
     restart: 'restart',
     partition: 'partition',
+    cut: 'link cut',
+    refused: 'refused',
     heal: 'heal',
     write: 'write',
     writes: 'writes',

@@ -31,7 +31,7 @@ export const RING_ZH: Catalogue['ring'] = {
     heal: (to) => `恢复到 ${to} 的链路`,
     transfer: (to) => `转移给 ${to}`,
     byType: {
-      crash: '崩溃',
+      crash: '宕机',
       restart: '重启',
       pause: '暂停',
       resume: '恢复运行',

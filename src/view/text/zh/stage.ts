@@ -67,7 +67,7 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     machine: '跟随者的复制状态，高亮的是本次状态转换。',
     sends: { StateProbe: '发送一个请求，然后等待回复', StateReplicate: '连续发送条目，不等待回复', StateSnapshot: '发送快照，不发送条目' },
     reason: {
-      ack: '日志一致',
+      ack: '找到匹配',
       reject: '被拒绝',
       unreachable: '不可达',
       compacted: '已压缩',

@@ -19,6 +19,8 @@ export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
     violation: '违规',
     restart: '重启',
     partition: '分区',
+    cut: '链路断开',
+    refused: '被拒绝',
     heal: '恢复网络',
     write: '写入',
     writes: '多次写入',

@@ -1,6 +1,7 @@
 /** The messages in flight as buttons, with their trails. */
 
 import { type ReactNode, useMemo } from 'react';
+import { isMoving } from '#session';
 import type { Flight, Frame } from '#sim';
 import type { Area, Space, StageLayout } from '#view/stage';
 import {
@@ -50,7 +51,7 @@ export function Flights({ frame, withMessages, layout, space, counter, onSelect,
   const session = useSession();
   const text = useText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const lit = useHighlight();
   const causeOf = useCauses(lit.frame);
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
@@ -122,7 +123,7 @@ export function Flights({ frame, withMessages, layout, space, counter, onSelect,
 /** Returns the messages that are not in flight at the frame, but are drawn while they move to their receivers. */
 function useDeparted(frame: Frame, drawn: readonly Flight[], isWanted: boolean): readonly Flight[] {
   const session = useSession();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   const before = useSessionState(({ steppedFrom }) => (steppedFrom === null ? undefined : session.frame(steppedFrom)));
   const { flight: arriving } = arrival.useValue();
   const isStoryScene = useFocus()?.kind === 'scene';

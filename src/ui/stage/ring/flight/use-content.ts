@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { Message } from '#raft';
 import type { Session } from '#session';
+import { isMoving } from '#session';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
@@ -22,7 +23,7 @@ export function useContents({ flights, number }: Frame): Contents {
   const [showsHeartbeats] = useHeartbeats();
   const { scene, event, subject, marks, sentences } = useStep();
   const text = useText();
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState(isMoving);
   // A story plays at its own pace, without headlines.
   const isStory = useStageScene(({ story }) => story?.isBetweenScenes === true);
   const moment = useSessionState((state) => (state.playing && state.byMeaning && !isStory ? state.telling.moment : undefined));

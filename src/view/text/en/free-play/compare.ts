@@ -113,6 +113,7 @@ export const COMPARE_EN = {
   inPaper: (number: string): string => `The rule is in section ${number} of the paper.`,
   inDissertation: (number: string): string => `The dissertation explains it in section ${number}.`,
   inRun: (name: string, sentence: string): string => `${name}: ${sentence}`,
+  inThisRun: (clause: string): string => `${clause} in this run`,
   leftOut: 'This run lacks the command.',
   noNode: (node: NodeId): string => `This cluster has no node ${node}.`,
   idle: (node: NodeId): string => `Here, node ${node} does nothing at this step.`,

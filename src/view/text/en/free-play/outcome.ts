@@ -1,7 +1,9 @@
 /** English: what holds in a run that has settled, and what would change it. */
+
 import type { EntryId, Index, NodeId, Term } from '#raft';
 import type { Half } from '#sim';
 import type { LagCause, Repair } from '../../../step/outcome/outcome.ts';
+import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
 import { ref } from '../names.ts';
 import { logEnd, some } from '../reasons.ts';
@@ -51,6 +53,11 @@ export const OUTCOME_EN = {
   majorityDown: 'No leader: too few nodes are running.',
   running: (halves: readonly Half[]): string => `Running: ${share(halves)}; ${majority(halves)}.`,
   majorityCut: 'No leader: no node reaches a majority.',
+  divided: (sides: readonly (readonly NodeId[])[], halves: readonly Half[]): string => {
+    const groups = sides.length > 3 ? `${sides.length} groups` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' and ');
+    const cause = sides.length > 1 ? `A partition divides the running nodes into ${groups}` : 'Faulty links keep the running nodes apart';
+    return `${cause}; ${majority(halves)}.`;
+  },
   noElection: 'No election can succeed.',
   noLeader: 'No running node is the leader.',
   needsTimeout: 'An election starts only when a node times out.',

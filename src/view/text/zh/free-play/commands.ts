@@ -4,7 +4,7 @@ import type { COMMANDS_EN } from '../../en/free-play/commands.ts';
 
 export const COMMANDS_ZH: Words<typeof COMMANDS_EN> = {
   atNode: {
-    crash: (node) => `使节点 ${node} 崩溃`,
+    crash: (node) => `使节点 ${node} 宕机`,
     restart: (node) => `重启节点 ${node}`,
     pause: (node) => `暂停节点 ${node}`,
     resume: (node) => `恢复节点 ${node}`,

@@ -107,6 +107,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   inPaper: (number) => `这条规则见论文第 ${number} 节。`,
   inDissertation: (number) => `博士论文第 ${number} 节有详细说明。`,
   inRun: (name, sentence) => `${name}：${sentence}`,
+  inThisRun: (clause) => `在本次运行中，${clause}`,
   leftOut: '此运行没有这条命令。',
   noNode: (node) => `这个集群没有节点 ${node}。`,
   idle: (node) => `在这里，节点 ${node} 在这一步没有动作。`,

@@ -1,9 +1,11 @@
 /** Chinese: what holds in a run that has settled, and what would change it. */
+
 import type { Index, NodeId } from '#raft';
 import type { Half } from '#sim';
 import type { Repair } from '../../../step/outcome/outcome.ts';
 import type { Words } from '../../catalogue.ts';
 import type { OUTCOME_EN } from '../../en/free-play/outcome.ts';
+import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
@@ -49,6 +51,11 @@ export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
   majorityDown: '没有领导者：运行中的节点太少。',
   running: (halves) => `${share(halves)}在运行；${majority(halves)}。`,
   majorityCut: '没有领导者：没有节点能连通多数派。',
+  divided: (sides, halves) => {
+    const groups = sides.length > 3 ? `${sides.length} 组` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' 与 ');
+    const cause = sides.length > 1 ? `网络分区把运行中的节点分成了 ${groups}` : '链路故障使运行中的节点无法互通';
+    return `${cause}；${majority(halves)}。`;
+  },
   noElection: '任何选举都无法成功。',
   noLeader: '运行中的节点都不是领导者。',
   needsTimeout: '只有节点超时，才会发起选举。',

@@ -1,0 +1,88 @@
+/** Play tells a scenario's scenes, with a controlled clock. */
+import { expect, test } from 'vitest';
+import { bookmarksOf, PRESETS } from '#scenario';
+import { sampleOf } from '#testkit/sample';
+import { translatedBeats } from '#testkit/scenario/played-preset';
+import { openDesk } from '#testkit/session/session';
+import { heldStep } from '../../actions/time/held-step.ts';
+import { narratedRun, playHeadlines, tellScenes } from './playback.testkit.ts';
+
+const breath = { millis: () => 0, pause: () => Promise.resolve() };
+
+async function openPreset(id, millis = breath.millis) {
+  const desk = await openDesk({ breath: { ...breath, millis }, fragment: `#${id}` });
+  const scenes = bookmarksOf(translatedBeats(id, 'en'));
+  tellScenes(desk.session, scenes);
+  return { ...desk, scenes, state: () => desk.session.store.getState() };
+}
+
+async function headlinesUpToLastScene(id) {
+  const desk = await openPreset(id);
+  const shown = await playHeadlines(desk, desk);
+  return shown.filter(({ cursor, telling }) => cursor < desk.scenes.at(-1).frame && telling.comingScene === null);
+}
+
+// In `two-regions` the scenes change the region, and in `paper-figure-13` several scenes have one time.
+test.each([...new Set(['two-regions', 'paper-figure-13', ...sampleOf(PRESETS, 3).map(({ id }) => id)])])(
+  '%s shows each of its scenes for as long as it takes to read',
+  async (id) => {
+    const desk = await openPreset(id);
+    const shown = await playHeadlines(desk, desk);
+    // A violation and the end of a run pause playback, so the scene there stays.
+    const pauses = [...shown.map(({ pausedAt }) => pausedAt), desk.state().cursor];
+    for (const { frame, name, note } of desk.scenes.filter((scene) => !pauses.includes(scene.frame))) {
+      const hold = shown.find(({ telling }) => telling?.scene?.frame === frame);
+      expect(hold, name).toMatchObject({ headline: name, sentence: note, holds: new Set([frame]) });
+      expect(hold.seconds, name).toBeGreaterThan(note.length / 18);
+    }
+  },
+);
+
+test('between scenes, a win and a step-down have headlines, but routine and a fault that its scene tells do not', async () => {
+  const shown = await headlinesUpToLastScene('read-index');
+  const ofEvents = shown.filter(({ telling }) => telling.scene === null).map(({ headline }) => headline);
+  expect(ofEvents).toEqual(['Node 2 wins and leads term 2', 'Node 3 sees term 2 and steps down']);
+});
+
+test('Pause stays at the scene, and Play then goes on without repeating it', async () => {
+  const { session, pass, scenes, state } = await openPreset('read-index');
+  session.play();
+  await pass(2_000);
+  expect(heldStep(session, { ...narratedRun(session), scenes })).toBeUndefined();
+  session.pause();
+  expect(state().cursor).toBe(scenes[0].frame);
+  session.play();
+  expect(state().telling).toMatchObject({ scene: null, comingScene: { frame: scenes[1].frame } });
+});
+
+test('a scene that was on the screen long before Play is held only briefly', async () => {
+  let now = 0;
+  const { session, state } = await openPreset('read-index', () => now);
+  now = 60_000;
+  session.play();
+  expect(state().telling.scene.seconds).toBe(1.5);
+});
+
+test('Next scene ends a hold at once, and stops at the next scene', async () => {
+  const { session, pass, scenes, state } = await openPreset('read-index');
+  session.play();
+  await pass(500);
+  session.play(scenes[1].frame);
+  await pass(3_500);
+  expect(state()).toMatchObject({ playing: false, cursor: scenes[1].frame });
+});
+
+test('a fixed speed does not hold at scenes', async () => {
+  const { session, pass, scenes, state } = await openPreset('read-index');
+  session.setPlay({ byMeaning: false });
+  session.setSpeed(100_000);
+  session.play();
+  await pass(1_000);
+  expect(state().cursor).toBeGreaterThan(scenes[1].frame);
+});
+
+test('bookmarks without notes leave the pace as it is', async () => {
+  const desk = await openPreset('calm-election');
+  const shown = await playHeadlines(desk, { scenes: desk.scenes.map(({ frame, name }) => ({ frame, name })) });
+  expect(shown.map(({ headline }) => headline)).toContain('Node 2 votes for node 3 in term 1');
+});
