@@ -16,7 +16,7 @@ const partNumber = (page, part) => page.getByText(`Part ${part} of `);
 const restartQuestion = (page) => shownText(page, 'What is its value of x just after a restart?');
 const headline = (page) => page.locator('[data-part="compared-words"]').getByRole('heading');
 // The lecture has stated the rule.
-const headlineOf = ({ kind, en }) => (kind === 'question' ? 'What goes wrong without this rule?' : en.headline);
+const headlineOf = ({ kind, en }) => (kind === 'question' ? en.whatIf : en.headline);
 const expectSituation = (page, id) => expect(headline(page)).toHaveText(scenesOfRule(ruleById(id))[0].en.headline);
 
 /** Describes the stop of a lesson or a text slide, once the run has come to rest there. */

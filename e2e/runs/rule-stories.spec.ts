@@ -36,7 +36,7 @@ test('over a text slide, a clicker goes through the scenes and back to the slide
   await openRule(page);
   for (const { en, isShared, kind } of scenesOfRule(RULE)) {
     // The slide has stated the rule.
-    await expect(headline(page)).toHaveText(kind === 'question' ? 'What goes wrong without this rule?' : en.headline);
+    await expect(headline(page)).toHaveText(kind === 'question' ? en.whatIf : en.headline);
     await expect(page.locator('[data-part="picture"] section > div[data-side]')).toHaveCount(isShared ? 1 : 2);
     await page.keyboard.press('PageDown');
   }

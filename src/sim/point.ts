@@ -28,6 +28,8 @@ export type StoryTopic =
   /** The consistency check, and the leader's progress along each follower's log. */
   | 'progress'
   | 'timers'
+  /** The filters on links, and the messages that they drop. Most stories use filters only to arrange their situation. */
+  | 'filters'
   /** The vote of the node that the harm marks, even after the election. */
   | 'vote'
   /** Heartbeats and other messages without a command, up to the decision. */

@@ -78,6 +78,8 @@ export interface StoryWords {
   readonly event: string;
   /** It must not give away the rule. */
   readonly question: string;
+  /** The question for a reader who knows the rule. It names the change that the second run makes. */
+  readonly whatIf: string;
   /** The node's reaction with the rule and without it. Absent if the decision is itself the harm. */
   readonly reactions?: Pair<string>;
 }

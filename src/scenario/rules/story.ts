@@ -12,6 +12,7 @@ const SCENE_KINDS: readonly SceneKind[] = ['situation', 'question', 'decision', 
 interface SceneWords {
   readonly headline: string;
   readonly detail: string;
+  readonly whatIf: string;
   /** A sentence under each run, from the decision on. */
   readonly captions?: Pair<string> | undefined;
 }
@@ -46,6 +47,10 @@ export function topicsOfRule({ id }: CatalogueRule): readonly StoryTopic[] {
 }
 
 function wordsOf(kind: SceneKind, rule: RuleWords, story: StoryWords): SceneWords {
+  return { ...sentencesOf(kind, rule, story), whatIf: story.whatIf };
+}
+
+function sentencesOf(kind: SceneKind, rule: RuleWords, story: StoryWords): Omit<SceneWords, 'whatIf'> {
   switch (kind) {
     case 'situation':
       return { headline: story.situation, detail: '' };

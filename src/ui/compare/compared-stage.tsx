@@ -1,17 +1,17 @@
 /** Two stages side by side, or two space-time diagrams one above the other. A phone shows one side at a time. */
 
-import { type ReactNode, useLayoutEffect, useState } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import type { RuleScene } from '#scenario';
 import { SIDES, type Side } from '#sim';
 import { Segmented } from '../controls/segmented.tsx';
 import { useBox } from '../controls/use-box.ts';
 import { useView } from '../current-view.ts';
 import { ComparedButtons, ComparedTimeline } from '../playback/timeline/compared-timeline.tsx';
-import { SessionContext, useText } from '../session-context.tsx';
+import { SessionContext, useSession, useText } from '../session-context.tsx';
 import { useFollowScenes } from '../stage/follow-scenes.ts';
 import { SceneLoader } from '../stage/stage.tsx';
 import { StageNotices } from '../stage/stage-notices.tsx';
-import type { OpenComparison } from '../state/comparison.ts';
+import { type OpenComparison, shownSide } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { Captions } from './captions.tsx';
 import styles from './compare.module.css';
@@ -58,7 +58,6 @@ export function ComparedStage({
   const view = useView();
   const titles = useTitles(open);
   const position = usePosition(open);
-  const [chosen, setChosen] = useChosenSide(position.story?.destination ?? position.story?.scene);
   const isSlide = useStageScene(({ slide }) => slide !== undefined);
   const isStory = useStageScene(({ story }) => story !== undefined);
   const [box, size] = useBox<HTMLElement>();
@@ -66,7 +65,9 @@ export function ComparedStage({
   const isTooLow = stacked > 0 && size.height > 0 && size.height < stacked + (hasWords ? WORDS : 0);
   const hasRoom = hasRoomForBoth(size) && !isTooLow;
   const isShared = position.story?.isShared === true;
-  const fitting = hasRoom || ((isSlide || isFigure) && size.width >= 640) ? SIDES : [chosen];
+  const fitsBoth = hasRoom || ((isSlide || isFigure) && size.width >= 640);
+  const [chosen, setChosen] = useChosenSide(position.story?.destination ?? position.story?.scene, !fitsBoth);
+  const fitting = fitsBoth ? SIDES : [chosen];
   const sides: readonly Side[] = isShared ? [0] : fitting;
   const hasVerdict = !(isStory && position.story?.isBeforeHarm);
   const harmed = open.rule && position.harm ? 1 : undefined;
@@ -124,15 +125,17 @@ export function ComparedStage({
   );
 }
 
-/** Where only one side fits, a story shows the right decision first, and then the harm of the wrong one. The user can switch at any time. */
-function useChosenSide(scene: RuleScene | undefined): readonly [Side, (side: Side) => void] {
-  const [chosen, setChosen] = useState<Side>(1);
+/** Where only one side fits, a story shows the right decision, the wrong one, and then its harm. The user can switch at any time. */
+function useChosenSide(scene: RuleScene | undefined, isAlone: boolean): readonly [Side, (side: Side) => void] {
+  const session = useSession();
   const kind = scene?.kind;
   useLayoutEffect(() => {
-    if (kind === 'decision') setChosen(0);
-    if (kind === 'harm') setChosen(1);
-  }, [kind]);
-  return [chosen, setChosen];
+    if (kind === 'decision') shownSide.set(session, { side: 0 });
+    if (kind === 'harm') shownSide.set(session, { side: 1 });
+  }, [session, kind]);
+  useLayoutEffect(() => shownSide.set(session, { isAlone }), [session, isAlone]);
+  useLayoutEffect(() => () => shownSide.set(session, { side: 1, isAlone: false }), [session]);
+  return [shownSide.useValue().side, (side) => shownSide.set(session, { side })];
 }
 
 interface SideSwitchProps {

@@ -5,26 +5,29 @@ import { isRuleStated, ruleHeadline } from './headline.ts';
 
 const RULE = ruleById('one-vote');
 const [SITUATION, QUESTION, DECISION] = scenesOfRule(RULE);
-const WHAT_GOES_WRONG = 'What goes wrong without this rule?';
+const WHAT_IF = 'What if a node could vote twice in a term?';
 
 test('a story that has not stated its rule asks for the decision, and then for the harm', () => {
   expect(ruleHeadline(RULE, { told: QUESTION }, false, EN)).toEqual({ text: 'Should node 2 vote for node 3?', detail: QUESTION.en.detail });
-  expect(ruleHeadline(RULE, { told: DECISION }, false, EN)).toEqual({ text: RULE.en.title, detail: WHAT_GOES_WRONG });
+  expect(ruleHeadline(RULE, { told: DECISION }, false, EN)).toEqual({ text: RULE.en.title, detail: WHAT_IF });
 });
 
-test('once the rule is known, the question is what goes wrong without it', () => {
-  expect(ruleHeadline(RULE, { told: QUESTION }, true, EN)).toMatchObject({ text: WHAT_GOES_WRONG, label: RULE.en.title });
+test('once the rule is known, the question names the change', () => {
+  expect(ruleHeadline(RULE, { told: QUESTION }, true, EN)).toMatchObject({ text: WHAT_IF });
 });
 
 test('once the rule is known, the first scene names it', () => {
-  expect(ruleHeadline(RULE, { told: SITUATION }, true, EN)).toMatchObject({ text: SITUATION.en.headline, label: RULE.en.title });
+  expect(ruleHeadline(RULE, { told: SITUATION }, true, EN)).toMatchObject({
+    text: SITUATION.en.headline,
+    label: `The rule: ${RULE.en.title}`,
+  });
   expect(ruleHeadline(RULE, { told: SITUATION }, false, EN).label).toBeUndefined();
 });
 
 test('once the rule is known, no scene asks for the decision', () => {
   const headlines = RULE_CATALOGUE.flatMap((rule) => scenesOfRule(rule).map((told) => ruleHeadline(rule, { told }, true, EN)));
   const questions = headlines.flatMap(({ text, detail }) => [text, detail]).filter((sentence) => sentence.endsWith('?'));
-  expect([...new Set(questions)]).toEqual([WHAT_GOES_WRONG]);
+  expect(questions).toEqual(RULE_CATALOGUE.map(() => expect.stringMatching(/^What if /)));
 });
 
 test('on the way to the question, the detail asks the reader to watch', () => {

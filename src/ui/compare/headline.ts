@@ -21,27 +21,28 @@ export function isRuleStated(route: Route): boolean {
 }
 
 /**
- * A story first asks what the node should do. Once the rule has been stated, by its decision or beforehand (`isStated`), the question is what
- * goes wrong without it. A rule that was stated beforehand is named from the first scene on.
+ * A story first asks what the node should do. Once the rule has been stated, by its decision or beforehand (`isStated`), the question names
+ * the change that the second run makes. A rule that was stated beforehand is named from the first scene on.
  * While the story plays to a scene, the words of the previous one stay, so that they never describe what is not drawn yet.
  */
 export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> | undefined, isStated: boolean, text: Catalogue): Headline {
   const { language, compare: words } = text;
   const { title, consequence, situation } = rule[language];
-  const { whatGoesWrong, showsWhy } = words.story;
   if (story === undefined) return { text: consequence, detail: situation, label: title };
   const { told, destination, isBeforeDecision } = story;
   if (told === undefined) return { text: isBeforeDecision ? words.situation : title, detail: '' };
-  const { headline, detail } = told[language];
+  const { headline, detail, whatIf } = told[language];
   switch (told.kind) {
     case 'situation': {
       const watch = destination && text.course.watch;
-      return isStated ? { text: headline, detail: watch ?? showsWhy, label: title } : { text: headline, detail: watch ?? detail };
+      return isStated
+        ? { text: headline, detail: watch ?? '', label: words.story.rule(title) }
+        : { text: headline, detail: watch ?? detail };
     }
     case 'question':
-      return isStated ? { text: whatGoesWrong, detail, label: title } : { text: headline, detail };
+      return isStated ? { text: whatIf, detail } : { text: headline, detail };
     case 'decision':
-      return { text: headline, detail: isStated ? '' : whatGoesWrong };
+      return { text: headline, detail: isStated ? '' : whatIf };
     case 'harm':
       return { text: headline, detail, label: title };
   }

@@ -17,6 +17,9 @@ export interface OpenComparison extends ComparedRuns {
 /** `open` is set for the first run's session once both runs can be drawn. */
 export const comparisonState = sessionState<{ readonly open: OpenComparison | undefined }>({ open: undefined });
 
+/** `side` is the run that the stage shows while it has room for only one, which `isAlone` says. */
+export const shownSide = sessionState<{ readonly side: Side; readonly isAlone: boolean }>({ side: 1, isAlone: false });
+
 export function useComparison(): OpenComparison | undefined {
   return comparisonState.useValue().open;
 }

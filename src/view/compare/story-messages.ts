@@ -15,7 +15,9 @@ export function askedMessage({ story, side, frames }: StorySide): MessageId | un
 }
 
 /** Returns false for a message that only happens to be in flight during the scene. */
-export function isMessageOfScene(shown: StorySide, { id, message, sentIn, status }: Flight): boolean {
+export function isMessageOfScene(shown: StorySide, flight: Flight): boolean {
+  if (isStaging(shown, flight)) return false;
+  const { id, message, sentIn, status } = flight;
   const { story, scene, side, picture, subject } = shown;
   const isNews = picture.topics.includes('heartbeats') || !isRoutine(message, picture);
   const isOfSubject = picture.topics.includes('messages') && [message.from, message.to].includes(subject.node);
@@ -33,6 +35,18 @@ export function isMessageOfScene(shown: StorySide, { id, message, sentIn, status
     case 'harm':
       return isOfSubject;
   }
+}
+
+/** True for a message that a filter has dropped to arrange the story, and for all but the latest that wait or were lost on one link. */
+function isStaging(shown: StorySide, { id, message, status, lostBy }: Flight): boolean {
+  const { picture, frames, scene, side } = shown;
+  if (lostBy === 'filter' && !picture.topics.includes('filters')) return true;
+  if (status === 'flying' || picture.topics.includes('messages') || id === askedMessage(shown)) return false;
+  // The wall of a partition says enough, unless the lost message is the decision.
+  if (lostBy === 'cut' && scene.kind !== 'decision') return true;
+  const isAlike = (other: Flight): boolean => (['type', 'from', 'to'] as const).every((key) => other.message[key] === message[key]);
+  const flights = frames[scene.frames[side]]?.flights ?? [];
+  return flights.some((other) => other.id > id && other.status === status && isAlike(other) && !isRoutine(other.message, picture));
 }
 
 /** Heartbeats and no-ops are routine, and so is all replication in a story that is about neither the logs nor the messages. */

@@ -20,6 +20,7 @@ import { marksOf } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useMarks } from '../../../state/step.ts';
+import { useDrawnLinks } from '../network/drawn-links.ts';
 import { type SideBadge, useSideBadges } from './use-side-badges.ts';
 
 /** The wordings of a label, longest first. */
@@ -44,7 +45,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout): Annotated {
   const text = useText();
   const { ring } = text;
   const sides = useSideBadges(frame.nodes.length > MOST_IN_BANDS && !layout.isInset);
-  const links = useSignedLinks(frame, layout);
+  const links = useSignedLinks({ ...frame, links: useDrawnLinks(frame) }, layout);
   const requests = marksOf(useMarks(), 'request');
   const full = (wordings: Wordings): Wordings => (layout.isInset ? [] : wordings);
   const widths = (wordings: Wordings, padding: number): readonly number[] => wordings.map((each) => textWidth(each, 12) + padding);

@@ -14,6 +14,7 @@ import { curvePath, curvePoint, DISC, linkCurve, linkLine, linkPairs } from '#vi
 import { wasPointedAt } from '../../../controls/pointed-mark.ts';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
+import { useDrawnLinks } from './drawn-links.ts';
 import styles from './link-layer.module.css';
 import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
 
@@ -31,7 +32,9 @@ interface LinkLayerProps {
 
 const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-export const LinkLayer = memo(function LinkLayer({ count, links, signPlaces, layout, selected, selectedNode, onSelect }: LinkLayerProps) {
+export const LinkLayer = memo(function LinkLayer(props: LinkLayerProps) {
+  const { count, signPlaces, layout, selected, selectedNode, onSelect } = props;
+  const links = useDrawnLinks(props);
   const setup = useSetup();
   const pairs = useMemo(() => linkPairs(count, links), [count, links]);
   const [tabStop, setTabStop] = useState(0);

@@ -98,8 +98,7 @@ export const COMPARE_EN = {
   },
   situation: 'The situation',
   story: {
-    showsWhy: 'This example shows why the rule is needed.',
-    whatGoesWrong: 'What goes wrong without this rule?',
+    rule: (title: string): string => `The rule: ${title}`,
     back: 'Back',
     next: 'Next',
     place: (scene: number, scenes: number): string => `${scene} of ${scenes}`,

@@ -92,8 +92,7 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   found: { scenario: (title) => `场景：${title}`, misconception: (title) => `误解：${title}`, section: (title) => `课程：${title}` },
   situation: '当前局面',
   story: {
-    showsWhy: '这个例子说明为什么需要这条规则。',
-    whatGoesWrong: '没有这条规则会出什么问题？',
+    rule: (title) => `规则：${title}`,
     back: '上一步',
     next: '下一步',
     place: (scene, scenes) => `${scene} / ${scenes}`,
