@@ -1,7 +1,7 @@
 /** Each screen that hosts a stage gives it enough room. What the stage draws in that room is tested in src/ui/stage/fit. */
 import { LEADER_CRASHED } from '#testkit/features/server-logs/core/read/trace';
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
-import { EMBED, LAPTOP, NARROW_PROJECTOR, PHONE, PROJECTOR, type Screen } from '#testkit/ui/stage/fit/screens';
+import { EMBED, LAPTOP, NARROW_PROJECTOR, PHONE, PROJECTOR, type Screen, sideMargin } from '#testkit/ui/stage/fit/screens';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { letAllFall } from '../support/handing.ts';
 import { expect, type Page, test } from '../support/test.ts';
@@ -24,12 +24,15 @@ async function expectFit(page: Page, { viewport, name }: Screen, nodeCount: numb
 }
 
 /** The stage has the box in which the browser tests mount it. */
-async function expectBox(page: Page, { viewport, stageHeight, name }: Screen, kind: 'run' | 'lesson'): Promise<void> {
+async function expectBox(page: Page, screen: Screen, kind: 'run' | 'lesson'): Promise<void> {
+  const { viewport, stageHeight, name } = screen;
   const size = async (): Promise<number[]> => {
     const { width, height } = await page.locator('[data-part="stage"]').boundingBox();
     return [width, height].map(Math.round);
   };
-  await expect.poll(size, `${name} in screens.testkit.ts`).toEqual([viewport.width, Math.round(stageHeight[kind])]);
+  await expect
+    .poll(size, `${name} in screens.testkit.ts`)
+    .toEqual([Math.round(viewport.width - 2 * sideMargin(screen)), Math.round(stageHeight[kind])]);
 }
 
 test('the stage fits in the laboratory', IN_CI, async ({ page }) => {

@@ -21,6 +21,7 @@ const SHARED = [
   'controls/manual-link.tsx',
   'controls/menu.tsx',
   'controls/segmented.tsx',
+  'controls/slide-frame.tsx',
   'controls/editor/code-editor.tsx',
   'controls/editor/raft-editor.tsx',
   'installed-features.ts',

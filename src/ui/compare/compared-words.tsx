@@ -3,6 +3,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { mapPair } from '#sim';
 import { Announcer } from '../controls/notices/announcer.tsx';
+import { SlidePlace, SlideTitle } from '../controls/slide-frame.tsx';
 import { useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf } from '../state/comparison.ts';
@@ -13,9 +14,6 @@ import { outcomesAt } from './outcomes.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';
 import { useStoryHeadline } from './use-story-headline.ts';
 import styles from './words.module.css';
-
-/** On a slide, a headline with more characters than this needs smaller type. */
-const LONG_HEADLINE = 64;
 
 interface ComparedWordsProps {
   readonly open: OpenComparison;
@@ -48,7 +46,7 @@ export function ComparedWords({ open, isSlide = false, bar, hasActions = true }:
       data-story={hasStory}
       data-part="compared-words"
     >
-      <h2 data-long={headline.text.length > LONG_HEADLINE}>{headline.text}</h2>
+      {isSlide ? <SlideTitle text={headline.text} /> : <h2 className={styles.headline}>{headline.text}</h2>}
       {bar && (
         <div className={styles.bar} data-paper="no">
           {bar}
@@ -59,8 +57,9 @@ export function ComparedWords({ open, isSlide = false, bar, hasActions = true }:
         {headline.detail}
       </p>
       {isSlide && hasStory ? (
-        <div className={styles.place} data-paper="no">
-          {isAtHarm ? <KeepLink open={open} headline={headline} /> : place}
+        <div className={styles.keep} data-paper="no">
+          {isAtHarm && <KeepLink open={open} headline={headline} />}
+          <SlidePlace>{place}</SlidePlace>
         </div>
       ) : (
         hasActions && <ComparisonActions open={open} position={position} headline={headline} />

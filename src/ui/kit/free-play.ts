@@ -5,7 +5,7 @@ export { continuesFreePlay } from '../course/lesson/continued-free-play.ts';
 export { CommandBar } from '../playback/commands/command-bar.tsx';
 export { CompareButton } from '../playback/commands/compare-button.tsx';
 export { BackToSlideButton } from '../playback/free-play/back-button.tsx';
-export { ModeSwitch } from '../playback/free-play/manual-controls.tsx';
+export { ModeSwitch, useIsManual } from '../playback/free-play/manual-controls.tsx';
 export { RunControls } from '../playback/free-play/run-controls.tsx';
 export { ShowLogsButton } from '../playback/free-play/show-logs.tsx';
 export { ReplacedNotice } from '../playback/narration/replaced-notice.tsx';

@@ -3,6 +3,7 @@
 export { pauseAtHeadline, stepOnce } from '../actions/time/step.ts';
 export { playOn, turnStory } from '../actions/time/story.ts';
 export { currentRun, framesOf, openRun } from '../files/current.ts';
+export { useRunTitle } from '../files/use-run-title.ts';
 export { useScenario } from '../files/use-scenario.ts';
 export { giveAndPlay, giveCommand } from '../state/allowed-commands.ts';
 export { useCauseFlight } from '../state/cause-flight.ts';

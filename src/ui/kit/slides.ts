@@ -12,6 +12,6 @@ export { SlideAnnouncer } from '../course/slides/slide-announcer.tsx';
 export { slideLayoutOf } from '../course/slides/slide-layout.ts';
 export { SlideText } from '../course/slides/slide-text.tsx';
 export { lessonStill, type Still, StillStage } from '../course/slides/still-stage.tsx';
-export { TextSlide } from '../course/slides/text-slide.tsx';
+export { NextSlidePictures, TextSlide } from '../course/slides/text-slide.tsx';
 export { coveredStop, keepStopWhenCovered } from '../state/covered-stop.ts';
 export { useStageScene } from '../state/stage-scene.ts';

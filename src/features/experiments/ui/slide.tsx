@@ -2,6 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react';
 import { fragmentParameters, repairFragment } from '#scenario';
+import { SlideTitle } from '#ui/controls/slide-frame.tsx';
 import type { ExperimentSlides } from '#ui/feature.ts';
 import { useWords } from '#ui/feature-text.ts';
 import type { Language } from '#view/text';
@@ -22,7 +23,7 @@ export function SlideBody({ state, children }: { readonly state: PlotState; read
   return (
     <div className={styles.slide}>
       <div className={styles.row}>
-        <h2>{describe(report.open, report.language).title}</h2>
+        <SlideTitle text={describe(report.open, report.language).title} />
         <Verdict report={report} />
         {children}
       </div>

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
+import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
 import { nextTitleOf, titleOf, useLessonOnStage, withWholeAssignments } from '#ui/kit/lesson.ts';
 import { useNarration } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
@@ -39,7 +40,7 @@ function Narration(): ReactNode {
   if (outcome !== undefined) return <SlideOutcome outcome={outcome} />;
   return (
     <>
-      <p className={styles.title}>{headline.text}</p>
+      <SlideTitle as="p" text={headline.text} />
       {!isPlaying && <p className={styles.sentence}>{[reason?.text, event?.text ?? skipped].filter(Boolean).join(' ')}</p>}
     </>
   );
@@ -50,7 +51,7 @@ function Asked({ question, answers }: HallScene) {
   return (
     <>
       {question?.decision && <p className="hidden-text">{situationText(decisionWords(language), question.decision)}</p>}
-      <p className={styles.question}>{withWholeAssignments(question?.text)}</p>
+      <SlideTitle as="p" text={withWholeAssignments(question?.text) ?? ''} />
       {question?.choices.some(({ node }) => node !== 0) ? <p className={styles.sentence}>{present.fingers}</p> : <Answers of={answers} />}
     </>
   );
@@ -87,8 +88,8 @@ function Told({ run, step, isEnd, answers }: HallScene) {
   const right = answers.filter(({ isRight }) => isRight);
   return (
     <>
-      <p className={styles.title}>{title}</p>
-      {step !== undefined && <p className={styles.place}>{present.beat(steps.indexOf(step) + 1, steps.length)}</p>}
+      <SlideTitle as="p" text={title} />
+      {step !== undefined && <SlidePlace>{present.beat(steps.indexOf(step) + 1, steps.length)}</SlidePlace>}
       {right.length > 0 && (
         <div className={styles.answer}>
           {present.answer} <Answers of={right} />
@@ -109,7 +110,7 @@ function End({ run }: { readonly run: CourseRun }) {
   const line = next === undefined ? course.done : present.nextLesson(next);
   return (
     <>
-      <p className={styles.title}>{present.lessonEnd}</p>
+      <SlideTitle as="p" text={present.lessonEnd} />
       <p className={styles.sentence}>{line}</p>
     </>
   );

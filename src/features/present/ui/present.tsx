@@ -1,14 +1,15 @@
-/** The run for a room: the picture and one sentence, above a row of controls. Fetched when somebody presents. */
+/** The run for a room: the picture and one sentence, above a footer that gives way to the controls. Fetched when somebody presents. */
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
-import { ShowLogsButton, useIsFreePlay, useSlide } from '#ui/kit/free-play.ts';
+import { ShowLogsButton, useIsFreePlay, useIsManual, useSlide } from '#ui/kit/free-play.ts';
 import { focusContent } from '#ui/kit/screens.ts';
-import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, SlideAnnouncer, TextSlide } from '#ui/kit/slides.ts';
+import { type DeckPlace, deckPlaceOf, ExperimentSlide, NextSlidePictures, RESUME_DECK, SlideAnnouncer, TextSlide } from '#ui/kit/slides.ts';
 import { useComparison, useIsStoryLoading, useShowScene } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
 import { ComparedOr } from './compared-or.tsx';
+import { Footer } from './footer.tsx';
 import { asksQuestions, STOPS, useHall, useHallScene, usePresentedLesson } from './hall.ts';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
@@ -21,6 +22,7 @@ import { Slide } from './slide.tsx';
 import { useSlideStories } from './slide-stories.ts';
 import { useSpeaker } from './speaker.ts';
 import { STORY } from './story-road.ts';
+import { useIsPointerResting } from './use-pointer-rest.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
 
@@ -51,11 +53,21 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   const speaker = useSpeaker(show, place);
   usePresenterKeys(show, speaker.open);
   useContrast(show.contrast);
-  const still = useStill();
+  const still = useIsPointerResting();
+  // A lesson in Manual plays by itself from stop to stop.
+  const isManual = useIsManual() && hasRun && lesson === null && roadOfRun === BEATS;
+  const showsControls = !still || isManual || isFreePlay || speaker.blocked;
   const root = useRef<HTMLElement>(null);
   useEffect(() => focusContent(root.current), []);
   return (
-    <section ref={root} className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
+    <section
+      ref={root}
+      className={styles.present}
+      aria-label={present.label}
+      data-still={still}
+      data-controls={showsControls}
+      data-ink={show.ink}
+    >
       {(part?.type === 'title' || part?.type === 'slide') && (
         <div className={styles.whole} data-spoken="">
           <TextSlide {...part} presentedFrom={place?.startsAtEnd ? 'end' : 'start'} />
@@ -74,9 +86,11 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
       {lesson !== null && failure === undefined && <LessonSlide place={place} />}
       {lesson === null && hasRun && <RunSlide hasSpeakerWindow={speaker.isInUse} />}
       {!hasRun && <LinkNotice key={`notice ${place?.position}`} />}
+      {place !== undefined && part !== undefined && !('text' in part) && <NextSlidePictures place={place} />}
       <Ink key={show.page} on={show.ink} />
       <Laser />
       {(lesson !== null || !hasRun) && <SlideAnnouncer parent={root} slide={`${place?.position} ${lesson?.id} ${failure}`} />}
+      <Footer />
       <PresenterControls show={show} hasRun={hasRun} place={place} onSpeaker={speaker.open} blocked={speaker.blocked} />
       {show.qr && ((hasVotes && !isFreePlay) || !hasRun ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
@@ -124,32 +138,3 @@ function useContrast(on: boolean): void {
     };
   }, [on]);
 }
-
-/** Milliseconds without a movement after which the pointer is hidden. */
-const STILL_AFTER = 2_000;
-
-function useStill(): boolean {
-  const [still, setStill] = useState(false);
-  useEffect(() => {
-    let timer = setTimeout(() => setStill(true), STILL_AFTER);
-    const moved = (event: Event) => {
-      if (event instanceof KeyboardEvent && event.key !== 'Tab') return;
-      setStill(false);
-      clearTimeout(timer);
-      timer = setTimeout(() => setStill(true), STILL_AFTER);
-    };
-    for (const type of MOVEMENTS) window.addEventListener(type, moved);
-    return () => {
-      clearTimeout(timer);
-      for (const type of MOVEMENTS) window.removeEventListener(type, moved);
-    };
-  }, []);
-  useEffect(() => {
-    const root = document.documentElement;
-    root.toggleAttribute('data-pointer-rests', still);
-    return () => root.removeAttribute('data-pointer-rests');
-  }, [still]);
-  return still;
-}
-
-const MOVEMENTS = ['pointermove', 'pointerdown', 'keydown'] as const;

@@ -4,6 +4,8 @@ import { onRouteChange } from '#page/route.ts';
 interface Presentation {
   /** The time at which it began, in milliseconds. */
   readonly since: number;
+  /** The time at which the pointer last moved. */
+  movedAt?: number;
   hasHighContrast: boolean;
   /** The position of the part whose closing story the last press has left. */
   leftAfterStory?: number | undefined;

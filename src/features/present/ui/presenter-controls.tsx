@@ -78,7 +78,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
       </div>
       <div ref={where} className={styles.where}>
         <UncoverButton />
-        {isFreePlay ? !isCovering && <BackToSlideButton /> : problem === '' && <PartName place={place} hasRun={hasRun} />}
+        {isFreePlay && !isCovering && <BackToSlideButton />}
         {hasRun && <ReplacedNotice className={width < NOTICE_WIDTH ? styles.noticeAtWords : undefined} />}
         <p className={styles.hint} role="status">
           {isFreePlay && !blocked ? '' : problem}
@@ -92,18 +92,6 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
         </div>
       )}
     </div>
-  );
-}
-
-function PartName({ place, hasRun }: Pick<PresenterControlsProps, 'place' | 'hasRun'>): ReactNode {
-  const { present } = useText();
-  if (place === undefined || place.position === 0) return null;
-  const { deck, position } = place;
-  return (
-    <p className={styles.footer}>
-      {present.part(position, deck.parts.length - 1)}
-      <span>{hasRun ? deck.parts[position]?.title : deck.title}</span>
-    </p>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The title and the second line of a presented scenario. */
 
 import type { ReactNode } from 'react';
+import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
 import { useScene } from '#ui/kit/run.ts';
 import { SceneCountdown, StepAnnouncer, useNarration } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
@@ -28,12 +29,12 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
     <section className={styles.words} aria-label={text.screen.narration.label} data-narrates={!isAtScene}>
       {outcome === undefined ? (
         <>
-          <p className={styles.title}>{headline.text}</p>
+          <SlideTitle as="p" text={headline.text} />
           {scene !== undefined && (
-            <p className={styles.place}>
+            <SlidePlace>
               {text.present.beat(place, of)}
               <SceneCountdown />
-            </p>
+            </SlidePlace>
           )}
           <p className={styles.sentence}>{[line?.text, time].filter(Boolean).join(' ')}</p>
         </>

@@ -1,18 +1,16 @@
 /** What is open, by its title; pressed, it gives the choice of all scenarios. */
+
 import { Icon } from '../../controls/icon.tsx';
+import { useRunTitle } from '../../files/use-run-title.ts';
 import { useScenario } from '../../files/use-scenario.ts';
-import { useSessionState, useText } from '../../session-context.tsx';
-import { isBeforeDecision, useComparison, useIsStoryLoading } from '../../state/comparison.ts';
+import { useText } from '../../session-context.tsx';
 import { openDialog } from '../../state/page-dialogs.ts';
 import styles from './top-bar.module.css';
 
 export function ScenarioButton() {
   const { top, subject } = useText().screen;
-  const { title: ownTitle, summary } = useScenario();
-  const comparison = useComparison();
-  const isStoryLoading = useIsStoryLoading();
-  const hidesTitle = useSessionState(() => comparison !== undefined && isBeforeDecision(comparison)) || isStoryLoading;
-  const title = hidesTitle ? top.hiddenRule : ownTitle;
+  const { summary } = useScenario();
+  const title = useRunTitle();
   const label = `${top.scenario}: ${title ?? ''}`;
   return (
     <button

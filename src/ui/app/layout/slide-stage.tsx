@@ -1,16 +1,16 @@
-/** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
+/** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is 20 pixels high at 1280x720. */
 
-import { type ReactNode, useLayoutEffect } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { ComparedStage, InspectedRun } from '../../compare/comparison-parts.tsx';
 import { useStackedHeight } from '../../compare/stacked-height.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { Side } from '../../panels/side.tsx';
-import { useSessionState } from '../../session-context.tsx';
+import { useSession, useSessionState } from '../../session-context.tsx';
 import { Stage } from '../../stage/stage.tsx';
 import { useComparison } from '../../state/comparison.ts';
 import { useIsFreePlay } from '../../state/free-play.ts';
 import { useLesson } from '../../state/open-lesson.ts';
-import { type SlideLayout, useShowScene, useStoryPicture } from '../../state/stage-scene.ts';
+import { type SlideLayout, useShowScene, useStageScene, useStoryPicture } from '../../state/stage-scene.ts';
 import { closeSidePanel, useSidePanel } from '../../tabs.ts';
 import styles from './slide-stage.module.css';
 import { ViewBoundary } from './view-boundary.tsx';
@@ -20,10 +20,27 @@ const MIN_SCALE = 20 / 12;
 const LAYOUT = { height: 340, min: { width: 400, height: 240 } };
 
 /** The least size at which two stages are laid out, and the height of their captions. */
-const COMPARED = { width: 1_000, height: 340, captions: 60 };
+const COMPARED = { width: 956, height: 340, captions: 60 };
 
 /** In a frame that is narrower for its height, the panel stands under the picture. */
 const UPRIGHT = 1.2;
+
+/** The labels of a ring with this many nodes and a partition shrink from 20 to 17 pixels. */
+const CROWDED = { nodes: 5, factor: 17 / 20 };
+
+/** The answer holds for the whole run, so neither a step nor the presenter's own commands change the size of the picture. */
+function useIsCrowded(): boolean {
+  const session = useSession();
+  const runId = useSessionState((state) => state.runId);
+  const hasRing = useStageScene(({ hidden }) => !hidden.includes('ring'));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the scenario is read once for each run.
+  const isDivided = useMemo(() => {
+    const types = session.scenario().acts.map(({ command }) => command.type);
+    const nodes = session.frame(0).nodes.length + types.filter((type) => type === 'add-machine').length;
+    return nodes >= CROWDED.nodes && types.includes('partition');
+  }, [session, runId]);
+  return hasRing && isDivided;
+}
 
 export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactNode {
   const comparison = useComparison();
@@ -39,7 +56,8 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
   // A lesson's scene describes its comparison itself.
   const isOwnRun = [useLesson().open === null, useIsFreePlay()].includes(true);
   const comparedHeight = Math.max(COMPARED.height, useStackedHeight() + (isOwnRun ? COMPARED.captions : 0));
-  const single = Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height);
+  const wanted = Math.max(MIN_SCALE, height / LAYOUT.height) * (useIsCrowded() && comparison === undefined ? CROWDED.factor : 1);
+  const single = Math.min(wanted, width / LAYOUT.min.width, height / LAYOUT.min.height);
   const scale = Math.max(1, comparison === undefined ? single : Math.min(width / COMPARED.width, height / comparedHeight));
   const isUpright = width < height * UPRIGHT;
   // The details of a node or a message refer to the logs, so they stand under them.

@@ -1,7 +1,10 @@
 /** A slide with a title, text and pictures of runs. It fills its box, and its type shrinks until all of the text fits. */
+
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useRoute } from '#page/route.ts';
+import { SlideTitle } from '../../controls/slide-frame.tsx';
 import { useBox } from '../../controls/use-box.ts';
+import { useSessionState } from '../../session-context.tsx';
 import { isProofId, takePictures } from '../content/pictures/pictures.ts';
 import { type DeckPlace, deckPlaceOf } from './deck.ts';
 import { PicturesAhead, RunPicture } from './pictures/run-picture.tsx';
@@ -46,9 +49,16 @@ export function TextSlide({ type, title, text, presentedFrom }: TextSlideProps):
   return (
     <div ref={box} className={styles.frame}>
       <div className={styles.slide} data-slide={type} data-pictures={Math.min(pictures.length, 2)}>
-        {title !== '' && <h2>{title}</h2>}
-        <SlideText text={words} />
-        {proofs.length > 0 && <ProofSlide key={text} proofs={proofs} presentedFrom={presentedFrom} />}
+        {proofs.length > 0 ? (
+          <ProofSlide key={text} title={title} proofs={proofs} presentedFrom={presentedFrom}>
+            <SlideText text={words} />
+          </ProofSlide>
+        ) : (
+          <>
+            {title !== '' && <SlideTitle text={title} />}
+            <SlideText text={words} />
+          </>
+        )}
         {pictures.length > 0 && (
           <div className={styles.pictures}>
             {pictures.map((picture, at) => (
@@ -69,7 +79,13 @@ export function TextSlide({ type, title, text, presentedFrom }: TextSlideProps):
   );
 }
 
-/** Looks past any runs to the next slide of text, because drawing during a run would disturb its animation. */
+/** Prepares the next slide's pictures during a run. It waits while the run plays, because drawing would disturb the animation. */
+export function NextSlidePictures({ place }: { readonly place: DeckPlace }): ReactNode {
+  const isAtRest = useSessionState(({ playing, status }) => !playing && status === 'ready');
+  return isAtRest && <PicturesAhead key={place.position} current={[]} upcoming={nextPictureNames(place)} />;
+}
+
+/** Looks past any runs to the next slide of text. */
 function nextPictureNames({ deck, position }: DeckPlace): readonly string[] {
   const next = deck.parts.slice(position + 1).find((part) => 'text' in part);
   return takePictures(next?.text ?? '').pictures.flatMap(({ name }) => (isProofId(name) ? [] : name));

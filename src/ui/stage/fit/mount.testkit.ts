@@ -1,4 +1,5 @@
 /** Mounts the real stage without the page around it, with the page's styles and fonts. For browser tests. */
+import { sideMargin } from './screens.testkit.ts';
 import '#testkit/page-features';
 import { createElement as h, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
@@ -120,7 +121,14 @@ function Host({ screen, shown }: HostProps): ReactNode {
   return h(
     'main',
     attributes,
-    h('section', { style: { ...style, gridArea: '1 / 1' }, 'data-ink': isPresented ? false : undefined }, stage),
+    h(
+      'section',
+      {
+        style: { ...style, gridArea: '1 / 1', '--slide-margin': `calc(${sideMargin(screen)}px / var(--grow))` },
+        'data-ink': isPresented ? false : undefined,
+      },
+      stage,
+    ),
   );
 }
 

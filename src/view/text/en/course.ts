@@ -81,6 +81,8 @@ export const COURSE_EN = {
   proof: {
     title: (title: string) => `Proof: ${title}`,
     select: 'Select a line to see it in the diagram.',
+    known: 'We build on these results:',
+    open: 'Proof',
     logOf: (node: string) => `${node}’s log`,
     whichLine: 'Which is the first line of the proof that fails?',
     line: (number: number) => `Line ${number}`,

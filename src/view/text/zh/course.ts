@@ -73,6 +73,8 @@ export const COURSE_ZH: Catalogue['course'] = {
   proof: {
     title: (title) => `证明：${title}`,
     select: '选择一行，即可查看对应的示意图。',
+    known: '我们以这些结论为基础：',
+    open: '证明',
     logOf: (node) => `${node} 的日志`,
     whichLine: '证明中最先不成立的是哪一行？',
     line: (number) => `第 ${number} 行`,

@@ -119,6 +119,7 @@ export const COURSE_PICTURES: Pictures = {
   },
   properties: still('paper-figure-3', 'One command for each index', figure(340)),
   fsync: { ...still('unit-disk', 'Written, but not yet safe', figure(390)), answers: 'fsync' },
+  'confirmed-read': still('confirmed-read', 'served', { ...RING, height: 280 }),
   snapshot: still('compaction', 'taken', logs(3)),
   configurations: still('removal', 'stored', withoutTallies(logs(5))),
   'joint-consensus': { ...corrected('unit-direct-switch', 'Two leaders in term 2', MEMBERS, 'brokenRules'), answers: 'joint-consensus' },
@@ -181,16 +182,19 @@ export function isProofId(name: string): name is ProofId {
 export interface PlacedPicture {
   readonly name: string;
   readonly caption: string;
+  /** Set by `"optional"` after a proof's name. A slide then states the claim, and shows the proof only on request. */
+  readonly isOptional?: boolean;
 }
 
 /** Splits a text at the lines that place a picture. A line with an unknown name stays text. */
 export function splitAtPictures(text: string): readonly (string | PlacedPicture)[] {
   const parts: (string | PlacedPicture)[] = [];
   let end = 0;
-  for (const match of text.matchAll(/^!\[(.*)\]\(picture:([a-z0-9-]+)\)[ \t]*$/gm)) {
-    const [line, caption = '', name = ''] = match;
-    if (!Object.hasOwn(RUN_PICTURES, name) && !isProofId(name)) continue;
-    parts.push(text.slice(end, match.index).trim(), { name, caption });
+  for (const match of text.matchAll(/^!\[(.*)\]\(picture:([a-z0-9-]+)( "optional")?\)[ \t]*$/gm)) {
+    const [line, caption = '', name = '', optional] = match;
+    const isPicture = Object.hasOwn(RUN_PICTURES, name) && optional === undefined;
+    if (!isPicture && !isProofId(name)) continue;
+    parts.push(text.slice(end, match.index).trim(), { name, caption, ...(optional && { isOptional: true }) });
     end = match.index + line.length;
   }
   return end === 0 ? [text] : [...parts, text.slice(end).trim()].filter((part) => part !== '');

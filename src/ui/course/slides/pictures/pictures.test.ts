@@ -97,6 +97,10 @@ const CLAIMS = {
   'saved-vote': [...DENIED_IN_TERM_1, 'nodes[2].starts == 2'],
   'forgotten-vote': TWO_LEADERS_IN_TERM_1,
   fsync: ['nodes[2].last == 2 and nodes[2].durable == 1 and inflight(2, 1) == 0'],
+  'confirmed-read': [
+    role(1, 'leader'),
+    ({ calls, event }) => calls.at(-1).result.value === '1' && event.flight.message.type === 'MsgHeartbeatResp',
+  ],
   snapshot: ['nodes[1].snapshot == 3', every([2, 3], 'nodes[N].snapshot == 0')],
   'install-snapshot': ['nodes[2].snapshot == 1 and nodes[2].last == 2'],
   'install-snapshot-discarded': ['nodes[1].last == 2 and nodes[2].last == 1 and nodes[3].last == 1 and commit == 1'],

@@ -18,14 +18,16 @@ export function useHasBeenNear(figure: Figure): boolean {
 
 /** Milliseconds by which the figures near the window begin before the others. */
 const HEAD_START = 2_000;
+/** The picture of a coming slide has no figure yet. It waits only until the presenter has stopped paging. */
+const PAGING = 400;
 
 /** True once a figure should be computed. A distant figure waits a moment, but is then ready for printing and for scrolling. */
 export function useIsDue(figure: Figure): boolean {
   const [hasWaited, setWaited] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setWaited(true), HEAD_START);
+    const timer = setTimeout(() => setWaited(true), figure.current === null ? PAGING : HEAD_START);
     return () => clearTimeout(timer);
-  }, []);
+  }, [figure]);
   return useHasBeenNear(figure) || hasWaited;
 }
 

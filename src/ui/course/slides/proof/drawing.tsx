@@ -17,15 +17,22 @@ const NOTE_HEIGHT = 26;
 
 const nodeCentre = (position: number): number => NODES.left + position * NODES.spacing;
 
-/** `line` is counted from 1. */
-export function ProofDrawing({ id, line }: { readonly id: ProofId; readonly line: number }): ReactNode {
+interface ProofDrawingProps {
+  readonly id: ProofId;
+  /** Counted from 1. */
+  readonly line: number;
+  /** False beside a question, whose changed rule may make the note untrue. */
+  readonly hasNote?: boolean;
+}
+
+export function ProofDrawing({ id, line, hasNote = true }: ProofDrawingProps): ReactNode {
   const { lines, groups } = proofText(id, useText().language);
   const { schematics } = PROOF_FIGURES[id];
   const schematic = schematics[line - 1] as Schematic;
   const note = lines[line - 1]?.note;
   const logsTop = schematic.nodes === undefined ? 2 : NODES.height;
   const rows = Math.max(...schematics.map(({ logs = {} }) => Object.keys(logs).length));
-  const height = logsTop + rows * LOGS.row + NOTE_HEIGHT;
+  const height = logsTop + rows * LOGS.row + (hasNote ? NOTE_HEIGHT : 0);
   return (
     <svg className={styles.drawing} viewBox={`0 0 ${WIDTH} ${height}`} role="img" aria-label={note} data-part="proof">
       <Nodes {...schematic} labels={groups} />
@@ -33,7 +40,7 @@ export function ProofDrawing({ id, line }: { readonly id: ProofId; readonly line
         <Logs {...schematic} />
       </g>
       <text className={styles.centred} x={WIDTH / 2} y={height - 7}>
-        {note}
+        {hasNote && note}
       </text>
     </svg>
   );

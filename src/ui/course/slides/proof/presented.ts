@@ -1,7 +1,7 @@
 /** Lets the presenter's keys step through the proof on the slide that is shown, before they leave the slide. */
 
 /** One stop forwards or backwards, or to the beginning of the next proof. */
-type Move = 1 | -1 | 'next-proof';
+export type Move = 1 | -1 | 'next-proof';
 type Stepper = (move: Move) => boolean;
 
 let stepper: Stepper | undefined;

@@ -1,6 +1,8 @@
 /** An outcome in the place of a slide's text: its headline, one sentence, and the way to its summary. */
+
 import type { ReactNode } from 'react';
 import type { OutcomeText } from '#view/step';
+import { SlideTitle } from '../../../controls/slide-frame.tsx';
 import { Sentence } from '../sentence.tsx';
 import styles from './outcome.module.css';
 import { SummaryButton } from './summary-button.tsx';
@@ -8,9 +10,9 @@ import { SummaryButton } from './summary-button.tsx';
 export function OutcomeBlock({ outcome, buttons }: { readonly outcome: OutcomeText; readonly buttons: ReactNode }): ReactNode {
   return (
     <div className={styles.block}>
-      <h2 data-violation={outcome.hasViolation}>
+      <SlideTitle text={outcome.headline.text} isViolation={outcome.hasViolation}>
         <Sentence>{outcome.headline}</Sentence>
-      </h2>
+      </SlideTitle>
       <div className={styles.buttons}>
         {buttons}
         <SummaryButton />
