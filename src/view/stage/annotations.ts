@@ -6,9 +6,9 @@
 import type { NodeId } from '#raft';
 import { along, fractions, near } from './candidates.ts';
 import type { Box, LinkPair, Point, StageLayout } from './layout.ts';
-import { bandOf, curvePoint, linkCurve, placeOf, WORDS } from './layout.ts';
-import { aroundNode, isOnLink } from './node-labels.ts';
-import { hasFixedPlaces } from './places/label-sizes.ts';
+import { bandOf, curvePoint, detailOf, linkCurve, placeOf } from './layout.ts';
+import { aroundNode, isOnLink } from './node-space.ts';
+import { hasFixedPlaces, labelSizes } from './places/label-sizes.ts';
 import { usualLabelAreas } from './places/node-places.ts';
 import { MOST_IN_BANDS } from './plan/plan-stage.ts';
 import type { Area, Space } from './space.ts';
@@ -69,7 +69,7 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   return places;
 }
 
-export function annotationAreas({ sides, voters, sectors, links, refusal, counter }: Annotations): readonly Area[] {
+function annotationAreas({ sides, voters, sectors, links, refusal, counter }: Annotations): readonly Area[] {
   return [...sides, ...voters, ...sectors, ...links.values(), refusal, counter].filter((area) => area !== undefined);
 }
 
@@ -110,12 +110,13 @@ function placeRefusal(layout: StageLayout, space: Space, { refusal }: Annotation
   return space.place(near(layout.bounds, target, 2 * NEAR, { width: refusal.width, height: PLATE_HEIGHT }));
 }
 
-/** Returns `space` with the usual places of the nodes' words also taken. */
+/** Returns `space` with room for the notes of the nodes in focus also taken. */
 function withWords(layout: StageLayout, space: Space): Space {
   const roomy = space.fork();
-  const words = layout.terse ? { width: 76, height: WORDS.line } : { width: WORDS.width.full, height: 3 * WORDS.line };
-  const worded = layout.sectors.length > 0 ? [...layout.large.keys()] : layout.places.map((_, i) => i + 1);
-  for (const node of layout.rows === undefined ? worded : []) roomy.place(aroundNode(layout, node, words, true, WORDS.gap));
+  for (const node of layout.large.keys()) {
+    const { noteWidth: width, line: height } = labelSizes(detailOf(layout, node));
+    roomy.place(aroundNode(layout, node, { width, height }, [height / 2]));
+  }
   return roomy;
 }
 

@@ -14,11 +14,11 @@ const EDGE = 2;
 /** A font's ascent and outline reach above its line. */
 const ASCENT = 3;
 
-/** Unit vectors all around, those closest to `preferred` first. `outwardOnly` omits those that point away from it. */
-export function directions(preferred: Point, outwardOnly: boolean): readonly Point[] {
+/** Unit vectors all around, those closest to `preferred` first. */
+export function directions(preferred: Point): readonly Point[] {
   const length = Math.hypot(preferred.x, preferred.y) || 1;
   const cosine = ({ x, y }: Point) => (x * preferred.x + y * preferred.y) / length;
-  return DIRECTIONS.filter((direction) => !outwardOnly || cosine(direction) > -0.35).sort((a, b) => cosine(b) - cosine(a));
+  return DIRECTIONS.toSorted((a, b) => cosine(b) - cosine(a));
 }
 
 /** Returns the area within the box that is nearest to the point. */

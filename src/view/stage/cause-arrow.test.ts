@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
 import { causeArrow } from './cause-arrow.ts';
 import { extentOf, placeOf } from './layout.ts';
-import { placeName } from './message-names.ts';
-import { nodeSpace } from './node-labels.ts';
 import { badgeArea } from './places/badge.ts';
 import { distanceTo } from './space.ts';
-import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
+import { layoutFor, range, STAGES } from './stages.testkit.ts';
 
 const pairsOf = (nodes) => nodes.flatMap((a) => nodes.filter((b) => b !== a).map((b) => [a, b]));
 
@@ -18,7 +16,7 @@ test.each(STAGES)('on a stage of %i by %i, the arrow joins its two nodes, and en
         distanceTo(badgeArea(layout, node), end),
       );
     for (const [from, to] of pairsOf(nodes)) {
-      const { line } = causeArrow(layout, { type: 'MsgVote', from, to }, ['RequestVote', 'vote?']);
+      const { line } = causeArrow(layout, { type: 'MsgVote', from, to });
       expect(Math.max(gap(from, line.from), gap(to, line.to))).toBeLessThan(2);
       const [start, end] = [from, to].map((node) => placeOf(layout, node));
       expect((line.to.x - line.from.x) * (end.x - start.x) + (line.to.y - line.from.y) * (end.y - start.y)).toBeGreaterThan(0);
@@ -26,14 +24,6 @@ test.each(STAGES)('on a stage of %i by %i, the arrow joins its two nodes, and en
   }
 });
 
-test.each(STAGES)('on a stage of %i by %i, the name of an arrow among ten nodes covers none', (width, height) => {
-  const layout = layoutFor([range(1, 10)], width, height);
-  for (const [from, to] of pairsOf(range(1, 10))) {
-    const { name } = causeArrow(layout, { type: 'MsgVote', from, to }, ['RequestVote', 'vote?']);
-    expect(collisions(layout, [placeName(nodeSpace(layout), name, [])])).toEqual([]);
-  }
-});
-
 test('a message from a node that is not on the stage has no arrow', () => {
-  expect(causeArrow(layoutFor([range(1, 3)], 600, 400), { type: 'MsgVote', from: 4, to: 1 }, [])).toBeUndefined();
+  expect(causeArrow(layoutFor([range(1, 3)], 600, 400), { type: 'MsgVote', from: 4, to: 1 })).toBeUndefined();
 });

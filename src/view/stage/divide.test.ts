@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { sampleOf } from '#testkit/sample';
 import { extentOf, placeOf, smallestGap } from './layout.ts';
-import { nodeSpace } from './node-labels.ts';
-import { placeRequests } from './requests.ts';
+import { nodeSpace } from './node-space.ts';
+import { placesOf } from './places/places-of.ts';
+import { areaOf } from './plan/plan.ts';
 import { distanceToSegment } from './space.ts';
 import { layoutFor, range, STAGES } from './stages.testkit.ts';
 import { wallPart } from './walls.ts';
@@ -43,7 +44,9 @@ test.each(COUNTS)('with %i nodes, none touches a wall or another node', (count) 
 
 test.each([10, 15, 16, 25, 50])('with %i nodes, a request stands on the side of its node, and with two sides always has room', (count) => {
   for (const { sides, layout, name } of divided(count)) {
-    const [place] = placeRequests(layout, nodeSpace(layout), [{ node: 1, sizes: [{ width: 60, height: 20 }] }]);
+    const [place] = placesOf(layout, { space: nodeSpace(layout) })
+      .clients(1, 1)
+      .map(areaOf);
     if (sides.length === 2) expect(place, name).toBeDefined();
     expect(place && wallPart(layout.walls, place, placeOf(layout, 1)), name).toBeUndefined();
   }

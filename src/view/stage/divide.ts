@@ -29,8 +29,8 @@ interface Division<Ring> extends Pick<StageLayout, 'places' | 'walls'> {
 
 /** Pixels between a wall and the nearest node. */
 const CLEARANCE = 4;
-/** Further pixels before the largest side, so that labels on the wall pass its nodes. */
-const WALL_LABELS = 5;
+/** Further pixels before the largest side, so that the wall and its labels pass its nodes and their badges. */
+const WALL_LABELS = 9;
 /** Fractions of the stage: the room for the smaller sides' labels, and the most that all vertical walls take. */
 const SHARE = { labels: 0.1, walls: 0.3 };
 /** A lower stage needs that room for its nodes. */

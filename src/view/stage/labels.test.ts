@@ -1,44 +1,25 @@
 import { expect, test } from 'vitest';
-import { EN } from '../text/index.ts';
 import type { AnnotationRequest } from './annotations.ts';
 import { placeAnnotations } from './annotations.ts';
 import type { StageLayout } from './layout.ts';
 import { linkPairs, placeOf } from './layout.ts';
-import type { NodeLines } from './node-labels.ts';
-import { nodeSpace, placeNodeWords } from './node-labels.ts';
-import { hasFixedPlaces } from './places/label-sizes.ts';
+import { nodeSpace } from './node-space.ts';
 import type { Area } from './space.ts';
 import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
-import { tallyRows } from './tally.ts';
 import { wallPart } from './walls.ts';
 
-const VOTES = { of: 'votes', index: 0, halves: [{ voters: range(1, 5), have: [1, 2], needed: 3 }] } as const;
-const FOLLOWER: NodeLines = { title: 'follower', facts: ['commit 12/14', 'voted 3'], isNews: false, isImportant: false, cells: 6 };
-const CANDIDATE: NodeLines = {
-  title: 'candidate',
-  facts: ['votes'],
-  tallies: ['long', 'short', 'dots'].map((length) => tallyRows(VOTES, length, EN)),
-  isNews: false,
-  isImportant: true,
-  cells: 0,
-};
 const NOTHING: AnnotationRequest = { sides: [], voters: [], sectors: [], links: [] };
 
 function partitioned(layout: StageLayout, sides: readonly (readonly number[])[]): AnnotationRequest {
   return { ...NOTHING, sides: sides.map((nodes) => ({ nodes, widths: [210, 80] })), sectors: layout.sectors.map(() => [200, 34]) };
 }
 
-/** Places everything as the page does, with node 1 as a candidate. */
 function placeAll(layout: StageLayout, request: AnnotationRequest) {
   const space = nodeSpace(layout);
   const places = placeAnnotations(layout, space, request);
-  const lines = layout.places.map((_, i) => (i === 0 ? CANDIDATE : layout.sectors.length > 0 ? undefined : FOLLOWER));
-  const words = placeNodeWords(layout, space, hasFixedPlaces(layout) ? [] : lines).map(
-    (place, i) => place && { ...place, x: place.x + placeOf(layout, i + 1).x, y: place.y + placeOf(layout, i + 1).y },
-  );
   const { sides, voters, sectors, links } = places;
-  const all = [...sides, ...voters, ...sectors, ...links.values(), ...words];
-  return { places, words, areas: all.filter((area): area is Area => area !== undefined) };
+  const all = [...sides, ...voters, ...sectors, ...links.values()];
+  return { places, areas: all.filter((area): area is Area => area !== undefined) };
 }
 
 test.each(STAGES)('on a stage of %i by %i no label touches a node, another label or the edge', (width, height) => {

@@ -1,4 +1,4 @@
-/** Places the names that stand beside tokens and beside the arrow of a step's cause. */
+/** Places the names that stand beside tokens. */
 
 import type { Term } from '#raft';
 import { textWidth } from '../drawing/text-width.ts';
@@ -12,24 +12,21 @@ export interface MessageName {
   readonly fontSize: number;
   /** It names heartbeats or their replies. */
   readonly isRoutine?: boolean;
-  /** The term that gives it its colour. Undefined for the cause, which stands on an amber plate. */
-  readonly term: Term | undefined;
+  /** The term that gives it its colour. */
+  readonly term: Term;
 }
 
 export interface WantedName extends MessageName {
   /** The candidates for a label of a size, in groups. A shorter wording in an earlier group beats a longer one in a later group. */
   readonly places: readonly ((size: Size) => Iterable<Area>)[];
-  /** Other words for other places, which are tried last. */
-  readonly fallback?: Pick<WantedName, 'wordings' | 'places'>;
 }
 
 export interface PlacedName extends Area, Omit<MessageName, 'wordings'> {
   readonly text: string;
 }
 
-function sizeOf(text: string, { fontSize, term }: MessageName): Size {
-  const hasPlate = term === undefined;
-  return { width: textWidth(text, fontSize) + (hasPlate ? 12 : 2), height: fontSize + (hasPlate ? 8 : 3) };
+function sizeOf(text: string, { fontSize }: MessageName): Size {
+  return { width: textWidth(text, fontSize) + 2, height: fontSize + 3 };
 }
 
 /** Takes the first free place that no `token` covers on its way along one of the `lanes`. */
@@ -54,7 +51,7 @@ export function placeName(space: Space, name: WantedName, lines: readonly Segmen
       return { ...area, key, text, fontSize, term };
     }
   }
-  return name.fallback && placeName(space, { key, fontSize, term, ...name.fallback }, lines);
+  return undefined;
 }
 
 function firstFree(space: Space, candidates: Iterable<Area>, lines: readonly Segment[]): Area | undefined {

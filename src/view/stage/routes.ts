@@ -50,7 +50,7 @@ export function laneOf(layout: StageLayout, sender: NodeId, receiver: NodeId): S
 /** Returns the places around a token, those on the outer side of its lane first. */
 function aroundToken({ from, to }: Segment, token: Area, size: Size): readonly Area[] {
   const [across, down] = [(token.width + size.width) / 2 + NAME_GAP, (token.height + size.height) / 2 + NAME_GAP];
-  return directions({ x: from.y - to.y, y: to.x - from.x }, false).map(({ x, y }) => {
+  return directions({ x: from.y - to.y, y: to.x - from.x }).map(({ x, y }) => {
     const longer = Math.max(Math.abs(x), Math.abs(y));
     return { ...size, x: token.x + (x / longer) * across, y: token.y + (y / longer) * down };
   });

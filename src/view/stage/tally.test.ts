@@ -1,11 +1,5 @@
 import { expect, test } from 'vitest';
-import { EN } from '../text/index.ts';
-import { halfRow, tallyRows } from './tally.ts';
-
-test('a brief tally states its count, so that the last dot is not read as one', () => {
-  const votes = { of: 'votes', index: 0, halves: [{ voters: [1, 2, 3], have: [3], needed: 2 }] };
-  expect(tallyRows(votes, 'brief', EN).map(({ text }) => text)).toEqual(['1 vote · majority: 2']);
-});
+import { halfRow } from './tally.ts';
 
 test('the slots fill from the left, inside an outline that holds a majority', () => {
   const half = { voters: [1, 2, 3, 4, 5], have: [3, 5], needed: 3 };

@@ -38,9 +38,6 @@ export interface TallyRow {
 /** The rows on one line. A joint configuration can have two. */
 export type TallyLine = readonly TallyRow[];
 
-/** `wide` and `brief` have one line for each configuration. The others stack their words; `dots` has no words, and `words` has no dots. */
-export type TallyLength = 'wide' | 'brief' | 'long' | 'short' | 'dots' | 'words';
-
 /** Returns the width of a row without its words. */
 export function meterWidth({ dots, bar }: Pick<TallyRow, 'dots' | 'bar'>): number {
   if (bar !== undefined) return TALLY.bar;
@@ -64,11 +61,11 @@ export function namedHalves({ halves }: Majority, { marks }: Catalogue): readonl
 }
 
 /** A broken rule can make a node settle for less than a majority. */
-export function neededText({ voters, needed }: Half, { marks }: Catalogue, isShort: boolean = false): string {
+export function neededText({ voters, needed }: Half, { marks }: Catalogue): string {
   const majority = (voters.length >> 1) + 1;
   if (needed > majority) return marks.needsAll(needed);
   if (needed < majority) return marks.needs(needed);
-  return isShort ? marks.shortMajority(needed) : marks.majority(needed);
+  return marks.majority(needed);
 }
 
 function isSavingVote({ of, pending }: Majority, { have }: Half): boolean {
@@ -126,42 +123,8 @@ export function tallyNotes(majority: Majority, text: Catalogue): readonly TallyL
   const { of, index, term } = majority;
   const halves = namedHalves(majority, text);
   const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
-  const counts = halves.map(({ have, needed, name }) => `${name} ${text.marks.outOf(have.length, needed)}`.trim());
+  const count = halves.map(({ have, needed, name }) => `${name} ${text.marks.outOf(have.length, needed)}`.trim()).join(' · ');
   const meters = namedMeters(majority, text);
   const titles = [...(term === undefined ? [] : [`${subject} ${text.marks.inTerm(term)}`]), subject];
-  return [...titles.map((title) => [tallyRow(title), ...meters]), meters, [tallyRow(counts.join(' · '))]];
-}
-
-/** Returns the lines without which the dots would mislead. No length omits them. */
-function captionOf({ of, term }: Majority, { marks }: Catalogue): readonly string[] {
-  if (of === 'contacts') return marks.heardFrom;
-  return term === undefined ? [] : [marks.inTerm(term)];
-}
-
-export function tallyRows(majority: Majority, length: TallyLength, text: Catalogue): readonly TallyRow[] {
-  const caption = captionOf(majority, text).map((line) => tallyRow(line));
-  return [...caption, ...countRows(majority, majority.of === 'contacts' ? 'dots' : length, text)];
-}
-
-function countRows(majority: Majority, length: TallyLength, text: Catalogue): readonly TallyRow[] {
-  const { of, index } = majority;
-  const subject = of === 'copies' ? text.marks.entry(index) : text.marks.subjects[of];
-  return namedHalves(majority, text).flatMap((half) => {
-    const { have, name } = half;
-    const meter = halfRow(majority, half, '');
-    if (length === 'words') {
-      const share = text.marks.outOf(have.length, half.needed);
-      return name === '' ? [tallyRow(subject), tallyRow(share)] : tallyRow(`${name} ${share}`);
-    }
-    if (length === 'wide') return tallyRow(countText(majority, half, text), meter);
-    const count = isSavingVote(majority, half) ? text.marks.savingVote : text.marks.counted[of](have.length, index);
-    // Before a bare "votes", the number in the last slot would read as their count.
-    const title = name || (of === 'votes' || of === 'pre-votes' ? count : subject);
-    if (length === 'brief' || (length === 'long' && name !== '')) return tallyRow(`${title} · ${neededText(half, text, true)}`, meter);
-    return [
-      tallyRow(name, meter),
-      ...(length === 'long' ? [tallyRow(count)] : []),
-      ...(length === 'dots' ? [] : [tallyRow(neededText(half, text, length !== 'long'))]),
-    ];
-  });
+  return [...titles.map((title) => [tallyRow(title), ...meters]), meters, [tallyRow(`${subject} ${count}`)], [tallyRow(count)]];
 }

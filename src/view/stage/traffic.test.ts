@@ -7,7 +7,7 @@ import { EN } from '../text/index.ts';
 import type { StageLayout } from './layout.ts';
 import { messageContent } from './message-content.ts';
 import { lookSize } from './message-spots.ts';
-import { nodeSpace } from './node-labels.ts';
+import { nodeSpace } from './node-space.ts';
 import { isRingLegible } from './plan/ring-plan.ts';
 import { collisions, intersect, layoutFor, range, STAGES } from './stages.testkit.ts';
 import type { MessagePose, Pace } from './traffic.ts';

@@ -6,12 +6,11 @@
 
 import { groups, max, sum } from 'd3';
 import { placeCounter } from './annotations.ts';
-import type { DrawnCause } from './cause-arrow.ts';
 import type { Point } from './layout.ts';
 import { isBesideLanes, type PlacedName, placeName, placeNameBesideLanes, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
 import { coveredAreas, isLabelled, isWaitingTraveller, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
-import type { Area, Size, Space } from './space.ts';
+import type { Area, Segment, Size, Space } from './space.ts';
 import { overlaps } from './space.ts';
 
 /** `holding`: playback is on, but waits for a reader or a node. A hold at a decisive event counts as `paused`. */
@@ -126,8 +125,8 @@ export class Traffic {
     }
   }
 
-  /** While time stands still, places the name of the cause, and then one name for each broadcast, around the messages of the last update. */
-  names(space: Space, cause: DrawnCause | undefined, counter?: Area): readonly PlacedName[] {
+  /** While time stands still, places one name for each broadcast, around the messages of the last update and the arrow of the cause. */
+  names(space: Space, cause: Segment | undefined, counter?: Area): readonly PlacedName[] {
     this.#laneNames.clear();
     const tracks = [...this.#tracks.values()].filter(({ isCrowded }) => !isCrowded);
     const free = space.fork();
@@ -137,12 +136,11 @@ export class Traffic {
     named.sort((a, b) => b.traveller.priority - a.traveller.priority);
     const wanted = groups(named, ({ traveller }) => traveller.name?.key).flatMap(([, broadcast]) => wantedName(broadcast, tracks) ?? []);
     const lanes = named.map(({ traveller }) => traveller.line);
-    const ofCause = cause?.name && placeName(free, cause.name, lanes);
-    if (cause?.line !== undefined) free.takeLine(cause.line);
+    if (cause !== undefined) free.takeLine(cause);
     const ofNews = wanted.filter(({ isRoutine }) => !isRoutine).map((name) => placeName(free, name, lanes));
     // Heartbeats are not named while something more important has no room for its name.
     const routine = ofNews.includes(undefined) ? [] : wanted.filter(({ isRoutine }) => isRoutine);
-    const placed = [ofCause, ...ofNews, ...routine.map((name) => placeName(free, name, lanes))];
+    const placed = [...ofNews, ...routine.map((name) => placeName(free, name, lanes))];
     this.#namesAtRest = placed.filter((name) => name !== undefined);
     return this.#namesAtRest;
   }

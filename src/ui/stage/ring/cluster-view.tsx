@@ -4,14 +4,13 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { isMoving } from '#session';
 import type { Box, StageLayout } from '#view/stage';
-import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, labelSizes, MOST_IN_BANDS, widthOf } from '#view/stage';
+import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, MOST_IN_BANDS, widthOf } from '#view/stage';
 import { magnified } from '../../controls/magnified.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
 import { useShownFrame } from '../../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import { type SelectMessage, useSelectMessage } from './flight/choose-message.ts';
-import { RequestMark } from './flight/client-layer.tsx';
 import { ClientMark } from './flight/client-mark.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
@@ -31,7 +30,7 @@ import { LinkLayer } from './network/link-layer.tsx';
 import { Pipelines } from './network/pipelines.tsx';
 import { RefusalLabel, SideBadges } from './network/plates.tsx';
 import { Walls } from './network/walls.tsx';
-import type { NodeModel } from './node/node-lines.ts';
+import type { NodeModel } from './node/node-model.ts';
 import { NodePicker } from './node/node-picker.tsx';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
 import { useOverlay } from './overlay/use-overlay.ts';
@@ -97,7 +96,7 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
   const selectMessage = useSelectMessage();
   const playing = useSessionState(isMoving);
   const drawing = useDrawing(layout, frame, () => session.select(null));
-  const models = useNodeModels(frame);
+  const models = useNodeModels(frame, layout);
   const annotated = useAnnotations(frame, layout);
   const labels = useFrameLabels(frame, layout, models, annotated);
   const hasCanvas = layout.sectors.length > 0 || frame.flights.length > CANVAS_ABOVE;
@@ -166,7 +165,7 @@ function Layers({ layout, models, annotated, labels, inside, withMessages, onSel
   const [frame] = useShownFrame();
   const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
   const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
-  const { places, voterSets, sides } = annotated;
+  const { places, voterSets, sides, arrow } = annotated;
   const isCrowd = layout.sectors.length > 0;
   const node = useSessionState(({ selection }) => (selection?.type === 'node' ? selection.node : 0));
   return (
@@ -188,7 +187,7 @@ function Layers({ layout, models, annotated, labels, inside, withMessages, onSel
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
       {withMessages && <Pipelines frame={frame} layout={layout} />}
       <VoteLines votes={labels.votes} layout={layout} />
-      <Flights {...{ frame, withMessages, layout }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
+      <Flights {...{ frame, withMessages, layout, arrow }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
         {isCrowd && <ManyLabels layout={layout} annotated={annotated} />}
         {sides.length > 0 && <SideBadges annotated={annotated} />}
@@ -196,11 +195,7 @@ function Layers({ layout, models, annotated, labels, inside, withMessages, onSel
         {voterSets.length > 0 && <JointLabels annotated={annotated} />}
         {labels.clients.map((each, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
-          <ClientMark key={position} {...each} sizes={labelSizes(layout.detail)} />
-        ))}
-        {labels.requests.map((each, position) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
-          <RequestMark key={position} {...each} />
+          <ClientMark key={position} {...each} />
         ))}
       </Flights>
     </>

@@ -8,6 +8,7 @@ import { type Mark, type MarkOf, marksOf, playbackTallies, type Step, withHeldTa
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
 import { useIsTimeRunning, useMajorityMarks, useMarkFilter } from '../../state/step.ts';
+import { useReportTallies } from '../../state/tally-line.ts';
 import { termStyle } from '../ring/node/term-style.ts';
 import styles from './tally.module.css';
 import { TallyRows } from './tally.tsx';
@@ -75,6 +76,7 @@ interface LargeTalliesProps {
 
 export function LargeTallies({ lines, frame, width, height, left, scale }: LargeTalliesProps): ReactNode {
   const text = useText();
+  useReportTallies(lines.map(({ mark }) => mark));
   if (lines.length === 0) return null;
   const description = [...new Set(lines.map(({ mark }) => mark.describe(text)))].join('; ');
   return (

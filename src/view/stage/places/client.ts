@@ -1,7 +1,9 @@
 /** Fills the place beside a node with its client: a figure, and under it the request and the result. */
+
+import type { NodeId } from '#raft';
 import { fitText, textWidth } from '../../drawing/text-width.ts';
-import type { Point } from '../layout.ts';
-import type { Area } from '../space.ts';
+import { type Point, placeOf, radiusOf, type StageLayout } from '../layout.ts';
+import { type Area, nearestPoint, type Segment } from '../space.ts';
 import type { LabelSizes } from './label-sizes.ts';
 import { leftIn, type Slot } from './slot.ts';
 import { wrapText } from './wrap-text.ts';
@@ -77,4 +79,12 @@ export function placeClient(slot: Slot, words: RequestWords, sizes: LabelSizes):
     count: hasFigure ? count : undefined,
     lines,
   };
+}
+
+/** Returns the line from a client to the rim of its node. */
+export function tetherOf(layout: StageLayout, node: NodeId, client: Area): Segment {
+  const centre = placeOf(layout, node);
+  const from = nearestPoint(layout.rows === undefined ? client : { ...client, height: 0 }, centre);
+  const scale = radiusOf(layout, node) / Math.hypot(from.x - centre.x, from.y - centre.y);
+  return { from, to: { x: centre.x + (from.x - centre.x) * scale, y: centre.y + (from.y - centre.y) * scale } };
 }

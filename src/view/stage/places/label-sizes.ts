@@ -2,7 +2,7 @@
 import type { StageLayout } from '../layout.ts';
 import type { Detail } from '../node-size.ts';
 
-/** Up to this many nodes, each label on a ring has a fixed place. The labels of larger clusters search for room. */
+/** Up to this many nodes, each label on a ring has a fixed place. A larger ring has such places only if it is roomy. */
 export const MOST_WITH_PLACES = 9;
 
 export interface LabelSizes {
@@ -50,8 +50,8 @@ export function labelSizes(detail: Detail): LabelSizes {
   return LABEL_SIZES[detail];
 }
 
-export function hasFixedPlaces({ rows, places }: Pick<StageLayout, 'rows' | 'places'>): boolean {
-  return rows === undefined && places.length <= MOST_WITH_PLACES;
+export function hasFixedPlaces({ rows, places, isRoomy = false }: StageLayout): boolean {
+  return rows === undefined && (isRoomy || places.length <= MOST_WITH_PLACES);
 }
 
 /** The distance that a label keeps from the edge of its band. */

@@ -1,5 +1,5 @@
 /**
- * The fixed places of each node's note and client, on a ring of up to nine nodes. They depend on the layout alone, so a label cannot jump
+ * The fixed places of each node's note and client on a ring. They depend on the layout alone, so a label cannot jump
  * from one step to the next. No two places overlap, and none lies on a node, a badge or a link.
  */
 import { type Box, placeOf, type StageLayout } from '../layout.ts';

@@ -51,6 +51,15 @@ function formsOf(item: NoteItem, sizes: LabelSizes): readonly SizedForm[] {
   return item.wordings.map((rows) => ({ type: 'tally', mark: item.mark, rows, scale, width: scale * lineWidth(rows) }));
 }
 
+/** Returns the width of each of an item's wordings. */
+export function widthsOf(item: NoteItem, sizes: LabelSizes): readonly number[] {
+  return formsOf(item, sizes).map(({ width }) => width);
+}
+
+export function leastWidth(item: NoteItem, sizes: LabelSizes): number {
+  return Math.min(...widthsOf(item, sizes));
+}
+
 function placeIn(slot: Slot, form: SizedForm): PlacedNoteItem {
   const { width } = form;
   return { ...form, x: leftIn(slot, width) + width / 2, y: (slot.top + slot.bottom) / 2, height: slot.bottom - slot.top };
@@ -100,7 +109,7 @@ function restOf(line: Slot, items: readonly Area[]): readonly Slot[] {
   ];
 }
 
-function isImportant(item: NoteItem): boolean {
+export function isImportant(item: NoteItem): boolean {
   return item.type === 'tally' || (item.type === 'words' && item.tone !== 'fact');
 }
 
@@ -114,7 +123,7 @@ function pushedAside(item: PlacedNoteItem, line: Slot): PlacedNoteItem {
 export function placeNote(lines: readonly Slot[], items: readonly NoteItem[], sizes: LabelSizes): readonly PlacedNoteItem[] {
   let placed: readonly PlacedNoteItem[] = [];
   const itemsOn = ({ top, bottom }: Slot): readonly PlacedNoteItem[] =>
-    placed.filter(({ y, height }) => y - height / 2 < bottom && y + height / 2 > top);
+    placed.filter(({ y, height }) => y - height / 2 < bottom - 1 && y + height / 2 > top + 1);
   for (const item of items) {
     const forms = formsOf(item, sizes);
     const empty = lines.filter((line) => itemsOn(line).length === 0);

@@ -27,3 +27,14 @@ export function narrowed(slot: Slot, obstacles: readonly Area[]): Slot {
   }
   return { ...slot, left, right };
 }
+
+/** Returns the slot that fills an area. Its label stands as near to `x` as it can. */
+export function slotAt(area: Area, x: number): Slot {
+  return { ...boxOf(area), x };
+}
+
+/** Divides a slot into lines of equal height, from top to bottom. */
+export function linesIn(slot: Slot, count: number): readonly Slot[] {
+  const height = (slot.bottom - slot.top) / count;
+  return Array.from({ length: count }, (_, line) => ({ ...slot, top: slot.top + line * height, bottom: slot.top + (line + 1) * height }));
+}

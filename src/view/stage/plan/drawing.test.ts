@@ -8,13 +8,11 @@ import { EN } from '../../text/index.ts';
 import { placeOf } from '../layout.ts';
 import { messageContent } from '../message-content.ts';
 import { lookSize } from '../message-spots.ts';
-import { nodeSpace } from '../node-labels.ts';
+import { nodeSpace } from '../node-space.ts';
 import { placeClient } from '../places/client.ts';
-import { hasFixedPlaces, labelSizes } from '../places/label-sizes.ts';
-import { nodePlaces } from '../places/node-places.ts';
+import { labelSizes } from '../places/label-sizes.ts';
 import { placeNote } from '../places/note.ts';
-import { requestSize, requestWordings } from '../request-wordings.ts';
-import { placeRequests } from '../requests.ts';
+import { placesOf } from '../places/places-of.ts';
 import { ringLayout } from '../ring.ts';
 import { collisions, range } from '../stages.testkit.ts';
 import { Traffic } from '../traffic.ts';
@@ -23,13 +21,6 @@ import { wallLabels } from '../wall-labels.ts';
 import { contentAt, SIZES } from './plan.testkit.ts';
 import { planStage } from './plan-stage.ts';
 
-const REQUESTS = [
-  [
-    ['put x=2:', 'waits for a majority'],
-    ['put x=2:', 'waiting'],
-  ],
-  [['put x=12', '→ unknown']],
-];
 const NOTE = { type: 'words', tone: 'fact', wordings: ['voted for 3'] };
 
 /** Returns some frames of a run with a random partition, two writes, and in every other run messages that wait. */
@@ -47,18 +38,19 @@ function framesOf(count, random) {
   return { asked, frames: frames.filter((_, position) => position % 6 === 1) };
 }
 
-function labelsInRows(layout, space, asked) {
-  const labels = asked.map((node, i) => ({ node, sizes: requestWordings(layout, REQUESTS[i], REQUESTS[i].at(-1)).map(requestSize) }));
-  return { requests: placeRequests(layout, space, labels), words: [] };
-}
-
-function fixedLabels(layout, space, asked) {
+function nodeLabels(layout, space, asked, hasWaiting) {
   const sizes = labelSizes(layout.detail);
-  const places = nodePlaces(layout);
-  const words = places.flatMap(({ note }, i) => placeNote(note, [NOTE], sizes).map((item) => ({ ...item, node: i + 1 })));
+  const places = placesOf(layout, { space, hasWaiting });
   const request = { requests: ['put x=12'], results: ['waits for a majority', 'waiting'], further: 0 };
-  const requests = [...new Set(asked)].map((node) => placeClient(places[node - 1].client, request, sizes));
-  for (const area of [...words, ...requests]) space.take(area);
+  const requests = [...new Set(asked)].map((node) => {
+    const client = placeClient(places.clients(node, 1)[0], request, sizes);
+    space.take(client);
+    return client;
+  });
+  const words = range(1, layout.places.length).flatMap((node) =>
+    places.note(node, [NOTE]).flatMap(({ lines, items }) => placeNote(lines, items, sizes).map((item) => ({ ...item, node }))),
+  );
+  for (const area of words) space.take(area);
   return { requests, words };
 }
 
@@ -66,7 +58,7 @@ function draw(size, frame, asked) {
   const plan = planStage(contentAt(size, sidesOf(frame.nodes.length, frame.links)));
   const layout = plan.layout ?? ringLayout(frame.nodes.length, plan.nodes.right, plan.nodes.bottom);
   const space = nodeSpace(layout);
-  const { requests, words } = hasFixedPlaces(layout) ? fixedLabels(layout, space, asked) : labelsInRows(layout, space, asked);
+  const { requests, words } = nodeLabels(layout, space, asked, frame.flights.some(isWaiting));
   const latest = frame.flights.at(-1)?.sentIn;
   const staged = frame.flights.map((flight) => ({
     flight,
@@ -108,7 +100,6 @@ function faultsOf({ plan, layout, requests, words, trips, messages, counted, cou
   const marks = placed.map(({ trip, pose }) => ({ ...pose, ...lookSize(trip, pose.look) }));
   const faults = [...collisions(layout, [...own, ...marks, ...(counter ? [counter] : [])])];
   const check = (holds, fault) => holds || faults.push(fault);
-  check(!requests.includes(undefined), 'a request has no label');
   check(placed.length + counted === messages.length, 'a message is neither drawn nor counted');
   for (const node of sides.flat()) {
     check(isInBand(node, { ...placeOf(layout, node), height: 2 * layout.radius }), `node ${node} is outside its band`);
@@ -116,8 +107,7 @@ function faultsOf({ plan, layout, requests, words, trips, messages, counted, cou
     check(sides.length === 1 || isInBand(node, { y: plan.rows.tops[node - 1] + row / 2, height: row }), `row ${node} is outside its band`);
   }
   for (const label of own) check(isInBand(label.node, label), `a label of node ${label.node} is outside its band`);
-  for (const { arrow } of requests.filter((place) => place?.arrow))
-    check(Math.hypot(arrow.to.x - arrow.from.x, arrow.to.y - arrow.from.y) < 130, 'a request is far away');
+  for (const label of own) check(Math.abs(label.y - placeOf(layout, label.node).y) < 100, 'a label is far away');
   for (const { flight, pose } of placed)
     check(!isWaiting(flight) || (pose.look === 'sign') === !layout.rows, 'a waiting message has the wrong look');
   check(counted === 0 || counter !== undefined, 'the count has no place');

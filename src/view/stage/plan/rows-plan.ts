@@ -17,7 +17,8 @@ const LEAST_LOGS = 120;
 const WIDEST_HEADS = 420;
 /** The widths left and right of a head: the usual minimum, and enough for a client's whole label and for any role. */
 const LANE = { least: 104, roomy: 140 };
-const WORDS = { least: 68, roomy: 100 };
+/** `withTerm`: the least width beside a head that is too small for its term, which then stands in the badge. */
+const WORDS = { least: 68, withTerm: 71, roomy: 100 };
 /** The lowest row whose head shows its term, and whose cells have two lines. */
 const ROOMY_ROW = 47;
 /** The width that a roomy stage adds to the minimum of the lane and the words. */
@@ -129,7 +130,7 @@ function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box:
   const known = hasLogs && knownLogs ? widthsBeside(knownLogs.logsWidth, width, detail, usualLane) : undefined;
   const lane = known?.lane ?? usualLane;
   const wordsStart = left + lane + 2 * extent + PADDING + (knownLogs ? VIOLATION_RING : 0);
-  const roomyWords = known?.words ?? clamp(0.17 * shared, WORDS.least, 150);
+  const roomyWords = known?.words ?? clamp(0.17 * shared, detail === 'head' || detail === 'tiny' ? WORDS.withTerm : WORDS.least, 150);
   const leastLogs = hasPanel ? LEAST_LOGS : knownLogs?.entriesWidth;
   // The shapes show the roles too, so the words give way to the logs.
   const isCrowded = (shared < 340 && known === undefined) || (leastLogs !== undefined && box.right - wordsStart - roomyWords < leastLogs);

@@ -24,25 +24,12 @@ export function CauseMark({ arrow: { shaft, head, thickness }, nodes, onSelect }
   );
 }
 
-interface MessageNamesProps {
-  readonly store: StoreApi<readonly PlacedName[]>;
-  /** Undefined unless a message has caused the step. */
-  readonly onSelectCause: (() => void) | undefined;
-}
-
 /** The animation loop places the names. They have a store of their own, so that the messages do not render again for them. */
-export function MessageNames({ store, onSelectCause }: MessageNamesProps): ReactNode {
+export function MessageNames({ store }: { readonly store: StoreApi<readonly PlacedName[]> }): ReactNode {
   return (
     <g className={styles.names} data-part="message-names">
-      {useStore(store).map(({ key, text, x, y, width, height, fontSize, term }) => (
-        // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard reaches the message through Events.
-        <g
-          key={key}
-          onClick={term === undefined ? onSelectCause : undefined}
-          data-names={term === undefined ? 'cause' : 'sent'}
-          style={term === undefined ? undefined : termStyle(term)}
-        >
-          {term === undefined && <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={4} />}
+      {useStore(store).map(({ key, text, x, y, fontSize, term }) => (
+        <g key={key} data-names="sent" style={termStyle(term)}>
           <text x={x} y={y} dy="0.36em" fontSize={fontSize}>
             {text}
           </text>

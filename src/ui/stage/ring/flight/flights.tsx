@@ -3,20 +3,8 @@
 import { type ReactNode, useMemo } from 'react';
 import { isMoving } from '#session';
 import type { Flight, Frame } from '#sim';
-import type { Area, Space, StageLayout } from '#view/stage';
-import {
-  CANVAS_ABOVE,
-  causeArrow,
-  departedFlights,
-  flightQueues,
-  flightTrip,
-  hasFixedPlaces,
-  isWaiting,
-  pipelineOf,
-  queuePlace,
-  triggerLabel,
-  wallLabels,
-} from '#view/stage';
+import type { Area, CauseArrow, Space, StageLayout } from '#view/stage';
+import { CANVAS_ABOVE, departedFlights, flightQueues, flightTrip, isWaiting, pipelineOf, queuePlace, wallLabels } from '#view/stage';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { arrival } from '../../../state/arrival.ts';
 import { useHighlight } from '../../../state/highlight.ts';
@@ -36,6 +24,7 @@ interface FlightsProps {
   /** False if the messages are drawn on a canvas. */
   readonly withMessages: boolean;
   readonly layout: StageLayout;
+  readonly arrow: CauseArrow | undefined;
   /** Everything that messages must keep clear of. */
   readonly space: Space;
   /** The place that is reserved for the count of the messages without room, while messages can wait. */
@@ -47,7 +36,7 @@ interface FlightsProps {
 
 const showsAll = (): boolean => true;
 
-export function Flights({ frame, withMessages, layout, space, counter, onSelect, children }: FlightsProps): ReactNode {
+export function Flights({ frame, withMessages, layout, arrow, space, counter, onSelect, children }: FlightsProps): ReactNode {
   const session = useSession();
   const text = useText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
@@ -74,14 +63,12 @@ export function Flights({ frame, withMessages, layout, space, counter, onSelect,
     const trip = flightTrip(layout, flight, { ...options, hidesVerdict, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
     return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight };
   });
-  const { cause, trigger } = useStepCause();
+  const { cause } = useStepCause();
   const selectCause = useSelectCause();
-  const arrow = cause && causeArrow(layout, cause.message, contentOf(cause).names);
   const causeMark = cause && arrow && (
     <CauseMark arrow={arrow} nodes={`${cause.message.from}-${cause.message.to}`} onSelect={selectCause} />
   );
-  const label = trigger === undefined || hasFixedPlaces(layout) ? undefined : triggerLabel(layout, trigger.node, trigger.wordings(text));
-  const { register, overflow, names } = useTraffic(space, trips, counter, arrow ?? label);
+  const { register, overflow, names } = useTraffic(space, trips, counter, arrow?.line);
   const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
   const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
   return (
@@ -95,7 +82,7 @@ export function Flights({ frame, withMessages, layout, space, counter, onSelect,
       {children}
       {/* In rows, the receiver's halo would cover the arrowhead. */}
       {layout.rows !== undefined && causeMark}
-      <MessageNames store={names} onSelectCause={cause && selectCause} />
+      <MessageNames store={names} />
       <g>
         {trips.map(({ key, flight, line, cards, arrowhead, token, isFaint, isSelected, hasArrived, drawnBy }) => (
           <FlightMark

@@ -17,9 +17,7 @@ export function paintNames(overlay: Overlay, sprites: Sprites, names: readonly P
   }
 }
 
-function spriteOf({ text, width, height, fontSize, term }: PlacedName, sprites: Sprites): Sprite {
-  const words = { text, font: `600 ${fontSize}px ${sprites.variable('font-text')}`, x: 0, y: 0.36 * fontSize };
-  if (term !== undefined) return [{ ...words, fill: sprites.variable(termColour(term)) }];
-  const plate = { d: rectPath(-width / 2, -height / 2, width, height, 4), fill: sprites.variable('subject') };
-  return [plate, { ...words, fill: sprites.variable('subject-ink') }];
+function spriteOf({ text, fontSize, term }: PlacedName, sprites: Sprites): Sprite {
+  const font = `600 ${fontSize}px ${sprites.variable('font-text')}`;
+  return [{ text, font, x: 0, y: 0.36 * fontSize, fill: sprites.variable(termColour(term)) }];
 }

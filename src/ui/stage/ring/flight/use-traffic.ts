@@ -3,8 +3,8 @@
 import { useCallback, useRef, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { Flight } from '#sim';
-import type { Area, MessageLook, Overflow, Point, Space, Trip } from '#view/stage';
-import { type DrawnCause, lookSize, type PlacedName, spaceBesideCause, stepPose, Traffic, travellerOf } from '#view/stage';
+import type { Area, MessageLook, Overflow, Point, Segment, Space, Trip } from '#view/stage';
+import { lookSize, type PlacedName, stepPose, Traffic, travellerOf } from '#view/stage';
 import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
@@ -57,12 +57,7 @@ interface TrafficView {
 }
 
 /** `space` holds everything that messages must keep clear of. */
-export function useTraffic(
-  space: Space,
-  trips: readonly DrawnTrip[],
-  counter: Area | undefined,
-  cause: DrawnCause | undefined,
-): TrafficView {
+export function useTraffic(space: Space, trips: readonly DrawnTrip[], counter: Area | undefined, cause: Segment | undefined): TrafficView {
   const [traffic] = useState(() => new Traffic());
   const [names] = useState(() => createStore<readonly PlacedName[]>(() => []));
   const placedNames = useRef<readonly PlacedName[]>([]);
@@ -82,10 +77,8 @@ export function useTraffic(
         if (trip.drawnBy !== undefined || (trip.hasArrived && (isPaused || still))) return false;
         return isPaused || trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat));
       });
-      const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause?.line));
-      // The user chooses among waiting messages, so they come before the label of the cause.
-      const reservesLabel = isPaused && travellers.every(({ waitingOrder }) => waitingOrder === undefined);
-      const next = traffic.update(reservesLabel ? spaceBesideCause(space, cause) : space, travellers, pace, counter);
+      const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part, cause));
+      const next = traffic.update(space, travellers, pace, counter);
       if (JSON.stringify(next) !== JSON.stringify(overflow)) setOverflow(next);
       const isNewPicture = trips !== painted.current[0] || pace !== painted.current[3];
       if (isPaused || still) placedNames.current = traffic.names(space, cause, next?.place);
@@ -93,7 +86,7 @@ export function useTraffic(
       painted.current = inputs;
     }
     // During a step, a token is named once it has stopped.
-    const shownNames = step || arriving ? placedNames.current.filter(({ term }) => term === undefined) : placedNames.current;
+    const shownNames = step || arriving ? [] : placedNames.current;
     const asElements = overlay === undefined ? shownNames : [];
     const isPainted = overlay === undefined || overlay.isShown();
     if (isPainted && JSON.stringify(asElements) !== JSON.stringify(names.getState())) names.setState(asElements, true);

@@ -3,9 +3,11 @@
 import { useMemo } from 'react';
 import type { Frame } from '#sim';
 import { configurationOf, isAcrossPartition, linkSigns } from '#view/network';
-import type { AnnotationRequest, Annotations, Space, StageLayout, VoterSet } from '#view/stage';
+import type { AnnotationRequest, Annotations, CauseArrow, Segment, Space, StageLayout, VoterSet } from '#view/stage';
 import {
+  causeArrow,
   codeWidth,
+  crosses,
   isWaiting,
   jointVoters,
   linkPairs,
@@ -21,6 +23,7 @@ import type { Catalogue } from '#view/text';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useMarks } from '../../../state/step.ts';
 import { useDrawnLinks } from '../network/drawn-links.ts';
+import { useStepCause } from '../flight/step-cause.ts';
 import { type SideBadge, useSideBadges } from './use-side-badges.ts';
 
 /** The wordings of a label, longest first. */
@@ -30,6 +33,8 @@ export interface Annotated {
   /** Holds the nodes and the annotations. */
   readonly space: Space;
   readonly places: Annotations;
+  /** The amber arrow, which the labels keep clear of. */
+  readonly arrow: CauseArrow | undefined;
   readonly voterSets: readonly VoterSet[];
   readonly sides: readonly SideBadge[];
   readonly voters: readonly Wordings[];
@@ -69,14 +74,24 @@ export function useAnnotations(frame: Frame, layout: StageLayout): Annotated {
     counter: mayWait ? textWidth(ring.moreWaiting(10), 12) + PADDING / 2 : undefined,
   };
   const key = JSON.stringify(request);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request.
-  const { space, places } = useMemo(() => {
+  const place = (avoided?: Segment): Pick<Annotated, 'space' | 'places'> => {
     const hasOutlines = voterSets.length > 0 && !layout.isInset && !layout.rows;
     const space = nodeSpace(layout, hasOutlines ? OUTLINE_PADDING.new + (layout.terse ? 0 : OUTLINE_GAP) : 0);
-    const places = placeAnnotations(layout, space, { ...request, links });
-    return { space, places };
-  }, [key, layout, links]);
-  return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDateCounts(frame, layout.sectors)) };
+    if (avoided !== undefined) space.takeLine(avoided);
+    return { space, places: placeAnnotations(layout, space, { ...request, links }) };
+  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request.
+  const usual = useMemo(() => place(), [key, layout, links]);
+  const message = useStepCause().cause?.message;
+  const arrow = useMemo(() => message && causeArrow(layout, message), [layout, message]);
+  // The labels of a large cluster stand among its links, and move only if they would cover the amber arrow.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `usual` changes with the request.
+  const placed = useMemo(() => (arrow && coversArrow(usual.places, arrow) ? place(arrow.line) : usual), [usual, arrow]);
+  return { ...placed, arrow, voterSets, sides, voters, sectors: sectorsAt(upToDateCounts(frame, layout.sectors)) };
+}
+
+function coversArrow({ sides, sectors }: Annotations, { line }: CauseArrow): boolean {
+  return [...sides, ...sectors].some((label) => label !== undefined && crosses(label, line));
 }
 
 function sectorWordings({ stage, ring }: Catalogue, { nodes, class: name }: StageLayout['sectors'][number], upToDate: number): Wordings {

@@ -1,8 +1,8 @@
 /** The client's requests as the stage draws them: a label beside the node that each has asked. */
 
 import type { NodeId } from '#raft';
-import { type RequestWording, type RequestWords, requestWordings, type StageLayout } from '#view/stage';
-import { type MarkOf, marksOf, type RequestState } from '#view/step';
+import type { RequestWords } from '#view/stage';
+import { marksOf, type RequestState } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../../session-context.tsx';
 import { useIsQuestionOpen, useStageScene } from '../../../state/stage-scene.ts';
@@ -12,45 +12,38 @@ import { type ClientRoute, useClientRoute } from './client-route.ts';
 export interface ClientRequest {
   readonly node: NodeId;
   readonly state: RequestState;
-  /** Undefined once the exchange is over. */
-  readonly arrow: MarkOf<'request'>['arrow'];
-  /** Largest first. */
-  readonly wordings: readonly RequestWording[];
-  /** The words for a client in a fixed place. */
   readonly words: RequestWords;
   readonly description: string;
 }
 
-export function useRequests(layout: StageLayout): readonly ClientRequest[] {
+export function useRequests(): readonly ClientRequest[] {
   const text = useText();
   const route = useClientRoute();
   const requests = marksOf(useMarks(), 'request');
   const { hidden } = useStageScene();
   const hidesAnswer = useIsQuestionOpen();
-  if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(layout, route, text);
+  if (route !== undefined && requests.every(({ arrow }) => arrow === undefined)) return routeRequests(route, text);
   // The reason for a wait may answer the lesson's question, or use a term that it has not introduced.
   const isBrief = hidesAnswer || hidden.includes('logs') || hidden.includes('commits');
-  return requests.map(({ node, state, arrow, wordings, further = 0 }) => {
+  return requests.map(({ node, state, wordings, further = 0 }) => {
     const texts = wordings(text).slice(isBrief ? -1 : 0);
-    const [request = '', outcome = ''] = texts.at(-1) ?? [];
-    // A stale or lost result gives up its value before it gives up the word.
-    const smallest = [request, state === 'stale' || state === 'lost' ? `→ ${text.marks.request[`${state}Alone`]}` : outcome];
     const description = text.marks.request.at(node, texts[0]?.join(' ') ?? '');
     const uncounted = wordings(text, false).slice(isBrief ? -1 : 0);
-    const words = { requests: [uncounted[0]?.[0].replace(/:$/, '') ?? ''], results: uncounted.map(([, result]) => result), further };
-    return { node, state, arrow, wordings: requestWordings(layout, texts, smallest), words, description };
+    // A stale or lost result gives up its value before it gives up the word.
+    const verdict = state === 'stale' || state === 'lost' ? [text.marks.request[`${state}Alone`]] : [];
+    const results = [...uncounted.map(([, result]) => result), ...verdict];
+    const words = { requests: [uncounted[0]?.[0].replace(/:$/, '') ?? ''], results, further };
+    return { node, state, words, description };
   });
 }
 
 /** Each node that the client has tried gets a label, with the number of the attempt if there are several. */
-function routeRequests(layout: StageLayout, { name, description, attempts }: ClientRoute, { marks }: Catalogue): readonly ClientRequest[] {
+function routeRequests({ name, description, attempts }: ClientRoute, { marks }: Catalogue): readonly ClientRequest[] {
   return attempts.map(({ node, number, hasFailed, hasResponded = false }) => {
     const lines = [attempts.length > 1 ? `${number}. ${name}` : name, ...(hasFailed ? [`→ ${marks.request.failed}`] : [])];
     return {
       node,
       state: hasFailed ? 'failed' : hasResponded ? 'done' : 'waiting',
-      arrow: hasResponded ? 'response' : 'request',
-      wordings: requestWordings(layout, [lines], lines),
       words: { requests: lines.slice(0, 1), results: hasResponded ? [`→ ${marks.request.ok}`] : lines.slice(1), further: 0 },
       description,
     };

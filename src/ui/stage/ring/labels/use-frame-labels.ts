@@ -1,64 +1,31 @@
-/** Collects the labels that can change with every event: requests, the nodes' badges, notes and words, timer figures and vote marks. */
+/** Collects the labels that can change with every event: the nodes' badges, notes and clients, and the marks of votes. */
 
 import { useRef, useSyncExternalStore } from 'react';
-import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
-import type { Area, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
-import {
-  along,
-  annotationAreas,
-  aroundNode,
-  bandOf,
-  codeWidth,
-  detailOf,
-  hasFixedPlaces,
-  isOnLink,
-  isTimerDecisive,
-  laneOf,
-  placeNodeWords,
-  placeOf,
-  placeRequests,
-  placeRowTally,
-  requestSize,
-  rowWords,
-  WORDS,
-} from '#view/stage';
+import type { Area, Space, StageLayout } from '#view/stage';
+import { along, bandOf, codeWidth, detailOf, isTimerDecisive, isWaiting, laneOf } from '#view/stage';
 import { pointsAt } from '#view/step';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
-import { useStageScene, useStoryPicture } from '../../../state/stage-scene.ts';
+import { useFocus, useStageScene, useStoryPicture } from '../../../state/stage-scene.ts';
 import { useStep } from '../../../state/step.ts';
-import type { PlacedRequest } from '../flight/client-layer.tsx';
 import { useStepCause } from '../flight/step-cause.ts';
 import { useContentOf } from '../flight/use-content.ts';
-import type { NodeModel, Wording } from '../node/node-lines.ts';
-import { insetLines, isTermUnknown, nodeLines, rowLines } from '../node/node-lines.ts';
-import { type ClientLabel, type FixedLabels, fillPlaces, type PlaceContent } from './fill-places.ts';
+import type { NodeModel, Wording } from '../node/node-model.ts';
+import { type FilledPlaces, fillPlaces, type PlaceContent } from './fill-places.ts';
 import type { Annotated } from './use-annotations.ts';
-import { type ClientRequest, useRequests } from './use-client.ts';
+import { useRequests } from './use-client.ts';
 import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
-export interface FrameLabels {
+export interface FrameLabels extends FilledPlaces {
   /** Everything that messages must keep clear of. */
   readonly space: Space;
-  /** The labels in fixed places, by node, and the clients. Both are empty in rows and in large clusters, which have the labels below. */
-  readonly fixed: readonly (FixedLabels | undefined)[];
-  readonly clients: readonly ClientLabel[];
-  readonly requests: readonly PlacedRequest[];
-  /** By node, relative to its centre. In rows, a tally stands apart from the words. */
-  readonly words: readonly (NodeWordsPlace | undefined)[];
-  readonly tallies: readonly (NodeWordsPlace | undefined)[];
-  readonly figures: readonly (Point | undefined)[];
   /** The votes that are drawn, each with the place of its disk mark. */
   readonly votes: readonly { readonly line: VoteLine; readonly mark: Area | undefined }[];
 }
 
-/** In a narrower inset, the words of a tally would cover the links. */
-const TIGHT_WIDTH = 200;
 const DISK = { width: 14, height: 18 };
-
-const NO_LABELS = { fixed: [], clients: [], requests: [], words: [], tallies: [], figures: [] } as const;
 
 export function useFrameLabels(frame: Frame, layout: StageLayout, models: readonly NodeModel[], annotated: Annotated): FrameLabels {
   const { hidden, slide } = useStageScene();
@@ -68,40 +35,16 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
     few: slide !== undefined || isTight(layout),
     withValues: hidden.includes('logs') && !hidden.includes('values'),
   };
-  const requests = useRequests(layout).filter(({ node }) => node >= 1 && node <= layout.places.length);
+  const requests = useRequests().filter(({ node }) => node >= 1 && node <= layout.places.length);
+  const showsMessage = useFocus()?.showsMessage;
   const cause = useCauseNote();
   const isAboutVotes = pointsAt(useStep().scene, 'votes');
   const timerWidthOf = useTimerWidths(frame, layout, wording);
-  const content: PlaceContent = { models, wording, requests, cause, isAboutVotes, timerWidthOf };
+  const content: PlaceContent = { models, wording, requests, cause, isAboutVotes, timerWidthOf, hasTerms: !hidden.includes('terms') };
   const space = annotated.space.fork();
-  const labels = hasFixedPlaces(layout)
-    ? labelsInPlaces(layout, space, annotationAreas(annotated.places), content)
-    : searchedLabels(layout, space, content, !hidden.includes('terms'));
-  return {
-    ...labels,
-    fixed: useSameItems(labels.fixed),
-    words: useSameItems(labels.words),
-    tallies: useSameItems(labels.tallies),
-    figures: useSameItems(labels.figures),
-    votes: useVoteLines(frame, layout, space),
-    space,
-  };
-}
-
-type NodeLabels = Omit<FrameLabels, 'space' | 'votes'>;
-
-function labelsInPlaces(layout: StageLayout, space: Space, annotations: readonly Area[], content: PlaceContent): NodeLabels {
-  const { nodes, clients, areas } = fillPlaces(layout, annotations, content);
-  for (const area of areas) space.take(area);
-  return { ...NO_LABELS, fixed: nodes, clients };
-}
-
-function searchedLabels(layout: StageLayout, space: Space, content: PlaceContent, hasTerms: boolean): NodeLabels {
-  const { models, wording, timerWidthOf } = content;
-  const requests = placedRequests(layout, space, content.requests);
-  const words = layout.rows === undefined ? ringWords(layout, space, models, wording) : headWords(layout, space, models, wording, hasTerms);
-  const figures = models.map((model) => placeFigure(layout, space, model.node.id, timerWidthOf(model)));
-  return { ...NO_LABELS, ...words, requests, figures };
+  const hasWaiting = layout.rows !== undefined && frame.flights.some((flight) => isWaiting(flight) && (showsMessage?.(flight) ?? true));
+  const { nodes, clients } = fillPlaces(layout, { space, arrow: annotated.arrow?.line, hasWaiting }, content);
+  return { nodes: useSameItems(nodes), clients, votes: useVoteLines(frame, layout, space), space };
 }
 
 /** A message is named at its sender, and any other cause at its own node. */
@@ -142,48 +85,9 @@ function useVoteLines(frame: Frame, layout: StageLayout, space: Space): FrameLab
     });
 }
 
-/** Small bands have room only for the words that differ from node to node. */
+/** Rows and small bands have room only for the words that differ from node to node. */
 function isTight({ bands, terse, rows }: StageLayout): boolean {
-  return bands.length > 1 && terse && rows === undefined;
-}
-
-function placedRequests(layout: StageLayout, space: Space, requests: readonly ClientRequest[]): readonly PlacedRequest[] {
-  const labels = requests.map(({ node, wordings }) => ({ node, sizes: wordings.map(requestSize) }));
-  const places = placeRequests(layout, space, labels);
-  return requests.flatMap((request, position) => (places[position] === undefined ? [] : { request, place: places[position] }));
-}
-
-type PlacedWords = Pick<FrameLabels, 'words' | 'tallies'>;
-
-function ringWords(layout: StageLayout, space: Space, models: readonly NodeModel[], wording: Wording): PlacedWords {
-  const lines = models.map((model) => {
-    const detail = detailOf(layout, model.node.id);
-    return layout.isInset || (detail === 'small' && layout.sectors.length > 0)
-      ? insetLines(wording, model, layout.width < TIGHT_WIDTH)
-      : nodeLines(wording, model, detail);
-  });
-  return { words: placeNodeWords(layout, space, lines), tallies: [] };
-}
-
-function headWords(layout: StageLayout, space: Space, models: readonly NodeModel[], wording: Wording, hasTerms: boolean): PlacedWords {
-  const needsTerm = hasTerms && (layout.detail === 'head' || layout.detail === 'tiny');
-  const placed = models.map((model) => {
-    const { id, term } = model.node;
-    const lines = rowLines(wording, model, layout.detail);
-    const showsTerm = needsTerm && !isTermUnknown(model.node, model.role);
-    const words = rowWords(layout, lines, showsTerm ? [wording.text.screen.term(term), `t${term}`] : undefined);
-    return { words, tally: placeRowTally(layout, space, id, lines) };
-  });
-  return { words: placed.map(({ words }) => words), tallies: placed.map(({ tally }) => tally) };
-}
-
-function placeFigure(layout: StageLayout, space: Space, node: NodeId, width: number | undefined): Point | undefined {
-  if (width === undefined) return undefined;
-  const around = aroundNode(layout, node, { width, height: WORDS.line - 2 }, false, 2);
-  // A trail would cross a figure that lies on a link.
-  const area = space.place([...around].filter((place) => !isOnLink(layout, node, place)));
-  const centre = placeOf(layout, node);
-  return area && { x: area.x - centre.x, y: area.y - centre.y };
+  return rows !== undefined || (bands.length > 1 && terse);
 }
 
 /** Reuses each item of the previous render that is equal, so that unchanged nodes do not render again. */

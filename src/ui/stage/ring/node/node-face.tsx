@@ -6,8 +6,8 @@ import type { Detail } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
 import { useText } from '../../../session-context.tsx';
 import { FACE, fitsOnFace } from './face-sizes.ts';
-import { isTermUnknown } from './node-lines.ts';
 import styles from './node-mark.module.css';
+import { isTermUnknown } from './node-model.ts';
 
 interface NodeFaceProps {
   readonly node: NodeView;

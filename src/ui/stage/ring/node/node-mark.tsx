@@ -1,37 +1,30 @@
 /** One node on the stage: shape, id, term, timer, and the words beside it. A button: arrows walk, Enter selects. */
 
-import type { KeyboardEvent, ReactNode } from 'react';
+import type { KeyboardEvent } from 'react';
 import { memo } from 'react';
 import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
-import type { Detail, NodeWordsPlace, Point } from '#view/stage';
+import type { Detail, Point } from '#view/stage';
 import { labelSizes, NODE_SIZE, tallyText } from '#view/stage';
 import { wasPointedAt } from '../../../controls/pointed-mark.ts';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
-import type { FixedLabels } from '../labels/fill-places.ts';
+import type { NodeLabels } from '../labels/fill-places.ts';
 import { NodeFace } from './node-face.tsx';
-import type { NodeModel } from './node-lines.ts';
-import { roleWords } from './node-lines.ts';
 import styles from './node-mark.module.css';
+import type { NodeModel } from './node-model.ts';
+import { roleName } from './node-model.ts';
 import { Badge, NodeNote } from './node-note.tsx';
 import { NodeShape } from './node-shape.tsx';
-import { NodeTimer, TimerFigure } from './node-timer.tsx';
-import { NodeWords } from './node-words.tsx';
+import { NodeTimer } from './node-timer.tsx';
 import { termStyle } from './term-style.ts';
 
 interface NodeMarkProps extends NodeModel {
   readonly place: Point;
   readonly detail: Detail;
-  /** The badge and the note of a node whose labels have fixed places. Other nodes have `words`. */
-  readonly fixed: FixedLabels | undefined;
+  readonly labels: NodeLabels | undefined;
   /** Given if the note names the message that has caused the step. */
   readonly onSelectCause: (() => void) | undefined;
-  readonly words: NodeWordsPlace | undefined;
-  /** In rows, the tally stands apart from the words. */
-  readonly tally: NodeWordsPlace | undefined;
-  /** Where the timer's figure is, relative to the node. */
-  readonly figure: Point | undefined;
   readonly selected: boolean;
   /** It belongs to what is selected. */
   readonly lit: boolean;
@@ -48,7 +41,7 @@ interface NodeMarkProps extends NodeModel {
 const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
-  const { node, role, place, detail, fixed, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
+  const { node, role, place, detail, labels, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
   const press = (event: KeyboardEvent) => {
     const step = wasPointedAt(event.currentTarget) ? undefined : WALK[event.key];
     if (step !== undefined && !event.shiftKey && !event.ctrlKey) onWalk(node.id, step);
@@ -59,7 +52,9 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
   };
   const { outlined, guess } = useStageScene();
   const size = NODE_SIZE[detail];
-  const hasBadge = fixed !== undefined && labelSizes(detail).badge !== undefined;
+  const sizes = labelSizes(detail);
+  // In rows, the badge stands beside the shape.
+  const hasBadge = labels?.badge !== undefined && labels.badge.y > size.radius;
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
@@ -90,23 +85,11 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       {detail !== 'dot' && (
         <NodeFace node={node} detail={detail} role={role} termBefore={news.termBefore} onTerm={selected ? onSelectTerm : undefined} />
       )}
-      <NodeLabels {...props} />
+      {labels?.badge && <Badge badge={labels.badge} role={role} isStale={standing === 'stale'} sizes={sizes} />}
+      {labels && <NodeNote node={node} items={labels.note} sizes={sizes} onSelectCause={props.onSelectCause} />}
     </g>
   );
 });
-
-function NodeLabels({ node, role, detail, standing, majority, fixed, words, tally, figure, onSelectCause }: NodeMarkProps): ReactNode {
-  const sizes = labelSizes(detail);
-  return (
-    <>
-      {fixed !== undefined && <Badge text={fixed.badge} role={role} isStale={standing === 'stale'} sizes={sizes} />}
-      {fixed !== undefined && <NodeNote node={node} items={fixed.note} sizes={sizes} onSelectCause={onSelectCause} />}
-      {words !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={words} />}
-      {tally !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={tally} />}
-      {figure !== undefined && <TimerFigure node={node} at={figure} />}
-    </>
-  );
-}
 
 /** All that the picture says, in words. */
 function useNodeName(model: NodeModel): string {
@@ -114,7 +97,7 @@ function useNodeName(model: NodeModel): string {
   const text = useText();
   const { screen, stage } = text;
   const setup = useSetup();
-  const word = roleWords(text, setup, model).name;
+  const word = roleName(text, setup, model);
   const trouble = troubleWord(text, node, setup);
   const { id, term, log, commit, vote } = node;
   const parts = [

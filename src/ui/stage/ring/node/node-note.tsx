@@ -2,26 +2,23 @@
 import type { MouseEvent, ReactNode } from 'react';
 import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
-import { badgeWidth, isAmber, type LabelSizes, type PlacedNoteItem } from '#view/stage';
+import { isAmber, type LabelSizes, type PlacedBadge, type PlacedNoteItem } from '#view/stage';
 import { TallyRows } from '../../tally/tally.tsx';
+import { Strip } from './log-strip.tsx';
 import styles from './node-note.module.css';
 import { TimerFigure } from './node-timer.tsx';
-import { Strip } from './node-words.tsx';
 
 interface BadgeProps {
-  readonly text: string;
+  readonly badge: PlacedBadge;
   readonly role: Role;
   readonly isStale: boolean;
   readonly sizes: LabelSizes;
 }
 
-export function Badge({ text, role, isStale, sizes }: BadgeProps): ReactNode {
-  const { badge, line, font } = sizes;
-  if (badge === undefined) return null;
-  const width = badgeWidth(text, sizes);
+export function Badge({ badge: { text, x, y, width, height }, role, isStale, sizes: { font } }: BadgeProps): ReactNode {
   return (
-    <g className={styles.badge} transform={`translate(0 ${badge.y})`} data-badge={isStale ? 'stale' : role}>
-      <rect x={-width / 2} y={-line / 2} width={width} height={line} rx={line / 2} />
+    <g className={styles.badge} transform={`translate(${x} ${y})`} data-badge={isStale ? 'stale' : role}>
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
       <text dy="0.35em" fontSize={font} data-role={role}>
         {text}
       </text>

@@ -13,15 +13,15 @@ import { useIsPicking } from '../../../actions/drawing-tool.ts';
 import { useSession, useSessionState, useSetup } from '../../../session-context.tsx';
 import { stageOf } from '../../../state/comparison.ts';
 import { useHighlight } from '../../../state/highlight.ts';
+import { useIsNarrow } from '../../../state/layout.ts';
 import { togglePick, usePicks } from '../../../state/picks.ts';
-import { useIsAsking, useIsQuestionOpen } from '../../../state/stage-scene.ts';
+import { useIsAsking, useIsQuestionOpen, useStageScene } from '../../../state/stage-scene.ts';
 import { useMarks, useStep } from '../../../state/step.ts';
-import { useHasTallyLine } from '../../../state/tally-line.ts';
-import { useRankedTallies } from '../../tally/large-tallies.tsx';
+import { tallyKey, useTallyLines } from '../../../state/tally-line.ts';
 import { useSelectCause } from '../flight/step-cause.ts';
 import type { FrameLabels } from '../labels/use-frame-labels.ts';
-import type { NodeModel } from './node-lines.ts';
 import { NodeMark } from './node-mark.tsx';
+import type { NodeModel } from './node-model.ts';
 import { violatingNodes } from './violating-nodes.ts';
 
 interface NodesProps {
@@ -34,7 +34,7 @@ interface NodesProps {
   readonly inside: readonly NodeId[];
 }
 
-export function useNodeModels(frame: Frame): readonly NodeModel[] {
+export function useNodeModels(frame: Frame, layout: StageLayout): readonly NodeModel[] {
   // A step may be the disk write that completes a decision.
   const step = useStep();
   const { previous } = step.decision;
@@ -50,11 +50,7 @@ export function useNodeModels(frame: Frame): readonly NodeModel[] {
     marksOf(marks, 'countdown'),
     marksOf(marks, 'halo'),
   ];
-  const hasTallyLine = useHasTallyLine();
-  const [large] = useRankedTallies(step, marks);
-  // A candidate keeps its tally as a note. Copies are always counted under the logs, and another tally is not repeated at its node.
-  const isAtNode = ({ node, majority: { of } }: MarkOf<'tally'>): boolean =>
-    !hasTallyLine || of === 'votes' || of === 'pre-votes' || (of !== 'copies' && (large?.node !== node || large.majority.of !== of));
+  const isAtNode = useIsTallyAtNode(layout);
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
@@ -76,6 +72,18 @@ export function useNodeModels(frame: Frame): readonly NodeModel[] {
   });
 }
 
+/** A tally stands at its node unless it is drawn under the logs. Only a candidate on the laboratory's roomy ring has it in both places. */
+function useIsTallyAtNode({ rows, sectors }: StageLayout): (tally: MarkOf<'tally'>) => boolean {
+  const { lines, drawn } = useTallyLines();
+  const isSlide = useStageScene(({ slide }) => slide !== undefined);
+  const repeatsVotes = !useIsNarrow() && !isSlide && rows === undefined && sectors.length === 0;
+  return (tally) => {
+    const { of } = tally.majority;
+    if (of === 'copies') return lines === 0;
+    return (repeatsVotes && (of === 'votes' || of === 'pre-votes')) || !drawn.includes(tallyKey(tally));
+  };
+}
+
 export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
   const selection = useSessionState((state) => state.selection);
   const lit = useHighlight();
@@ -91,11 +99,8 @@ export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
       {...model}
       place={layout.places[i] ?? layout.centre}
       detail={detailOf(layout, node.id)}
-      fixed={labels.fixed[i]}
-      onSelectCause={labels.fixed[i]?.note.some((item) => item.type === 'words' && item.tone === 'message') ? selectCause : undefined}
-      words={labels.words[i]}
-      tally={labels.tallies[i]}
-      figure={labels.figures[i]}
+      labels={labels.nodes[i]}
+      onSelectCause={labels.nodes[i]?.note.some((item) => item.type === 'words' && item.tone === 'message') ? selectCause : undefined}
       selected={selection?.type === 'node' && selection.node === node.id}
       lit={lit.nodes.includes(node.id)}
       violating={violating.includes(node.id)}

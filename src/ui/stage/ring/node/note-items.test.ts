@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { settledRun } from '#testkit/sim/run';
 import { EN } from '#view/text';
-import { badgeText, noteItems } from './note-items.ts';
+import { badgeWordings, noteItems } from './note-items.ts';
 
 const { world, leader } = settledRun({ voters: 3 });
 const node = world.head.nodes[leader - 1];
@@ -34,5 +34,5 @@ test('a pause stays beside the cause', () => {
 });
 
 test('the badge of a replaced leader says so', () => {
-  expect(badgeText(CONTEXT, { node, role: 'leader', crashed: false, standing: 'stale' })).toBe('stale leader');
+  expect(badgeWordings(CONTEXT, { node, role: 'leader', crashed: false, standing: 'stale' })[0]).toBe('stale leader');
 });

@@ -5,7 +5,7 @@ import type { Majority } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow } from '#view/stage';
 import type { MarkOf } from '#view/step';
-import type { NodeModel, Wording } from './node-lines.ts';
+import { isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
 
 /** The step's cause, if it is written at this node. */
 export type NodeCause = Extract<NoteItem, { readonly type: 'words' }>;
@@ -14,26 +14,42 @@ export interface NoteContext extends Wording {
   readonly cause: NodeCause | undefined;
   /** The scene points at the votes, so they stay beside the cause. */
   readonly isAboutVotes: boolean;
+  /** The note has two places, as in rows, so the cause displaces nothing. */
+  readonly hasTwoPlaces?: boolean;
+  /** The node has no room for a badge, so the note names any role but that of a follower. */
+  readonly namesRole?: boolean;
   /** The width of the time that is left on the node's timer, if that is shown. */
   readonly timerWidth: number | undefined;
 }
 
-export function badgeText({ text, setup }: Wording, { node, role, crashed, standing }: NodeModel): string {
-  if (!crashed && !isThere(node, setup)) return text.screen.outside;
-  return standing === 'stale' ? text.ring.staleLeader : text.screen.role[role];
+function roleWordings({ text, setup }: Wording, { node, role, crashed, standing }: NodeModel): readonly string[] {
+  if (!crashed && !isThere(node, setup)) return [text.screen.outside];
+  if (standing === 'stale') return [text.ring.staleLeader, text.stage.leader.stale];
+  return [text.screen.role[role], ...(role === 'pre-candidate' ? [text.ring.short.preCandidate] : [])];
+}
+
+/** Returns the wordings of a badge, from long to short. `withTerm`: the node's shape is too small to show its term. */
+export function badgeWordings(wording: Wording, model: NodeModel, withTerm: boolean = false): readonly string[] {
+  const roles = roleWordings(wording, model);
+  const { node, role } = model;
+  if (!withTerm || isTermUnknown(node, role)) return roles;
+  const term = `t${node.term}`;
+  return [`${roles[0]} · ${wording.text.screen.term(node.term)}`, ...roles.map((name) => `${name} ${term}`), term];
 }
 
 const words = (tone: NodeCause['tone'], ...wordings: readonly string[]): NoteItem => ({ type: 'words', tone, wordings });
 
 /** The name by which the tooltip explains a tally. */
-export function tallyMark(counts: Majority['of'] | undefined): string {
-  if (counts === undefined || counts === 'contacts') return 'quorum';
+function tallyMark(counts: Majority['of']): string {
+  if (counts === 'contacts') return 'quorum';
   return counts === 'pre-votes' ? 'votes' : counts;
 }
 
-function countdownItem({ fraction, lines }: MarkOf<'countdown'>, { text }: Wording): NoteItem {
+function countdownItem({ fraction, lines }: MarkOf<'countdown'>, { text, hasTwoPlaces }: NoteContext): NoteItem {
   const bar = { dots: [], bar: { filled: fraction } };
   const whole = lines(text).join(' ');
+  // Rows have no room for the bar, but can wrap the words.
+  if (hasTwoPlaces) return words('news', whole);
   const wordings = [[tallyRow(whole, bar)], [tallyRow(whole)], ...lines(text).map((line) => [tallyRow(line)])];
   return { type: 'tally', mark: 'quorum', wordings };
 }
@@ -56,7 +72,7 @@ function lastingItems({ text, setup, withValues, few }: Wording, { node }: NodeM
 
 /** The note shows the step's cause, or else a tally, or else other news. Faults and the subject of a scene are added to it. */
 export function noteItems(context: NoteContext, model: NodeModel): readonly NoteItem[] {
-  const { text, setup, cause, isAboutVotes, timerWidth, few } = context;
+  const { text, setup, cause, isAboutVotes, timerWidth, few, hasTwoPlaces, namesRole } = context;
   const { node, standing, isCounting, isAmidCuts, majority, countdown, notes = [] } = model;
   const tally: NoteItem | undefined = majority && { type: 'tally', mark: tallyMark(majority.of), wordings: tallyNotes(majority, text) };
   const isPointedAt = ({ isProminent, concepts }: MarkOf<'note'>): boolean =>
@@ -64,22 +80,24 @@ export function noteItems(context: NoteContext, model: NodeModel): readonly Note
   const pointedAt = notes.filter(isPointedAt).map((note) => words('news', note.words(text)));
   // Beside an incomplete tally, "can commit" would read as a contradiction.
   const showsStanding = standing !== undefined && standing !== 'stale' && (!few || isAmidCuts) && !isCounting;
-  const standings = showsStanding ? [words('news', text.stage.leader[standing])] : [];
+  const briefStandings = standing === 'cannot-commit' ? [text.ring.short.cannotCommit] : [];
+  const standings = showsStanding ? [words('news', text.stage.leader[standing], ...briefStandings)] : [];
   const lesser = notes.filter((note) => !isPointedAt(note)).map((note) => words('fact', note.words(text)));
   const faults = [node.paused ? text.screen.frozen : undefined, troubleWord(text, node, setup)].filter((fault) => fault !== undefined);
-  const keepsTally = tally !== undefined && (cause === undefined || isAboutVotes);
+  const keepsTally = tally !== undefined && (cause === undefined || isAboutVotes || hasTwoPlaces);
   const important = [
     ...(cause === undefined ? [] : [cause]),
-    // The tally also stands under the logs, so it is the one to go if only one of them has room.
     ...pointedAt,
     ...(keepsTally ? [tally] : []),
     ...faults.map((fault) => words('fault', fault)),
     ...(countdown === undefined ? [] : [countdownItem(countdown, context)]),
+    ...(namesRole && model.role !== 'follower' ? [words('news', ...roleWordings(context, model))] : []),
     ...standings,
   ];
+  const hasRoomForLesser = hasTwoPlaces || (cause === undefined && tally === undefined);
   return [
     ...important,
-    ...(cause === undefined && tally === undefined && pointedAt.length === 0 ? lesser.slice(0, 1) : []),
+    ...(hasRoomForLesser && pointedAt.length === 0 ? lesser.slice(0, 1) : []),
     ...lastingItems(context, model),
     ...(timerWidth === undefined ? [] : [{ type: 'timer', width: timerWidth } as const]),
   ];

@@ -1,0 +1,54 @@
+/** What the picture knows of a node, and the name of its role. */
+
+import type { ClusterSetup, NodeView } from '#sim';
+import { isThere } from '#sim';
+import type { Majority, NodeNews, Role } from '#view/frame';
+import type { Standing } from '#view/network';
+import type { MarkOf } from '#view/step';
+import type { Catalogue } from '#view/text';
+
+/** A node as the picture shows it. */
+export interface NodeModel {
+  /** The node has a tally, beside it or under the logs. */
+  readonly isCounting?: boolean;
+  /** The step is about this node. */
+  readonly acting: boolean;
+  readonly node: NodeView;
+  readonly role: Role;
+  /** It has crashed and has no replica of the region that is shown. */
+  readonly crashed: boolean;
+  /** Where that is in doubt: whether this leader can still commit. */
+  readonly standing: Standing | undefined;
+  /** Some cuts form no side, so no band's heading says who can commit. */
+  readonly isAmidCuts?: boolean;
+  readonly majority: Majority | undefined;
+  readonly news: NodeNews;
+  readonly countdown?: MarkOf<'countdown'> | undefined;
+  readonly notes?: readonly MarkOf<'note'>[];
+}
+
+export interface Wording {
+  readonly text: Catalogue;
+  readonly setup: ClusterSetup;
+  readonly few: boolean;
+  /** The note has the node's key-value pairs. */
+  readonly withValues?: boolean;
+}
+
+/** A node that is down shows the term on its disk, which is 0 if the disk cannot be read. */
+export function isTermUnknown({ term }: NodeView, role: Role): boolean {
+  return term === 0 && (role === 'down' || role === 'stopped');
+}
+
+/** Returns the node's role and zone in full. */
+export function roleName({ screen }: Catalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel): string {
+  const member = setup.logs?.members[node.id - 1];
+  // It holds replicas of other regions only.
+  const isOutside = !crashed && !isThere(node, setup);
+  const known = isOutside ? screen.outside : screen.role[role];
+  // The nodes of a trace are named by their numbers.
+  const part = member === undefined || member === `${node.id}` ? known : role === 'off' ? member : `${member}: ${known}`;
+  const state = node.paused ? `${part}, ${screen.frozen}` : part;
+  const zone = setup.zones[node.id - 1];
+  return zone ? `${state}, ${screen.zone(zone)}` : state;
+}
