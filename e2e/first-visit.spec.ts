@@ -58,7 +58,7 @@ test('a link to a scenario shows no placeholder', async ({ page }) => {
 
 /** All sentences that the story has told. */
 async function listen(page: Page): Promise<() => Promise<string>> {
-  const told = await page.getByRole('region', { name: 'What just happened' }).evaluateHandle((story) => {
+  const told = await page.locator('[data-part="sentence"]').evaluateHandle((story) => {
     const sentences = [story.textContent];
     new MutationObserver(() => sentences.push(story.textContent)).observe(story, { subtree: true, childList: true, characterData: true });
     return sentences;
@@ -102,7 +102,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await goOn(/^Restart node/, DESK);
   await told(/Now cut the leader off/);
   await goOn('Isolate the leader', PHONE);
-  await told(/Outcome since.*is a stale leader/);
+  await told(/is a stale leader/);
   await goOn(/^Heal/, PHONE);
   await told(/The network heals/);
   await told(/Now write a value/);

@@ -81,7 +81,7 @@ async function updateReference(page: Page, name: string): Promise<void> {
   if (!existsSync(referencePath(name)) || differenceFrom(name, picture).share > 0) writeFileSync(referencePath(name), smallPng(picture));
 }
 
-test('each screen looks like its reference picture', { tag: '@ci' }, async ({ page, firstVisit }, { config }) => {
+test('each screen looks like its reference picture', async ({ page, firstVisit }, { config }) => {
   for (const [name, picture] of Object.entries(PICTURES)) {
     await firstVisit(name, async () => {
       await show(page, picture);

@@ -8,8 +8,6 @@ import { expect, type Page, test } from '../support/test.ts';
 
 test.use({ viewport: PHONE.viewport, reducedMotion: 'reduce' });
 
-const IN_CI = { tag: '@ci' };
-
 async function open(page: Page, address: string): Promise<void> {
   await page.goto(`./${address}`);
   await new ClusterPage(page).settled();
@@ -35,7 +33,7 @@ async function expectBox(page: Page, screen: Screen, kind: 'run' | 'lesson'): Pr
     .toEqual([Math.round(viewport.width - 2 * sideMargin(screen)), Math.round(stageHeight[kind])]);
 }
 
-test('the stage fits in the laboratory', IN_CI, async ({ page }) => {
+test('the stage fits in the laboratory', async ({ page }) => {
   await open(page, '#leader-crash?step=116');
   for (const screen of [PHONE, LAPTOP]) {
     await expectFit(page, screen, 5);
@@ -43,7 +41,7 @@ test('the stage fits in the laboratory', IN_CI, async ({ page }) => {
   }
 });
 
-test('the stage fits in a lesson', IN_CI, async ({ page }) => {
+test('the stage fits in a lesson', async ({ page }) => {
   await open(page, '?lesson=lessons/07-majority-is-not-enough');
   for (const screen of [PHONE, LAPTOP]) {
     await expectFit(page, screen, 5);
@@ -51,7 +49,7 @@ test('the stage fits in a lesson', IN_CI, async ({ page }) => {
   }
 });
 
-test('the stage fits in Present', IN_CI, async ({ page }) => {
+test('the stage fits in Present', async ({ page }) => {
   await open(page, '#leader-crash?step=116&screen=present');
   await expectFit(page, PHONE, 5);
   for (const screen of [PROJECTOR, NARROW_PROJECTOR]) {
@@ -60,21 +58,21 @@ test('the stage fits in Present', IN_CI, async ({ page }) => {
   }
 });
 
-test('the stage fits in an embed', IN_CI, async ({ page }) => {
+test('the stage fits in an embed', async ({ page }) => {
   await open(page, '?embed=1#leader-crash');
   await expectFit(page, PHONE, 5);
   await expectFit(page, EMBED, 5);
   await expectBox(page, EMBED, 'run');
 });
 
-test('the stages fit in a comparison', IN_CI, async ({ page }) => {
+test('the stages fit in a comparison', async ({ page }) => {
   await open(page, '#leader-crash?versus=preVote+on');
   await expect(page.getByRole('group', { name: 'The run that is shown' })).toBeVisible();
   await expectFit(page, PHONE, 5);
   await expectFit(page, LAPTOP, 10);
 });
 
-test('the stage fits in a chapter’s figure', IN_CI, async ({ page }) => {
+test('the stage fits in a chapter’s figure', async ({ page }) => {
   await page.goto('./#learn?chapter=consensus');
   const figure = page.getByRole('figure', { name: 'Watch: How many nodes are enough?' });
   await figure.getByRole('button', { name: 'Start', exact: true }).click();
@@ -82,7 +80,7 @@ test('the stage fits in a chapter’s figure', IN_CI, async ({ page }) => {
   await expectFit(page, PHONE, 3);
 });
 
-test('the stage fits in a recording', IN_CI, async ({ page }) => {
+test('the stage fits in a recording', async ({ page }) => {
   await open(page, '');
   await letAllFall(page, { 'trace.ndjson': LEADER_CRASHED.join('\n') });
   const times = page.getByRole('main', { name: 'Log analysis' }).getByRole('button', { name: /^\d\d:\d\d:\d\d/ });

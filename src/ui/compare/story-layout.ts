@@ -40,7 +40,7 @@ export function useStoryLayout({ rule, story, storyRuns }: OpenComparison): Stor
 }
 
 /** The width that two entries need beside the heads of the rows, on a slide without a story. */
-const FREE_LOGS_WIDTH = 170;
+const FREE_LOGS_WIDTH = 122;
 
 /** Returns the factor by which a slide enlarges one side of a comparison without a story. There is always room for a partition. */
 export function freeMagnification(nodes: number, box: Size, slideFactor: number): number {

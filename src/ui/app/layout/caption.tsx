@@ -11,7 +11,8 @@ import { Strip } from '../../playback/narration/strip.tsx';
 import { useSession } from '../../session-context.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
-import { useIsUprightPhone } from '../../state/layout.ts';
+import { HasViewList } from '../../stage/views/view-switch.tsx';
+import { useIsNarrow, useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import styles from './caption.module.css';
@@ -23,7 +24,8 @@ interface CaptionProps {
   readonly isDetailed: boolean;
   /** A phone's sheet is open, and needs the room of the notes. */
   readonly hasSheet: boolean;
-  readonly isEmbed: boolean;
+  /** Undefined outside an embed. */
+  readonly embedMode: 'bare' | 'panels' | undefined;
   /** The controls at the right of the headline. */
   readonly bar: ReactNode;
 }
@@ -32,11 +34,14 @@ interface CaptionProps {
  * The height depends on the layout (`--sentence`) and on the run's longest note, never on the step, so the picture keeps its size while
  * the user steps. A longer text scrolls. Only a lesson makes the caption higher, because its questions must be in sight.
  */
-export function Caption({ isDetailed, hasSheet, isEmbed, bar }: CaptionProps): ReactNode {
+export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps): ReactNode {
   const { open: lesson } = useLesson();
   const note = useLongestNote();
   const isEditingLogs = useIsEditorShown();
-  const isFolded = useIsUprightPhone() && lesson === null && (note === undefined || hasSheet);
+  const isPhone = useIsUprightPhone();
+  const isSmallEmbed = useIsNarrow() && embedMode === 'bare';
+  const isFolded = (isPhone || isSmallEmbed) && lesson === null;
+  const hasNotes = note !== undefined && lesson === null && !(isFolded && hasSheet);
   const [barBox, { width: barWidth }] = useBox();
   // A lesson's free play has its own place for the notice.
   const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
@@ -47,12 +52,14 @@ export function Caption({ isDetailed, hasSheet, isEmbed, bar }: CaptionProps): R
       data-part="head"
       data-folded={isFolded}
       data-yields={isEditingLogs}
-      data-note={lesson === null && !isFolded ? note : undefined}
+      data-note={hasNotes ? note : undefined}
     >
       <div className={styles.caption} data-part="sentence" data-grows={lesson !== null} data-notice={hasNotice}>
-        <HasTransport value={!isEmbed}>
+        <HasTransport value={embedMode === undefined}>
           {lesson === null ? (
-            <WithRing>{isFolded ? <FoldedStrip isDetailed={isDetailed} /> : <Strip isDetailed={isDetailed} />}</WithRing>
+            <WithRing>
+              {isFolded ? <FoldedStrip isDetailed={isDetailed} hasNotes={hasNotes} /> : <Strip isDetailed={isDetailed} />}
+            </WithRing>
           ) : (
             <LessonArea lesson={lesson} />
           )}
@@ -60,7 +67,7 @@ export function Caption({ isDetailed, hasSheet, isEmbed, bar }: CaptionProps): R
         {hasNotice && <ReplacedNotice className={styles.notice} />}
       </div>
       <div ref={barBox} className={styles.bar}>
-        {bar}
+        <HasViewList value={isFolded && !isPhone}>{bar}</HasViewList>
       </div>
     </div>
   );

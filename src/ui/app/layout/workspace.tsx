@@ -103,7 +103,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
           <div className={styles.middle} data-part="middle">
             {hasCaption && (
               <PartBoundary resetKey={lesson}>
-                <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} isEmbed={embed !== undefined} bar={bar} />
+                <Caption isDetailed={layout !== 'learn'} hasSheet={parts.hasSheet} embedMode={embed && mode} bar={bar} />
               </PartBoundary>
             )}
             {!isDeciding && <ViewHeading />}

@@ -1,11 +1,11 @@
-/** The narration of a phone: the headline, as much of the reason as fits, and the buttons. Why? opens the rest over the picture. */
-
+/** The narration of a phone or a small embed: the headline, a scene's whole note or as much of a reason as fits, and the buttons. */
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { lettersOf } from '#view/drawing';
 import { pauseAtHeadline } from '../../actions/time/step.ts';
 import { Button } from '../../controls/button.tsx';
 import { useEscape } from '../../controls/escape-stack.ts';
-import { useSession, useText } from '../../session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useScene } from '../../state/scene.ts';
 import { onSidePanelChange } from '../../tabs.ts';
 import { explanationOf } from './explanation.ts';
 import styles from './folded-strip.module.css';
@@ -18,44 +18,63 @@ import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
-import { type ShownNarration, useNarration } from './use-narration.ts';
+import { useManualHint } from './use-manual-hint.ts';
+import { isHolding, type ShownNarration, useIntroduction, useNarration } from './use-narration.ts';
 import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to fit beside the buttons. */
-const LONG_HEADLINE = 38;
+const LONG_HEADLINE = 32;
 
-export function FoldedStrip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
+interface FoldedStripProps {
+  readonly isDetailed: boolean;
+  /** The caption has kept room for the notes of the run's scenes. */
+  readonly hasNotes: boolean;
+}
+
+/** Why? opens the rest of the reason over the picture. */
+export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNode {
   const session = useSession();
-  const { screen, layout } = useText();
+  const { screen, layout, story } = useText();
   const narration = useNarration();
   const { headline, outcome } = narration;
   const idea = useInvitation(outcome);
-  const explanation = explanationOf(narration, idea);
+  const playing = useSessionState((state) => state.playing);
+  const { scene, place, of } = useScene(useFrame().number);
+  const isAtScene = scene?.name === headline.text && idea === undefined;
+  const introduction = useIntroduction()?.sentence;
+  const reason = explanationOf(narration, idea);
+  const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
+  // The second invitation of a first visit takes the place of Why?.
+  const hasTwoInvitations = hasNotes && idea?.act !== undefined && idea.offersCourse && !outcome?.lines.length;
+  const isOnTheWay = useSessionState((state) => isHolding(state) && state.telling.comingScene !== null);
+  const manualHint = useManualHint();
   const [isOpen, setOpen] = useIsReasonOpen();
   const reasonId = useId();
   const toggle = (): void => {
     // Playback has only headlines.
-    if (!isOpen && session.store.getState().playing) pauseAtHeadline(session);
+    if (!isOpen && playing) pauseAtHeadline(session);
     setOpen(!isOpen);
   };
   return (
-    <section className={styles.strip} aria-label={screen.narration.label}>
-      <div className={styles.text}>
-        <h2 data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation}>
+    <section className={styles.strip} aria-label={screen.narration.label} data-notes={hasNotes}>
+      <div className={styles.text} data-whole={hasNotes && isAtScene}>
+        <h2 data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation} data-passing={isOnTheWay}>
           <Sentence>{headline}</Sentence>
           <SceneCountdown />
         </h2>
-        {explanation && (
-          <p>
-            <Sentence>{explanation}</Sentence>
-          </p>
+        {hasNotes && !isAtScene && !playing && manualHint && <p className={styles.hint}>{manualHint}</p>}
+        {explanation && <p>{explanation}</p>}
+      </div>
+      <div className={styles.buttons}>
+        {hasNotes && scene && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
+        {idea && <InvitationButtons idea={idea.act === undefined || hasTwoInvitations ? idea : { ...idea, offersCourse: false }} />}
+        <NextButtons remedy={outcome?.remedy} isDetailed={isDetailed} />
+        {!hasTwoInvitations && (
+          <Button kind="plain" className={styles.why} aria-expanded={isOpen} aria-controls={isOpen ? reasonId : undefined} onClick={toggle}>
+            {layout.ask.button}
+          </Button>
         )}
       </div>
-      {idea && <InvitationButtons idea={idea.act === undefined ? idea : { ...idea, offersCourse: false }} />}
-      <NextButtons remedy={outcome?.remedy} isDetailed={isDetailed} />
-      <Button kind="plain" className={styles.why} aria-expanded={isOpen} aria-controls={isOpen ? reasonId : undefined} onClick={toggle}>
-        {layout.ask.button}
-      </Button>
       {isOpen && (
         <div id={reasonId} className={styles.reason} data-part="reason">
           <Reason narration={narration} />

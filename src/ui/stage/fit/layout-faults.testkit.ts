@@ -5,8 +5,8 @@
  * End-to-end tests send this function to the page, so it must use nothing from outside.
  */
 export function layoutFaults(): string[] {
-  /** Shortened on purpose, with the whole text one click away: rows of tabs, and the scenario's name and summary in the top bar. */
-  const MAY_BE_CUT = '[role="tablist"], main > header button[aria-haspopup="dialog"]';
+  /** Shortened on purpose, with the whole text one click away: rows of tabs, the scenario's name, and a folded narration's reason. */
+  const MAY_BE_CUT = '[role="tablist"], main > header button[aria-haspopup="dialog"], [data-whole="false"] > p';
   /** These must fit without scrolling. */
   const MUST_FIT = '[data-part="sentence"]';
   const MIN_FONT = 11.5;

@@ -1,5 +1,5 @@
 /** The control that switches the main view of the stage. */
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode, use } from 'react';
 import { isFigureView, isNodeView, type ViewName } from '#scenario';
 import { switchView } from '../../actions/switch-view.ts';
 import { Segmented } from '../../controls/segmented.tsx';
@@ -7,6 +7,9 @@ import { scriptedView, supportsNodeViews, useView } from '../../current-view.ts'
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { availableViews, mainView } from './view-list.ts';
+
+/** True where the switch has only the room of a drop-down list. */
+export const HasViewList = createContext(false);
 
 export function ViewSwitch(): ReactNode {
   const session = useSession();
@@ -19,6 +22,26 @@ export function ViewSwitch(): ReactNode {
   // A figure opens from a scene or a link.
   const isOffered = (name: ViewName): boolean => (isNodeView(name) ? hasNodeViews : !isFigureView(name));
   const views = availableViews(useSetup()).filter(({ name }) => isOffered(name) || name === current || name === scripted);
+  const choose = (name: ViewName): void => {
+    if (name === current) return;
+    if (name === 'disk' && name === scripted) session.chooseView(null);
+    else switchView(session, name);
+  };
+  if (use(HasViewList))
+    return (
+      <select
+        aria-label={text.views.label}
+        value={mainView(shown).name}
+        data-paper="no"
+        onChange={({ target }) => choose(target.value as ViewName)}
+      >
+        {views.map(({ name, title }) => (
+          <option key={name} value={name}>
+            {title(text)}
+          </option>
+        ))}
+      </select>
+    );
   return (
     <Segmented
       label={text.views.label}
@@ -31,7 +54,7 @@ export function ViewSwitch(): ReactNode {
         'data-view-name': name,
       }))}
       chosen={current}
-      onChoose={(name) => name !== current && (name === 'disk' && name === scripted ? session.chooseView(null) : switchView(session, name))}
+      onChoose={choose}
     />
   );
 }

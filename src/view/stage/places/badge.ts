@@ -6,7 +6,7 @@ import { bandOf, detailOf, type Point, placeOf, radiusOf, type StageLayout } fro
 import { type Area, crosses, distanceTo, overlaps } from '../space.ts';
 import { boxOf } from './free-span.ts';
 import { hasFixedPlaces, type LabelSizes, labelSizes } from './label-sizes.ts';
-import { leftIn, type Slot, slotAt, slotWidth } from './slot.ts';
+import { type Slot, slotAt, slotWidth, usualAreaIn } from './slot.ts';
 
 export interface PlacedBadge extends Area {
   readonly text: string;
@@ -17,7 +17,7 @@ export function placeBadge(slot: Slot, wordings: readonly string[], { font }: La
   const text = wordings.find((wording) => textWidth(wording, font) <= slotWidth(slot));
   if (text === undefined) return undefined;
   const width = Math.min(textWidth(text, font) + font - 2, slotWidth(slot));
-  return { text, x: leftIn(slot, width) + width / 2, y: (slot.top + slot.bottom) / 2, width, height: slot.bottom - slot.top };
+  return { text, ...usualAreaIn(slot, width) };
 }
 
 /** Whether a node is drawn with words. An inset has none, and a large cluster has them only for the nodes in focus. */

@@ -1,9 +1,12 @@
 /** The room that a node's note and its client claim, before neighbours divide the lines that they share. */
+
+import { greatest } from 'd3';
 import type { NodeId } from '#raft';
 import { type Box, bandOf, placeOf, type StageLayout } from '../layout.ts';
+import { leadOver } from './badge.ts';
 import { freeSpan } from './free-span.ts';
 import { labelSizes } from './label-sizes.ts';
-import { leftIn, type Slot, slotWidth } from './slot.ts';
+import { leftIn, type Slot, slotWidth, usualAreaIn } from './slot.ts';
 
 export interface Claim extends Slot {
   /** The width that it gives up last. */
@@ -31,6 +34,8 @@ const NOTE_END = 5;
 const TAIL = 3;
 /** Pixels by which the links or a badge may push a client away from its node. */
 const MOST_PUSHED = 40;
+/** A label is plainly nearest to its own node if every other one is this many pixels further away. */
+export const PLAIN_LEAD = 8;
 
 /** Returns the side of a node that faces away from its ring: -1 is left. It is 0 for a node in the middle. */
 function outerSide(layout: StageLayout, node: NodeId): number {
@@ -69,15 +74,30 @@ function isUsable(layout: StageLayout, node: NodeId, claim: Claim | undefined): 
   return isNear && bandOf(layout, node).nodes.every((id) => distanceTo(id) >= distanceTo(node));
 }
 
-/** A note stands above an upper node and below a lower one. In a low band it takes the other of the two, or else the node's side. */
-export function noteClaim(layout: StageLayout, node: NodeId): NoteClaim | undefined {
+/** Returns by how many pixels a label of the usual width is nearer to its own node than to any other node or badge. */
+export function leadIn(layout: StageLayout, node: NodeId, slot: Slot, width: number): number {
+  return leadOver(layout, node, usualAreaIn(slot, width));
+}
+
+/** Returns the first claim that is plainly nearest to its node, or else the usable one that comes closest to that. */
+function plainest<Each extends Claim>(layout: StageLayout, node: NodeId, claims: readonly (Each | undefined)[]): Each | undefined {
+  const usable = claims.filter((claim): claim is Each => isUsable(layout, node, claim));
+  return greatest(usable, (claim) => Math.min(PLAIN_LEAD, leadIn(layout, node, claim, claim.least)));
+}
+
+/**
+ * A note stands above an upper node and below a lower one. In a low band it takes the other of the two, or the node's side.
+ * `sparesSide`: the client needs the side, so the note takes it only as a last resort.
+ */
+export function noteClaim(layout: StageLayout, node: NodeId, sparesSide: boolean): NoteClaim | undefined {
   const { line: height, above, below, noteWidth: least } = labelSizes(layout.detail);
-  for (const growth of isUpper(layout, node) ? [-1, 1] : [1, -1]) {
+  const over = (isUpper(layout, node) ? [-1, 1] : [1, -1]).map((growth) => {
     const claim = claimOver(layout, node, { top: growth < 0 ? -above - height : below, height, least });
-    if (isUsable(layout, node, claim)) return { ...claim, growth };
-  }
-  const beside = claimBeside(layout, node, outerSide(layout, node) || -1, { top: NOTE_END - height, height, least });
-  return beside && { ...beside, growth: -1 };
+    return claim && { ...claim, growth };
+  });
+  const side = claimBeside(layout, node, outerSide(layout, node) || -1, { top: NOTE_END - height, height, least });
+  const beside = side && { ...side, growth: -1 };
+  return plainest(layout, node, sparesSide ? over : [...over, beside]) ?? beside;
 }
 
 /** Returns the part of a claim that other labels must leave free. A note above or below its node may be pushed a little outwards. */
@@ -87,7 +107,7 @@ export function keptPart(layout: StageLayout, node: NodeId, claim: Claim): Box {
   return { ...claim, left, right: Math.min(claim.right, left + claim.least) };
 }
 
-/** A client stands on the outer side of its node, with its figure if that has room. At the edge of a narrow stage, it stands under the badge. */
+/** A client stands on the outer side of its node, with its figure if that has room. At the edge of a narrow stage, it stands under or above it. */
 export function clientClaim(layout: StageLayout, node: NodeId, taken: readonly Box[]): Claim | undefined {
   const { badge, line, above, below, clientWidth: least, figure, clientLine } = labelSizes(layout.detail);
   const side = outerSide(layout, node) || 1;
@@ -99,7 +119,9 @@ export function clientClaim(layout: StageLayout, node: NodeId, taken: readonly B
     ...ends.map((end) => claimBeside(layout, node, side, { top: end - height, height, least, taken })),
     claimOver(layout, node, { top: below - TAIL, height, least, taken }),
   ];
-  return [figure + 2 * clientLine, 2 * clientLine].flatMap(claimsOf).find((claim) => isUsable(layout, node, claim));
+  const heights = [figure + 2 * clientLine, 2 * clientLine];
+  const overhead = heights.map((height) => claimOver(layout, node, { top: -above - height, height, least, taken }));
+  return plainest(layout, node, [...heights.flatMap(claimsOf), ...overhead]);
 }
 
 /** Claims the strip next to a slot, above it if `growth` is -1. */

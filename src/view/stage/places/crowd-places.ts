@@ -60,7 +60,9 @@ export function crowdPlaces(layout: StageLayout, space: Space, arrow: Segment | 
     // The arrow or the halo shows whose cause it is, so that may stand further away.
     const isCause = first.type === 'words' && isAmber(first.tone);
     const shortestCause = isCause ? oneLine.at(-1) : undefined;
-    const area = beside(node, [...twoLines, ...oneLine], { mayCoverLinks: isImportant(first), isCause }) ?? (shortestCause && nearby(node, shortestCause));
+    const area =
+      beside(node, [...twoLines, ...oneLine], { mayCoverLinks: isImportant(first), isCause }) ??
+      (shortestCause && nearby(node, shortestCause));
     return area === undefined ? [] : [{ items, lines: linesIn(slotAt(area, placeOf(layout, node).x), area.height / sizes.line) }];
   }
 

@@ -3,12 +3,14 @@ import { max, min } from 'd3';
 import type { NodeId } from '#raft';
 import { type Box, bandOf, type Point, placeOf, type StageLayout } from '../layout.ts';
 import type { Area } from '../space.ts';
-import { EDGE, labelSizes } from './label-sizes.ts';
+import { EDGE, labelSizes, MOST_WITH_PLACES } from './label-sizes.ts';
 
 type Interval = readonly [left: number, right: number];
 
 /** The horizontal and vertical distances, in pixels, that a label keeps from the links. */
 const LINK_CLEARANCE = { x: 8, y: 4 };
+/** The top and bottom links of a larger ring are nearly level, so a label must also stay above or below their lanes. */
+const LEVEL_LINK_CLEARANCE = 12;
 /** Pixels between two labels on one line. */
 export const APART = 4;
 
@@ -22,7 +24,8 @@ export function sharesHeight(a: Pick<Box, 'top' | 'bottom'>, b: Pick<Box, 'top' 
 
 /** Returns the stretch of a strip that the links of a band cover. All links lie within the polygon of the band's nodes. */
 function linkInterval(corners: readonly Point[], top: number, bottom: number): readonly Interval[] {
-  const [upper, lower] = [top - LINK_CLEARANCE.y, bottom + LINK_CLEARANCE.y];
+  const clearance = corners.length > MOST_WITH_PLACES ? LEVEL_LINK_CLEARANCE : LINK_CLEARANCE.y;
+  const [upper, lower] = [top - clearance, bottom + clearance];
   const crossings = corners.flatMap((to, position) => {
     const from = corners.at(position - 1) ?? to;
     const heights = [upper, lower].filter((y) => (from.y - y) * (to.y - y) < 0);

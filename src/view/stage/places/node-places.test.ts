@@ -6,7 +6,7 @@ import { ringLayout } from '../ring.ts';
 import { distanceTo } from '../space.ts';
 import { intersect, range } from '../stages.testkit.ts';
 import { badgeArea } from './badge.ts';
-import { hasRoomForLabels, nodePlaces } from './node-places.ts';
+import { hasPlainLabels, hasRoomForLabels, nodePlaces } from './node-places.ts';
 
 const areaOf = ({ left, right, top, bottom }) => ({
   x: (left + right) / 2,
@@ -62,4 +62,38 @@ test('on a laptop, a note stands on the outer side of its node, and the client b
     return `${note[0].bottom < y ? 'above' : 'below'}, ${client.right < x ? 'left' : 'right'}`;
   });
   expect(sides).toEqual(['above, right', 'above, right', 'below, right', 'below, left', 'above, left']);
+});
+
+/** A phone's stage in a run with notes and in one without, each with the usual logs and with large ones. */
+const PHONES = [430, 448].flatMap((height) => [56, 46].map((ringShare) => [height, ringShare]));
+
+function phoneLayout(height, ringShare, sides) {
+  const plan = planStage({ ...contentAt([378, height], sides), ringShare });
+  return plan.layout ?? ringLayout(sides.flat().length, plan.nodes.right, plan.nodes.bottom);
+}
+
+test.each(PHONES)('on a phone of %i pixels with a share of %i, up to five nodes keep rings with plain labels', (height, ringShare) => {
+  for (const name of ['123', '1234', '12345', '1|23', '12|345', '145|23', '1|2345', '1345|2']) {
+    const layout = phoneLayout(
+      height,
+      ringShare,
+      name.split('|').map((side) => [...side].map(Number)),
+    );
+    expect(layout.rows, name).toBeUndefined();
+    expect(hasPlainLabels(layout), name).toBe(true);
+  }
+});
+
+test('in a low ring, the note of node 3 does not hang under the badge of node 2', () => {
+  const layout = ringLayout(5, 378, 232);
+  expect(nodePlaces(layout)[2].note[0].top - badgeArea(layout, 2).y).toBeGreaterThan(25);
+});
+
+test('a ring of three uses the width of a phone', () => {
+  const { places } = phoneLayout(430, 56, [range(1, 3)]);
+  expect(places[1].x - places[2].x).toBeGreaterThan(260);
+});
+
+test('nine nodes keep their ring in a low laptop window', () => {
+  expect(planStage(contentAt([1334, 392], [range(1, 9)])).layout).toBeUndefined();
 });

@@ -4,10 +4,10 @@
  */
 import { type Box, placeOf, type StageLayout } from '../layout.ts';
 import type { Area } from '../space.ts';
-import { type Claim, clientClaim, keptPart, nextClaim, noteClaim } from './claims.ts';
+import { type Claim, clientClaim, keptPart, leadIn, nextClaim, noteClaim, PLAIN_LEAD } from './claims.ts';
 import { APART, sharesHeight } from './free-span.ts';
 import { labelSizes } from './label-sizes.ts';
-import { leftIn, type Slot, slotWidth } from './slot.ts';
+import { type Slot, slotWidth, usualAreaIn } from './slot.ts';
 
 export interface NodePlaces {
   /** The lines of the note, nearest to the node first. There are at most two, and none if the band has no room. */
@@ -48,10 +48,10 @@ function borderBetween(first: Claim, second: Claim): number {
 }
 
 /** The notes choose first, and then the clients. Second lines get what those leave. */
-function computePlaces(layout: StageLayout): readonly NodePlaces[] {
+function computePlaces(layout: StageLayout, sparesSides: boolean): readonly NodePlaces[] {
   const { line, clientLine } = labelSizes(layout.detail);
   const nodes = layout.places.map((_, position) => position + 1);
-  const notes = nodes.map((node) => noteClaim(layout, node));
+  const notes = nodes.map((node) => noteClaim(layout, node, sparesSides));
   const kept: Box[] = shareLines(notes).flatMap((claim, position) => (claim === undefined ? [] : keptPart(layout, position + 1, claim)));
   const clients: (Claim | undefined)[] = [];
   // A lower node has fewer places to choose from.
@@ -82,24 +82,39 @@ const KNOWN = new WeakMap<StageLayout, readonly NodePlaces[]>();
 
 /** Returns the places by node, in the picture's coordinates. */
 export function nodePlaces(layout: StageLayout): readonly NodePlaces[] {
-  const places = KNOWN.get(layout) ?? computePlaces(layout);
+  const known = KNOWN.get(layout);
+  if (known !== undefined) return known;
+  const plainest = computePlaces(layout, false);
+  const places = areRoomy(layout, plainest) ? plainest : computePlaces(layout, true);
   KNOWN.set(layout, places);
   return places;
 }
 
 /** Whether every node has room for the usual words of its note and of its client. */
 export function hasRoomForLabels(layout: StageLayout): boolean {
+  return areRoomy(layout, nodePlaces(layout));
+}
+
+function areRoomy(layout: StageLayout, places: readonly NodePlaces[]): boolean {
   const { noteWidth, clientWidth, badge } = labelSizes(layout.detail);
   const hasRoom = ({ note, client }: NodePlaces): boolean => slotWidth(note[0]) >= noteWidth - 1 && slotWidth(client) >= clientWidth - 1;
-  return badge !== undefined && nodePlaces(layout).every(hasRoom);
+  return badge !== undefined && places.every(hasRoom);
+}
+
+/** Whether every note and every client has room, and is plainly nearest to its own node. */
+export function hasPlainLabels(layout: StageLayout): boolean {
+  const { noteWidth, clientWidth } = labelSizes(layout.detail);
+  const isPlain = (node: number, slot: Slot | undefined, width: number): boolean =>
+    slot !== undefined && leadIn(layout, node, slot, width) >= PLAIN_LEAD;
+  return (
+    hasRoomForLabels(layout) &&
+    nodePlaces(layout).every(({ note, client }, i) => isPlain(i + 1, note[0], noteWidth) && isPlain(i + 1, client, clientWidth))
+  );
 }
 
 /** Returns the areas that notes and clients of the usual widths take, which other labels leave free. */
 export function usualLabelAreas(layout: StageLayout): readonly Area[] {
   const { noteWidth, clientWidth } = labelSizes(layout.detail);
-  const areaIn = (slot: Slot | undefined, width: number): readonly Area[] =>
-    slot === undefined
-      ? []
-      : [{ x: leftIn(slot, width) + width / 2, y: (slot.top + slot.bottom) / 2, width, height: slot.bottom - slot.top }];
+  const areaIn = (slot: Slot | undefined, width: number): readonly Area[] => (slot === undefined ? [] : [usualAreaIn(slot, width)]);
   return nodePlaces(layout).flatMap(({ note, client }) => [...areaIn(note[0], NOTE_RESERVE * noteWidth), ...areaIn(client, clientWidth)]);
 }

@@ -73,7 +73,7 @@ function firstFitting(slots: readonly Slot[], forms: readonly SizedForm[]): Plac
   return undefined;
 }
 
-/** Words that fit no line take both lines, or are cut. */
+/** Words that fit no line take both lines, or are cut. A mere fact is left out instead. */
 function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: LabelSizes): PlacedNoteItem | undefined {
   if (first === undefined || item.type !== 'words') return undefined;
   const { tone } = item;
@@ -82,7 +82,7 @@ function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: Label
   const both = second && joined(first, second);
   const lines = both && wrapText(words, roomIn(both), sizes.font);
   if (both !== undefined && lines?.length === 2) return placeIn(both, wordsForm(tone, lines, sizes));
-  if (roomIn(first) < 3 * sizes.font) return undefined;
+  if (tone === 'fact' || roomIn(first) < 3 * sizes.font) return undefined;
   const cut = fitText(words, roomIn(first), sizes.font);
   // A stump such as "was…" says nothing, but a cause or a fault is recognised by its colour.
   if (tone === 'news' && 2 * cut.length < words.length && cut.length <= STUMP_LETTERS) return undefined;

@@ -15,7 +15,7 @@ const SIZES = labelSizes('head');
 /** The height of a line in the column. */
 const LINE = 16;
 /** The lowest row with a line under the badge, and the lowest whose badge can stay level with the head above that line. */
-const LEAST_ROW = { twoLines: 31, level: 46 };
+const LEAST_ROW = { twoLines: 31, level: 44 };
 /** The width of the longest usual badge. In a low row, the note follows it. */
 const BADGE_WIDTH = 88;
 /** Pixels by which the column reaches into the padding of the head and of the logs. */

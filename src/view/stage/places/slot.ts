@@ -38,3 +38,8 @@ export function linesIn(slot: Slot, count: number): readonly Slot[] {
   const height = (slot.bottom - slot.top) / count;
   return Array.from({ length: count }, (_, line) => ({ ...slot, top: slot.top + line * height, bottom: slot.top + (line + 1) * height }));
 }
+
+/** Returns the area that a label of a width takes in its slot. */
+export function usualAreaIn(slot: Slot, width: number): Area {
+  return { x: leftIn(slot, width) + width / 2, y: (slot.top + slot.bottom) / 2, width, height: slot.bottom - slot.top };
+}

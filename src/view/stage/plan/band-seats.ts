@@ -44,15 +44,15 @@ export interface Seats {
   readonly isLegible: boolean;
 }
 
-/** Returns the seats of all bands at one size of node. */
-export function seatBands(bands: readonly Band[], detail: Detail): Seats {
+/** Returns the seats of all bands at one size of node. `isFlat`: no room is kept above and below the rings. */
+export function seatBands(bands: readonly Band[], detail: Detail, isFlat: boolean): Seats {
   const count = sum(bands, (band) => band.nodes.length);
   const places: Point[] = [];
   // A link may pass under the badge of a small node, because rows would be the only alternative.
   const clearance = detail === 'small' ? undefined : labelSizes(detail).below + LANE;
   let areAllLegible = true;
   for (const { nodes, box } of bands) {
-    const ring = roomiestRing(box, nodes.length, detail);
+    const ring = roomiestRing(box, nodes.length, detail, isFlat);
     const { top, bottom } = labelMargins(detail, 'beside');
     areAllLegible &&= heightOf(box) >= top + bottom - TOLERANCE && isLegible(ring, detail, SHORTEST_LINK, clearance);
     const order = nearestTurn(nodes, ring, count);
@@ -62,11 +62,11 @@ export function seatBands(bands: readonly Band[], detail: Detail): Seats {
 }
 
 /** A ring leaves room for notes above and below it while its links stay long and clear of the badges. Otherwise they stand at its sides. */
-function roomiestRing(box: Box, count: number, detail: Detail): readonly Point[] {
+function roomiestRing(box: Box, count: number, detail: Detail, isFlat: boolean): readonly Point[] {
   const { extent } = NODE_SIZE[detail];
   const { below, beside, noteWidth } = labelSizes(detail);
   const rooms = (['around', 'above', 'beside'] as const).map((room) => labelMargins(detail, room));
-  const fitting = rooms.filter(({ top, bottom }) => top + bottom <= heightOf(box));
+  const fitting = rooms.filter(({ top, bottom }) => !isFlat && top + bottom <= heightOf(box));
   const ringWith = (margins: Margins, side: number): readonly Point[] => ringIn(box, count, extent, { ...margins, side });
   const sides = SIDE_ROOM.map((factor) => beside + factor * noteWidth + EDGE);
   const roomy = fitting.flatMap((margins) => sides.map((side) => ringWith(margins, side)));

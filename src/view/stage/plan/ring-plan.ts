@@ -1,10 +1,10 @@
 /** Arranges a stage with a ring: one ring for the cluster, or one in each band of a partition. */
 import type { NodeId } from '#raft';
 import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
-import { type Band, type Box, plainLayout, type StageLayout } from '../layout.ts';
+import { type Band, type Box, plainLayout, type StageLayout, smallestGap } from '../layout.ts';
 import type { Detail } from '../node-size.ts';
 import { MOST_WITH_PLACES } from '../places/label-sizes.ts';
-import { hasRoomForLabels } from '../places/node-places.ts';
+import { hasPlainLabels, hasRoomForLabels } from '../places/node-places.ts';
 import { ringLayout } from '../ring.ts';
 import { type Areas, hasHeadings, heightOf, nodeCount, type StageContent, wholeOf, widthOf } from './areas.ts';
 import { isLegible, seatBands } from './band-seats.ts';
@@ -15,13 +15,19 @@ export interface RingPlan extends StagePlan {
   readonly isLegible: boolean;
 }
 
-/** The least height of a row beside a ring, and the pixels under the last row of a band. */
+/** The usual and the least height of a low row beside a ring, and the pixels under the last row of a band. */
 const ROW = 20;
+const TIGHT_ROW = 16;
 const FOOT = 2;
 /** Pixels between the ground of the ring and that of the logs. */
 const GROUND_GAP = 8;
+const TIGHT_GAP = 5;
 /** Rows replace a lower ring. */
 const LEAST_RING_HEIGHT = 200;
+/** The height that two rings and their wall take from an upright stage, even where a scenario asks for large logs. */
+const DIVIDED_RINGS = { usual: 282, least: 270 };
+/** On a stage as narrow as a phone's, the nodes of a band are small unless larger ones leave links of this length. */
+const NARROW = { widthBelow: 440, link: 44 };
 
 function commonParts(content: StageContent, areas: Areas): Pick<StagePlan, 'height' | 'panel' | 'diagram' | 'divider' | 'tally'> {
   const { panel, diagram, logs, tally } = areas;
@@ -44,11 +50,16 @@ function groundsOf({ ring, logs, tally, isUpright }: Areas, gap: number): readon
 
 /** One ring for all nodes. From ten nodes on, a partition keeps it too. */
 export function wholeRingPlan(content: StageContent, areas: Areas): StagePlan {
-  const { ring, logs } = areas;
+  const { ring } = areas;
+  // The labels of a narrow ring reach the edge of its area, so the logs supply the gap.
+  const isTight = !areas.isUpright && widthOf(ring) < NARROW.widthBelow && nodeCount(content) <= MOST_WITH_PLACES;
+  const logs = isTight && areas.logs ? { ...areas.logs, left: areas.logs.left + TIGHT_GAP } : areas.logs;
   // The nodes of a large cluster reach the edge of their area.
-  const gap = nodeCount(content) > MOST_WITH_PLACES ? 0 : GROUND_GAP;
+  const gap = isTight || nodeCount(content) > MOST_WITH_PLACES ? 0 : GROUND_GAP;
   const grounds =
-    logs === undefined && areas.panel === undefined && areas.diagram === undefined ? [wholeOf(content)] : groundsOf(areas, gap);
+    logs === undefined && areas.panel === undefined && areas.diagram === undefined
+      ? [wholeOf(content)]
+      : groundsOf({ ...areas, logs }, gap);
   return { ...commonParts(content, areas), grounds, headings: [], walls: [], nodes: ring, layout: undefined, logs, rows: undefined };
 }
 
@@ -89,7 +100,7 @@ function bandsBesideLogs(content: StageContent, areas: Areas): RingPlan {
 }
 
 function hasRoomForRows({ nodes, top, bottom }: Strip): boolean {
-  return bottom - top >= TALLY_LINE + nodes.length * (ROW - 4);
+  return bottom - top >= TALLY_LINE + nodes.length * TIGHT_ROW;
 }
 
 /** Both bands have their nodes at the wall and their logs away from it, so that no message crosses a log. */
@@ -98,8 +109,10 @@ function uprightBands(content: StageContent, areas: Areas): RingPlan {
   const [upper = [], lower = []] = sides;
   const count = nodeCount(content);
   const fixed = INDEX_ROW + 2 * (TALLY_LINE + FOOT);
-  const logsHeight = Math.max(height - heightOf(areas.ring), fixed + count * ROW);
   const status = content.hasStatus ? STATUS_LINE : 0;
+  // On a low stage, the rows move closer before the rings give way.
+  const leastLogs = Math.max(fixed + status + count * TIGHT_ROW, Math.min(fixed + count * ROW, height - DIVIDED_RINGS.least));
+  const logsHeight = Math.max(height - Math.max(heightOf(areas.ring), DIVIDED_RINGS.usual), leastLogs);
   const rowsOf = (nodes: readonly NodeId[]): number => Math.floor((nodes.length * (logsHeight - fixed - status)) / count) + TALLY_LINE;
   const firstRow = headingOf(upper, content) + status + INDEX_ROW;
   const rowStrips = [
@@ -107,7 +120,7 @@ function uprightBands(content: StageContent, areas: Areas): RingPlan {
     { nodes: lower, top: height - FOOT - rowsOf(lower), bottom: height - FOOT },
   ] as const;
   const ring = { left: 0, right: width, top: rowStrips[0].bottom, bottom: rowStrips[1].top };
-  const linesOf = ({ length }: readonly NodeId[]): number => (length < 3 ? 1 : 0.55 * length);
+  const linesOf = ({ length }: readonly NodeId[]): number => (length < 3 ? 1 : 0.55 * length + (length > 3 ? 0.4 : 0));
   const freeHeight = heightOf(ring) - WALL - headingOf(lower, content);
   const wallTop = ring.top + Math.round((freeHeight * linesOf(upper)) / (linesOf(upper) + linesOf(lower)));
   const strips = [
@@ -143,8 +156,8 @@ function seatedLayout(content: StageContent, ring: Box, seats: readonly Strip[],
     const box = { ...ring, top, bottom };
     return { nodes, box, centre: areaOf(box) };
   });
-  const seatedAt = (detail: Detail): SeatedLayout => {
-    const { places, isLegible } = seatBands(bands, detail);
+  const seatedAt = (detail: Detail, isFlat: boolean = false): SeatedLayout => {
+    const { places, isLegible } = seatBands(bands, detail, isFlat);
     const plain = plainLayout(areaOf(ring), places, detail, ring.right, ring.bottom);
     const layout = { ...plain, ...obstaclesOf(parts), bounds: ring, bands, terse: detail !== 'full' };
     return { layout, isLegible: isLegible && hasRoomForLabels(layout) };
@@ -152,5 +165,11 @@ function seatedLayout(content: StageContent, ring: Box, seats: readonly Strip[],
   // A partition never makes the nodes larger.
   const whole = ringLayout(nodeCount(content), widthOf(ring), heightOf(ring)).detail;
   const larger: readonly Detail[] = whole === 'full' ? ['full', 'medium'] : whole === 'medium' ? ['medium'] : [];
-  return larger.map(seatedAt).find(({ isLegible }) => isLegible) ?? seatedAt('small');
+  const hasLongLinks = ({ layout }: SeatedLayout): boolean => content.width >= NARROW.widthBelow || smallestGap(layout) >= NARROW.link;
+  const small = seatedAt('small');
+  const legible = [...larger.map((detail) => seatedAt(detail)).filter(hasLongLinks), small, seatedAt('small', true)].filter(
+    ({ isLegible }) => isLegible,
+  );
+  const plain = whole === 'full' ? undefined : legible.find(({ layout }) => hasPlainLabels(layout));
+  return plain ?? legible[0] ?? small;
 }

@@ -118,14 +118,16 @@ function tallyUnderRows({ prefersRows, hasLogs, mostNodes }: StageContent, box: 
 
 function headDetail(row: number, width: number): Detail {
   const details = ['medium', 'small', 'head'] as const;
-  return details.slice(width < 520 ? 1 : 0).find((detail) => 2 * NODE_SIZE[detail].extent + 2 <= row) ?? 'tiny';
+  return details.slice(width < 520 ? 1 : 0).find((detail) => 2 * NODE_SIZE[detail].extent + (detail === 'small' ? 0 : 2) <= row) ?? 'tiny';
 }
 
 /** The columns follow the whole stage, so that opening a panel does not move the heads. */
 function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box: Box, detail: Detail, height: number): RowColumns {
   const { extent } = NODE_SIZE[detail];
   const shared = hasLogs ? width : Math.min(1.5 * width, 1.5 * WIDEST_HEADS);
-  const left = hasLogs || hasPanel ? PADDING : Math.max(PADDING, (widthOf(box) - WIDEST_HEADS) / 2);
+  // Rows stand in the middle if they have no logs, or logs that will never fill the stage, even with cells of twice the least width.
+  const widest = hasLogs ? WIDEST_HEADS + 2 * (knownLogs?.logsWidth ?? width) : WIDEST_HEADS;
+  const left = hasPanel ? PADDING : Math.max(PADDING, (widthOf(box) - widest) / 2);
   const usualLane = clamp((hasLogs || width < 340 ? 0.23 : 0.3) * shared, shared < 340 ? 92 : LANE.least, 170);
   const known = hasLogs && knownLogs ? widthsBeside(knownLogs.logsWidth, width, detail, usualLane) : undefined;
   const lane = known?.lane ?? usualLane;
