@@ -62,6 +62,8 @@ export interface History {
   readonly highestIndex: Index;
   /** The length of the longest `key=value` that any log has had; 0 before the first write. */
   readonly longestWrite: number;
+  /** Some node has had an entry that was only in its memory. */
+  readonly hasHadUnsavedEntry: boolean;
   /** The number of times that clients have sent a request again. */
   readonly retries: number;
   /** The frames after `since` in which a log's last entry was deleted, replaced or compacted, each with the frame before it. */
@@ -83,6 +85,7 @@ export class RunHistory {
   readonly #truncations: Truncation[] = [];
   readonly #gaps = new LeaderGaps();
   #hasRetries = false;
+  #firstUnsaved: FrameNumber = Number.POSITIVE_INFINITY;
   #last: FrameNumber = 0;
   readonly #rules: Rules;
 
@@ -110,6 +113,7 @@ export class RunHistory {
       gapBefore: (term) => this.#gaps.before(term),
       highestIndex: this.#counts.get('highestIndex', number) ?? 0,
       longestWrite: this.#counts.get('longestWrite', number) ?? 0,
+      hasHadUnsavedEntry: this.#firstUnsaved <= number,
       retries: this.#counts.get('retries', number) ?? 0,
       truncationsAfter: (since) => this.#truncations.filter(({ frame }) => since < frame.number && frame.number <= number),
     };
@@ -134,6 +138,7 @@ export class RunHistory {
       const end = lastIndexOf(before.log);
       if (entryAt(before.log, end)?.term !== entryAt(after.log, end)?.term) this.#truncations.push({ frame, previous });
       this.#addNewEntries(number, before, after);
+      if (after.stable < lastIndexOf(after.log)) this.#firstUnsaved = Math.min(this.#firstUnsaved, number);
     }
     const isNewIndex = after.health === 'up' && after.applied !== before.applied && this.#values.get(after.applied, number) === undefined;
     if (isNewIndex) this.#values.set(after.applied, number, after.pairs);

@@ -1,7 +1,7 @@
 /** The notes that a rule's story adds beside its nodes, for state that an ordinary step does not show. */
 import { type ClusterSetup, type Frame, type NodeView, nodeOf } from '#sim';
 import { timerMillis } from '../frame/election.ts';
-import { fitting, memberWordings } from '../log/contents.ts';
+import { fitting, jointLines, memberWordings } from '../log/contents.ts';
 import { type Mark, marksOf, note } from '../step/mark.ts';
 import type { StorySide } from './story-picture.ts';
 
@@ -39,5 +39,6 @@ function timeoutNotes(node: NodeView, { time }: Frame, setup: ClusterSetup): rea
 }
 
 function membersNote({ id, conf }: NodeView, isProminent: boolean): Mark {
+  if (conf.votersOutgoing.length > 0) return note(id, (text) => jointLines(text, conf).join(', '), { isProminent });
   return note(id, (text) => text.compare.knownMembers(fitting(memberWordings(text, conf), MEMBER_LETTERS)), { isProminent });
 }

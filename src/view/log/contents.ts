@@ -1,9 +1,10 @@
 /** The contents of cells and snapshots that depend on the run's history: members, serial numbers and values. */
-import type { ConfState, Entry, EntryId } from '#raft';
+import type { ConfState, Entry, EntryId, NodeId } from '#raft';
 import type { History } from '#sim';
 import { changesIn, type Frame, lastIdOf, lastIndexOf } from '#sim';
 import { lettersOf } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { idRanges } from '../text/id-ranges.ts';
 import { cellText, commandName, commandText } from './cell-text.ts';
 
 export interface SnapshotContent extends EntryId {
@@ -16,16 +17,30 @@ export function fitting(wordings: readonly string[], room: number): string {
   return wordings.find((each) => lettersOf(each) <= room) ?? wordings.at(-1) ?? '';
 }
 
-/** Lists the members of a configuration, such as `1 2 3 + 3 4 5`, from the longest wording to the shortest. Only the first names learners. */
-export function memberWordings({ marks }: Catalogue, { voters, votersOutgoing, learners }: ConfState): readonly string[] {
+/** The most letters of the ids in a set of voters that has a line of its own. */
+const SET_LETTERS = 7;
+
+/** Returns the two sets of a joint configuration, such as `old 1 2 3` and `new 1–5`. */
+export function jointLines({ marks }: Catalogue, { voters, votersOutgoing }: ConfState): readonly string[] {
+  const listed = (ids: readonly NodeId[]): string => {
+    const packed = ids.every((id) => id < 10) ? [ids.join('')] : [];
+    return fitting([ids.join(' '), idRanges(ids, 0).join(' '), ...packed, `×${ids.length}`], SET_LETTERS);
+  };
+  return [`${marks.half.old} ${listed(votersOutgoing)}`, `${marks.half.new} ${listed(voters)}`];
+}
+
+/** Lists the members of a configuration, from the longest wording to the shortest. Only the first names learners. */
+export function memberWordings(text: Catalogue, conf: ConfState): readonly string[] {
+  const { marks } = text;
+  const { voters, votersOutgoing, learners } = conf;
   if (voters.length === 0) return [marks.noMembers];
-  const sets = [votersOutgoing, voters].filter(({ length }) => length > 0);
-  const spaced = sets.map((ids) => ids.join(' ')).join(' + ');
-  const hasSingleDigits = sets.flat().every((id) => id < 10);
+  const isJoint = votersOutgoing.length > 0;
+  const spaced = isJoint ? `${marks.half.old} ${votersOutgoing.join(' ')}, ${marks.half.new} ${voters.join(' ')}` : voters.join(' ');
+  const packed = voters.every((id) => id < 10) ? voters.join('') : marks.voterCount(voters.length);
   return [
     learners.length === 0 ? spaced : `${spaced}, ${marks.learners(learners)}`,
     spaced,
-    hasSingleDigits ? sets.map((ids) => ids.join('')).join('+') : marks.voterCount(new Set(sets.flat()).size),
+    isJoint ? jointLines(text, conf).join(', ') : packed,
   ];
 }
 

@@ -226,3 +226,8 @@ test.each([
   expect([geometry.keyHeight > 0, hasFoot(geometry)]).toEqual([hasRoom, hasRoom]);
   expect(20 + 5 * geometry.row + geometry.tallyHeight + geometry.keyHeight).toBeLessThanOrEqual(box.height);
 });
+
+test('the cells of a slide without a ring do not stretch into bars', () => {
+  const { column, cell } = logGeometry('main', { width: 768, height: 330 }, content(3, 5, { isSlide: true, tags: {} }));
+  expect(column / cell).toBeLessThan(2.5);
+});

@@ -31,6 +31,8 @@ export interface LogContent {
   readonly commandLetters: number;
   /** The length of the longest label of a row, with its parentheses. Absent: no row has one. */
   readonly labelLetters?: number;
+  /** No ring shows the roles, so a leader's row names its role and its term. */
+  readonly namesLeaders?: boolean;
   /** Whole logs matter more than their commands, as on a slide, which cannot scroll. */
   readonly prefersWhole?: boolean;
   /** The view is about the logs: commands and columns of tags give way before an entry leaves the box. */
@@ -110,6 +112,7 @@ export interface LogGeometry extends RowSizes, FixedColumns, EntryColumns {
   /** A cell has room for "term 2" instead of "t2". */
   readonly spellsTerms: boolean;
   readonly hasLargeTerms: boolean;
+  readonly namesLeaders: boolean;
   /** The distance between two cells that are not folded. */
   readonly gap: number;
   /** From index 10 on, every n-th index of the narrowest columns has a label. */
@@ -157,7 +160,12 @@ const FULL_ROW = 47;
 /** The numbers of slots. A growing log changes the width of its columns only when it passes one of them. */
 const SLOTS = [4, 6, 8, 12, 18];
 /** Cells stop growing at about the size of a node, unless their commands are long or they are on a slide. */
-const WIDEST_COLUMN = { usual: 66, slide: 150 };
+const WIDEST_COLUMN = 66;
+/** On a slide, a cell is at most this many times as wide as it is high, unless its command needs more. */
+const SLIDE_CELL_ASPECT = 2.4;
+/** The widths of a leader's label, and of the two sets of a joint configuration on one line. */
+const LEADER_LABEL = 46;
+const MEMBERS_LINE = 124;
 const HIGHEST_CELL = 50;
 /** The height under a cell for the labels of match and next, the lowest row that has it, and the lane that such a row keeps. */
 const FOOT = { height: 16, fromRow: 70, leastLane: 18 };
@@ -248,7 +256,7 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const { finalColumns = Number.POSITIVE_INFINITY } = content;
   // Without empty slots to replace, the numbers take their room before the entries are widened.
   const numbers = content.numbers === 'spare' ? numbersWithin(free - Math.max(finalColumns, content.columns) * commandColumn) : [];
-  const columns = entryColumns(free - numbers.length * NUMBER_COLUMN, commandColumn, content);
+  const columns = entryColumns(free - numbers.length * NUMBER_COLUMN, commandColumn, rows, content);
   const { column, foldedColumns, foldedColumn } = columns;
   const spare = free - columnOffset(columns, content.columns);
   const borrowed = content.numbers === 'spare' && numbers.length === 0 ? numbersWithin(spare) : numbers;
@@ -275,6 +283,7 @@ function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
     termFont,
     spellsTerms: !rows.isOneLine && !content.hasLargeTerms && termWidth <= column - gap - 4,
     hasLargeTerms: content.hasLargeTerms ?? false,
+    namesLeaders: content.namesLeaders ?? false,
     gap,
     labelEvery: [1, 2, 5, 10].find((every) => every * narrowest >= digitsOf(content.lastIndex) * DIGIT + 3) ?? 10,
   };
@@ -343,15 +352,17 @@ export function rowSizes(place: LogPlace, width: number, rowBeside: (tallyHeight
 }
 
 /** Returns the widths of the columns that hold no entries. */
-function fixedColumns(width: number, { cell }: RowSizes, content: LogContent): FixedColumns {
+function fixedColumns(width: number, { cell, row }: RowSizes, content: LogContent): FixedColumns {
   const isCompact = width < 560;
-  const names = (content.hasHeads ? 5 : isCompact ? 36 : 54) + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0);
+  const label = Math.max(content.labelLetters ? content.labelLetters * LETTER + 4 : 0, content.namesLeaders ? LEADER_LABEL : 0);
+  const names = (content.hasHeads ? 5 : isCompact ? 36 : 54) + label;
   const tagFont = !isCompact && cell >= 36 && content.numbers !== 'reserved' ? 14 : 12;
   const tags: FixedColumns['tags'] = {};
   let free = width - names;
   for (const column of ['values', 'members', 'state'] as const) {
-    const textWidth = content.tags[column];
-    if (textWidth === undefined) continue;
+    const usualWidth = content.tags[column];
+    if (usualWidth === undefined) continue;
+    const textWidth = column === 'members' && !isCompact && !hasTwoLines({ row, tagFont }) ? MEMBERS_LINE : usualWidth;
     const wanted = column === 'state' ? textWidth + 12 : Math.ceil((textWidth * tagFont) / 12) + (isCompact ? 8 : 16);
     const room = free - MIN_ENTRIES[column === 'state' && content.isStateRequired ? 'values' : column];
     // The values are never left out.
@@ -366,12 +377,17 @@ function fixedColumns(width: number, { cell }: RowSizes, content: LogContent): F
   return { names, snapshots: hasSnapshots ? SNAPSHOT : 0, stats: width - names - free, isCompact, tags, tagFont, numbers };
 }
 
+/** Whether a tag at the end of a row has room for two lines. */
+export function hasTwoLines({ row, tagFont }: Pick<LogGeometry, 'row' | 'tagFont'>): boolean {
+  return row >= 2 * tagFont + 5;
+}
+
 function numbersWithin(room: number): FixedColumns['numbers'] {
   return [NUMBERS, NUMBERS.slice(1)].find(({ length }) => length * NUMBER_COLUMN <= room) ?? [];
 }
 
 /** Divides the free width among the entries, folding as few columns as possible. */
-function entryColumns(free: number, commandColumn: number, content: LogContent): EntryColumns {
+function entryColumns(free: number, commandColumn: number, { cell }: RowSizes, content: LogContent): EntryColumns {
   const { columns, snapshotColumns, prefersWhole, isGiven, named = [], conflicts = [], noOps = [], finalColumns } = content;
   const termColumn = Math.max(prefersWhole ? 12 : 13, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // A snapshot's block needs room for its text, also where its columns are folded.
@@ -380,10 +396,8 @@ function entryColumns(free: number, commandColumn: number, content: LogContent):
   const paddings = free < 240 ? [3] : [5, 2];
   const padding = paddings.find((each) => (columns - 2) * (termColumn + each) + 2 * commandColumn <= free) ?? paddings[0] ?? 0;
   const foldedColumn = Math.max(termColumn + padding, blockColumn);
-  const widest = Math.max(
-    commandColumn,
-    content.isSlide ? WIDEST_COLUMN.slide : WIDEST_COLUMN.usual + Math.max(0, commandColumn - COMMAND_COLUMN),
-  );
+  const usualWidest = WIDEST_COLUMN + Math.max(0, commandColumn - COMMAND_COLUMN);
+  const widest = Math.max(usualWidest, content.isSlide ? Math.round(SLIDE_CELL_ASPECT * cell) : 0);
   const uniform = (slots: number): EntryColumns => ({
     column: clamp(free / slots, termColumn, widest),
     foldedColumns: 0,

@@ -11,7 +11,7 @@ import { aroundNode, isOnLink } from './node-space.ts';
 import { hasFixedPlaces, labelSizes } from './places/label-sizes.ts';
 import { usualLabelAreas } from './places/node-places.ts';
 import { MOST_IN_BANDS } from './plan/plan-stage.ts';
-import type { Area, Space } from './space.ts';
+import type { Area, Size, Space } from './space.ts';
 import { wallPart } from './walls.ts';
 
 /** A label for a set of nodes. `widths` has one entry for each wording, longest first; an empty list means no label. */
@@ -34,6 +34,8 @@ export interface AnnotationRequest {
   readonly refusal?: { readonly from: NodeId; readonly to: NodeId; readonly width: number } | undefined;
   /** The width of the label that counts waiting messages. Absent if no message can wait. */
   readonly counter?: number | undefined;
+  /** The size of the key to the ring's marks. */
+  readonly key?: Size | undefined;
 }
 
 export interface LabelPlace extends Area {
@@ -50,6 +52,7 @@ export interface Annotations {
   readonly links: ReadonlyMap<string, Area>;
   readonly refusal: Area | undefined;
   readonly counter: Area | undefined;
+  readonly key?: Area | undefined;
 }
 
 export const PLATE_HEIGHT = 22;
@@ -64,13 +67,13 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   if (!hasFixedPlaces(layout)) return placeInFreeSpace(layout, space, request);
   const rest = space.fork();
   for (const area of usualLabelAreas(layout)) rest.take(area);
-  const places = placeInFreeSpace(layout, rest, request);
+  const places = { ...placeInFreeSpace(layout, rest, request), key: request.key && placeKey(layout, rest, request.key) };
   for (const area of annotationAreas(places)) space.take(area);
   return places;
 }
 
-function annotationAreas({ sides, voters, sectors, links, refusal, counter }: Annotations): readonly Area[] {
-  return [...sides, ...voters, ...sectors, ...links.values(), refusal, counter].filter((area) => area !== undefined);
+function annotationAreas({ sides, voters, sectors, links, refusal, counter, key }: Annotations): readonly Area[] {
+  return [...sides, ...voters, ...sectors, ...links.values(), refusal, counter, key].filter((area) => area !== undefined);
 }
 
 function placeInFreeSpace(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
@@ -93,6 +96,17 @@ function placeInFreeSpace(layout: StageLayout, space: Space, request: Annotation
     refusal: placeRefusal(layout, space, request),
     counter,
   };
+}
+
+/** Pixels that the key keeps from the edges of the ring's area. */
+const KEY_MARGIN = { x: 9, y: 6 };
+
+/** The key takes a free corner of the ring's area, and is left out if there is none. */
+function placeKey(layout: StageLayout, space: Space, size: Size): Area | undefined {
+  const [inX, inY] = [size.width / 2 + KEY_MARGIN.x, size.height / 2 + KEY_MARGIN.y];
+  const { left, right, top, bottom } = layout.bounds;
+  const corners = [top + inY, bottom - inY].flatMap((y) => [left + inX, right - inX].map((x) => ({ x, y, ...size })));
+  return corners.find((area) => space.isFree(area) && !layout.bands.some(({ nodes }) => isOnLink(layout, nodes[0] ?? 0, area)));
 }
 
 /** The count of the messages without room stands as near to the lower left corner as it can. */

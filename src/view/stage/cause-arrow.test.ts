@@ -27,3 +27,8 @@ test.each(STAGES)('on a stage of %i by %i, the arrow joins its two nodes, and en
 test('a message from a node that is not on the stage has no arrow', () => {
   expect(causeArrow(layoutFor([range(1, 3)], 600, 400), { type: 'MsgVote', from: 4, to: 1 })).toBeUndefined();
 });
+
+test('no arrow crosses a wall', () => {
+  const layout = layoutFor([range(1, 7), range(8, 12)], 750, 510);
+  expect([7, 8].map((to) => causeArrow(layout, { type: 'MsgApp', from: 1, to }) !== undefined)).toEqual([true, false]);
+});

@@ -2,10 +2,11 @@
 
 import type { Message } from '#raft';
 import { messageShape } from '../frame/index.ts';
-import type { Point, StageLayout } from './layout.ts';
+import { type Point, placeOf, type StageLayout } from './layout.ts';
 import { ringRoute, rowRoute } from './routes.ts';
 import type { Segment } from './space.ts';
 import { tokenSide } from './token.ts';
+import { wallPart } from './walls.ts';
 
 export interface CauseArrow {
   /** The line that tokens and labels keep clear of. */
@@ -16,10 +17,11 @@ export interface CauseArrow {
   readonly head: string;
 }
 
-/** Returns undefined if one of the two nodes is not on the stage. */
+/** Returns undefined if one of the two nodes is not on the stage, or if a partition has separated them since the message was sent. */
 export function causeArrow(layout: StageLayout, message: Pick<Message, 'type' | 'from' | 'to'>): CauseArrow | undefined {
   const { from, to } = message;
   if (from === to || [from, to].some((node) => layout.places[node - 1] === undefined)) return undefined;
+  if (crossesWall(layout, message)) return undefined;
 
   if (layout.rows !== undefined) {
     const isReply = messageShape(message.type) === 'reply';
@@ -32,6 +34,10 @@ export function causeArrow(layout: StageLayout, message: Pick<Message, 'type' | 
   const { line } = ringRoute(layout, from, to);
   const thickness = Math.round(tokenSide(layout) * 0.3);
   return { line, thickness, ...arrowPaths(line, thickness) };
+}
+
+export function crossesWall(layout: StageLayout, { from, to }: Pick<Message, 'from' | 'to'>): boolean {
+  return wallPart(layout.walls, placeOf(layout, from), placeOf(layout, to)) !== undefined;
 }
 
 function directionOf({ from, to }: Segment): Point & { readonly length: number } {

@@ -54,6 +54,21 @@ export function placeName(space: Space, name: WantedName, lines: readonly Segmen
   return undefined;
 }
 
+/** Places several names. Those of equal messages get the same wording, which is the shortest that one of them needs. */
+export function placeNamesAlike(
+  space: Space,
+  names: readonly WantedName[],
+  lines: readonly Segment[],
+): readonly (PlacedName | undefined)[] {
+  const trial = space.fork();
+  const needed = new Map<string | undefined, number>();
+  for (const name of names.length > 1 ? names : []) {
+    const position = name.wordings.indexOf(placeName(trial, name, lines)?.text ?? '');
+    needed.set(name.wordings[0], Math.max(position, needed.get(name.wordings[0]) ?? 0));
+  }
+  return names.map((name) => placeName(space, { ...name, wordings: name.wordings.slice(needed.get(name.wordings[0])) }, lines));
+}
+
 function firstFree(space: Space, candidates: Iterable<Area>, lines: readonly Segment[]): Area | undefined {
   let onLine: Area | undefined;
   for (const area of candidates) {

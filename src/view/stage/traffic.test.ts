@@ -232,3 +232,29 @@ test('a paused frame looks the same whether it was played or jumped to', () => {
   expect(last.flights.length).toBeGreaterThan(3);
   expect(poses(played)).toEqual(poses(new Traffic()));
 });
+
+test('a waiting message stays where it is when those of other links are delivered', () => {
+  const { world } = settledRun({ voters: 6 });
+  world.act({ type: 'hold-all', on: true });
+  for (const node of range(1, 3)) world.act({ type: 'campaign', node });
+  const isHeld = ({ status }) => status === 'held';
+  until(world, ({ flights }) => flights.filter(isHeld).length >= 12);
+  const layout = layoutFor([range(1, 6)], 600, 470);
+  const traffic = new Traffic();
+  const place = (trips, cause) =>
+    traffic.update(
+      nodeSpace(layout),
+      trips.map((trip) => travellerOf(trip, 0, cause)),
+      'paused',
+    );
+  let trips = tripsOf(layout, { flights: world.head.flights.filter(isHeld) });
+  place(trips);
+  while (trips.length > 0) {
+    const [delivered] = trips;
+    trips = trips.filter(({ lane }) => lane !== delivered.lane);
+    const before = trips.map(({ key }) => traffic.poseOf(key));
+    place(trips, delivered.line);
+    traffic.glide(1);
+    expect(trips.map(({ key }) => traffic.poseOf(key))).toEqual(before);
+  }
+});

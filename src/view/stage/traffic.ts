@@ -1,13 +1,13 @@
 /**
  * Moves the messages from one animation frame to the next. Whenever time stands still, all of them are placed again and glide there.
  * While time runs, nothing searches for a place: each token travels along its lane to its receiver, always forwards.
- * The messages that wait for the user stay in their places during playback, until one of them leaves or another joins them.
+ * The messages that wait for the user stay in their places until the queue of their own lane changes, or a node's label needs the room.
  */
 
 import { groups, max, sum } from 'd3';
 import { placeCounter } from './annotations.ts';
 import type { Point } from './layout.ts';
-import { isBesideLanes, type PlacedName, placeName, placeNameBesideLanes, type WantedName } from './message-names.ts';
+import { isBesideLanes, type PlacedName, placeName, placeNameBesideLanes, placeNamesAlike, type WantedName } from './message-names.ts';
 import type { MessageLook, PlacedMessage, Spot, Traveller } from './message-spots.ts';
 import { coveredAreas, isLabelled, isWaitingTraveller, lookSize, placeMessages, spotArea, spotPoint } from './message-spots.ts';
 import type { Area, Segment, Size, Space } from './space.ts';
@@ -53,8 +53,8 @@ const SETTLED = 0.3;
 /** Invariant: each message of the last update has a track, unless it waits and has no room. */
 export class Traffic {
   #tracks = new Map<string, Track>();
-  /** The waiting messages of the last update, with their lines. */
-  #queue = '';
+  /** By lane, the waiting messages of the last update with their lines. */
+  #queues: ReadonlyMap<string, string> = new Map();
   /** The names of playback by key; undefined for one that found no room. */
   #laneNames = new Map<string, PlacedName | undefined>();
   /** The names while time last stood still, until it runs again. */
@@ -85,13 +85,24 @@ export class Traffic {
     return placeCounter(free, COUNTER.worded, box) ?? placeCounter(free, COUNTER.bare, box) ?? placeCounter(space.fork(), COUNTER.bare);
   }
 
+  /** Records the queues of waiting messages, and returns the lanes whose messages can all stay in their places. */
+  #steadyLanes(space: Space, travellers: readonly Traveller[], pace: Pace): readonly string[] {
+    const before = this.#queues;
+    const lanes = groups(travellers.filter(isWaitingTraveller), ({ lane }) => lane);
+    this.#queues = new Map(lanes.map(([lane, queue]) => [lane, JSON.stringify(queue.map(({ key, line }) => [key, line]))]));
+    const hasRoom = (traveller: Traveller): boolean => {
+      const spot = this.#tracks.get(traveller.key)?.spot;
+      return spot !== undefined && space.isFree(spotArea(traveller, spot));
+    };
+    const unchanged = lanes.filter(([lane]) => before.get(lane) === this.#queues.get(lane));
+    return unchanged.filter(([, queue]) => pace !== 'paused' || queue.every(hasRoom)).map(([lane]) => lane);
+  }
+
   #place(space: Space, travellers: readonly Traveller[], pace: Pace): void {
     const previous = this.#tracks;
-    const queue = JSON.stringify(travellers.filter(isWaitingTraveller).map(({ key, line }) => [key, line]));
-    const keepsWaiting = pace !== 'paused' && queue === this.#queue;
-    this.#queue = queue;
+    const steadyLanes = this.#steadyLanes(space, travellers, pace);
     const kept = travellers
-      .filter((each) => keepsWaiting || !isWaitingTraveller(each))
+      .filter((each) => !isWaitingTraveller(each) || steadyLanes.includes(each.lane))
       .flatMap(
         (traveller) =>
           (travels(traveller, pace)
@@ -137,7 +148,11 @@ export class Traffic {
     const wanted = groups(named, ({ traveller }) => traveller.name?.key).flatMap(([, broadcast]) => wantedName(broadcast, tracks) ?? []);
     const lanes = named.map(({ traveller }) => traveller.line);
     if (cause !== undefined) free.takeLine(cause);
-    const ofNews = wanted.filter(({ isRoutine }) => !isRoutine).map((name) => placeName(free, name, lanes));
+    const ofNews = placeNamesAlike(
+      free,
+      wanted.filter(({ isRoutine }) => !isRoutine),
+      lanes,
+    );
     // Heartbeats are not named while something more important has no room for its name.
     const routine = ofNews.includes(undefined) ? [] : wanted.filter(({ isRoutine }) => isRoutine);
     const placed = [...ofNews, ...routine.map((name) => placeName(free, name, lanes))];

@@ -162,7 +162,8 @@ export function travellerOf(trip: Trip, part: number, cause?: Segment): Travelle
     token,
     name,
     namePlaces,
-    avoids: cause && avoidedParts(trip, cause),
+    // A waiting message stays where it is, and the arrow passes under it.
+    avoids: cause && waitingOrder === undefined ? avoidedParts(trip, cause) : undefined,
     cards,
     slots,
     trailTo,

@@ -24,7 +24,7 @@ export { playbackTallies } from './replication/copies.ts';
 export { lostText } from './replication/lost-entries.ts';
 export { lostWriteIn } from './replication/lost-write.ts';
 export { ruleAtWork } from './rule-at-work.ts';
-export { historyAt, type NarratedRun, pointsAt, type Scene } from './run.ts';
+export { historyAt, type NarratedRun, pointsAt, pointsAtOtherEntries, type Scene } from './run.ts';
 export { linesOf, type Step, type StepSentences, stepAt, stopsOf } from './step.ts';
 export { type EventSentences, eventSentences } from './step-text.ts';
 export { entryMarks, haloMark } from './subject.ts';

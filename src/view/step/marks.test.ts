@@ -5,7 +5,7 @@ import { entryAt, nodeIn, nodeOf } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { entryLabel } from '../log/contents.ts';
 import { messageContent } from '../stage/message-content.ts';
-import { tallyRows } from '../stage/tally.ts';
+import { namedMeters } from '../stage/tally.ts';
 import { EN } from '../text/en.ts';
 import { marksOf, stepAt } from './index.ts';
 import { presetRun } from './presets.testkit.ts';
@@ -76,7 +76,7 @@ test('a tally has a dot for each voter, filled for what its node has counted', (
         voters.filter((id) => stateOf(id) === state).map((id) => ({ id: state === 'empty' ? undefined : id, state })),
       ),
     );
-    expect(tallyRows(majority, 'long', EN).flatMap(({ dots }) => dots)).toEqual(slots);
+    expect(namedMeters(majority, EN).flatMap(({ dots }) => dots)).toEqual(slots);
   }
 });
 
@@ -121,9 +121,7 @@ test('a snapshot block covers the discarded entries, and has the index and the v
 test('above nine voters a tally is a bar with a tick at the majority', () => {
   const demo = new Demonstration({ voters: 11 }, 1);
   const [{ majority }] = marksOf(stepAt(demo.run, demo.press().number).marks, 'tally');
-  expect(tallyRows(majority, 'wide', EN)).toMatchObject([
-    { dots: [], bar: { filled: 1 / 11, tick: 6 / 11 }, text: '1 vote; a majority is 6' },
-  ]);
+  expect(namedMeters(majority, EN)).toMatchObject([{ dots: [], bar: { filled: 1 / 11, tick: 6 / 11 } }]);
 });
 
 test('a retried request has its serial number in both entries, and the second is a duplicate', () => {

@@ -47,3 +47,9 @@ export function historyAt(run: NarratedRun, number: FrameNumber): History {
   HISTORIES.set(run.keyEvents(), history);
   return history.at(number, (each) => run.frame(each));
 }
+
+/** Whether a scene is about certain entries, and neither about any of these indexes nor about replication itself. */
+export function pointsAtOtherEntries(scene: Scene | undefined, indexes: readonly number[]): boolean {
+  const pointed = scene?.points?.flatMap((point) => (typeof point === 'object' && 'entry' in point ? point.entry : [])) ?? [];
+  return pointed.length > 0 && !pointsAt(scene, 'progress') && !pointed.some((index) => indexes.includes(index));
+}

@@ -2,10 +2,11 @@
 
 import type { Index, NodeId, Term } from '#raft';
 import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
+import { entryGlyph } from '../log/rows.ts';
 import type { RunEvent } from './context.ts';
 import type { Mark, MarkOf } from './mark.ts';
 import { cell } from './mark.ts';
-import type { Scene } from './run.ts';
+import { pointsAt, type Scene } from './run.ts';
 import type { Subject, Topic } from './topic.ts';
 
 const NOTHING: Subject = { nodes: [], entries: [], messages: [], requests: [], region: undefined };
@@ -35,7 +36,15 @@ export function pointedSubject(scene: Scene | undefined, frame: Frame): Subject 
 /** The event's subject may answer the scene's question. What the author points at is shown regardless. */
 export function subjectMarks({ nodes, entries }: Subject, scene: Scene | undefined, frame: Frame): readonly Mark[] {
   const common = { isTransient: true, revealsAnswer: scene?.points?.every((point) => typeof point === 'string') ?? true };
-  return [...nodes.map((node): Mark => ({ ...common, ...haloMark(node) })), ...entryMarks(entries, frame, common)];
+  // The last event of a scene about members may happen to append a no-op.
+  const outlined = pointsAt(scene, 'members') && common.revealsAnswer ? entries.filter((entry) => !isNoOp(frame, entry)) : entries;
+  return [...nodes.map((node): Mark => ({ ...common, ...haloMark(node) })), ...entryMarks(outlined, frame, common)];
+}
+
+function isNoOp({ nodes }: Frame, { node, index }: Subject['entries'][number]): boolean {
+  const log = nodeOf(nodes, node)?.log;
+  const entry = log && entryAt(log, index);
+  return entry !== undefined && entryGlyph(entry) === 'empty';
 }
 
 export function haloMark(node: NodeId): Mark {

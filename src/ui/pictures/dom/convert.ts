@@ -142,7 +142,9 @@ function innerContext(element: Element, style: CSSStyleDeclaration, context: Con
   const { sheet, scale } = context;
   const decoration = style.textDecorationLine === 'none' ? context.decoration : style.textDecorationLine;
   const isClipping = style.overflow !== 'visible' && (style.display !== 'inline' || !(element instanceof HTMLElement));
-  if (!isClipping) return { ...context, decoration, absoluteClip: isPositioned ? context.clip : context.absoluteClip };
+  // Another program may draw a text a little wider, so a line that fits on the page gets no clip.
+  const isWholeLine = style.textOverflow === 'ellipsis' && style.overflowY === 'visible' && element.scrollWidth <= element.clientWidth;
+  if (!isClipping || isWholeLine) return { ...context, decoration, absoluteClip: isPositioned ? context.clip : context.absoluteClip };
   const box = inset(borderBox(sheet.rect(element.getBoundingClientRect()), style, scale), borderWidths(style, scale));
   const clip = [...context.clip, box];
   const ellipsisAt = style.textOverflow === 'ellipsis' ? box.right - resolveLength(style.paddingRight, 0, scale) : undefined;

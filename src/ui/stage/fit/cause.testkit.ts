@@ -1,15 +1,19 @@
 /** Checks the amber arrow against the description of the step. */
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
+import { sidesOf } from '#view/network';
 import { marksOf } from '#view/step';
 import { stageScene } from '../../state/stage-scene.ts';
 import { describeStep } from '../../state/step.ts';
 
-/** Where nodes are drawn, one arrow must join the sender and the receiver of the cause that the scene allows. Otherwise there is none. */
+/** Where nodes are drawn, one arrow must join the sender and the receiver of the cause that the scene allows, unless a wall is between. */
 export function causeFaults(session: Session): string[] {
   const { isAsking, hidden } = stageScene.get(session);
   const nodes = [...document.querySelectorAll<SVGGElement>('[data-part="ring"] [data-mark="node"]')];
-  const allowed = marksOf(describeStep(session, session.store.getState().cursor).marks, 'cause')
+  const { marks, frame } = describeStep(session, session.store.getState().cursor);
+  const sides = sidesOf(frame.nodes.length, frame.links);
+  const allowed = marksOf(marks, 'cause')
+    .filter(({ flight: { message } }) => sides.some((side) => side.includes(message.from) && side.includes(message.to)))
     .filter(({ revealsAnswer }) => !(isAsking && revealsAnswer))
     .filter(({ concepts = [] }) => !concepts.some((concept) => hidden.includes(concept)));
   const expected = nodes.length === 0 ? [] : allowed.map(({ flight: { message } }) => `from ${message.from} to ${message.to}`);

@@ -5,7 +5,7 @@ import type { Flight } from '#sim';
 export const MESSAGE = { group: '[data-message], [data-kind]', body: '[data-kind] > g > path, [data-message] > g > path:first-of-type' };
 
 /**
- * Returns a line for each message that is not opaque, lies on a node, or is not what a click on its middle would hit. A shared label
+ * Returns a line for each message that is too faint, lies on a node, or is not what a click on its middle would hit. A shared label
  * stands for its messages. The count of those without room must be exact.
  */
 export function unpaintedMessages(flights: readonly Flight[]): string[] {
@@ -23,7 +23,8 @@ export function unpaintedMessages(flights: readonly Flight[]): string[] {
   const faultIn = (part: string, id) => {
     const shapes = [...document.querySelectorAll(`${part} [data-message="${id}"] path`)];
     const body = shapes.find((shape) => shape.getBoundingClientRect().width >= 5 && isFilled(shape));
-    if (body === undefined || opacityOf(body) < 0.99) return 'is not painted';
+    const leastOpacity = body?.closest('[data-recedes="true"]') ? 0.4 : 0.99;
+    if (body === undefined || opacityOf(body) < leastOpacity) return 'is not painted';
     const { x, y, width, height } = body.getBoundingClientRect();
     const stack = document.elementsFromPoint(x + width / 2, y + height / 2);
     if (stack[0]?.closest('[data-message]') !== body.closest('[data-message]')) return 'cannot be clicked';

@@ -23,12 +23,14 @@ interface EntryCellViewProps extends Omit<HTMLAttributes<HTMLElement>, 'children
   readonly termName?: string | undefined;
   /** The node has skipped the command as a duplicate. */
   readonly isSkipped?: boolean;
+  /** Another node has a different entry at this index. */
+  readonly isConflicting?: boolean;
   /** The term of the entry that this one has replaced, for a badge in the corner. */
   readonly replacedTerm?: Term | undefined;
 }
 
 export function EntryCellView(props: EntryCellViewProps): ReactNode {
-  const { cell, form, isButton, omitsTerm, termName, isSkipped, replacedTerm, className, style, ...attributes } = props;
+  const { cell, form, isButton, omitsTerm, termName, isSkipped, isConflicting, replacedTerm, className, style, ...attributes } = props;
   const { term, label, state, isUnsaved } = cell;
   const Element = isButton ? 'button' : 'span';
   return (
@@ -54,6 +56,7 @@ export function EntryCellView(props: EntryCellViewProps): ReactNode {
           {label}
         </span>
       )}
+      {isConflicting && <b className={styles.conflict}>≠</b>}
       {state === 'committed' && <CommitTick />}
     </Element>
   );

@@ -1,22 +1,31 @@
 /** Chooses the marks that the key under the logs names. */
 
 import type { NodeId } from '#raft';
+import { lastIndexOf, type NodeView } from '#sim';
+import { lastOnDisk } from '#view/log';
 import { type Mark, marksOf } from '#view/step';
 import { showsOnlyEntries } from '../../state/stage-scene.ts';
 import type { KeyItem } from './log-legend.tsx';
 
-/** `railed`: the followers with marks for match and next, which need no key if they are labelled in their rows. */
-export function keyItems(
-  marks: readonly Mark[],
-  railed: readonly NodeId[],
-  hasLabels: boolean,
-  hidden: readonly string[],
-): readonly KeyItem[] {
+interface DrawnLogs {
+  readonly nodes: readonly NodeView[];
+  readonly marks: readonly Mark[];
+  /** The followers with marks for match and next, which need no key if `hasLabels` names them in their rows. */
+  readonly railed: readonly NodeId[];
+  readonly hasLabels: boolean;
+  readonly hidden: readonly string[];
+  /** Entries come and go in memory as the user steps or plays, so the key keeps naming that state instead of flickering. */
+  readonly keepsUnsaved: boolean;
+}
+
+export function keyItems({ nodes, marks, railed, hasLabels, hidden, keepsUnsaved }: DrawnLogs): readonly KeyItem[] {
   const rails = marksOf(marks, 'progress').filter(({ node }) => railed.includes(node));
+  const hasUnsaved = keepsUnsaved || nodes.some((node) => lastOnDisk(node) < lastIndexOf(node.log));
   const uses: readonly (readonly [KeyItem, boolean])[] = [
-    ['unstable', !showsOnlyEntries(hidden)],
-    ['stable', !showsOnlyEntries(hidden)],
-    ['committed', !hidden.includes('commits')],
+    ['rival', marksOf(marks, 'cell').some(({ tone }) => tone === 'rival')],
+    ['unstable', hasUnsaved],
+    ['stable', hasUnsaved || !showsOnlyEntries(hidden)],
+    ['committed', !hidden.includes('commits') && nodes.some(({ commit }) => commit > 0)],
     ['lost', marksOf(marks, 'lost').length > 0],
     ['next', !hasLabels && rails.length > 0],
     ['match', !hasLabels && rails.some(({ match }) => match > 0)],

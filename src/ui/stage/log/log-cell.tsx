@@ -81,6 +81,7 @@ export const LogCellView = memo(
         cell={{ term: cell.term, label: hasCommand ? label : '', ...cellState(cell.stable, isCommitted) }}
         termName={spellsTerm && hasCommand && label !== '' ? marks.term(cell.term) : undefined}
         isSkipped={isSkipped}
+        isConflicting={outline === 'rival' || outline === 'second-rival'}
         role="gridcell"
         tabIndex={-1}
         aria-colindex={column}

@@ -11,6 +11,7 @@ import {
   brokenAt,
   columnFrom,
   columnOf,
+  hasTwoLines,
   INDEX_ROW,
   logAxis,
   logRows,
@@ -36,7 +37,6 @@ import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
 import { Tallies } from './log-tallies.tsx';
 import { useNamedIndexes } from './named-indexes.ts';
-import { hasTwoLines } from './row-end.tsx';
 import { ComparisonLine, type GridPlace } from './row-marks.tsx';
 import { rowSignature } from './row-signature.ts';
 import { useProgressNews, useRailedFollowers } from './shown-progress.ts';
@@ -147,7 +147,7 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
       {marksOf(marks, 'comparison').map((mark) => (
         <ComparisonLine key={mark.node} mark={mark} tops={[topOf(mark.node), topOf(mark.other.node)]} grid={grid} />
       ))}
-      <Tallies {...{ tallies, frame, grid, playing, plan, place, marks, railed }} />
+      <Tallies {...{ tallies, frame, grid, playing, plan, place, marks, railed, history }} />
       {axis.columns === 0 && tallies.length === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );

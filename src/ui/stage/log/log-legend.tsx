@@ -7,13 +7,14 @@ import { useText } from '../../session-context.tsx';
 import { CommitTick, Strike, termColours } from './entry-cell.tsx';
 import styles from './log-panel.module.css';
 
-export type KeyItem = 'unstable' | 'stable' | 'committed' | 'lost' | 'snapshot' | 'match' | 'in-flight' | 'next';
+export type KeyItem = 'unstable' | 'stable' | 'committed' | 'rival' | 'lost' | 'snapshot' | 'match' | 'in-flight' | 'next';
 
 const LEGEND_ITEMS: readonly KeyItem[] = ['unstable', 'stable', 'committed', 'match', 'in-flight', 'next'];
 
 function namesOf({ screen, views, marks }: Catalogue): Readonly<Record<KeyItem, string>> {
   return {
     ...screen.log.legend,
+    rival: marks.key.rival,
     lost: marks.key.lost,
     snapshot: marks.snapshot.name,
     match: views.logs.matchIndex,
@@ -25,6 +26,7 @@ function namesOf({ screen, views, marks }: Catalogue): Readonly<Record<KeyItem, 
 /** A cell's state has a tip of its own, and the other items share the legend's explanations. */
 function tipProps(item: KeyItem, { marks }: Catalogue): Readonly<Record<string, string>> {
   if (item === 'unstable' || item === 'stable' || item === 'committed') return { 'data-mark': `entry ${item}` };
+  if (item === 'rival') return { 'data-tip': marks.legend.rivalMeans };
   if (item === 'lost') return { 'data-tip': marks.legend.lostMeans };
   return { 'data-tip': item === 'snapshot' ? marks.key.snapshotMeans : marks.legend.progressMeans };
 }
@@ -81,6 +83,7 @@ function Sample({ item }: { readonly item: KeyItem }): ReactNode {
   return (
     <span className={isLine ? styles.matchSign : styles.swatch} data-sample={item} aria-hidden="true">
       {item === 'committed' && <CommitTick />}
+      {item === 'rival' && '≠'}
       {item === 'lost' && <Strike />}
     </span>
   );

@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useCallback } from 'react';
 import type { Index } from '#raft';
 import { isLit, roleOf } from '#view/frame';
-import { columnLeft, entryLabel, fitsUnderLost, isFolded, type LogCell, lastOnDisk, UNLIMITED } from '#view/log';
+import { columnLeft, entryLabel, fitsUnderLost, hasTwoLines, isFolded, type LogCell, lastOnDisk, UNLIMITED } from '#view/log';
 import { marksOf } from '#view/step';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
@@ -60,7 +60,7 @@ function Row(props: LogRowViewProps): ReactNode {
       data-begins-side={props.beginsSide}
       data-lit={members.some((id) => lit.nodes.includes(id))}
     >
-      <Name row={row} role={role} stale={stale} hasHead={props.hasHead} />
+      <Name row={row} role={role} stale={stale} hasHead={props.hasHead} grid={grid} />
       {snapshot && (
         <SnapshotBlock
           mark={snapshot}
@@ -142,7 +142,7 @@ function Earlier({ last }: { readonly last: Index }) {
   );
 }
 
-function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role' | 'stale' | 'hasHead'>): ReactNode {
+function Name({ row, role, stale, hasHead, grid }: Pick<LogRowViewProps, 'grid' | 'row' | 'role' | 'stale' | 'hasHead'>): ReactNode {
   const { screen, stage } = useText();
   const session = useSession();
   const hidesAnswer = useIsQuestionOpen();
@@ -153,6 +153,7 @@ function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role
   const isStale = stale && !hidesAnswer;
   const known = isStale ? `${word}, ${stage.leader.stale}` : word;
   const name = members.length === 1 ? stage.log.row(node.id, known) : stage.log.rows(members, known);
+  const isNamedLeader = grid.geometry.namesLeaders && role === 'leader';
   const flags = stage.log.markers(Math.min(lastOnDisk(node), row.last), node.commit, node.applied);
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
@@ -177,7 +178,14 @@ function Name({ row, role, stale, hasHead }: Pick<LogRowViewProps, 'row' | 'role
         </span>
       )}
       {members.length > 1 && stage.log.times(members.length)}
-      {label !== undefined && <span className={styles.label}>({label})</span>}
+      {isNamedLeader && (
+        <span className={styles.leads} data-part="leader-label">
+          {screen.role.leader}
+          {label !== undefined && <span>({label})</span>}
+          {label === undefined && hasTwoLines(grid.geometry) && <span data-topic="terms">{screen.term(node.term)}</span>}
+        </span>
+      )}
+      {label !== undefined && !isNamedLeader && <span className={styles.label}>({label})</span>}
     </span>
   );
 }

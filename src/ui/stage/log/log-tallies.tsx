@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useContext } from 'react';
 import type { NodeId } from '#raft';
-import { type Frame, leaderOf } from '#sim';
+import { type Frame, type History, leaderOf } from '#sim';
 import { hasFoot, type LogGeometry, type LogPlace, TALLY_LINE } from '#view/log';
 import { type RowPlan, TALLY, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
@@ -33,6 +33,7 @@ interface TalliesProps {
   /** The most important one comes first. */
   readonly tallies: readonly MarkOf<'tally'>[];
   readonly frame: Frame;
+  readonly history: History;
   readonly grid: GridPlace;
   readonly playing: boolean;
   readonly place: LogPlace;
@@ -63,7 +64,7 @@ const BELOW_FOOT = 6;
 function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; readonly isLast: boolean }): ReactNode {
   const { tallies, frame, grid, playing, hasQuestion, isLast } = props;
   const text = useText();
-  const { slide, hidden } = useStageScene();
+  const { slide, hidden, isWatched } = useStageScene();
   const { geometry } = grid;
   const { tallyLines, tallyScale: scale, tallyHeight: height, isCompact } = geometry;
   const keyHeight = isLast ? geometry.keyHeight : 0;
@@ -85,6 +86,8 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const isCommitted = counted?.of === 'copies' && frame.nodes.some(({ commit }) => commit >= counted.index);
   const hasShortLink = lines.length > 0 && left + widthOfLines(lines.slice(0, 1)) * scale + LINK.long > width;
   const keyTop = isLast && grid.axis.columns > 0 ? keyTopOf(geometry, lines.length, width) : undefined;
+  // A slide or a figure goes from scene to scene, and may never show the steps at which an entry is in memory.
+  const keepsUnsaved = props.history.hasHadUnsavedEntry && (playing || (slide === undefined && !isWatched));
   const gap = scale > 1 && tallyLines > 1 && lines.length < 2 ? BELOW_FOOT : 0;
   const style = { width: grid.view.width, height: height + keyHeight, '--aside': `${besideTally}px`, '--gap': `${gap}px` } as CSSProperties;
   return (
@@ -94,7 +97,7 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
       {keyTop !== undefined && (
         <div className={styles.key} style={{ top: keyTop, left }}>
           <LogKey
-            items={keyItems(props.marks, props.railed, hasFoot(geometry), hidden)}
+            items={keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hidden, keepsUnsaved })}
             term={leaderOf(frame)?.term ?? 1}
             width={width - left - (keyHeight > 0 ? (aside?.width ?? 0) : 0)}
           />

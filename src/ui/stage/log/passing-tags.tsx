@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react';
 import type { Index } from '#raft';
-import { columnLeft, type LogGeometry, type TagLevel, tagPlace } from '#view/log';
+import { columnLeft, hasTwoLines, type LogGeometry, type TagLevel, tagPlace } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf } from '#view/step';
 import { useText } from '../../session-context.tsx';
 import styles from './log-marks.module.css';
-import { hasTwoLines, Tag, tagIn } from './row-end.tsx';
+import { Tag, tagIn } from './row-end.tsx';
 import { endOf, type GridPlace } from './row-marks.tsx';
 
 /** The room around a tag's text, which includes a pause sign or the slots of a window. */
@@ -66,12 +66,12 @@ export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): Reac
   if (place === undefined) return null;
   const { from, to, level, isBrief } = place;
   const style = { left: from, width: level === 'lane' ? undefined : to - from, fontSize: geometry.tagFont };
+  // A follower's state can last for many steps, so only its change gets a frame.
+  const isFramed = level === 'lane' && (tags[0]?.column === 'status' || tone === 'subject');
   return (
     <>
-      {level === 'lane' && (
-        <span className={styles.owner} style={{ left: view.left, width: view.width }} data-tone={tone} data-part="tag-frame" />
-      )}
-      <span className={styles.passing} style={style} data-level={level} aria-hidden="true">
+      {isFramed && <span className={styles.owner} style={{ left: view.left, width: view.width }} data-tone={tone} data-part="tag-frame" />}
+      <span className={styles.passing} style={style} data-level={level} data-framed={isFramed} aria-hidden="true">
         {tags.map((tag) => (
           <Tag key={tag.column} tag={tag} lines={linesOf(tag, level, isBrief)} />
         ))}

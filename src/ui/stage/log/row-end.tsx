@@ -3,9 +3,10 @@
 import { type ReactNode, useContext } from 'react';
 import type { NodeId } from '#raft';
 import type { NodeView } from '#sim';
-import { type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
+import { hasTwoLines, type LogGeometry, NUMBER_COLUMN, TAG_COLUMNS } from '#view/log';
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf, markTexts } from '#view/step';
+import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
@@ -15,10 +16,6 @@ import { markTitle } from './row-marks.tsx';
 
 export function tagIn(marks: readonly Mark[], column: MarkOf<'tag'>['column']): MarkOf<'tag'> | undefined {
   return marksOf(marks, 'tag').find((tag) => tag.column === column);
-}
-
-export function hasTwoLines({ row, tagFont }: LogGeometry): boolean {
-  return row >= 2 * tagFont + 5;
 }
 
 /** The width of the longest list of voters with its padding, in ems. */
@@ -146,9 +143,8 @@ export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
         const tag = tagIn(marks, column);
         const lines = tag?.lines(text) ?? [];
         if (column === 'state') return <Progress key={column} {...{ tag, progress, geometry }} />;
-        const shown =
-          hasTwoLines(geometry) || lines.length < 2 ? lines : [`${tag?.brief?.(text)[0] ?? lines[0]}${column === 'values' ? '…' : ''}`];
-        const isEnlarged = column === 'members' && shown.length === 1;
+        const shown = tag === undefined ? [] : shownLines(tag, geometry, tags[column] ?? 0, text);
+        const isEnlarged = column === 'members' && lines.length === 1;
         return (
           <span key={column} style={{ width: tags[column], fontSize: isEnlarged ? membersFont(geometry) : undefined }}>
             {tag && <Tag tag={tag} lines={shown} />}
@@ -157,6 +153,16 @@ export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
       })}
     </span>
   );
+}
+
+/** In a low row, the members stand on one line if their column is wide enough. Any other tag of several lines is shortened. */
+function shownLines(tag: MarkOf<'tag'>, geometry: LogGeometry, width: number, text: Catalogue): readonly string[] {
+  const lines = tag.lines(text);
+  if (hasTwoLines(geometry) || lines.length < 2) return lines.slice(0, geometry.cell >= THREE_LINES_FROM ? 3 : 2);
+  const brief = tag.brief?.(text)[0] ?? lines[0] ?? '';
+  if (tag.column === 'values') return [`${brief}…`];
+  const joined = lines.join(', ');
+  return [textWidth(joined, geometry.tagFont) <= width ? joined : brief];
 }
 
 interface ProgressProps {

@@ -136,6 +136,9 @@ export function CheckMark({ compacted, ...props }: CheckProps & { readonly compa
   );
 }
 
+/** Pixels by which the letters of a command without its term move closer. */
+const TIGHTENING = 0.4;
+
 function Request({ mark, grid, history, hasName }: CheckProps): ReactNode {
   const text = useText();
   const { leader, prevLogIndex, prevLogTerm, entries = [] } = mark.check;
@@ -157,13 +160,18 @@ function Request({ mark, grid, history, hasName }: CheckProps): ReactNode {
   const side = !hasPrefix && fitsBefore(name) ? 'before' : roomAfter > textWidth(name, fontSize) + 10 ? 'after' : undefined;
   const cell = (index: Index, term: Term, label: string, termName?: string): ReactNode => {
     const { left, width } = spanOf(grid, index, index);
+    // Where only one of them fits, the command stays, because the colour shows the term.
+    const fitsBoth = fitsCell(`t${term} ${label}`, index);
+    const omitsTerm = !fitsBoth && label !== '' && textWidth(label, fontSize) - label.length * TIGHTENING <= width;
     return (
       width > 0 && (
         <EntryCellView
           key={index}
           form="line"
-          cell={{ term, label: fitsCell(`t${term} ${label}`, index) ? label : '', state: 'stored' }}
+          cell={{ term, label: fitsBoth || omitsTerm ? label : '', state: 'stored' }}
           termName={termName}
+          omitsTerm={omitsTerm}
+          data-command-only={omitsTerm}
           style={{ left: left - whole.left, width }}
           data-previous={index === prevLogIndex}
         />

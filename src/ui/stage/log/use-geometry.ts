@@ -107,6 +107,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     lastIndex: axis.last,
     commandLetters,
     labelLetters: labelLetters(step),
+    namesLeaders: hidden.includes('ring') && !hidden.includes('roles') && !hasHeads && place === 'main',
     prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
     prefersProgress: !isCompared && isAboutProgress(step, isLaboratory),

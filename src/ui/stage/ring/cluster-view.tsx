@@ -19,6 +19,7 @@ import { FocusBar } from './focus/focus-bar.tsx';
 import { useStageLayout } from './focus/use-layout.ts';
 import { useFadeAfterGlide } from './glide.ts';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
+import { RingKey } from './labels/ring-key.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
 import { useAnnotations } from './labels/use-annotations.ts';
 import { type FrameLabels, useFrameLabels } from './labels/use-frame-labels.ts';
@@ -186,6 +187,7 @@ function Layers({ layout, models, annotated, labels, inside, withMessages, onSel
       )}
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
       {withMessages && <Pipelines frame={frame} layout={layout} />}
+      {places.key && <RingKey {...places.key} />}
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout, arrow }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />

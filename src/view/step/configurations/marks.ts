@@ -2,7 +2,7 @@
 
 import type { ConfState } from '#raft';
 import { hasChangeAfter, leaderOf, type NodeView, nodeOf, roleOf } from '#sim';
-import { fitting, memberWordings } from '../../log/contents.ts';
+import { fitting, jointLines, memberWordings } from '../../log/contents.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { type Mark, note, tag } from '../mark.ts';
 import { pointsAt } from '../run.ts';
@@ -32,6 +32,7 @@ export function configurationMarks({ frame, event, scene, setup }: MarkContext):
   const tags = running.map(({ id, conf }) =>
     tag(id, 'members', (text) => memberLines(text, conf), {
       tone: id === changed ? 'subject' : undefined,
+      ...(conf.votersOutgoing.length > 0 && { brief: ({ marks }) => [marks.change.joint] }),
       describe: (text) => text.marks.uses(id, memberWordings(text, conf)[0] ?? ''),
       legend: ({ marks }) => [marks.columns.members, marks.legend.membersMean],
     }),
@@ -39,12 +40,13 @@ export function configurationMarks({ frame, event, scene, setup }: MarkContext):
   return [...notes, ...tags];
 }
 
-/** Returns the voters, and a second line if there are learners. */
+/** Returns a line for each set of voters, and another if there are learners. */
 function memberLines(text: Catalogue, conf: ConfState): readonly string[] {
   const { learners } = conf;
-  const voters = fitting(memberWordings(text, { ...conf, learners: [] }), LETTERS);
-  if (learners.length === 0) return [voters];
-  return [voters, learners.length === 1 ? text.marks.learners(learners) : text.marks.learnerCount(learners.length)];
+  const voters =
+    conf.votersOutgoing.length > 0 ? jointLines(text, conf) : [fitting(memberWordings(text, { ...conf, learners: [] }), LETTERS)];
+  if (learners.length === 0) return voters;
+  return [...voters, learners.length === 1 ? text.marks.learners(learners) : text.marks.learnerCount(learners.length)];
 }
 
 /** Every step compares the configurations of all nodes, and they rarely change. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tallyRows } from '../../stage/tally.ts';
+import { namedMeters, tallyNotes } from '../../stage/tally.ts';
 import { EN } from '../../text/en.ts';
 import { marksOf, markTexts } from '../mark.ts';
 import { presetRun } from '../presets.testkit.ts';
@@ -9,7 +9,7 @@ const marksAt = (id, step) => stepAt(presetRun(id).run, step).marks;
 
 test('a candidate whose vote waits for its disk is not said to have no votes', () => {
   const [{ majority, describe }] = marksOf(marksAt('leader-crash', 96), 'tally', 4);
-  expect(tallyRows(majority, 'long', EN)[0].dots[0]).toEqual({ id: 4, state: 'pending' });
+  expect(namedMeters(majority, EN)[0].dots[0]).toEqual({ id: 4, state: 'pending' });
   expect(describe(EN)).toMatch(/^Node 4: saving its vote;/);
 });
 
@@ -29,11 +29,7 @@ test('a node that has forgotten its vote says that it has none', () => {
   expect(markTexts(marksAt('vote-not-saved', 14), EN)).toContain('Node 3: no vote');
 });
 
-test.each(['long', 'short', 'dots'])('the %s tally of a quorum check says what its dots are', (length) => {
+test('the tally of a quorum check says what its dots are', () => {
   const [{ majority }] = marksOf(marksAt('lease-drift', 75), 'tally', 1);
-  expect(
-    tallyRows(majority, length, EN)
-      .map(({ text }) => text)
-      .join(' '),
-  ).toContain('heard since last check');
+  expect(tallyNotes(majority, EN)[0][0].text).toBe('active');
 });

@@ -6,7 +6,7 @@ import { isFigure2Message, namedType } from '../../frame/looks.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Mark } from '../mark.ts';
 import { tag } from '../mark.ts';
-import { pointsAt } from '../run.ts';
+import { pointsAt, pointsAtOtherEntries } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
 
 export interface AppendCheck {
@@ -87,7 +87,9 @@ function pendingCheck({ nodes }: Frame, flight: Flight): AppendCheck | undefined
 /** Marks the check that the step is about. A scene about the leader's progress also gets the failed checks, or else the next one. */
 export function checkMarks({ frame, previous, event, scene, setup }: MarkContext): readonly Mark[] {
   const own = event?.message && deliveredCheck(event.frame, event.previous);
-  const isNews = own !== undefined && (own.result === 'failed' || own.entries?.length !== 0);
+  const isIncidental =
+    own !== undefined && pointsAtOtherEntries(scene, [own.prevLogIndex, ...(own.entries ?? []).map(({ index }) => index)]);
+  const isNews = own !== undefined && (own.result === 'failed' || (own.entries?.length !== 0 && !isIncidental));
   const others = pointsAt(scene, 'progress') ? appendChecks(frame, previous).filter(({ result }) => result !== 'passed') : [];
   const checks = isNews
     ? [own, ...others.filter(({ node, result }) => result === 'failed' && own.result === 'failed' && node !== own.node)]

@@ -92,6 +92,7 @@ export const MARKS_EN = {
   key: {
     title: 'Key to the logs',
     committed: 'known to be committed',
+    rival: 'conflicting entry',
     lost: 'lost',
     snapshotMeans: 'A snapshot holds the state machine’s state, and replaces the entries that it covers.',
   },
@@ -105,7 +106,7 @@ export const MARKS_EN = {
     removeBrief: (node: NodeId) => `rm ${node}`,
     joint: 'joint',
     leaveJoint: 'leave joint',
-    jointOf: (members: string) => `joint ${members}`,
+    jointOf: (members: string) => `joint: ${members}`,
   },
   match: (match: Index) => `match ${match}`,
   matchAndNext: (match: Index, next: Index) => `match ${match} · next ${next}`,
@@ -162,7 +163,7 @@ export const MARKS_EN = {
   legend: {
     lost: 'struck out',
     lostMeans: 'an entry that the node has lost in this step, or since the previous scene',
-    rival: 'broken outline',
+    rival: 'outline with ≠',
     rivalMeans: 'a different entry at the same index: its term differs',
     tally: 'tally',
     tallyMeans:
@@ -175,12 +176,12 @@ export const MARKS_EN = {
       StateReplicate: 'The leader knows where their logs match, so it sends new entries without waiting for replies.',
       StateSnapshot: 'The leader has discarded entries that this follower needs, so it sends a snapshot instead.',
     },
-    membersMean: 'the voters of the configuration that the node uses; + joins the old and the new voters',
+    membersMean: 'the voters of the configuration that the node uses; a joint configuration has old and new voters',
   },
   lost: (node: NodeId, entries: string) => `Node ${node} has lost ${entries}.`,
   lostEntry: (index: Index, term: number, command: string) => `entry ${index} of term ${term}${command && ` (${command})`}`,
   lostRange: (count: number, from: Index) => `${count} entries from index ${from}`,
-  rival: (node: NodeId, index: Index) => `Node ${node} has a different entry ${index}, with a broken outline.`,
+  rival: (node: NodeId, index: Index) => `Node ${node} has a different entry ${index}, marked with ≠.`,
   halo: (node: NodeId) => `The step is about node ${node}.`,
   cell: (node: NodeId, index: Index) => `Entry ${index} of node ${node} is outlined.`,
 };

@@ -68,6 +68,8 @@ export const RING_EN = {
   moreInFlight: (count: number) => `+${count} in flight`,
   moreName: (count: number, areWaiting: boolean) =>
     `${count} more ${areWaiting ? 'waiting ' : ''}${count === 1 ? 'message' : 'messages'}: open their list`,
+  beforePartition: (name: string) => `${name}, sent before the partition`,
+  timerKey: 'election timer',
   wall: 'Partition',
   wallHeals: 'Heal the partition',
   staleLeader: 'stale leader',

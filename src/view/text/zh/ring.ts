@@ -62,6 +62,8 @@ export const RING_ZH: Catalogue['ring'] = {
   moreWaiting: (count) => `另 ${count} 条等待`,
   moreInFlight: (count) => `另 ${count} 条在途`,
   moreName: (count, areWaiting) => `另有 ${count} 条消息${areWaiting ? '在等待' : ''}：打开列表`,
+  beforePartition: (name) => `${name}（分区前发出）`,
+  timerKey: '选举计时器',
   wall: '分区',
   wallHeals: '恢复网络',
   staleLeader: '旧领导者',

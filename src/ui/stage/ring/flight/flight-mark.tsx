@@ -44,6 +44,8 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards {
   readonly selected: boolean;
   /** The message that a click selects. A shared label goes through its messages. */
   readonly selects: number;
+  /** Time stands still, and neither the step nor its scene is about the message. */
+  readonly recedes: boolean;
   readonly lit: boolean;
   readonly cause: Cause;
   /** It is no longer in flight, and is drawn only while it moves out of the picture. */
@@ -83,6 +85,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       data-arrived={arrived}
       data-selected={selected}
       data-dimmed={props.isFaint}
+      data-recedes={props.recedes}
       data-lit={props.lit}
       data-cause={props.cause}
       data-message={arrived ? undefined : flight.id}

@@ -9,6 +9,7 @@ import { useSession, useSessionState, useText } from '../../../session-context.t
 import { arrival } from '../../../state/arrival.ts';
 import { useHighlight } from '../../../state/highlight.ts';
 import { useFocus, useIsAsking } from '../../../state/stage-scene.ts';
+import { useIsTimeRunning } from '../../../state/step.ts';
 import { CauseMark, MessageNames } from './cause-mark.tsx';
 import { useCauses } from './causes.ts';
 import { canChooseMessage, type SelectMessage } from './choose-message.ts';
@@ -41,10 +42,11 @@ export function Flights({ frame, withMessages, layout, arrow, space, counter, on
   const text = useText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const playing = useSessionState(isMoving);
+  const isStill = !useIsTimeRunning();
   const lit = useHighlight();
   const causeOf = useCauses(lit.frame);
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
-  const { contentOf, hasLabel, isRoutine } = useContents(frame);
+  const { contentOf, hasLabel, isRoutine, isOfScene } = useContents(frame);
   const isAsking = useIsAsking();
   const showsMessage = useFocus()?.showsMessage ?? showsAll;
   const flights = withMessages ? frame.flights.filter((flight) => showsMessage(flight) || flight.id === selected) : [];
@@ -61,7 +63,8 @@ export function Flights({ frame, withMessages, layout, arrow, space, counter, on
     const wallLabel = (hasArrived ? leaving : staying).get(flight.id);
     const hidesVerdict = isAsking && !options.isOwn;
     const trip = flightTrip(layout, flight, { ...options, hidesVerdict, wallLabel, pipeline: pipelineOf(layout, flight, session.setup()) });
-    return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), hasArrived, flight };
+    const recedes = isStill && trip.isFaint && !hasArrived && !isOfScene(flight);
+    return { ...trip, isHeartbeat: trip.isFaint && isRoutine(flight), recedes, hasArrived, flight };
   });
   const { cause } = useStepCause();
   const selectCause = useSelectCause();
@@ -84,11 +87,11 @@ export function Flights({ frame, withMessages, layout, arrow, space, counter, on
       {layout.rows !== undefined && causeMark}
       <MessageNames store={names} />
       <g>
-        {trips.map(({ key, flight, line, cards, arrowhead, token, isFaint, isSelected, hasArrived, drawnBy }) => (
+        {trips.map(({ key, flight, line, cards, arrowhead, token, isFaint, recedes, isSelected, hasArrived, drawnBy }) => (
           <FlightMark
             key={key}
             tripKey={key}
-            {...{ flight, token, isFaint, drawnBy, register, onSelect }}
+            {...{ flight, token, isFaint, recedes, drawnBy, register, onSelect }}
             {...cards}
             {...queuePlace(queues, flight.id)}
             degrees={degreesOf(line)}

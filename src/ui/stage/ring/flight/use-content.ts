@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import type { Message } from '#raft';
+import type { Index, Message } from '#raft';
 import type { Session } from '#session';
 import { isMoving } from '#session';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
-import { historyAt, marksOf, pointsAt } from '#view/step';
+import { historyAt, marksOf, pointsAt, pointsAtOtherEntries } from '#view/step';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { useHeartbeats } from '../../../state/heartbeats.ts';
 import { useFocus, useIsAsking, useStageScene } from '../../../state/stage-scene.ts';
@@ -16,6 +16,8 @@ interface Contents {
   readonly contentOf: (flight: Flight) => MessageContent;
   readonly isRoutine: (flight: Flight) => boolean;
   readonly hasLabel: (flight: Flight) => boolean;
+  /** The scene or its question may be about the message, so it does not recede even without a label. */
+  readonly isOfScene: (flight: Flight) => boolean;
 }
 
 /** Returns the contents of a frame's messages, and which of them have labels: those of the step or the headline, and those that wait. */
@@ -28,7 +30,7 @@ export function useContents({ flights, number }: Frame): Contents {
   const isStory = useStageScene(({ story }) => story?.isBetweenScenes === true);
   const moment = useSessionState((state) => (state.playing && state.byMeaning && !isStory ? state.telling.moment : undefined));
   const isAsking = useIsAsking();
-  const { isAboutState, askedMessage } = useFocus() ?? {};
+  const { isAboutState, askedMessage, showsMessage } = useFocus() ?? {};
   const asked = flights.find(({ id }) => id === askedMessage);
   const contentOf = useContentOf();
   const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
@@ -37,6 +39,7 @@ export function useContents({ flights, number }: Frame): Contents {
   const isSummary = useMemo(() => hasHeartbeats && Boolean(sentences(text).outcome?.lines.length), [hasHeartbeats, sentences, text]);
   // Entries in flight would outweigh a scene about configurations or overwritten entries.
   const hidesEntries = scene !== undefined && (pointsAt(scene, 'members') || marksOf(marks, 'lost').length > 0);
+  const isAboutOtherEntries = ({ message }: Flight): boolean => scene !== undefined && pointsAtOtherEntries(scene, indexesIn(message));
   const weigh = (flight: Flight): WeighedMessage => {
     const { id, sentIn, status } = flight;
     const { carries } = contentOf(flight);
@@ -46,9 +49,12 @@ export function useContents({ flights, number }: Frame): Contents {
     const importance: Importance = isRoutine(flight) || isEarlierLoss ? 'routine' : carries === 'commit' ? 'notice' : 'news';
     // A finished disk write also releases routine messages that earlier events have queued.
     const isReleased = event?.frame.event.type === 'stored' && isRoutine(flight);
-    // A scene that happens to stop on a heartbeat is not about its reply.
+    // A scene that happens to stop on a heartbeat, or on an entry that it does not point at, is not about its reply.
     const isIncidental =
-      scene !== undefined && marksOf(marks, 'cause').length === 0 && isRoutine(flight) && messageShape(flight.message.type) === 'reply';
+      scene !== undefined &&
+      marksOf(marks, 'cause').length === 0 &&
+      (isRoutine(flight) || isAboutOtherEntries(flight)) &&
+      messageShape(flight.message.type) === 'reply';
     const isOfStep = (isOfEvent && !isReleased && !isIncidental) || (scene !== undefined && status === 'lost' && importance === 'news');
     return hidesEntries && carries === 'entries' ? { importance: 'routine', isOfStep: false } : { importance, isOfStep };
   };
@@ -66,7 +72,19 @@ export function useContents({ flights, number }: Frame): Contents {
     const mayRevealAnswer = isAsking && messageShape(flight.message.type) === 'reply';
     return pointsAt(scene, 'messages') || (!mayRevealAnswer && isOwn(weigh(flight)));
   };
-  return { contentOf, isRoutine, hasLabel };
+  const isOfScene = (flight: Flight): boolean => {
+    // A story has already chosen its messages.
+    if (showsMessage !== undefined) return asked === undefined;
+    if (scene === undefined && !isAsking) return false;
+    return flight.status === 'lost' ? subject.entries.length === 0 : !isRoutine(flight) && !isAboutOtherEntries(flight);
+  };
+  return { contentOf, isRoutine, hasLabel, isOfScene };
+}
+
+/** Returns the indexes that a message carries, acknowledges or announces as committed. */
+function indexesIn({ type, entries, index, commit }: Message): readonly Index[] {
+  if (entries.length > 0) return entries.map((entry) => entry.index);
+  return [type === 'MsgApp' ? commit : index];
 }
 
 function acknowledgesNothingNew(session: Session, { message, sentIn }: Flight): boolean {

@@ -16,11 +16,14 @@ const GLIDE = 45;
 /** Real milliseconds in which a message fades in as it leaves, and shrinks away as it arrives. */
 const LEAVING = 100;
 const LANDING = 240;
+/** The opacity of a token that recedes, as in flight-mark.module.css. */
+const RECEDED = 0.45;
 
 export interface DrawnTrip extends Trip {
   readonly flight: Flight;
   /** It is hidden while time runs too fast to follow it. */
   readonly isHeartbeat: boolean;
+  readonly recedes: boolean;
   /** It is no longer in flight. */
   readonly hasArrived: boolean;
 }
@@ -169,9 +172,9 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   const part = element && partOf(element, pose.look);
   if (element === undefined || trail === undefined || part === undefined) return undefined;
   for (const each of [element, trail]) draw(each, { 'data-crossed': String(pose.crossed) });
-  const { shape, status, selected, lit, cause } = element.dataset;
+  const { shape, status, selected, lit, cause, recedes } = element.dataset;
   const colours = `${look} ${trail.getAttribute('style')} ${trail.dataset.dimmed}`;
-  const context = [colours, shape, status, selected, lit, cause].join();
+  const context = [colours, shape, status, selected, lit, cause, recedes].join();
   const shapes = pose.crossed ? 'path:not([data-arrowhead]), text' : 'path:not([data-cross]), text';
   return {
     trip,
@@ -203,7 +206,8 @@ function paintMarks(
     const opacity = mark.pose.opacity * Math.min(1, mark.age / LEAVING) * (1 - gone);
     overlay.paint(read.trail, { x: 0, y: 0, opacity, d: trip.pathTo(mark.pose, look) });
     const layer = look !== 'sign' ? 'labels' : trip.isHeartbeat ? 'heartbeats' : 'tokens';
-    layers[layer].unshift([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
+    const strength = trip.recedes && look === 'sign' ? RECEDED : 1;
+    layers[layer].unshift([read.body, { x, y, scale: 1 - 0.7 * gone, opacity: opacity * strength }]);
   }
   paintNames(overlay, moment.sprites, names);
   for (const body of [...layers.heartbeats, ...layers.tokens, ...layers.labels]) overlay.paint(...body);

@@ -50,8 +50,7 @@ test.each(STAGES)('among many nodes on a stage of %i by %i, no label covers a no
       const { x, y } = placeOf(layout, sender);
       const areas = [{ ...name, x: x + name.x, y: y + name.y }, clients[0].place];
       expect(collisions(layout, areas), `${sender} of ${count}`).toEqual([]);
-      // The corners of a label's box are empty.
-      expect(areas.filter((area) => crosses(area, arrow, -3))).toEqual([]);
+      expect(areas.filter((area) => crosses(area, arrow))).toEqual([]);
     }
   }
 });

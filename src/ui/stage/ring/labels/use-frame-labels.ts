@@ -5,7 +5,7 @@ import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
 import type { Area, Space, StageLayout } from '#view/stage';
-import { along, bandOf, codeWidth, detailOf, isTimerDecisive, isWaiting, laneOf } from '#view/stage';
+import { along, bandOf, codeWidth, crossesWall, detailOf, isTimerDecisive, isWaiting, laneOf } from '#view/stage';
 import { pointsAt } from '#view/step';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
 import { useFocus, useStageScene, useStoryPicture } from '../../../state/stage-scene.ts';
@@ -37,7 +37,7 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   };
   const requests = useRequests().filter(({ node }) => node >= 1 && node <= layout.places.length);
   const showsMessage = useFocus()?.showsMessage;
-  const cause = useCauseNote();
+  const cause = useCauseNote(layout);
   const isAboutVotes = pointsAt(useStep().scene, 'votes');
   const timerWidthOf = useTimerWidths(frame, layout, wording);
   const content: PlaceContent = { models, wording, requests, cause, isAboutVotes, timerWidthOf, hasTerms: !hidden.includes('terms') };
@@ -47,11 +47,15 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   return { nodes: useSameItems(nodes), clients, votes: useVoteLines(frame, layout, space), space };
 }
 
-/** A message is named at its sender, and any other cause at its own node. */
-function useCauseNote(): PlaceContent['cause'] {
+/** A message is named at its sender, and any other cause at its own node. So is a message whose arrow would cross a wall. */
+function useCauseNote(layout: StageLayout): PlaceContent['cause'] {
   const text = useText();
   const contentOf = useContentOf();
   const { cause, trigger } = useStepCause();
+  if (cause !== undefined && crossesWall(layout, cause.message)) {
+    const { names } = contentOf(cause);
+    return { type: 'words', tone: 'trigger', node: cause.message.to, wordings: [...names.map(text.ring.beforePartition), ...names] };
+  }
   if (cause !== undefined) return { type: 'words', tone: 'message', node: cause.message.from, wordings: contentOf(cause).names };
   return trigger && { type: 'words', tone: 'trigger', node: trigger.node, wordings: trigger.wordings(text) };
 }

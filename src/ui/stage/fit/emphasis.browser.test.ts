@@ -1,0 +1,41 @@
+/** What stands out on the stage, and what its marks say. */
+import { expect, test } from 'vitest';
+import { convertElement } from '../../pictures/dom/convert.ts';
+import { mountStage } from './mount.testkit.ts';
+import { LAPTOP, PHONE, PROJECTOR } from './screens.testkit.ts';
+
+const textsOf = (elements) => elements.map(({ textContent }) => textContent);
+
+test('in a scene about a snapshot, the other messages recede, and no row is framed or checked', async () => {
+  const { visible } = await mountStage(PROJECTOR, 'follower-far-behind', { frame: 331 });
+  expect(new Set(visible('[data-message] > [data-face="sign"]').map((token) => getComputedStyle(token).opacity))).toEqual(
+    new Set(['0.45']),
+  );
+  expect(visible('[data-part="tag-frame"], [data-check]')).toEqual([]);
+  expect(textsOf(visible('[data-part="ring-key"] text'))).toEqual(['election timer', 'heartbeat']);
+});
+
+test.each([PROJECTOR, PHONE])('$name: a winner has one tally, and its own messages do not recede', async (screen) => {
+  const { visible } = await mountStage(screen, 'minority-partition', { frame: 72 });
+  expect(visible('[data-tally="reached"]')).toHaveLength(1);
+  expect(visible('[data-message][data-recedes="false"][aria-label^="AppendEntries"]').length).toBeGreaterThanOrEqual(2);
+});
+
+test('without a ring, the row of each leader names its role and its term', async () => {
+  const { visible } = await mountStage(LAPTOP, 'minority-partition', { frame: 88, scene: { hidden: ['ring'] } });
+  expect(textsOf(visible('[data-part="leader-label"]'))).toEqual(['leaderterm 1', 'leaderterm 2']);
+});
+
+test('an arriving entry keeps its command in a narrow column', async () => {
+  const lowPhone = { ...PHONE, stageHeight: { run: 372, lesson: 372 } };
+  const { visible } = await mountStage(lowPhone, 'minority-partition', { frame: 88 });
+  expect(textsOf(visible('[data-previous="false"]'))).toEqual(['x=kept']);
+});
+
+test('an exported command that fits its cell is not clipped', async () => {
+  const { visible } = await mountStage(LAPTOP, 'minority-partition', { frame: 95 });
+  const { content } = convertElement(visible('[data-part="picture"]')[0], 'input');
+  const commands = [...content.querySelectorAll('text')].filter(({ textContent }) => textContent === 'no-op');
+  expect(commands.length).toBeGreaterThan(4);
+  expect(commands.filter((text) => text.closest('[clip-path]')?.textContent === 'no-op')).toEqual([]);
+});

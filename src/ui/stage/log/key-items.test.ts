@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { settledRun } from '#testkit/sim/run';
+import { keyItems } from './key-items.ts';
+
+const { nodes } = settledRun({ voters: 3 }).world.head;
+const SETTLED = { nodes, marks: [], railed: [], hasLabels: false, hidden: [], keepsUnsaved: false };
+
+test('the key names only the states that are drawn', () => {
+  expect(keyItems(SETTLED)).toEqual(['stable', 'committed']);
+  expect(keyItems({ ...SETTLED, nodes: nodes.map((node) => ({ ...node, stable: 0, commit: 0 })) })).toEqual(['unstable', 'stable']);
+});
+
+test('a conflict comes first, so that a full line does not omit it', () => {
+  expect(keyItems({ ...SETTLED, marks: [{ shape: 'cell', node: 1, index: 1, tone: 'rival' }] })[0]).toBe('rival');
+});
