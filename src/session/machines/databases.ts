@@ -70,6 +70,8 @@ function tryDeleting(name: string, patience: number): Promise<'gone' | 'refused'
 
 /** Of all databases of this origin; none where the browser refuses to tell. */
 export async function listNames(): Promise<readonly string[]> {
+  // A sandboxed frame has no databases, and Chromium answers there with a second rejection that cannot be caught.
+  if (globalThis.origin === 'null') return [];
   try {
     return (await indexedDB.databases()).map(({ name = '' }) => name);
   } catch {
