@@ -12,7 +12,8 @@ import { DIST, StaticSite } from '../support/static-site.ts';
 import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
-test.use({ serviceWorkers: 'allow', savesData: false });
+// The pages prefetch nothing, so what opens offline comes from the copy. The guides and own-raft.spec.ts store it while prefetching.
+test.use({ serviceWorkers: 'allow' });
 
 let site: StaticSite;
 test.beforeEach(async () => {
