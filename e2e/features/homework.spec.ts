@@ -188,7 +188,14 @@ test('variants are printed in black and white, with the key on its own page', as
   const cell = page.locator('td > span').first();
   await expect(cell).toHaveCSS('color', 'rgb(0, 0, 0)');
   await expect(cell).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
-  expect((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+  const printedPages = async () => (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g);
+  expect(await printedPages()).toHaveLength(2);
+
+  // Three variants fill their page, but one leaves room for the key.
+  await page.emulateMedia({ media: null });
+  await page.getByRole('textbox', { name: 'Variants' }).fill('1');
+  await expect(key).toHaveCount(1);
+  expect(await printedPages()).toHaveLength(2);
 });
 
 test('a Canvas gradebook comes back with the scores that the lecturer decided', async ({ page }) => {
