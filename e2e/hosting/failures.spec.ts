@@ -102,3 +102,18 @@ test('a failed screen keeps the header, and a failed stage keeps playback and th
   await tryAgain(page);
   await expect(cluster.node(1)).toBeVisible();
 });
+
+test('a chapter outlasts a failed run and a failed proof', async ({ page }) => {
+  await new ClusterPage(page).open('#calm-election?step=10', 'learn');
+  const repair = await breakRendering(page, '[data-figure="paper-figure-1"], [data-kind="proof"]');
+  await page.evaluate(() => location.assign('#learn?chapter=consensus'));
+  await expectFailure(page);
+  await expect(failure(page)).toHaveCount(2);
+  await expect(page.locator('article [data-section]').first()).toBeVisible();
+  await repair();
+  for (const remaining of [1, 0]) {
+    await tryAgain(page);
+    await expect(failure(page)).toHaveCount(remaining);
+  }
+  await expect(page.locator('[data-figure="paper-figure-1"]')).toBeVisible();
+});
