@@ -31,8 +31,8 @@ export async function benchmark({ dist, isSmoke }: Context): Promise<readonly Fi
     // The first visit fills the server's cache of compressed files.
     await inNewProfile(browser, (page) => openLink(page, address + LINK, false));
     return [
-      figure('A link on loopback', await inNewProfile(browser, (page) => openLink(page, address + LINK, false)), 'ms'),
-      figure('A link on 4G', await inNewProfile(browser, (page) => openLink(page, address + LINK, true)), 'ms'),
+      ...(await inNewProfile(browser, (page) => openLink(page, address + LINK, false))),
+      ...(await inNewProfile(browser, (page) => openLink(page, address + LINK, true))),
       figure('From a key to the first movement', await inNewProfile(browser, (page) => firstMovement(page, address)), 'ms'),
       figure('The step after a command, 50 nodes', await inNewProfile(browser, (page) => stepAfterCommand(page, address)), 'ms'),
       figure('Back to a long run', await inNewProfile(browser, (page) => goBack(page, address, isSmoke ? 200 : 20_000)), 'ms'),
@@ -43,7 +43,7 @@ export async function benchmark({ dist, isSmoke }: Context): Promise<readonly Fi
   }
 }
 
-async function inNewProfile(browser: Browser, measure: (page: Page) => Promise<number>): Promise<number> {
+async function inNewProfile<Result>(browser: Browser, measure: (page: Page) => Promise<Result>): Promise<Result> {
   const page = await browser.newPage({ viewport: { width: 1_366, height: 768 }, locale: 'en-US' });
   return measure(page).finally(() => page.close());
 }
@@ -64,12 +64,25 @@ function untilShown({ step, action }: { readonly step: number; readonly action?:
   });
 }
 
-async function openLink(page: Page, url: string, isMobile: boolean): Promise<number> {
+async function openLink(page: Page, url: string, isMobile: boolean): Promise<readonly Figure[]> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Network.enable');
   if (isMobile) await devtools.send('Network.emulateNetworkConditions', MOBILE_NETWORK);
   await page.goto(url, { waitUntil: 'commit' });
-  return page.evaluate(untilShown, { step: 116 });
+  const finished = await page.evaluate(untilShown, { step: 116 });
+  const name = `A link on ${isMobile ? '4G' : 'loopback'}`;
+  return [figure(`${name}: first paint`, await page.evaluate(firstPaint), 'ms'), figure(`${name}: finished step`, finished, 'ms')];
+}
+
+/** Runs in the page. Resolves to the time of the first contentful paint, so a blank background does not count. */
+function firstPaint(): Promise<number> {
+  return new Promise((resolve) => {
+    const observer = new PerformanceObserver((entries) => {
+      const [paint] = entries.getEntriesByName('first-contentful-paint');
+      if (paint !== undefined) resolve(paint.startTime);
+    });
+    observer.observe({ type: 'paint', buffered: true });
+  });
 }
 
 /** Runs in the page. Presses →, and resolves to the milliseconds until the first picture in which a message has moved. */

@@ -56,6 +56,27 @@ test('a link to a scenario shows no placeholder', async ({ page }) => {
   await expect(page.locator('#first-picture')).toBeHidden();
 });
 
+test('before its scripts arrive, a link shows the header’s frame in the chosen theme, except in an embed and in Present', async ({
+  page,
+}) => {
+  await page.addInitScript(() => localStorage.setItem('flotilla/theme', 'dark'));
+  await page.goto('./#leader-crash');
+  const looks = (element: Element) => [element, element.querySelector('svg')].map((each) => each.getBoundingClientRect().toJSON());
+  const drawn = await page.locator('main > header').evaluate(looks);
+  const ground = await page.locator('main').evaluate((main) => getComputedStyle(main).backgroundColor);
+  const frame = page.locator('#first-frame');
+  await expect(frame).toBeHidden();
+  await page.route('**/assets/*.js', (route) => route.abort());
+  await page.reload();
+  await expect(frame).toHaveCSS('background-color', ground);
+  expect(await frame.locator('div').evaluate(looks)).toEqual(drawn);
+  for (const address of ['?embed#leader-crash', '#leader-crash?screen=present']) {
+    await page.goto(`./${address}`);
+    await expect(frame).toBeVisible();
+    await expect(frame.locator('div')).toBeHidden();
+  }
+});
+
 /** All sentences that the story has told. */
 async function listen(page: Page): Promise<() => Promise<string>> {
   const told = await page.locator('[data-part="sentence"]').evaluateHandle((story) => {

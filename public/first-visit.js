@@ -5,6 +5,24 @@ try {
   // Nothing can be remembered here; the picture is drawn a little later.
 }
 
+// The frame that index.html paints has the theme that src/ui/controls/theme.ts will choose, and a header only if the page will have one.
+{
+  const { dataset } = document.documentElement;
+  const matches = (query) => matchMedia(query).matches;
+  const isEmbed = /[?&;]embed\b/.test(location.search);
+  let theme = null;
+  try {
+    if (!isEmbed) theme = localStorage.getItem('flotilla/theme');
+  } catch {
+    // Without storage, the system's theme applies.
+  }
+  if (matches('(forced-colors: active)')) theme = 'contrast';
+  dataset.theme = theme === 'dark' || (theme !== 'light' && matches('(prefers-color-scheme: dark)')) ? 'dark' : 'light';
+  dataset.contrast = theme === 'contrast' || matches('(prefers-contrast: more)') ? 'more' : 'normal';
+  const isPresented = /[?&;](speaker|card)\b/.test(location.search) || /screen(=|%3D)present\b/i.test(location.hash);
+  if (isEmbed || isPresented) dataset.noHeader = '';
+}
+
 // A link needs these files, which the first script would otherwise request only after it has run.
 if (location.hash !== '' && document.currentScript?.dataset.links) {
   const { links, presets, fonts } = document.currentScript.dataset;

@@ -96,7 +96,7 @@ function PageScreen(): ReactNode {
   if (screen.showsRun || (isCovered && route !== lastShown)) return null;
   return (
     <Activity mode={isCovered ? 'hidden' : 'visible'}>
-      <div className={styles.frame}>
+      <div className={`${styles.frame} page-frame`}>
         {!isCovered && (
           <>
             <TopBar screen={screen} />
