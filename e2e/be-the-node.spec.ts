@@ -3,7 +3,7 @@
 import { sampleOf } from '#testkit/sample';
 import { lessonArea, pick } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
-import { card, dialogs, learn, presenter, teach } from './support/controls.ts';
+import { card, dialogs, header, learn, presenter, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
@@ -27,7 +27,7 @@ test('a correct first try sends the reply, and Learn ticks its kind', async ({ p
   await expect(page.locator('[data-mastered="true"]')).toHaveText(['Grant a vote']);
   await page.reload();
   await card(page, 'a voter').filter({ hasText: 'Continue the round that you began' }).click();
-  await button(lessonArea(page), 'Continue').click();
+  await button(lessonArea(page), 'Next').click();
   await expect(page.getByRole('region', { name: 'Decision 2 of 3' })).toBeVisible();
 });
 
@@ -44,7 +44,7 @@ test('a mistake gets its rule and its harm, and Back returns to the question', a
   await expect(lessonArea(page)).toContainText('This violates Leader Completeness.');
   await page.goBack();
   await button(page, 'Reply success').click();
-  await learn(page).continue.click();
+  await learn(page).next.click();
   await expect(lessonArea(page)).toContainText('Right at the first try: 0 of 10.');
 });
 
@@ -146,14 +146,14 @@ const secondDecision = (page: Page) => page.getByRole('region', { name: 'Decisio
 async function missFirstDecision(page: Page): Promise<void> {
   await page.goto('./#learn?part=practice');
   await page.getByRole('link', { name: /^Be the node: a voter/ }).click();
-  for (const name of ['Start', 'Deny', 'Continue', 'Continue']) await button(lessonArea(page), name).click();
+  for (const name of ['Start', 'Deny', 'Continue', 'Next']) await button(lessonArea(page), name).click();
   await expect(secondDecision(page)).toBeVisible();
 }
 
 async function finishFromLearn(page: Page): Promise<void> {
   await card(page, 'a voter').filter({ hasText: 'Continue the round that you began' }).click();
   await expect(secondDecision(page)).toBeVisible();
-  for (const name of ['Grant', 'Continue', 'Deny', 'Continue']) await button(lessonArea(page), name).click();
+  for (const name of ['Grant', 'Next', 'Deny', 'Next']) await button(lessonArea(page), name).click();
   await expect(lessonArea(page)).toContainText('Right at the first try: 2 of 3.');
 }
 
@@ -173,7 +173,7 @@ test('a half-done round continues after a reload, after Back, and in a second ta
 test('a backup takes a half-done round to a new profile', async ({ page, browser }) => {
   await missFirstDecision(page);
   await page.goBack();
-  await learn(page).allChapters.click();
+  await header(page).learn.click();
   await page.getByText('Keep a backup.').click();
   const [file] = await Promise.all([page.waitForEvent('download'), teach(page).downloadAll.click()]);
   const other = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
@@ -213,7 +213,7 @@ test('a round’s summary names the part that was wrong', async ({ page }) => {
   await button(page, 'Done').click();
   await learn(page).continue.click();
   await expect(lessonArea(page)).toContainText('The right action');
-  await learn(page).continue.click();
+  await learn(page).next.click();
   await expect(lessonArea(page)).toContainText('Decisions with a mistake: Append entries (wrong commit index);');
 });
 

@@ -55,7 +55,7 @@ test('Continue leads by keyboard through a chapter’s text, a run and a challen
   const lesson = lessonOf(page);
   await lesson.getByRole('button', { name: 'Step 4 of 4' }).press('Enter');
   await expect(lesson).toContainText('Node 1 has crashed');
-  await learn(lesson).continue.press('Enter');
+  await learn(lesson).next.press('Enter');
   await lesson.getByRole('button', { name: 'Continue: Why replicate?' }).press('Enter');
   await expect(figure1(page)).toBeFocused();
   await expect(figure1(page).getByRole('img', { name: 'done' })).toBeVisible();
@@ -130,7 +130,7 @@ test.describe('on a phone', () => {
     await expect(last).toBeInViewport({ ratio: 1 });
     await last.tap();
     await expect(lesson).toContainText(/You chose “Once all five store it”\..*The answer is “Once three nodes store it”\./);
-    await learn(lesson).continue.tap();
+    await learn(lesson).next.tap();
     await nodeOf(page, 3).tap();
     await expect(lesson).toContainText('Correct. The leader has advanced its commit index');
     expect(await stage.boundingBox(), 'the picture has not moved').toEqual(place);
@@ -148,7 +148,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await lesson.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('tabpanel', { name: /^Why/ })).toBeVisible();
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
-  await learn(lesson).continue.click();
+  await learn(lesson).next.click();
   await expect(lesson).toContainText('Crash the leader.');
   await page.reload();
   await expect(lesson).toContainText('Crash the leader.');
@@ -171,7 +171,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await expect(page.getByRole('link', { name: /Leader election.*0 of/ })).toBeVisible();
   await page.goto('./#?lesson=practice/1');
   for (const again of ['Another question', 'Another question']) {
-    await expect(lesson.getByRole('heading')).toHaveText('Practice');
+    await expect(lesson.getByRole('heading').first()).toHaveText('Practice');
     await lesson.getByRole('button', { name: 'Show me' }).click();
     await expect(lesson).toContainText(/The answer is node \d\./);
     await lesson.getByRole('button', { name: again }).click();
@@ -211,11 +211,11 @@ test('the run plays the answer; a wrong guess has its reply, can be looked at ag
   await expect(lesson).toContainText('Compare the rings: the shortest one runs out first.');
   await learn(lesson).replay.click();
   await expect(lesson).toContainText('Watch what happens');
-  await learn(lesson).continue.click();
+  await learn(lesson).next.click();
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
   // Where nothing is asked it goes on when the text has been read.
   await expect(lesson.getByRole('button', { name: 'Stay here' })).toBeVisible();
-  await learn(lesson).continue.evaluate((button) => {
+  await learn(lesson).next.evaluate((button) => {
     for (const reading of button.getAnimations({ subtree: true })) reading.finish();
   });
   await expect(lesson).toContainText('Crash the leader.');
@@ -300,7 +300,7 @@ test('nothing on the page or in Present gives away the answer to a lesson’s fi
       const lesson = lessonOf(page);
       await expect(lesson).toBeVisible();
       await expect(page.getByRole('article', { name: 'State as text' })).toBeVisible();
-      for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: i === 0 ? 'Start' : 'Continue' }).click();
+      for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: i === 0 ? 'Start' : 'Next' }).click();
       const question = await lesson
         .getByRole('group')
         .locator('legend')

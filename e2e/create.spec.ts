@@ -71,7 +71,7 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
   await expect(lessonArea(page)).toContainText('The second text.');
   await learn(page).start.click();
   await expect(lessonArea(page)).toContainText('The first text.');
-  await learn(page).continue.click();
+  await learn(page).next.click();
   await button(page, 'Back to editing').click();
   await button(page, 'Delete item 1').click();
   await expect(lessonCards(page)).toHaveText([/^First/]);

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs } from './support/controls.ts';
+import { chooseExport, dialogs } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 let folder: string;
@@ -43,6 +43,7 @@ const said = (page: Page) => page.getByRole('region', { name: 'Trace' }).getByRo
 
 test('a trace is verified and opened, unless it was changed', async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
+  await chooseExport(page, 'trace');
   const head = await cluster.head();
   const { path, name, bytes } = await take(cluster, 'Download the trace');
   expect(name).toBe('leader-crash.trace.json');
@@ -57,6 +58,7 @@ test('a trace is verified and opened, unless it was changed', async ({ page }) =
 
   await page.keyboard.press('Escape');
   await openExport(page, '#calm-election');
+  await chooseExport(page, 'trace');
   trace.frames[57].time += 1;
   const changed = join(folder, 'changed.json');
   writeFileSync(changed, JSON.stringify(trace));
@@ -69,15 +71,18 @@ test('a trace is verified and opened, unless it was changed', async ({ page }) =
 
 test('texts and tables of some steps', async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
-  const region = page.getByRole('region', { name: 'Text and tables' });
+  const region = dialogs(page).export;
+  await chooseExport(page, 'mermaid');
   await region.getByRole('spinbutton', { name: 'From step' }).fill('10');
   await region.getByRole('spinbutton', { name: 'To step' }).fill('30');
-  const mermaid = await take(cluster, 'Mermaid sequence diagram');
+  const mermaid = await take(cluster, 'Download');
   expect(mermaid.name).toBe('leader-crash-10-30.mmd');
   expect(mermaid.bytes.toString()).toMatch(/^sequenceDiagram\n/);
-  expect((await take(cluster, 'ShiViz log')).bytes.toString().split('\n')).toHaveLength(2 + 2 * 21 + 1);
-  expect((await take(cluster, 'Table of steps (CSV)')).bytes.toString().trimEnd().split('\n')).toHaveLength(22);
-  expect((await take(cluster, 'Table of calls (CSV)')).bytes.toString()).toMatch(/^\ufeffcall,node,op,/);
+  await chooseExport(page, 'shiviz');
+  expect((await take(cluster, 'Download')).bytes.toString().split('\n')).toHaveLength(2 + 2 * 21 + 1);
+  await chooseExport(page, 'tables');
+  expect((await take(cluster, 'Download the steps')).bytes.toString().trimEnd().split('\n')).toHaveLength(22);
+  expect((await take(cluster, 'Download the calls')).bytes.toString()).toMatch(/^\ufeffcall,node,op,/);
 });
 
 /** A view, and what its picture says. */
@@ -90,46 +95,49 @@ const VIEWS = [
 
 test('the dialog names the current view, and a video keeps that view from its first frame to its last', async ({ page }) => {
   const cluster = await openExport(page, '#figure-7?step=352&view=space-time');
-  const region = page.getByRole('region', { name: 'Images and video' });
+  const region = dialogs(page).export;
   await expect(region.locator('option:checked')).toHaveText('Current view: Space-time');
-  expect((await take(cluster, 'Image (SVG)')).name).toBe('figure-7-space-time-view-352.svg');
+  expect((await take(cluster, 'Download SVG')).name).toBe('figure-7-space-time-view-352.svg');
   const stage = page.locator('[data-part="stage"]');
   await stage.evaluate((element: HTMLElement) => {
     const record = () => element.setAttribute('data-view-changed', '');
     new MutationObserver(record).observe(element, { attributeFilter: ['data-view'] });
   });
+  await chooseExport(page, 'video');
   await region.getByRole('spinbutton', { name: 'From step' }).fill('1');
   await region.getByRole('spinbutton', { name: 'To step' }).fill('3');
-  await take(cluster, 'Video (WebM)');
+  await take(cluster, 'Download WebM');
   await expect(stage).not.toHaveAttribute('data-view-changed');
   expect(await cluster.frame()).toBe(352);
 });
 
 test('the stage and every other view as pictures of their own, and a film', async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
-  const svg = (await take(cluster, 'Image (SVG)')).bytes.toString();
+  const svg = (await take(cluster, 'Download SVG')).bytes.toString();
   expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');
   expect(svg).toContain('>leader<');
   expect(svg).not.toMatch(/class=|var\(--|style=/);
-  expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
+  expect((await take(cluster, 'Download PNG')).bytes.subarray(1, 4).toString()).toBe('PNG');
 
-  const region = page.getByRole('region', { name: 'Images and video' });
+  const region = dialogs(page).export;
   const choice = dialogs(region).imageOf;
   await expect(choice.locator('option:checked')).toHaveText('Current view: Cluster');
   for (const [view, said] of VIEWS) {
     await choice.selectOption(view);
-    const { name, bytes } = await take(cluster, 'Image (SVG)');
+    const { name, bytes } = await take(cluster, 'Download SVG');
+    await expect(region.getByRole('img')).toHaveJSProperty('naturalWidth', Number(/ width="(\d+)"/.exec(bytes.toString())[1]));
     expect(name).toMatch(/^leader-crash-[a-z-]+-[\d-]+\.svg$/);
     expect(bytes.toString()).toMatch(/^<svg [^>]*width="\d+" height="\d+"/);
     expect(bytes.toString()).toContain(`>${said}</`);
     expect(bytes.toString()).not.toMatch(/var\(--|style=|href=|NaN|undefined/);
-    expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
+    expect((await take(cluster, 'Download PNG')).bytes.subarray(1, 4).toString()).toBe('PNG');
   }
+  await chooseExport(page, 'video');
   const film = dialogs(page).saveVideo;
   if ((await film.count()) === 0) return expect(region.getByText('This browser cannot record videos.')).toBeVisible();
   await region.getByRole('spinbutton', { name: 'From step' }).fill('58');
   await region.getByRole('spinbutton', { name: 'To step' }).fill('60');
-  expect((await take(cluster, 'Video (WebM)')).bytes.subarray(0, 4)).toEqual(Buffer.from([0x1a, 0x45, 0xdf, 0xa3]));
-  expect((await take(cluster, 'Video (MP4)')).bytes.toString('latin1', 4, 8)).toBe('ftyp');
+  expect((await take(cluster, 'Download WebM')).bytes.subarray(0, 4)).toEqual(Buffer.from([0x1a, 0x45, 0xdf, 0xa3]));
+  expect((await take(cluster, 'Download MP4')).bytes.toString('latin1', 4, 8)).toBe('ftyp');
   expect(await cluster.frame()).toBe(60);
 });

@@ -1,7 +1,7 @@
 /** Disks that fail, from the page: what can be done to them, what is then in force, and how a machine comes back or does not. */
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, scenarioNamed, transport } from './support/controls.ts';
+import { dialogs, header, scenarioNamed, transport, unfoldOptions } from './support/controls.ts';
 import { expect, type Locator, test } from './support/test.ts';
 
 /** The panel of the node that is selected. */
@@ -212,6 +212,7 @@ test('a new cluster with too many nodes names the limit, until either count is l
   await new ClusterPage(page).open();
   await header(page).scenario.click();
   await dialogs(page).openNewCluster.click();
+  await unfoldOptions(page);
   const [voters, learners] = ['Voters', 'Learners'].map((name) => page.getByRole('spinbutton', { name }));
   const limit = await voters.getAttribute('max');
   await voters.fill(limit);
@@ -229,6 +230,7 @@ test('a new cluster with asynchronous storage writes shows what waits in its two
   await cluster.open();
   await header(page).scenario.click();
   await dialogs(page).openNewCluster.click();
+  await unfoldOptions(page);
   const dialog = dialogs(page).newCluster;
   await dialogs(dialog).voters.fill('3');
   await dialog.getByRole('checkbox', { name: 'Asynchronous storage writes' }).check();

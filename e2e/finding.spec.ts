@@ -1,7 +1,7 @@
 /** What there is can be found: scenarios in chapters and by everyday words, commands, panels, and a cluster of one's own. */
 import { decodeLink, presetScenario } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, learn, presenter, scenarioNamed } from './support/controls.ts';
+import { dialogs, header, learn, presenter, scenarioNamed, unfoldOptions } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const gallery = (page: Page) => dialogs(page).scenarios;
@@ -59,7 +59,7 @@ test('Learn has the search, which opens a scenario and an identifier, and Back r
   await page.getByRole('option', { name: /^Scenario: Torn write/ }).click();
   await expect(scenarioNamed(page, 'Torn write')).toBeVisible();
   await page.goBack();
-  await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1, name: 'Raft, step by step', exact: true })).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill('RejectHint');
   await page.keyboard.press('Enter');
@@ -104,6 +104,7 @@ test('a new cluster runs as etcd does at one press', async ({ page }) => {
   await gallery(page)
     .getByRole('button', { name: /^New cluster/ })
     .click();
+  await unfoldOptions(page);
   const form = page.locator('form');
   await form.getByRole('button', { name: 'Use etcd’s defaults' }).click();
   await expect(form.getByRole('spinbutton', { name: 'Election timeout, ms' })).toHaveValue('1000');

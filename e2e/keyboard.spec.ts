@@ -89,7 +89,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await page.keyboard.press('Enter');
     await frameIs(page, 77);
     await page.keyboard.press('Shift+F');
-    await expect(dialogs(page).rules.getByRole('button', { name: 'Another option or rule…' })).toBeVisible();
+    await expect(dialogs(page).rules.getByRole('button', { name: 'Change an option' })).toBeVisible();
     await expect(cluster.button('Another branch')).toHaveCount(0);
     await page.keyboard.press('Escape');
     await press('Home');

@@ -2,7 +2,7 @@
 
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header } from './support/controls.ts';
+import { dialogs, header, unfoldOptions } from './support/controls.ts';
 import { holdRequests } from './support/hold-requests.ts';
 import { expect, test } from './support/test.ts';
 
@@ -139,4 +139,21 @@ test('the arrow keys skip the disabled and the hidden items of a menu', async ({
     await page.keyboard.press('ArrowDown');
     await expect(next).toBeFocused();
   }
+});
+
+test('New cluster keeps Create in sight, and unfolds its options to show an invalid one', async ({ page }) => {
+  await new ClusterPage(page).open();
+  await header(page).scenario.click();
+  await dialogs(page).openNewCluster.click();
+  await dialogs(page).regions.check();
+  await unfoldOptions(page);
+  await expect(dialogs(page).createCluster).toBeInViewport({ ratio: 1 });
+  const seed = page.getByRole('spinbutton', { name: 'Seed' });
+  await seed.fill('');
+  await page.getByText('More options').click();
+  await dialogs(page).createCluster.click();
+  await expect(seed).toBeFocused();
+  await seed.fill('1');
+  await dialogs(page).createCluster.click();
+  await expect(page.locator('[data-part="stage"]')).toHaveAttribute('data-view', 'regions');
 });

@@ -1,6 +1,6 @@
 /** Staging an answer by hand: manual mode, the actions on the picture, and free play on a slide. */
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, presenter, transport } from './support/controls.ts';
+import { dialogs, presenter, transport, unfoldOptions } from './support/controls.ts';
 import { expect, test } from './support/test.ts';
 
 /** A user who counts inputs. `way` is `click` or `tap`. */
@@ -74,6 +74,7 @@ test('a new cluster can begin in Manual', async ({ page }) => {
   await user.cluster.open('#calm-election', 'learn');
   await page.keyboard.press('a');
   await dialogs(user.cluster.page).openNewCluster.click();
+  await unfoldOptions(page);
   await page.getByRole('checkbox', { name: /^Manual/ }).check();
   await page.getByRole('spinbutton', { name: 'Seed' }).fill('8');
   await user.press('Create');

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header } from './support/controls.ts';
+import { chooseExport, dialogs, header } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 import { nodeWorkers } from './support/workers.ts';
 
@@ -79,11 +79,13 @@ test('exports mark CSV as UTF-8, report a lost video library, and offer a tab of
   await page.evaluate(() => Object.defineProperty(window, 'parent', { value: {} }));
   await new ClusterPage(page).openExport();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: /CSV/ }).first().click();
+  await chooseExport(page, 'tables');
+  await page.getByRole('button', { name: 'Download the steps' }).click();
   expect(await readFile(await (await download).path(), 'utf8')).toMatch(/^\uFEFFframe,/);
   await expect(page.getByText(/^Asked the browser to save/)).toBeVisible();
   await expect(page.getByRole('link', { name: 'Open in a new tab' })).toHaveAttribute('href', /#leader-crash/);
   await page.route('**/assets/*.js', (route) => route.abort());
+  await chooseExport(page, 'video');
   await dialogs(page).saveVideo.click();
   await expect(page.getByText('The video encoder could not be loaded.')).toBeVisible();
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
-import { scenarioNamed } from './support/controls.ts';
+import { chooseExport, scenarioNamed } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 let folder: string;
@@ -27,6 +27,7 @@ async function write(page: Page, text: string): Promise<void> {
 
 async function showFiles(cluster: ClusterPage): Promise<void> {
   await cluster.openExport();
+  await chooseExport(cluster.page, 'file');
   await expect(editor(cluster.page)).toContainText('scenario:');
 }
 

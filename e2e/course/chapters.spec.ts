@@ -167,7 +167,7 @@ test('Back to the lesson returns to the end of a finished lesson', async ({ page
   const lesson = learn(page).lesson;
   await learn(lesson).start.click();
   await lesson.getByRole('button', { name: 'x = 1' }).click();
-  await learn(lesson).continue.click();
+  await learn(lesson).next.click();
   await learn(lesson).explore.click();
   await learn(page).backToLesson.click();
   await expect(lesson).toContainText('Lesson complete. Correct answers: 0 of 1.');
@@ -176,7 +176,7 @@ test('Back to the lesson returns to the end of a finished lesson', async ({ page
 test('repeating a chapter’s run in the laboratory does not improve its first answer', async ({ page }) => {
   await page.goto('./#?lesson=lessons/unit-retry');
   const lesson = learn(page).lesson;
-  for (const name of ['Start', 'x = 1', 'Step 2 of', 'x = 2', 'Continue']) await lesson.getByRole('button', { name }).click();
+  for (const name of ['Start', 'x = 1', 'Step 2 of', 'x = 2', 'Next']) await lesson.getByRole('button', { name }).click();
   await page.goto('./#learn');
   await expect(card(page, 'Clients and reads')).toContainText('Right at the first try: 0/1.');
 });

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { dialogs, header, transport } from '../support/controls.ts';
+import { dialogs, header, transport, unfoldOptions } from '../support/controls.ts';
 import { dragUntilSeen } from '../support/handing.ts';
 import { expect, type Locator, OFTEN, type Page, test } from '../support/test.ts';
 
@@ -45,6 +45,7 @@ async function openCluster(page: Page): Promise<ClusterPage> {
   await cluster.open();
   await header(page).scenario.click();
   await dialogs(page).openNewCluster.click();
+  await unfoldOptions(page);
   const dialog = dialogs(page).newCluster;
   await dialogs(dialog).voters.fill('3');
   await dialog.getByRole('spinbutton', { name: 'Seed' }).fill('2');

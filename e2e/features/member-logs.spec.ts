@@ -1,13 +1,14 @@
 /** A student causes an incident in a simulated etcd cluster, and finds its cause in the members' logs. */
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { dialogs, header } from '../support/controls.ts';
+import { dialogs, header, unfoldOptions } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 test('the log of a member stands beside its terminal, and the analysis finds the cause', async ({ page }) => {
   await new ClusterPage(page).open();
   await header(page).scenario.click();
   await dialogs(page).openNewCluster.click();
+  await unfoldOptions(page);
   const dialog = dialogs(page).newCluster;
   await dialogs(dialog).voters.fill('1');
   await dialogs(dialog).runEtcd.check();

@@ -3,7 +3,7 @@ import { decodeLink, encodeLink, parseLogs, RULE_CHANGES, runScenario } from '#s
 import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { dialogs, learn, teach, transport } from '../support/controls.ts';
+import { dialogs, learn, teach, transport, unfoldOptions } from '../support/controls.ts';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -21,6 +21,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
   await dialogs(page).searchField.fill('New cluster');
   await page.keyboard.press('Enter');
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('paper');
+  await unfoldOptions(page);
   await expect(page.getByRole('checkbox', { name: /PreVote/i })).toHaveCount(0);
   await page
     .getByRole('dialog')
@@ -121,7 +122,7 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   await expect(page.getByText(RULE_CHANGES.find(({ id }) => id === 'longer-log-wins')?.en[1] ?? 'no such change').first()).toBeVisible();
   await learn(page).start.click();
   await expect(page.getByText(/^The change first acts in step/).first()).toBeVisible();
-  await learn(page).continue.click();
+  await learn(page).next.click();
   await expect(page.getByText(/^Violated: Leader Completeness/i).first()).toBeVisible();
   expect(workers.filter((url) => url.includes('task-worker'))).toEqual([]);
 });

@@ -106,7 +106,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
     .click();
   await button(laptop, 'Open again').click();
   await expect(lessonArea(laptop)).toContainText('Correct. Node 3');
-  await learn(laptop).continue.click();
+  await learn(laptop).next.click();
   await button(laptop, 'Two').click();
   await expect(button(laptop, /Show me|Teach|Present/)).toHaveCount(0);
   await answerQuestion(laptop, second.text, second.correct);

@@ -25,7 +25,6 @@ async function open(page, address) {
 
 async function choose(cluster, change) {
   await cluster.button('Compare').first().click();
-  await cluster.button('Another option or rule…').click();
   await cluster.page.getByRole('dialog').getByRole('button', { name: change }).first().click();
   await expect(side(cluster.page, 1)).toBeVisible();
   await cluster.settled();
@@ -159,7 +158,6 @@ test('a change of timing offers an experiment with both variants', async ({ page
 test('the menu leaves timing to the experiments', async ({ page }) => {
   const cluster = await open(page, '#leader-crash?step=60');
   await cluster.button('Compare').first().click();
-  await cluster.button('Another option or rule…').click();
   await cluster.button(/^Timeouts, latency and disk speed/).click();
   await expect(page).toHaveURL(/#experiment/);
   await expect(page.getByRole('dialog')).toBeHidden();

@@ -106,7 +106,7 @@ export async function openOnPhone(browser: Browser, link: string): Promise<Page>
 
 /** Continues by touch until `target` is shown in the lesson's area. */
 async function continueTo(page: Page, target: Locator): Promise<void> {
-  const next = lessonArea(page).getByRole('button', { name: /^(Start|Continue)$/ });
+  const next = lessonArea(page).getByRole('button', { name: /^(Start|Next|Continue)$/, disabled: false });
   await expect(async () => {
     if (await next.isVisible()) await next.tap({ timeout: 1_000 });
     await expect(target).toBeVisible({ timeout: 1_000 });

@@ -70,8 +70,9 @@ export const learn = group({
   resetProgress: ['button', course.forget],
   lesson: ['region', course.label],
   start: ['button', EN.views.start],
+  next: ['button', course.figure.next],
   continue: ['button', course.goOn],
-  previous: ['button', course.back],
+  previous: ['button', course.figure.back],
   leave: ['button', course.leave],
   submit: ['button', course.submit],
   replay: ['button', course.again],
@@ -112,12 +113,14 @@ export const dialogs = group({
   openNewCluster: ['button', startingWith(newCluster.title)],
   newCluster: ['dialog', newCluster.title],
   voters: ['spinbutton', startingWith(newCluster.voters)],
-  runEtcd: ['checkbox', startingWith(newCluster.etcd)],
+  runEtcd: ['radio', startingWith(newCluster.kinds.etcd.title)],
+  regions: ['radio', startingWith(newCluster.kinds.regions.title)],
   createCluster: ['button', newCluster.create],
   export: ['dialog', EN.exports.title],
   imageOf: ['combobox', startingWith(EN.exports.picture.view)],
-  saveSvg: ['button', EN.exports.picture.svg],
-  saveVideo: ['button', EN.exports.picture.film],
+  saveSvg: ['button', EN.exports.download.svg],
+  savePng: ['button', EN.exports.download.png],
+  saveVideo: ['button', EN.exports.download.webm],
   share: ['dialog', share.title],
   link: ['textbox', share.link],
   copyLink: ['button', share.copy],
@@ -135,3 +138,13 @@ export const presenter = group({
   blackScreen: ['img', present.dark],
   qrCode: ['img', share.qrLabel],
 });
+
+/** Chooses a job in the open Export dialog. */
+export function chooseExport(page: Page, job: keyof typeof EN.exports.tabs): Promise<void> {
+  return dialogs(page).export.getByRole('button', { name: EN.exports.tabs[job], exact: true }).click();
+}
+
+/** Unfolds the further options of the open New cluster dialog. */
+export function unfoldOptions(page: Page): Promise<void> {
+  return page.getByText(newCluster.more, { exact: true }).click();
+}

@@ -151,7 +151,8 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   await walk.dialog(exports.title, 'export');
   await walk.close();
   await walk.cluster.button(library).click();
-  await walk.cluster.button(saying((rest) => newCluster.open + rest)).click();
+  await walk.cluster.button(newCluster.title).click();
+  await page.getByText(newCluster.more, { exact: true }).click();
   await walk.dialog(newCluster.title, 'a new cluster');
   await walk.close();
   await page.keyboard.press('?');
@@ -184,8 +185,6 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   await walk.close();
   await page.keyboard.press('Shift+F');
   await walk.dialog(text.compare.why, 'the list of rules');
-  await walk.cluster.button(text.compare.showAll).click();
-  await walk.dialog(text.compare.changeRun, 'the changes that Compare offers');
   await walk.close();
   await walk.open('#twenty-five?step=40', 'lab');
   await page.keyboard.press('1');

@@ -6,8 +6,10 @@ import { CARD_PLOTS } from '../../src/features/experiments/view/card-plots.ts';
 import { EXAMPLE_INCIDENTS } from '../../src/features/server-logs/examples/names.ts';
 import { TIMELINES } from '../../src/features/server-logs/examples/timelines.ts';
 import { exampleLogs } from '../../src/features/server-logs/ui/example-logs.ts';
+import { SCENARIO_MOMENTS } from '../../src/ui/app/header/scenario-moments.ts';
 import { cardPlot } from './card-plots.ts';
 import { cardTimeline, incidentArchive } from './incidents.ts';
+import { KEY_SCENES, keyMoment } from './scenario-moments.ts';
 
 const textsIn = (archive) => Object.entries(unzipSync(archive)).map(([name, bytes]) => [name, new TextDecoder().decode(bytes)]);
 
@@ -19,4 +21,10 @@ test.each(EXAMPLE_INCIDENTS)('the example %s has the recorded logs, and its card
 
 test('the plot on a card is that of the experiment’s runs', () => {
   expect(CARD_PLOTS['pre-vote']).toEqual(cardPlot(builtInNamed('pre-vote')));
+});
+
+test('the card of each scenario about elections shows its key scene, and no two look alike', () => {
+  const moments = Object.keys(KEY_SCENES).map(keyMoment);
+  expect(Object.values(SCENARIO_MOMENTS)).toEqual(moments);
+  expect(new Set(moments.map((moment) => JSON.stringify(moment))).size).toBe(moments.length);
 });

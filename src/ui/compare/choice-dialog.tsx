@@ -1,6 +1,6 @@
-/** The first dialog of Compare: the catalogue of rules, and beside it the changes to the open run. */
+/** The first dialog of Compare: the catalogue of rules, and below it the changes to the open run. */
 
-import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
 import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus } from '#scenario';
 import type { Branch, Session } from '#session';
@@ -8,7 +8,11 @@ import { fileProblemText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
-import { MenuItem } from '../controls/menu.tsx';
+import { reveal } from '../controls/offer-focus.ts';
+import { Card, Cards } from '../controls/screens/card.tsx';
+import { Field } from '../controls/screens/field.tsx';
+import { Alert, Note, Section } from '../controls/screens/section.tsx';
+import { ListDialog } from '../controls/screens/split-dialog.tsx';
 import type { DialogProps } from '../feature.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useAllowsComparison } from '../state/open-lesson.ts';
@@ -16,17 +20,18 @@ import { branchName } from './branches/branch-name.ts';
 import { CompareDialog } from './branches/compare-dialog.tsx';
 import styles from './choice-dialog.module.css';
 import { matchingChoices } from './choice-search.ts';
-import { type ChoiceGroup, choicesFor } from './choices.ts';
+import { type Choice, type ChoiceGroup, choicesFor } from './choices.ts';
 import { canShowBranch, compareWithBranch, openComparison } from './open.ts';
 import { openRule } from './open-rule.ts';
 
 const GROUPS: readonly ChoiceGroup[] = ['restore', 'history', 'options', 'rules'];
-const COMMON_BRANCHES = 2;
 
 interface Result {
   readonly title: string;
-  readonly about?: string;
-  readonly open: () => Promise<void>;
+  readonly about?: string | undefined;
+  readonly open: () => unknown;
+  /** Choosing it leads to another dialog. */
+  readonly keepsDialog?: boolean;
 }
 
 interface Results {
@@ -76,141 +81,120 @@ interface ChoicesProps {
   readonly onClose: () => void;
 }
 
+interface ResultGroup {
+  readonly id: string;
+  readonly title: string;
+  readonly results: readonly Result[];
+}
+
 function Choices({ onBranch, onClose, search }: ChoicesProps & { readonly search: Search }): ReactNode {
   const session = useSession();
   const text = useText();
   const { compare: words, storedWork, language } = text;
   const { screen, parameters } = useRoute();
-  const isTextSlide = parameters.from === 'lecture';
-  const [showsAll, setShowsAll] = useState(false);
+  // A slide of text has no run to change.
+  const hasRun = parameters.from !== 'lecture';
+  const isComparing = useSessionState(({ versus }) => versus !== null);
   const [typed, setTyped] = useState('');
   const query = typed.trim();
   const found = useMemo(() => (query === '' ? undefined : search(query, session, text)), [search, query, session, text]);
-  const choose = (result: Result | undefined): void => {
-    if (result === undefined) return;
-    onClose();
-    void result.open();
-  };
-  const resultItem = (result: Result): ReactNode => (
-    <MenuItem key={result.title} title={result.title} about={result.about} onClick={() => choose(result)} />
+  const { all, matching, limit } = useRunChanges(query, onBranch);
+  const resultOf = (rule: CatalogueRule): Result => ({
+    title: rule[language].title,
+    open: () => openRule(session, text, rule, screen === 'present' ? 'situation' : 'harm'),
+  });
+  const rules = RULE_GROUPS.map((id) => ({
+    id,
+    title: words.ruleGroups[id],
+    results: RULE_CATALOGUE.filter(({ group }) => group === id).map(resultOf),
+  }));
+  const section = ({ id, title, results }: ResultGroup): ReactNode => (
+    <Section key={id} title={title} data-group={id}>
+      <ResultCards results={results} onClose={onClose} />
+    </Section>
   );
-  const itemOf = (rule: CatalogueRule): ReactNode =>
-    resultItem({ title: rule[language].title, open: () => openRule(session, text, rule, screen === 'present' ? 'situation' : 'harm') });
+  const hasNoMatch = found?.items.length === 0 && !(hasRun && matching.length > 0);
   return (
-    <Dialog title={showsAll ? words.changeRun : words.why} onClose={onClose} className={styles.dialog}>
-      <SearchField query={typed} onChange={setTyped} onSubmit={() => showsAll || choose(found?.items[0])} />
-      <div className={styles.parts} data-all={showsAll}>
-        {!showsAll && (
-          <div className={styles.rules} data-found={found !== undefined}>
-            <p role="status">{found?.items.length === 0 ? storedWork.editing.noMatch : found?.isPartial && words.partialMatch}</p>
-            {found?.items.map(resultItem) ??
-              RULE_GROUPS.map((name) => (
-                <Group key={name} title={words.ruleGroups[name]} items={RULE_CATALOGUE.filter(({ group }) => group === name).map(itemOf)} />
-              ))}
-          </div>
-        )}
-        {!isTextSlide && (
-          <RunChanges query={query} showsAll={showsAll} onShowAll={() => setShowsAll(true)} onBranch={onBranch} onClose={onClose} />
-        )}
-      </div>
-    </Dialog>
+    <ListDialog
+      title={words.why}
+      onClose={onClose}
+      field={{ type: 'search', 'aria-label': words.filter, placeholder: words.searchExamples }}
+      query={typed}
+      onQuery={setTyped}
+      tools={hasRun && isComparing && <StopButton onClose={onClose} />}
+      outline={[
+        { title: words.ruleTable.title, items: rules },
+        ...(hasRun && all.length > 0 ? [{ title: words.changeRun, items: all }] : []),
+      ]}
+      footer={hasRun && limit !== undefined && <Note>{limit}</Note>}
+    >
+      <Note role="status" className={styles.status}>
+        {hasNoMatch ? storedWork.editing.noMatch : found?.isPartial && found.items.length > 0 && words.partialMatch}
+      </Note>
+      {found === undefined ? rules.map(section) : <ResultCards results={found.items} onClose={onClose} />}
+      {hasRun && (
+        <section aria-label={words.changeRun}>
+          {matching.map(section)}
+          {limit === undefined && <OwnOptions onClose={onClose} />}
+        </section>
+      )}
+    </ListDialog>
   );
 }
 
-interface RunChangesProps extends ChoicesProps {
-  readonly query: string;
-  readonly showsAll: boolean;
-  readonly onShowAll: () => void;
+function ResultCards({ results, onClose }: { readonly results: readonly Result[]; readonly onClose: () => void }): ReactNode {
+  const choose = ({ open, keepsDialog }: Result): void => {
+    if (!keepsDialog) onClose();
+    open();
+  };
+  return (
+    <Cards columns={2} className={styles.results}>
+      {results.map((result) => (
+        <Card key={`${result.title} ${result.about}`} title={result.title} text={result.about} onOpen={() => choose(result)} />
+      ))}
+    </Cards>
+  );
 }
 
-/** A few changes are in sight. The rest open on request, or are found by the search. */
-function RunChanges({ query, showsAll, onShowAll, onBranch, onClose }: RunChangesProps): ReactNode {
+interface RunChanges {
+  readonly all: readonly ResultGroup[];
+  readonly matching: readonly ResultGroup[];
+  /** Says why the open run cannot be changed, if it cannot. */
+  readonly limit: string | undefined;
+}
+
+function useRunChanges(query: string, onBranch: ChoicesProps['onBranch']): RunChanges {
   const session = useSession();
   const text = useText();
   const words = text.compare;
   const scenario = useSessionState(() => session.scenario());
   const branches = useSessionState(() => session.branches());
-  const isComparing = useSessionState(({ versus }) => versus !== null);
   const limit = comparisonLimit(scenario.cluster, scenario.acts);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the choices depend on the session's scenario.
   const choices = useMemo(() => (limit === undefined ? choicesFor(text, session) : []), [text, session, scenario, limit]);
-  const listed = showsAll || query !== '' ? matchingChoices(text, choices, query) : choices.filter(({ isCommon }) => isCommon);
-  const choose = (versus: string): void => {
-    onClose();
-    void openComparison(session, text, versus);
-  };
-  const branchItems = branches.slice(0, showsAll || limit !== undefined ? undefined : COMMON_BRANCHES).map((branch) => {
-    const name = branchName(text, session, branch);
-    return <MenuItem key={name} title={words.otherBranch} about={name} onClick={() => onBranch(branch)} />;
+  const grouped = (listed: readonly Choice[], further: Partial<Record<ChoiceGroup, readonly Result[]>>): readonly ResultGroup[] =>
+    GROUPS.flatMap((id) => {
+      const changes = listed.filter(({ group }) => group === id);
+      const results = [
+        ...changes.map((change) => ({ ...change, open: () => openComparison(session, text, change.versus) })),
+        ...(further[id] ?? []),
+      ];
+      return results.length === 0 ? [] : { id, title: words.groups[id], results };
+    });
+  const all = grouped(choices, {
+    history: branches.map((branch) => ({
+      title: words.otherBranch,
+      about: branchName(text, session, branch),
+      open: () => onBranch(branch),
+      keepsDialog: true,
+    })),
+    options: limit === undefined ? [{ ...words.timing, open: () => navigate({ screen: 'experiment' }) }] : [],
   });
-  const itemsOf = (group: ChoiceGroup): readonly ReactNode[] => [
-    ...listed
-      .filter((choice) => choice.group === group)
-      .map(({ versus, title, about }) => <MenuItem key={versus} title={title} about={about} onClick={() => choose(versus)} />),
-    ...(group === 'history' && query === '' ? branchItems : []),
-    ...(group === 'options' && showsAll ? [<TimingItem key="timing" onClose={onClose} />] : []),
-  ];
-  return (
-    <section className={styles.changes} aria-label={words.changeRun}>
-      {!showsAll && <h3>{words.changeRun}</h3>}
-      {limit && <p className={styles.hint}>{[words.limits[limit], branches.length > 0 && words.table].filter(Boolean).join(' ')}</p>}
-      {showsAll ? GROUPS.map((group) => <Group key={group} title={words.groups[group]} items={itemsOf(group)} />) : GROUPS.map(itemsOf)}
-      {showsAll && <p role="status">{listed.length === 0 && text.storedWork.editing.noMatch}</p>}
-      {showsAll && <OwnOptions onChoose={choose} />}
-      {!showsAll && limit === undefined && <MenuItem title={words.showAll} onClick={onShowAll} />}
-      {isComparing && <StopButton onClose={onClose} />}
-    </section>
-  );
-}
-
-interface SearchFieldProps {
-  readonly query: string;
-  readonly onChange: (query: string) => void;
-  readonly onSubmit: () => void;
-}
-
-function SearchField({ query, onChange, onSubmit }: SearchFieldProps): ReactNode {
-  const { compare } = useText();
-  const input = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    // On a phone, the focus would raise the keyboard over the list.
-    if (matchMedia('(pointer: fine)').matches) input.current?.focus();
-  }, []);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    onSubmit();
+  return {
+    all,
+    matching: query === '' ? all : grouped(matchingChoices(text, choices, query), {}),
+    limit: limit && [words.limits[limit], branches.length > 0 && words.table].filter(Boolean).join(' '),
   };
-  return (
-    <form className={styles.search} onSubmit={submit}>
-      <input
-        ref={input}
-        type="search"
-        aria-label={compare.filter}
-        placeholder={compare.searchExamples}
-        value={query}
-        onChange={({ target }) => onChange(target.value)}
-      />
-    </form>
-  );
-}
-
-function Group({ title, items }: { readonly title: string; readonly items: readonly ReactNode[] }): ReactNode {
-  if (items.length === 0) return null;
-  return (
-    <section aria-label={title}>
-      <h3>{title}</h3>
-      <div>{items}</div>
-    </section>
-  );
-}
-
-function TimingItem({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const { timing: words } = useText().compare;
-  const openExperiments = (): void => {
-    onClose();
-    navigate({ screen: 'experiment' });
-  };
-  return <MenuItem title={words.title} about={words.about} onClick={openExperiments} />;
 }
 
 function StopButton({ onClose }: { readonly onClose: () => void }): ReactNode {
@@ -222,32 +206,32 @@ function StopButton({ onClose }: { readonly onClose: () => void }): ReactNode {
   return <Button onClick={stop}>{useText().compare.stop}</Button>;
 }
 
-function OwnOptions({ onChoose }: { readonly onChoose: (versus: string) => void }): ReactNode {
+function OwnOptions({ onClose }: { readonly onClose: () => void }): ReactNode {
   const session = useSession();
   const text = useText();
   const { own: words } = text.compare;
-  const id = useId();
   const [typed, setTyped] = useState('');
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const read = readVersus(typed, session.scenario());
-    if (read.ok) onChoose(typed.trim());
-    else setProblem(fileProblemText(text, read.problem));
+    if (!read.ok) return setProblem(fileProblemText(text, read.problem));
+    onClose();
+    void openComparison(session, text, typed.trim());
   };
   return (
     <form className={styles.own} onSubmit={submit}>
-      <label htmlFor={id}>{words.label}</label>
-      <input
-        id={id}
-        value={typed}
-        placeholder={words.example}
-        spellCheck={false}
-        autoCapitalize="off"
-        onChange={({ target }) => setTyped(target.value)}
-      />
+      <Field label={words.label}>
+        <input
+          value={typed}
+          placeholder={words.example}
+          spellCheck={false}
+          autoCapitalize="off"
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      </Field>
       <Button type="submit">{words.submit}</Button>
-      <p role="alert">{problem}</p>
+      {problem !== '' && <Alert ref={reveal}>{problem}</Alert>}
     </form>
   );
 }

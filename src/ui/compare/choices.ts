@@ -1,6 +1,6 @@
 /** The changes that Compare offers for a run. They are ordered by subject, and never by their harm. */
 import { type CatalogueRule, changesFor, readVersus, ruleWithSwitch, type Scenario, writeOption } from '#scenario';
-import { type ClusterSetup, type CommandType, DEFAULT_SETUP, followsRaft } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP, followsRaft } from '#sim';
 import { SEARCHED_BREAKS, switchBreak } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
 import { labelOfCommand, optionTitle, ruleTitle, type TitledRun } from '../state/side-titles.ts';
@@ -14,14 +14,8 @@ export interface Choice {
   readonly versus: string;
   /** The id of the rule or the name of the option, as the catalogue of rules lists it among its switches. */
   readonly subject?: string;
-  /** It is shown before the user asks for all. */
-  readonly isCommon: boolean;
 }
 
-const COMMON_OPTIONS: readonly string[] = ['preVote', 'checkQuorum', 'algorithm'];
-/** The faults are listed first, because leaving one out is the usual question. */
-const FAULTS: readonly CommandType[] = ['crash', 'partition', 'topology', 'cut', 'pause', 'drop', 'drop-all'];
-const COMMON_COMMANDS = 3;
 /** Longer runs list only their latest commands. */
 const MAX_COMMANDS = 40;
 /** The pair of the rule about entries in flight raises the limit to this number. */
@@ -54,7 +48,7 @@ export function switchOfRule(text: Catalogue, rule: CatalogueRule, scenario: Sce
 
 function restoring(text: Catalogue, cluster: ClusterSetup): readonly Choice[] {
   const versus = cluster.change === undefined ? 'brokenRules' : 'change';
-  return followsRaft(cluster) ? [] : [{ group: 'restore', title: text.compare.correctRaft, versus, isCommon: true }];
+  return followsRaft(cluster) ? [] : [{ group: 'restore', title: text.compare.correctRaft, versus }];
 }
 
 function rules(text: Catalogue, cluster: ClusterSetup): readonly Choice[] {
@@ -65,7 +59,7 @@ function rules(text: Catalogue, cluster: ClusterSetup): readonly Choice[] {
     title: ruleTitle(text, { brokenRules: [id] }),
     versus: `brokenRules ${switchBreak(cluster.brokenRules, id, true).join(' ')}${id === 'M23' ? leaseOptions(cluster) : ''}`,
   }));
-  return (cluster.algorithm === undefined ? breaks : changes).map((choice) => ({ ...choice, group: 'rules', isCommon: false }));
+  return (cluster.algorithm === undefined ? breaks : changes).map((choice) => ({ ...choice, group: 'rules' }));
 }
 
 /** The rule about leases is broken only in a cluster that reads by lease and lacks CheckQuorum. */
@@ -81,7 +75,7 @@ function options(text: Catalogue, scenario: Scenario): readonly Choice[] {
     const { cluster } = read.versus;
     const keepsParity = name === 'voters' && cluster.voters % 2 === scenario.cluster.voters % 2;
     const title = optionTitle(text, cluster, name);
-    return [{ group: 'options', title, versus, ...(!keepsParity && { subject: name }), isCommon: COMMON_OPTIONS.includes(name) }];
+    return [{ group: 'options', title, versus, ...(!keepsParity && { subject: name }) }];
   });
 }
 
@@ -111,8 +105,6 @@ function otherValues(cluster: ClusterSetup): readonly (readonly [name: string, v
 /** Commands with the same name are told apart by their steps. */
 function omissions(text: Catalogue, run: TitledRun): readonly Choice[] {
   const listed = [...run.scenario().acts.entries()].filter(([, { command }]) => command.type !== 'manual').slice(-MAX_COMMANDS);
-  const faults = listed.filter(([, { command }]) => FAULTS.includes(command.type));
-  const common = [...new Set([...faults.toReversed(), ...listed.toReversed()])].slice(0, COMMON_COMMANDS);
   const labels = listed.map(([position]) => labelOfCommand(text, run, position));
   return listed.map((entry, place) => {
     const label = labels[place] as string;
@@ -122,7 +114,6 @@ function omissions(text: Catalogue, run: TitledRun): readonly Choice[] {
       title: text.compare.without(label),
       about,
       versus: `without ${entry[0] + 1}`,
-      isCommon: common.includes(entry),
     };
   });
 }

@@ -30,7 +30,7 @@ function Modal({ title, onClose, className = '', tools, children }: DialogProps)
   const modal = useModal(onClose);
   const id = useId();
   return (
-    <dialog {...modal} className={`${styles.dialog} ${className}`} aria-labelledby={id}>
+    <dialog {...modal} className={`${styles.dialog} ${className}`} aria-labelledby={id} data-density="roomy">
       <div className={styles.body}>
         <header className={styles.head}>
           <h2 id={id}>{title}</h2>

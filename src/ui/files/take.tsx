@@ -6,6 +6,7 @@ import type { Picture } from '../pictures/picture.ts';
 import { pictureStamp } from '../pictures/stamp.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import styles from './files.module.css';
+import { PicturePreview } from './picture-preview.tsx';
 
 export interface TakeProps {
   readonly busy: boolean;
@@ -18,17 +19,21 @@ interface TakeButtonsProps extends TakeProps {
   readonly make: () => Picture | undefined;
 }
 
+/** A preview of the picture, and the buttons that save it. */
 export function TakeButtons({ busy, place, make, onTake }: TakeButtonsProps) {
-  const { picture: words } = useText().exports;
+  const { download: words } = useText().exports;
   return (
-    <div className={styles.row}>
-      <Button disabled={busy} onClick={() => onTake('svg', make, place)}>
-        {words.svg}
-      </Button>
-      <Button disabled={busy} onClick={() => onTake('png', make, place)}>
-        {words.png}
-      </Button>
-    </div>
+    <>
+      <PicturePreview place={place} busy={busy} make={make} />
+      <div className={`${styles.row} ${styles.downloads}`}>
+        <Button disabled={busy} onClick={() => onTake('svg', make, place)}>
+          {words.svg}
+        </Button>
+        <Button kind="strong" disabled={busy} onClick={() => onTake('png', make, place)}>
+          {words.png}
+        </Button>
+      </div>
+    </>
   );
 }
 

@@ -1,3 +1,4 @@
-/** The decision of a node: its board, its picture for a slide, and its controls. */
+/** The parts of exercises, and the decision of a node: its board, its picture for a slide, and its controls. */
 export { DecisionBoard, DecisionPicture } from '../course/decision/board.tsx';
+export { ChoiceExercise, Explanation } from '../course/decision/exercise.tsx';
 export { DecisionForm } from '../course/decision/form.tsx';

@@ -1,6 +1,7 @@
 /** The stage and the other views as SVG or PNG images. */
 
 export { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture, viewTitle } from '../app/view-picture.tsx';
+export { PicturePreview } from '../files/picture-preview.tsx';
 export { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
 export { draw, fitsPng, type Picture, pngOf, withFonts } from '../pictures/picture.ts';
 export { stagePicture } from '../pictures/stage-picture.ts';

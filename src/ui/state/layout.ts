@@ -84,6 +84,15 @@ export const useHasShortRow = mediaQuery('(900px <= width < 1080px)');
 /** A page has room for its contents at the side. */
 export const useHasRoomForContents = mediaQuery('(min-width: 1100px)');
 
+/** A decision has its facts beside its rows, and its steps side by side (decision/form.module.css). */
+export const useHasRoomForExercise = mediaQuery('(min-width: 900px) and (min-height: 480px)');
+
+/** A chapter's figure has room for a stage with large nodes. */
+export const useHasRoomForLargeFigure = mediaQuery('(min-width: 1100px) and (min-height: 700px)');
+
+/** The header has room for the page's name beside its sail. */
+export const useHasRoomForName = mediaQuery('(min-width: 1100px)');
+
 /** There is room for Events in a column of its own. */
 export const useIsWide = mediaQuery('(min-width: 1600px)');
 

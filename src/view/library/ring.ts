@@ -1,5 +1,13 @@
 /** A scenario at a glance: its nodes in a ring, and what happens to them. */
 
+import type { Role } from '../frame/looks.ts';
+
+/** The nodes at one step of a run, in the order of `ringOf`, which puts the smaller side of a partition in the middle. */
+export interface RingMoment {
+  readonly nodes: readonly { readonly role: Role; readonly term: number }[];
+  readonly apart: number;
+}
+
 export interface RingOf {
   readonly nodes: number;
   readonly joining: number;

@@ -9,6 +9,7 @@ import type { CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
 import { type Finding, RaftEditor } from '#ui/controls/editor/raft-editor.tsx';
 import { features } from '#ui/installed-features.ts';
 import { mayNeedUpdate, openScenarioFile, Picker, SCENARIO_BYTES, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
 import { currentRun } from '#ui/kit/run.ts';
 import { closeDialog, UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
@@ -72,8 +73,8 @@ export function FileSection() {
   const file = lint.source === content ? lint.file : undefined;
   return (
     <section
-      className={styles.section}
-      aria-labelledby="export-file"
+      className={styles.file}
+      aria-label={tabs.file}
       data-over={over}
       onDragOver={(event) => {
         event.preventDefault();
@@ -82,8 +83,7 @@ export function FileSection() {
       onDragLeave={() => setOver(false)}
       onDropCapture={drop}
     >
-      <h3 id="export-file">{tabs.file}</h3>
-      <p className={styles.about}>{words.about}</p>
+      <Note>{words.about}</Note>
       <div className={styles.editor}>
         <RaftEditor
           ref={editor}
@@ -94,7 +94,7 @@ export function FileSection() {
         />
       </div>
       <Problems problems={lint.problems} file={lint.file} onGo={({ line, column }) => editor.current?.goTo(line, column)} />
-      <div className={styles.row}>
+      <Row>
         <Button kind="strong" disabled={file === undefined || busy} onClick={() => file && void play(file)}>
           {words.play}
         </Button>
@@ -114,8 +114,8 @@ export function FileSection() {
           {words.toCreate}
         </Button>
         <Button onClick={() => void write()}>{words.current}</Button>
-        <span className={styles.about}>{words.drop}</span>
-      </div>
+        <Note>{words.drop}</Note>
+      </Row>
       <p className={styles.said} role="status" data-bad={said?.bad}>
         {said?.text}
       </p>

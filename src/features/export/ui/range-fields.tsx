@@ -1,6 +1,5 @@
-/** From which step to which. */
-import { useId } from 'react';
 import type { FrameNumber } from '#sim';
+import { Field, Row } from '#ui/kit/pages.ts';
 import { useText } from '#ui/session-context.tsx';
 import styles from './export.module.css';
 
@@ -15,10 +14,10 @@ interface RangeProps {
 export function RangeFields({ from, to, head, onFrom, onTo }: RangeProps) {
   const { range } = useText().exports;
   return (
-    <div className={styles.range}>
+    <Row>
       <Step label={range.from} value={from} head={head} onChange={onFrom} />
       <Step label={range.to} value={to} head={head} onChange={onTo} />
-    </div>
+    </Row>
   );
 }
 
@@ -30,12 +29,9 @@ interface StepProps {
 }
 
 function Step({ label, value, head, onChange }: StepProps) {
-  const id = useId();
   return (
-    <span className={styles.step}>
-      <label htmlFor={id}>{label}</label>
+    <Field label={label} className={styles.step}>
       <input
-        id={id}
         type="number"
         inputMode="numeric"
         min={0}
@@ -43,6 +39,6 @@ function Step({ label, value, head, onChange }: StepProps) {
         value={value}
         onChange={({ target }) => onChange(Math.max(0, Math.min(head, Math.floor(target.valueAsNumber) || 0)))}
       />
-    </span>
+    </Field>
   );
 }

@@ -3,16 +3,18 @@ import { useState } from 'react';
 import type { FrameNumber } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { save, savedText } from '#ui/kit/files.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
 import { diagramRun } from '#ui/kit/pictures.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { BYTE_ORDER_MARK, callsCsv, fileStem, framesCsv, shivizLog } from '#view/export';
 import { mermaidText, mermaidWarning } from '#view/space-time';
 import styles from './export.module.css';
 import { RangeFields } from './range-fields.tsx';
+import { PREVIEW_STEPS, TextPreview } from './text-preview.tsx';
 
-export function TextSection() {
+export function TextSection({ format }: { readonly format: 'mermaid' | 'shiviz' | 'tables' }) {
   const text = useText();
-  const { text: words, file, tabs } = text.exports;
+  const { text: words, file, tabs, download } = text.exports;
   const session = useSession();
   const name = useSessionState((state) => state.name);
   const head = useSessionState((state) => state.head);
@@ -28,18 +30,30 @@ export function TextSection() {
     setSaid(savedText(file, called));
     setWarning(ending === 'mmd' ? mermaidWarning(content, text) : undefined);
   };
-  const mermaid = () => give('mmd', mermaidText(diagramRun(session), range.from, range.to, text));
+  const write = (last: FrameNumber): string => {
+    if (format === 'mermaid') return mermaidText(diagramRun(session), range.from, last, text);
+    const steps = { from: range.from, to: last };
+    return format === 'shiviz' ? shivizLog(frameAt, steps, text) : framesCsv(frameAt, steps);
+  };
   return (
-    <section className={styles.section} aria-labelledby="export-text">
-      <h3 id="export-text">{tabs.text}</h3>
-      <p className={styles.about}>{words.about}</p>
+    <section className={styles.job} aria-label={tabs[format]}>
+      <TextPreview text={write(Math.min(range.to, range.from + PREVIEW_STEPS))} />
       <RangeFields from={from} to={to} head={head} onFrom={setFrom} onTo={setTo} />
-      <div className={styles.row}>
-        <Button onClick={mermaid}>{words.mermaid}</Button>
-        <Button onClick={() => give('shiviz.log', shivizLog(frameAt, range, text))}>{words.shiviz}</Button>
-        <Button onClick={() => give('steps.csv', BYTE_ORDER_MARK + framesCsv(frameAt, range), 'text/csv')}>{words.frames}</Button>
-        <Button onClick={() => give('calls.csv', BYTE_ORDER_MARK + callsCsv(frameAt, range), 'text/csv')}>{words.calls}</Button>
-      </div>
+      <Row className={styles.downloads}>
+        {format === 'tables' ? (
+          <>
+            <Button onClick={() => give('calls.csv', BYTE_ORDER_MARK + callsCsv(frameAt, range), 'text/csv')}>{download.calls}</Button>
+            <Button kind="strong" onClick={() => give('steps.csv', BYTE_ORDER_MARK + write(range.to), 'text/csv')}>
+              {download.steps}
+            </Button>
+          </>
+        ) : (
+          <Button kind="strong" onClick={() => give(format === 'mermaid' ? 'mmd' : 'shiviz.log', write(range.to))}>
+            {file.download}
+          </Button>
+        )}
+      </Row>
+      <Note>{words.about[format]}</Note>
       <p className={styles.said} role="status" data-bad={warning !== undefined}>
         {warning === undefined ? said : text.screen.sentences([said, warning])}
       </p>

@@ -1,13 +1,16 @@
 /** A run with its fingerprints, out; and a trace in, which is opened only when the run made again is the same. */
 
+import { useState } from 'react';
 import { writeTrace } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { openTrace, Picker, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
 import { currentRun, framesOf } from '#ui/kit/run.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
 import styles from './export.module.css';
+import { PREVIEW_STEPS, TextPreview } from './text-preview.tsx';
 
 export function TraceSection() {
   const text = useText();
@@ -15,6 +18,7 @@ export function TraceSection() {
   const session = useSession();
   const name = useSessionState((state) => state.name);
   const { said, busy, say, run } = useWork();
+  const [preview] = useState(() => writeTrace(currentRun(session).scenario, [...framesOf(session)].slice(0, PREVIEW_STEPS)));
   const download = async () => {
     const { scenario } = currentRun(session);
     const called = words.name(fileStem(name));
@@ -23,13 +27,15 @@ export function TraceSection() {
   };
   const open = (picked: File) => run((stop) => withOneFile(text, picked, say, (each) => openTrace(session, text, each, say, stop)));
   return (
-    <section className={styles.section} aria-labelledby="export-trace">
-      <h3 id="export-trace">{tabs.trace}</h3>
-      <p className={styles.about}>{words.about}</p>
-      <div className={styles.row}>
-        <Button onClick={() => void download()}>{words.download}</Button>
+    <section className={styles.job} aria-label={tabs.trace}>
+      <TextPreview text={preview} />
+      <Row className={styles.downloads}>
         <Picker label={words.open} disabled={busy} onPick={([file]) => open(file)} />
-      </div>
+        <Button kind="strong" onClick={() => void download()}>
+          {words.download}
+        </Button>
+      </Row>
+      <Note>{words.about}</Note>
       <p className={styles.said} role="status" data-bad={said?.bad}>
         {said?.text}
         {said?.offersUpdate && <UpdateOffer />}

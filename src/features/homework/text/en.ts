@@ -120,7 +120,6 @@ export const HOMEWORK_EN = {
     noQuestions: 'No questions to answer',
     solved: (commands: number) => `Solved with ${plural(commands, 'command')}`,
     unsolved: 'Not solved yet',
-    submit: 'Submit answer',
     right: 'Correct.',
     wrong: (answer: string) => `Not correct. The answer is: ${answer}.`,
     explore: 'Explore these logs',

@@ -103,7 +103,6 @@ export const HOMEWORK_ZH: HomeworkWords = {
     noQuestions: '没有需要回答的问题',
     solved: (commands) => `已用 ${commands} 条命令完成`,
     unsolved: '尚未完成',
-    submit: '提交答案',
     right: '回答正确。',
     wrong: (answer) => `回答错误。正确答案：${answer}。`,
     explore: '探索这些日志',

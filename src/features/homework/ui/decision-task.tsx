@@ -3,7 +3,8 @@ import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { actionOf, correctionsOf, decisionWords, readAction, ruleOf, writeAction } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
-import { DecisionForm } from '#ui/kit/decision.ts';
+import { DecisionForm, Explanation } from '#ui/kit/decision.ts';
+import { Note } from '#ui/kit/pages.ts';
 import { decisionOf, type Mark, type Result, type Task } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './question.module.css';
@@ -29,10 +30,11 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
   const corrections = submitted === undefined ? [] : correctionsOf(words, decision, submitted);
   const isRight = submitted !== undefined && corrections.length === 0;
   return (
-    <section className={`${styles.question} ${styles.decision}`} aria-labelledby={id}>
+    <section className={styles.task} aria-labelledby={id}>
       <h3 id={id}>
         {words.place(...place)} {answer !== undefined && <span>{homework.question.number(task.key)}</span>}
       </h3>
+      <p>{words.questionAbout(decision.node)}</p>
       <DecisionForm
         decision={decision}
         question={words.question}
@@ -40,12 +42,13 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
         isJudged={answer !== undefined}
         onChange={setDraft}
         onSubmit={(action) => {
-          feedback.current?.focus();
+          feedback.current?.focus({ preventScroll: true });
           onAnswer(writeAction(action));
         }}
       />
-      <div ref={feedback} tabIndex={-1} role="status" className={styles.feedback} data-right={isRight}>
-        {answer === undefined ? homework.solve.firstCounts : <strong>{isRight ? homework.solve.right : words.wrong}</strong>}
+      {answer === undefined && <Note>{homework.solve.firstCounts}</Note>}
+      <Explanation ref={feedback} tabIndex={-1} role="status" isRight={isRight}>
+        {answer !== undefined && <strong>{isRight ? homework.solve.right : words.wrong}</strong>}
         {[...new Set(submitted && [...corrections, ruleOf(words, decision)])].map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
@@ -54,7 +57,7 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
             {homework.solve.explore}
           </a>
         )}
-      </div>
+      </Explanation>
     </section>
   );
 }

@@ -1,9 +1,10 @@
 /** One generated question for a student. The first answer is final; the reason is shown after it. */
 
-import { type ReactNode, useId, useMemo, useState } from 'react';
+import { type ReactNode, useId, useMemo } from 'react';
 import { pageAddress } from '#page/address.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { ChoiceExercise } from '#ui/kit/decision.ts';
+import { Heading } from '#ui/kit/pages.ts';
 import type { LogQuestion } from '../core/index.ts';
 import { type Mark, nodesAnswer, type Result, type Task, variantOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
@@ -39,55 +40,32 @@ export function LogQuestionForm({ title, note, question, answer, mark, onAnswer 
   const text = useWords(HOMEWORK_WORDS);
   const { homework: words, language } = text;
   const id = useId();
-  const [picked, setPicked] = useState<readonly string[]>([]);
   const isMultiple = question.kind === 'electable';
-  const chosen = answer?.split(' ') ?? picked;
-  const pick = (value: string, isOn: boolean): void =>
-    setPicked([...picked.filter((other) => isMultiple && other !== value), ...(isOn ? [value] : [])]);
+  const isRight = answer === question.answer;
   const reasons = useMemo(() => (answer === undefined ? [] : explanationOf(language, question)), [answer, language, question]);
   return (
-    <section className={styles.question} aria-labelledby={id}>
-      <h3 id={id}>{title}</h3>
-      <LogsTable logs={question.logs} asked={question.kind === 'entry' ? question : undefined} />
-      <div>
-        <fieldset disabled={answer !== undefined}>
-          <legend>{text.screen.sentences(promptOf(words, question))}</legend>
-          {optionsOf(words, question).map(({ value, label }) => (
-            <label key={value}>
-              <input
-                type={isMultiple ? 'checkbox' : 'radio'}
-                name={id}
-                checked={chosen.includes(value)}
-                onChange={({ target }) => pick(value, target.checked)}
-              />
-              {label}
-            </label>
-          ))}
-        </fieldset>
-        {answer === undefined && (
-          <Button
-            kind="strong"
-            disabled={picked.length === 0}
-            onClick={() => onAnswer(isMultiple ? nodesAnswer(picked.map(Number)) : picked.join())}
-          >
-            {words.solve.submit}
-          </Button>
+    <section className={styles.task} aria-labelledby={id}>
+      <Heading id={id}>{title}</Heading>
+      <ChoiceExercise
+        situation={<LogsTable logs={question.logs} asked={question.kind === 'entry' ? question : undefined} />}
+        question={text.screen.sentences(promptOf(words, question))}
+        options={optionsOf(words, question)}
+        isMultiple={isMultiple}
+        answer={answer?.split(' ')}
+        isRight={isRight}
+        note={note}
+        onAnswer={(picked) => onAnswer(isMultiple ? nodesAnswer(picked.map(Number)) : picked.join())}
+      >
+        <strong>{isRight ? words.solve.right : words.solve.wrong(answerText(words, question))}</strong>
+        {reasons.map((reason) => (
+          <p key={reason}>{reason}</p>
+        ))}
+        {mark?.fragment !== undefined && (
+          <a href={pageAddress() + mark.fragment} target="_blank" rel="noopener">
+            {words.solve.explore}
+          </a>
         )}
-        {answer === undefined && <span className={styles.final}>{note}</span>}
-        <div role="status" className={styles.feedback} data-right={answer === question.answer}>
-          {answer !== undefined && (
-            <strong>{answer === question.answer ? words.solve.right : words.solve.wrong(answerText(words, question))}</strong>
-          )}
-          {reasons.map((reason) => (
-            <p key={reason}>{reason}</p>
-          ))}
-          {mark?.fragment !== undefined && (
-            <a href={pageAddress() + mark.fragment} target="_blank" rel="noopener">
-              {words.solve.explore}
-            </a>
-          )}
-        </div>
-      </div>
+      </ChoiceExercise>
     </section>
   );
 }

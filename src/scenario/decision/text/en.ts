@@ -237,9 +237,10 @@ export const DECISION_EN = {
   hints: {
     store: 'Tap an entry in the request to store it. Tap an entry in your log to delete from there on. Tap again to undo.',
     remove: 'Tap an entry to delete it and those after it. Tap again to undo.',
-    request: 'Set your new state first, then reply.',
-    other: 'Set your new state, then press Done.',
   },
+  steps: { log: 'Change your log, if needed', state: 'Set your state', reply: 'Reply', finish: 'Finish' },
+  yourState: (node: number): string => `Your state and log (node ${node})`,
+  formerState: (node: number): string => `Before your crash (node ${node})`,
   done: 'Done',
   wrong: 'Not quite.',
   wrongPart: (name: string): string => `✗ ${name}`,

@@ -184,9 +184,10 @@ export const DECISION_ZH: DecisionWords = {
   hints: {
     store: '点请求中的条目可存入；点自己的条目可删除它及其后的条目。再点一次即撤销。',
     remove: '点条目可删除它及其后的条目。再点一次即撤销。',
-    request: '先设置你的新状态，再回复。',
-    other: '设置你的新状态，然后按“完成”。',
   },
+  steps: { log: '按需修改你的日志', state: '设置你的状态', reply: '回复', finish: '提交' },
+  yourState: (node) => `你的状态和日志（节点 ${node}）`,
+  formerState: (node) => `你崩溃之前（节点 ${node}）`,
   done: '完成',
   wrong: '不太对。',
   wrongPart: (name) => `✗ ${name}`,

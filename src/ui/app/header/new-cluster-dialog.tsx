@@ -3,16 +3,27 @@ import type { FormEvent, ReactNode } from 'react';
 import { useState } from 'react';
 import { encodeLink, presetScenario } from '#scenario';
 import type { ClusterSetup } from '#sim';
-import { hasManualMode, NEW_CLUSTER } from '#sim';
+import { hasManualMode, LIMITS, NEW_CLUSTER } from '#sim';
 import { Button } from '../../controls/button.tsx';
 import { Dialog } from '../../controls/dialog.tsx';
 import { Icon } from '../../controls/icon.tsx';
+import { Note, Row } from '../../controls/screens/section.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
-import { ONE_GROUP, setupOf } from './even-regions.ts';
+import { type Groups, ONE_GROUP, setupOf } from './even-regions.ts';
 import styles from './new-cluster-dialog.module.css';
-import { AlgorithmField, ClusterFields, Count, Option, PaperFields } from './new-cluster-fields.tsx';
-import { GroupFields } from './new-cluster-regions.tsx';
+import {
+  AlgorithmField,
+  ClusterFields,
+  type ClusterKind,
+  Count,
+  KindField,
+  Option,
+  PaperFields,
+  serverOptions,
+} from './new-cluster-fields.tsx';
+import { GroupCount, GroupFields } from './new-cluster-regions.tsx';
 
+const FIRST_GROUPS: Groups = { ...ONE_GROUP, count: 3 };
 const MOST_SEED = 0xffff_ffff;
 
 /** What is asked here, and begins as it is in the cluster that is open; all else is as in the default cluster. */
@@ -60,13 +71,19 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     ...NEW_CLUSTER,
     ...Object.fromEntries(ASKED.map((option) => [option, now[option]])),
   }));
-  const [isPaper, setPaper] = useState(now.algorithm === 'paper');
+  const [kind, setKind] = useState<ClusterKind>(now.etcd ? 'etcd' : 'raft');
+  const [prefersPaper, setPaper] = useState(now.algorithm === 'paper');
+  const isPaper = prefersPaper && kind === 'raft';
   const [isManual, setManual] = useState(false);
-  const [groups, setGroups] = useState(ONE_GROUP);
+  const [groups, setGroups] = useState(FIRST_GROUPS);
   const [hasPaperMembership, setPaperMembership] = useState(now.membership === 'paper');
-  const withGroups: ClusterSetup = { ...chosen, ...setupOf(groups, chosen.voters) };
-  const offersMembership = !withGroups.etcd && withGroups.regions.length === 0;
+  const withGroups: ClusterSetup = { ...chosen, ...(kind === 'regions' && setupOf(groups, chosen.voters)) };
   const choose = (change: Partial<ClusterSetup>) => setChosen((before) => ({ ...before, ...change }));
+  const chooseGroups = (change: Partial<Groups>): void => setGroups((before) => ({ ...before, ...change }));
+  const chooseKind = (next: ClusterKind): void => {
+    setKind(next);
+    if (chosen.etcd !== (next === 'etcd')) choose(serverOptions(next === 'etcd'));
+  };
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     onClose();
@@ -75,7 +92,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       : {
           ...withGroups,
           ...(withGroups.etcd && { faithful: true }),
-          ...(offersMembership && hasPaperMembership && { membership: 'paper' }),
+          ...(kind === 'raft' && hasPaperMembership && { membership: 'paper' }),
         };
     const manual = { after: cluster.voters + cluster.learners, command: { type: 'manual', on: true } } as const;
     const acts = isManual && hasManualMode(cluster) ? [manual] : [];
@@ -83,37 +100,40 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     await session.openLink(await encodeLink({ scenario, step: acts.length > 0 ? manual.after + 1 : undefined }, presetScenario));
   };
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <form onSubmit={(event) => void submit(event)}>
-        <AlgorithmField isPaper={isPaper} onChange={setPaper} />
-        {!isPaper && (
-          <div className={styles.etcd}>
-            <Button onClick={() => choose(AS_ETCD)}>{words.asEtcd}</Button>
-            <small>{words.asEtcdMeans}</small>
-          </div>
-        )}
+    <Dialog title={words.title} className={styles.dialog} onClose={onClose}>
+      <form className={styles.form} onSubmit={(event) => void submit(event)}>
+        <KindField kind={kind} onChange={chooseKind} />
         <div className={styles.fields}>
-          {(isPaper || offersMembership) && (
-            <Option label={views.mode.manual} hint={views.mode.manualMeans} value={isManual} onChange={setManual} />
-          )}
+          <Count
+            label={words.voters}
+            hint={words.votersMean}
+            value={chosen.voters}
+            low={1}
+            high={LIMITS.machines}
+            tooHighMessage={words.tooManyNodes(LIMITS.machines)}
+            onChange={(voters) => choose({ voters })}
+          />
+          {kind === 'raft' && <AlgorithmField isPaper={isPaper} onChange={setPaper} />}
+          {kind === 'regions' && <GroupCount groups={groups} choose={chooseGroups} />}
+        </div>
+        <MoreOptions onEtcdDefaults={isPaper ? undefined : () => choose(AS_ETCD)}>
+          {kind === 'regions' && <GroupFields groups={groups} voters={chosen.voters} choose={chooseGroups} />}
           {isPaper ? (
             <PaperFields chosen={chosen} choose={choose} />
           ) : (
-            <>
-              <ClusterFields chosen={chosen} choose={choose} />
-              {offersMembership && (
-                <Option
-                  label={words.paperMembership}
-                  hint={words.paperMembershipMeans}
-                  value={hasPaperMembership}
-                  onChange={setPaperMembership}
-                />
-              )}
-              <GroupFields groups={groups} voters={chosen.voters} choose={(change) => setGroups((before) => ({ ...before, ...change }))} />
-            </>
+            <ClusterFields chosen={chosen} choose={choose} hasLearners={kind !== 'regions'} />
           )}
           <SeedField seed={seed} onChange={setSeed} />
-        </div>
+          {kind === 'raft' && <Option label={views.mode.manual} hint={views.mode.manualMeans} value={isManual} onChange={setManual} />}
+          {kind === 'raft' && !isPaper && (
+            <Option
+              label={words.paperMembership}
+              hint={words.paperMembershipMeans}
+              value={hasPaperMembership}
+              onChange={setPaperMembership}
+            />
+          )}
+        </MoreOptions>
         <div className={styles.ways}>
           <Button onClick={onClose}>{words.cancel}</Button>
           <Button kind="strong" type="submit">
@@ -122,6 +142,28 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
         </div>
       </form>
     </Dialog>
+  );
+}
+
+interface MoreOptionsProps {
+  readonly onEtcdDefaults: (() => void) | undefined;
+  readonly children: ReactNode;
+}
+
+/** Unfolds when one of its fields is invalid, because the browser cannot point at a hidden field. */
+function MoreOptions({ onEtcdDefaults, children }: MoreOptionsProps): ReactNode {
+  const { newCluster: words } = useText();
+  return (
+    <details className={styles.more} onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')}>
+      <summary>{words.more}</summary>
+      {onEtcdDefaults && (
+        <Row>
+          <Button onClick={onEtcdDefaults}>{words.asEtcd}</Button>
+          <Note>{words.asEtcdMeans}</Note>
+        </Row>
+      )}
+      <div className={styles.fields}>{children}</div>
+    </details>
   );
 }
 

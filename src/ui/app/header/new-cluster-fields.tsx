@@ -1,6 +1,7 @@
 /** The fields of a new cluster. */
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
 import { type ClusterSetup, LIMITS, NEW_CLUSTER } from '#sim';
+import { Field } from '../../controls/screens/field.tsx';
 import { useText } from '../../session-context.tsx';
 import styles from './new-cluster-dialog.module.css';
 
@@ -28,32 +29,49 @@ function raftDefaults(isEtcd: boolean): Partial<ClusterSetup> {
     : { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads };
 }
 
+/** Returns the options that change when the nodes begin or cease to run an etcd server. */
+export function serverOptions(isEtcd: boolean): Partial<ClusterSetup> {
+  return { etcd: isEtcd, ...ETCD_DEFAULTS, ...raftDefaults(isEtcd) };
+}
+
+const KINDS = ['raft', 'etcd', 'regions'] as const;
+export type ClusterKind = (typeof KINDS)[number];
+
+export function KindField({ kind, onChange }: { readonly kind: ClusterKind; readonly onChange: (kind: ClusterKind) => void }): ReactNode {
+  const { newCluster: words } = useText();
+  const name = useId();
+  return (
+    <div className={styles.kinds} role="radiogroup" aria-label={words.kind}>
+      {KINDS.map((each) => (
+        <label key={each} data-chosen={each === kind}>
+          <input type="radio" name={name} checked={each === kind} onChange={() => onChange(each)} />
+          <strong>{words.kinds[each].title}</strong> <small>{words.kinds[each].about}</small>
+        </label>
+      ))}
+    </div>
+  );
+}
+
 interface FieldsProps {
   readonly chosen: ClusterSetup;
   readonly choose: (change: Partial<ClusterSetup>) => void;
 }
 
-export function ClusterFields({ chosen, choose }: FieldsProps) {
+export function ClusterFields({ chosen, choose, hasLearners }: FieldsProps & { readonly hasLearners: boolean }) {
   const { newCluster: words } = useText();
   const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, etcd } = chosen;
   return (
     <>
-      <Count
-        label={words.voters}
-        value={voters}
-        low={1}
-        high={LIMITS.machines}
-        tooHighMessage={words.tooManyNodes(LIMITS.machines)}
-        onChange={(count) => choose({ voters: count })}
-      />
-      <Count
-        label={words.learners}
-        hint={words.learnersMean}
-        value={learners}
-        high={Math.max(0, LIMITS.machines - (voters || 1))}
-        tooHighMessage={words.tooManyNodes(LIMITS.machines)}
-        onChange={(count) => choose({ learners: count })}
-      />
+      {hasLearners && (
+        <Count
+          label={words.learners}
+          hint={words.learnersMean}
+          value={learners}
+          high={Math.max(0, LIMITS.machines - (voters || 1))}
+          tooHighMessage={words.tooManyNodes(LIMITS.machines)}
+          onChange={(count) => choose({ learners: count })}
+        />
+      )}
       <Times chosen={chosen} choose={choose} />
       <Option label={words.preVote} hint={words.preVoteMeans} value={preVote} onChange={(on) => choose({ preVote: on })} />
       <Option
@@ -81,12 +99,6 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
         high={MOST_SNAPSHOT_EVERY}
         onChange={(entries) => choose({ snapshotEvery: entries })}
       />
-      <Option
-        label={words.etcd}
-        hint={words.etcdMeans}
-        value={etcd}
-        onChange={(on) => choose({ etcd: on, ...ETCD_DEFAULTS, ...raftDefaults(on) })}
-      />
       {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
       <Retries chosen={chosen} choose={choose} />
@@ -96,10 +108,8 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
 
 /** The options that the paper's algorithm has. */
 export function PaperFields({ chosen, choose }: FieldsProps) {
-  const { newCluster: words } = useText();
   return (
     <>
-      <Count label={words.voters} value={chosen.voters} low={1} high={LIMITS.machines} onChange={(voters) => choose({ voters })} />
       <Times chosen={chosen} choose={choose} />
       <Retries chosen={chosen} choose={choose} />
     </>
@@ -108,21 +118,13 @@ export function PaperFields({ chosen, choose }: FieldsProps) {
 
 export function AlgorithmField({ isPaper, onChange }: { readonly isPaper: boolean; readonly onChange: (isPaper: boolean) => void }) {
   const { newCluster: words, screen } = useText();
-  const id = useId();
   return (
-    <div className={`${styles.field} ${styles.algorithm}`}>
-      <label htmlFor={id}>{screen.cluster.algorithm}</label>
-      <select
-        id={id}
-        aria-describedby={`${id}-hint`}
-        value={isPaper ? 'paper' : 'etcd'}
-        onChange={({ target }) => onChange(target.value === 'paper')}
-      >
+    <Field label={screen.cluster.algorithm} hint={isPaper ? words.paperMeans : words.algorithm}>
+      <select value={isPaper ? 'paper' : 'etcd'} onChange={({ target }) => onChange(target.value === 'paper')}>
         <option value="etcd">{screen.cluster.algorithmName}</option>
         <option value="paper">{screen.cluster.paperName}</option>
       </select>
-      <small id={`${id}-hint`}>{isPaper ? words.paperMeans : words.algorithm}</small>
-    </div>
+    </Field>
   );
 }
 
@@ -214,14 +216,10 @@ interface CountProps {
 }
 
 export function Count({ label, hint, value, low = 0, high, tooHighMessage = '', onChange }: CountProps) {
-  const id = useId();
   return (
-    <div className={styles.field}>
-      <label htmlFor={id}>{label}</label>
+    <Field label={label} hint={hint}>
       <input
         ref={(input) => input?.setCustomValidity(value > high ? tooHighMessage : '')}
-        id={id}
-        aria-describedby={`${id}-hint`}
         type="number"
         inputMode="numeric"
         required
@@ -231,8 +229,7 @@ export function Count({ label, hint, value, low = 0, high, tooHighMessage = '', 
         value={Number.isNaN(value) ? '' : value}
         onChange={(event) => onChange(event.target.valueAsNumber)}
       />
-      <small id={`${id}-hint`}>{hint}</small>
-    </div>
+    </Field>
   );
 }
 
@@ -256,17 +253,15 @@ export function Option({ label, hint, value, onChange }: OptionProps) {
 
 function Segment({ value, onChange }: { readonly value: number; readonly onChange: (bytes: number) => void }) {
   const { newCluster: words } = useText();
-  const id = useId();
   return (
-    <div className={styles.field}>
-      <label htmlFor={id}>{words.segmentBytes}</label>
-      <select id={id} value={value} onChange={(event) => onChange(Number(event.target.value))}>
+    <Field label={words.segmentBytes}>
+      <select value={value} onChange={(event) => onChange(Number(event.target.value))}>
         {[...new Set([...SEGMENTS, value])].map((bytes) => (
           <option key={bytes} value={bytes}>
             {words.bytes(bytes)}
           </option>
         ))}
       </select>
-    </div>
+    </Field>
   );
 }

@@ -9,25 +9,27 @@ interface GroupFieldsProps {
   readonly choose: (change: Partial<Groups>) => void;
 }
 
-export function GroupFields({ groups: { count, hibernate, placement, zones }, voters, choose }: GroupFieldsProps) {
+export function GroupCount({ groups: { count }, choose }: Omit<GroupFieldsProps, 'voters'>) {
+  const { newCluster: words } = useText();
+  return (
+    <Count
+      label={words.groups}
+      hint={words.groupsMean}
+      value={count}
+      low={2}
+      high={MOST_GROUPS}
+      onChange={(more) => choose({ count: more })}
+    />
+  );
+}
+
+export function GroupFields({ groups: { hibernate, placement, zones }, voters, choose }: GroupFieldsProps) {
   const { newCluster: words } = useText();
   return (
     <>
-      <Count
-        label={words.groups}
-        hint={words.groupsMean}
-        value={count}
-        low={1}
-        high={MOST_GROUPS}
-        onChange={(more) => choose({ count: more })}
-      />
-      {count > 1 && (
-        <>
-          <Option label={words.hibernate} hint={words.hibernateMeans} value={hibernate} onChange={(on) => choose({ hibernate: on })} />
-          <Option label={words.placement} hint={words.placementMeans} value={placement} onChange={(on) => choose({ placement: on })} />
-        </>
-      )}
-      {count > 1 && placement && (
+      <Option label={words.hibernate} hint={words.hibernateMeans} value={hibernate} onChange={(on) => choose({ hibernate: on })} />
+      <Option label={words.placement} hint={words.placementMeans} value={placement} onChange={(on) => choose({ placement: on })} />
+      {placement && (
         <Count
           label={words.zones}
           hint={words.zonesMean}

@@ -1,12 +1,13 @@
 /** A scenario at a glance: its cluster, what happens to it, and what it is about. Drawn from its file, as the stage draws nodes. */
 import { type ChapterName, presetSketch } from '#scenario';
-import { type RingNode, ringOf } from '#view/library';
+import { type RingMoment, type RingNode, ringOf } from '#view/library';
 import { Icon, type IconName } from '../../controls/icon.tsx';
+import { NodeShape } from '../../stage/ring/node/node-shape.tsx';
+import { SCENARIO_MOMENTS } from './scenario-moments.ts';
 import styles from './scenario-picture.module.css';
 
 /** What stands in the middle; partitions and membership changes show in the ring itself. */
 const SIGNS: Partial<Record<ChapterName, { readonly name: IconName } | { readonly path: string }>> = {
-  elections: { name: 'check' },
   replication: { name: 'logs' },
   snapshots: { path: 'M4 8h12v8H4zM6 5h8M8 2.500h4' },
   reads: { path: 'M2.500 10c3.500-5.300 11.500-5.300 15 0-3.500 5.300-11.500 5.300-15 0ZM10 8a2 2 0 1 0 .01 0Z' },
@@ -15,6 +16,8 @@ const SIGNS: Partial<Record<ChapterName, { readonly name: IconName } | { readonl
   bugs: { name: 'alert' },
 };
 
+const MOMENTS: Partial<Record<string, RingMoment>> = SCENARIO_MOMENTS;
+
 /** Pixels. */
 const RADIUS = 19;
 const SIGN = 17;
@@ -22,18 +25,26 @@ const SIGN = 17;
 export function ScenarioPicture({ id, chapter }: { readonly id: string; readonly chapter: ChapterName }) {
   const sketch = presetSketch(id);
   if (sketch === undefined) return null;
-  const { nodes, radius, wall } = ringOf(sketch);
+  const moment = MOMENTS[id];
+  const { nodes, radius, wall } = ringOf({ ...sketch, apart: (moment ?? sketch).apart });
   const sign = SIGNS[chapter];
   return (
-    <svg className={styles.picture} width="72" height="60" viewBox="-29 -28 72 60" aria-hidden="true">
+    <svg className={styles.picture} width="72" height="60" viewBox={`${sketch.joining > 0 ? -29 : -36} -30 72 64`} aria-hidden="true">
       {wall === undefined ? (
         <circle className={styles.ring} r={RADIUS} />
       ) : (
         <line className={styles.wall} x1={wall[0] * RADIUS} y1={wall[1] * RADIUS} x2={wall[2] * RADIUS} y2={wall[3] * RADIUS} />
       )}
-      {nodes.map((node) => (
-        <Node key={`${node.x} ${node.y}`} node={node} radius={radius * RADIUS} />
-      ))}
+      {nodes.map((node, index) => {
+        const key = `${node.x} ${node.y}`;
+        const state = moment?.nodes[index];
+        if (state === undefined) return <Node key={key} node={node} radius={radius * RADIUS} />;
+        return (
+          <g key={key} transform={`translate(${node.x * RADIUS} ${node.y * RADIUS})`}>
+            <NodeShape {...state} radius={radius * RADIUS} />
+          </g>
+        );
+      })}
       {sign !== undefined && (
         <g className={styles.sign} data-chapter={chapter} transform={`translate(${-SIGN / 2} ${-SIGN / 2})`}>
           <Icon {...sign} size={SIGN} />

@@ -8,7 +8,7 @@ import { lazy } from '../../controls/loading/lazy.ts';
 import { ManualLink } from '../../controls/manual-link.tsx';
 import type { FeatureScreen } from '../../feature.ts';
 import { useSessionState, useText } from '../../session-context.tsx';
-import { useIsNarrow } from '../../state/layout.ts';
+import { useHasRoomForName, useIsNarrow } from '../../state/layout.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { present } from '../../state/presenting.ts';
 import { LAB_SCREEN, LEARN_SCREEN, LESSON_SCREEN, manualPageOf, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
@@ -73,11 +73,12 @@ function useWayBack(screen: FeatureScreen): ReactNode {
 /** A narrow header shows the subject in the scenario's button instead. */
 function Name({ isHeading, isShown }: { readonly isHeading: boolean; readonly isShown: boolean }): ReactNode {
   const { name, subject } = useText().screen;
+  const hasRoom = useHasRoomForName();
   const Element = isHeading ? 'h1' : 'p';
   return (
     <Element className={isShown ? styles.name : 'hidden-text'}>
       <Sail />
-      <span>
+      <span className={hasRoom ? undefined : 'hidden-text'}>
         {name} <small>{subject}</small>
       </span>
     </Element>

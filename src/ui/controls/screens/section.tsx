@@ -2,7 +2,7 @@
 import { type ComponentProps, createContext, type ReactNode, useContext } from 'react';
 import styles from './section.module.css';
 
-const HeadingLevel = createContext(2);
+export const HeadingLevel = createContext(2);
 
 /** A heading one level below the surrounding section's, or below the page's title. */
 export function Heading(props: ComponentProps<'h2'>): ReactNode {

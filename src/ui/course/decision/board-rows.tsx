@@ -1,6 +1,6 @@
 /** The rows of a decision's board, with the cells of the Logs view. */
 
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode, useContext } from 'react';
 import { decisionWords, logAfter, type NodeAction, type Situation } from '#scenario';
 import { cellText } from '#view/log';
 import type { Catalogue } from '#view/text';
@@ -17,6 +17,9 @@ export interface RowProps {
   /** With it, entries can be stored and deleted. */
   readonly onChange?: ((change: Partial<NodeAction>) => void) | undefined;
 }
+
+/** The cells are wide enough for "term 4" in place of "t4". */
+export const HasWideCells = createContext(false);
 
 interface CellProps {
   readonly column: number;
@@ -35,12 +38,15 @@ interface CellProps {
 }
 
 function Cell({ column, term, text, name, look, isCommitted, isWrong, isPressed, replaces, onClick }: CellProps): ReactNode {
+  const { screen } = useText();
+  const spellsTerm = useContext(HasWideCells) && text !== '';
   const state = look === 'deleted' ? 'lost' : isCommitted ? 'committed' : 'stored';
   return (
     <EntryCellView
       {...(onClick === undefined ? { role: 'img' } : { isButton: true, 'aria-pressed': isPressed, onClick })}
       form="block"
       cell={{ term, label: text, state }}
+      termName={spellsTerm ? screen.term(term) : undefined}
       replacedTerm={replaces}
       className={styles.cell}
       style={{ gridColumn: column }}
@@ -64,7 +70,7 @@ export function RequestRow({ situation, action, onChange }: RowProps): ReactNode
   const first = Math.max(1, index);
   if (index + entries.length === 0) return null;
   return (
-    <div className={styles.row}>
+    <div className={styles.row} data-row="request">
       <small>{'reply' in input ? words.rows.sent : words.rows.request}</small>
       <div className={styles.request} style={{ gridColumn: `${first + 1} / ${index + entries.length + 2}` }}>
         {index > 0 && (

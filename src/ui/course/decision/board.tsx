@@ -3,8 +3,12 @@ import type { CSSProperties, ReactNode } from 'react';
 import { actionOf, decisionWords, inputLines, type Situation, situationText, stateLines } from '#scenario';
 import { termColour } from '#view/frame';
 import { useText } from '../../session-context.tsx';
+import { useHasRoomForExercise } from '../../state/layout.ts';
 import styles from './board.module.css';
-import { LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.tsx';
+import { BoardFacts } from './board-facts.tsx';
+import { HasWideCells, LogRow, ProgressRows, RequestRow, type RowProps } from './board-rows.tsx';
+
+const MAX_WIDE_CELLS = 7;
 
 /** The highest index that the board shows. */
 function lastIndexOf({ state, input }: Situation): number {
@@ -21,32 +25,44 @@ function inputColour({ input }: Situation): string {
   return 'args' in input ? termColour(input.args.term) : 'ink-muted';
 }
 
-export function DecisionBoard({
-  situation,
-  action = actionOf(situation),
-  ...rest
-}: Pick<RowProps, 'situation'> & Partial<RowProps>): ReactNode {
+interface DecisionBoardProps extends Partial<RowProps> {
+  readonly situation: Situation;
+  /** The board has the width of a page. */
+  readonly isExercise?: boolean;
+}
+
+export function DecisionBoard({ situation, action = actionOf(situation), isExercise = false, ...rest }: DecisionBoardProps): ReactNode {
   const words = decisionWords(useText().language);
   const [who, details] = stateLines(words, situation);
   const [title, ...fields] = inputLines(words, situation);
+  const hasFacts = useHasRoomForExercise() && isExercise;
   const lastIndex = lastIndexOf(situation);
   const indexes = Array.from({ length: Math.max(1, lastIndex) }, (_, at) => at + 1);
   return (
     <div
       className={styles.board}
       data-part="decision"
+      data-facts={hasFacts}
       data-input={situation.input.type}
-      style={{ '--columns': indexes.length, '--message': `var(--${inputColour(situation)})` } as CSSProperties}
+      style={
+        { '--columns': indexes.length, '--nodes': situation.clusterSize, '--message': `var(--${inputColour(situation)})` } as CSSProperties
+      }
     >
-      <p className={styles.state}>
-        <strong>{who}</strong> <span>{details}</span>
-      </p>
-      <p className={styles.input}>
-        <strong>{title}</strong>
-        {fields.map((line) => (
-          <span key={line}> {line}</span>
-        ))}
-      </p>
+      {hasFacts ? (
+        <BoardFacts situation={situation} />
+      ) : (
+        <>
+          <p className={styles.state}>
+            <strong>{who}</strong> <span>{details}</span>
+          </p>
+          <p className={styles.input}>
+            <strong>{title}</strong>
+            {fields.map((line) => (
+              <span key={line}> {line}</span>
+            ))}
+          </p>
+        </>
+      )}
       <div className={styles.rows}>
         {lastIndex > 0 && (
           <div className={styles.row} aria-hidden="true">
@@ -56,8 +72,10 @@ export function DecisionBoard({
             ))}
           </div>
         )}
-        <RequestRow situation={situation} action={action} {...rest} />
-        <LogRow situation={situation} action={action} {...rest} />
+        <HasWideCells value={hasFacts && lastIndex <= MAX_WIDE_CELLS}>
+          <RequestRow situation={situation} action={action} {...rest} />
+          <LogRow situation={situation} action={action} {...rest} />
+        </HasWideCells>
         {situation.input.type === 'appendEntriesReply' && <ProgressRows situation={situation} action={action} />}
       </div>
     </div>

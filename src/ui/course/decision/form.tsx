@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { ACTION_PARTS, type ActionPart, type Decision, decisionWords, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../../controls/button.tsx';
+import { Box, Note } from '../../controls/screens/section.tsx';
 import { Segmented } from '../../controls/segmented.tsx';
 import { useText } from '../../session-context.tsx';
 import { DecisionBoard } from './board.tsx';
@@ -16,7 +17,7 @@ interface DecisionFormProps {
   readonly isJudged: boolean;
   readonly onChange: (action: NodeAction) => void;
   readonly onSubmit: (action: NodeAction) => void;
-  /** The question, which stands between the board and the controls. */
+  /** The accessible name. The caller shows the question above the form. */
   readonly question: string;
 }
 
@@ -28,48 +29,60 @@ export function DecisionForm({ decision, action, isJudged, onChange, onSubmit, q
   const change = (part: Partial<NodeAction>): void => onChange({ ...action, ...part });
   const replies = parts.includes('accepts') ? words.replies[type === 'requestVote' ? 'vote' : 'append'] : undefined;
   const hasEntries = decision.input.type === 'appendEntries' && decision.input.args.entries.length > 0;
-  const hints = [
-    ...(parts.includes('log') ? [hasEntries ? words.hints.store : words.hints.remove] : []),
-    replies ? words.hints.request : words.hints.other,
-  ];
   return (
     <fieldset className={styles.form} aria-label={question} disabled={isJudged}>
-      <DecisionBoard
-        situation={decision}
-        action={action}
-        correct={isJudged ? decision.key : undefined}
-        onChange={parts.includes('log') ? change : undefined}
-      />
-      {!isJudged && (
-        <p className={styles.prompt}>
-          <strong>{question}</strong> {words.sentences(hints)}
-        </p>
-      )}
-      <div className={styles.controls}>
-        {parts.map(
-          (part) =>
-            part !== 'accepts' &&
-            part !== 'log' && <Control key={part} {...{ part, decision, action }} isWrong={wrong.includes(part)} onChange={change} />,
+      <Box className={styles.situation}>
+        <DecisionBoard
+          situation={decision}
+          action={action}
+          correct={isJudged ? decision.key : undefined}
+          onChange={parts.includes('log') ? change : undefined}
+          isExercise
+        />
+      </Box>
+      <ol className={styles.steps} data-density="roomy">
+        {parts.includes('log') && (
+          <AnswerStep name="log">
+            <Note>{hasEntries ? words.hints.store : words.hints.remove}</Note>
+          </AnswerStep>
         )}
-        {isJudged && replies && (
-          <Field name={words.parts.accepts} isWrong={wrong.includes('accepts')}>
-            <b className={styles.reply}>{action.accepts ? replies.yes : replies.no}</b>
-          </Field>
-        )}
-      </div>
-      {!isJudged && (
-        <div className={styles.buttons}>
-          {replies && (
-            <Button kind="strong" onClick={() => onSubmit({ ...action, accepts: true })}>
-              {replies.yes}
-            </Button>
+        <AnswerStep name="state">
+          {parts.map(
+            (part) =>
+              part !== 'accepts' &&
+              part !== 'log' && <Control key={part} {...{ part, decision, action }} isWrong={wrong.includes(part)} onChange={change} />,
           )}
-          <Button kind="strong" onClick={() => onSubmit({ ...action, accepts: false })}>
-            {replies?.no ?? words.done}
-          </Button>
-        </div>
-      )}
+        </AnswerStep>
+        <AnswerStep name={replies ? 'reply' : 'finish'}>
+          {isJudged && replies ? (
+            <Field name={words.parts.accepts} isWrong={wrong.includes('accepts')}>
+              <b className={styles.reply}>{action.accepts ? replies.yes : replies.no}</b>
+            </Field>
+          ) : (
+            <>
+              {replies && (
+                <Button kind="strong" onClick={() => onSubmit({ ...action, accepts: true })}>
+                  {replies.yes}
+                </Button>
+              )}
+              <Button kind="strong" onClick={() => onSubmit({ ...action, accepts: false })}>
+                {replies?.no ?? words.done}
+              </Button>
+            </>
+          )}
+        </AnswerStep>
+      </ol>
     </fieldset>
+  );
+}
+
+function AnswerStep({ name, children }: { readonly name: 'log' | 'state' | 'reply' | 'finish'; readonly children: ReactNode }): ReactNode {
+  const words = decisionWords(useText().language);
+  return (
+    <li className={styles.step} data-answers={name}>
+      <strong>{words.steps[name]}</strong>
+      <div className={styles.controls}>{children}</div>
+    </li>
   );
 }
 
@@ -136,7 +149,7 @@ function Stepper({
   const set = (wanted: number): void => onChange(Math.min(MOST, Math.max(0, Math.trunc(wanted) || 0)));
   return (
     <div className={styles.stepper}>
-      <Button aria-label={words.lower(name)} tabIndex={-1} data-low="" onClick={() => set(value - 1)}>
+      <Button kind="icon" aria-label={words.lower(name)} tabIndex={-1} data-low="" onClick={() => set(value - 1)}>
         −
       </Button>
       <input
@@ -149,7 +162,7 @@ function Stepper({
         onFocus={({ target }) => target.select()}
         onChange={({ target }) => set(target.valueAsNumber)}
       />
-      <Button aria-label={words.raise(name)} tabIndex={-1} data-low="" onClick={() => set(value + 1)}>
+      <Button kind="icon" aria-label={words.raise(name)} tabIndex={-1} data-low="" onClick={() => set(value + 1)}>
         +
       </Button>
     </div>

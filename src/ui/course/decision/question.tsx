@@ -6,9 +6,11 @@ import { Button } from '../../controls/button.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { offerFocus, reveal } from '../../controls/offer-focus.ts';
+import { Row } from '../../controls/screens/section.tsx';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
 import { useStageScene } from '../../state/stage-scene.ts';
+import { Explanation } from './exercise.tsx';
 import styles from './form.module.css';
 import { DecisionForm } from './form.tsx';
 
@@ -57,21 +59,21 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
       <p className={styles.place}>{place}</p>
       <DecisionForm decision={decision} question={question} action={action} isJudged={isWrong} onChange={setAction} onSubmit={submit} />
       {isWrong && (
-        <div ref={feedback} className={styles.feedback}>
+        <Explanation ref={feedback} isRight={false}>
           {corrections.map((sentence, at) => (
             <p key={sentence}>
               {at === 0 && <strong>{words.wrong} </strong>}
               {sentence}
             </p>
           ))}
-          <div className={styles.buttons}>
+          <Row data-density="roomy">
             <Button kind="strong" onClick={() => setWrong(false)}>
               {words.tryAgain}
             </Button>
             <Button onClick={onContinue}>{course.goOn}</Button>
             {harm !== undefined && <Button onClick={() => onHarm(harm)}>{words.showHarm}</Button>}
-          </div>
-        </div>
+          </Row>
+        </Explanation>
       )}
       <details className={styles.rules} onToggle={({ currentTarget }) => setShowsRules(currentTarget.open)}>
         <summary>{words.showRules}</summary>

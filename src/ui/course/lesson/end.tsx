@@ -44,10 +44,8 @@ export function End({ run }: { readonly run: OpenRun }) {
   return (
     <>
       <div className={styles.said}>
-        <p>
-          {isComplete && <strong>{words.done} </strong>}
-          {said}
-        </p>
+        {isComplete && <h2 className={styles.headline}>{words.done} </h2>}
+        <p>{said}</p>
         <Announcer text={isComplete ? `${words.done} ${said}` : said} step={0} />
       </div>
       <Next>

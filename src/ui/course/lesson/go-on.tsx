@@ -1,38 +1,44 @@
-/** Where nothing is asked the lesson goes on by itself when its text has been read: for who uses a pointer, and until somebody wants to stay. */
-import { type CSSProperties, useEffect, useState } from 'react';
+/** The Back and Next buttons of a lesson. Where nothing is asked, a pointer's user goes on automatically once the text has been read. */
+import { type CSSProperties, type ReactNode, type Ref, useEffect, useState } from 'react';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useText } from '../../session-context.tsx';
 import styles from './lesson.module.css';
 
-interface GoOnProps {
-  readonly label: string;
-  /** To be read first; undefined: it goes on only when it is told to. */
-  readonly text: string | undefined;
-  readonly onGoOn: () => void;
-  readonly onStay: () => void;
+interface StepButtonsProps {
+  readonly nextRef: Ref<HTMLButtonElement>;
+  /** Without a label there is no Next button. */
+  readonly nextLabel: string | undefined;
+  /** The text after which the lesson goes on by itself, and its step. */
+  readonly reading: { readonly step: number; readonly text: string } | undefined;
+  /** A button without its action is disabled, but keeps its place and the focus. */
+  readonly onBack: (() => void) | undefined;
+  readonly onNext: (() => void) | undefined;
 }
 
-export function GoOn({ label, text, onGoOn, onStay }: GoOnProps) {
+export function StepButtons({ nextRef, nextLabel, reading, onBack, onNext }: StepButtonsProps): ReactNode {
   const { course: words, language } = useText();
   return (
-    <>
-      <Button
-        kind="strong"
-        className={text === undefined ? undefined : styles.reading}
-        style={{ '--reading': `${readingTime(text ?? '', language)}ms` } as CSSProperties}
-        onAnimationEnd={onGoOn}
-        onClick={onGoOn}
-      >
-        {label}
-        <Icon name="forward" />
+    <div className={styles.stepButtons} data-density="roomy">
+      <Button aria-disabled={onBack === undefined} onClick={onBack}>
+        <Icon name="left" size={16} />
+        {words.figure.back}
       </Button>
-      {text !== undefined && (
-        <Button kind="plain" onClick={onStay}>
-          {words.stay}
+      {nextLabel !== undefined && (
+        <Button ref={nextRef} kind="strong" aria-disabled={onNext === undefined} onClick={onNext}>
+          {nextLabel}
+          <Icon name="right" size={16} />
+          {reading && (
+            <span
+              key={reading.step}
+              className={styles.reading}
+              style={{ '--reading': `${readingTime(reading.text, language)}ms` } as CSSProperties}
+              onAnimationEnd={onNext}
+            />
+          )}
         </Button>
       )}
-    </>
+    </div>
   );
 }
 

@@ -1,7 +1,6 @@
 /** The header of a lesson: its title, a dot for each scene, and the ways back. */
 
-import { Button } from '../../controls/button.tsx';
-import { Icon } from '../../controls/icon.tsx';
+import type { ReactNode } from 'react';
 import { useText } from '../../session-context.tsx';
 import { AlgorithmName } from './algorithm-name.tsx';
 import { CloseButton } from './close-button.tsx';
@@ -15,9 +14,11 @@ interface HeadProps {
   readonly run: OpenRun;
   readonly shown: number;
   readonly onGo: (step: number) => void;
+  /** Stands before the button that closes the lesson. */
+  readonly children: ReactNode;
 }
 
-export function Head({ run, shown, onGo }: HeadProps) {
+export function Head({ run, shown, onGo, children }: HeadProps) {
   const text = useText();
   const { course: words } = text;
   const { steps, of } = run;
@@ -55,9 +56,7 @@ export function Head({ run, shown, onGo }: HeadProps) {
         })}
       </ol>
       {of.source === undefined && <EditCopy of={of} inHead />}
-      <Button kind="icon" label={words.back} disabled={shown === 0} onClick={() => onGo(shown - 1)}>
-        <Icon name="back" />
-      </Button>
+      {children}
       <CloseButton of={of} />
     </header>
   );

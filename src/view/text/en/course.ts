@@ -142,7 +142,6 @@ export const COURSE_EN = {
   step: (place: number, of: number) => `Step ${place} of ${of}`,
   /** How its question was answered. */
   answers: { shown: 'answer shown', guessed: 'answered incorrectly', right: 'answered correctly' },
-  back: 'Previous step',
   leave: 'Leave the lesson',
   goOn: 'Continue',
   /** Before what is said of it. */

@@ -122,7 +122,24 @@ const TRACE_PROBLEMS = {
 
 export const EXPORT_EN = {
   title: 'Export',
-  tabs: { file: 'Scenario file', trace: 'Trace', text: 'Text and tables', picture: 'Images and video' },
+  tabs: {
+    file: 'Scenario file',
+    trace: 'Trace',
+    picture: 'Image',
+    video: 'Video',
+    mermaid: 'Mermaid diagram',
+    shiviz: 'ShiViz log',
+    tables: 'Tables (CSV)',
+  },
+  groups: { show: 'To show', reopen: 'To open again', tools: 'For other tools' },
+  download: {
+    svg: 'Download SVG',
+    png: 'Download PNG',
+    webm: 'Download WebM',
+    mp4: 'Download MP4',
+    steps: 'Download the steps',
+    calls: 'Download the calls',
+  },
   file: {
     about: 'A run as text: the cluster, the commands and the expected results. npm run scenario checks such files.',
     label: 'Scenario file',
@@ -206,17 +223,20 @@ export const EXPORT_EN = {
   },
   range: { from: 'From step', to: 'To step' },
   text: {
-    about: 'Export these steps for other tools.',
+    about: {
+      mermaid: 'The messages of these steps as a sequence diagram, for a Markdown document.',
+      shiviz: 'The events of these steps with their vector clocks, for ShiViz.',
+      tables: 'One table lists the steps, and the other the calls of the clients.',
+    },
     mermaid: 'Mermaid sequence diagram',
     mermaidTooLong: (length: number, limit: number) =>
       `It has ${whole(length)} characters, and by default Mermaid draws at most ${whole(limit)}. Choose fewer steps, or raise its maxTextSize.`,
-    shiviz: 'ShiViz log',
     frames: 'Table of steps (CSV)',
-    calls: 'Table of calls (CSV)',
     name: (scenario: string, from: number, to: number, what: string) => `${scenario}-${from}-${to}.${what}`,
   },
   picture: {
     view: 'Image of',
+    preview: 'A preview of the image',
     current: (view: string) => `Current view: ${view}`,
     views: { 'space-time': 'Space-time diagram of several steps', logs: 'Complete logs', timeline: 'Timeline' },
     about: {

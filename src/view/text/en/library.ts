@@ -1,5 +1,6 @@
 /** English: the list of scenarios. */
 export const LIBRARY_EN = {
+  groups: { raft: 'Raft', etcd: 'Inside etcd', more: 'More' },
   chapters: {
     elections: 'Elections',
     replication: 'Log replication',
@@ -8,7 +9,7 @@ export const LIBRARY_EN = {
     snapshots: 'Snapshots',
     reads: 'Reads',
     library: 'etcd’s Raft library',
-    transport: 'raftexample and the transport',
+    transport: 'raftexample and transport',
     progress: 'Progress and flow control',
     disks: 'Disks and recovery',
     etcd: 'etcd clusters',

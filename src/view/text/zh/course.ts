@@ -125,7 +125,6 @@ export const COURSE_ZH: Catalogue['course'] = {
   challenge: (number, title) => `挑战 ${number}：${title}`,
   step: (place, of) => `第 ${place} 步，共 ${of} 步`,
   answers: { shown: '已查看答案', guessed: '回答错误', right: '回答正确' },
-  back: '上一步',
   leave: '退出课程',
   goOn: '继续',
   named: (name) => `${name}。`,

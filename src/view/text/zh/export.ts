@@ -116,7 +116,17 @@ const TROUBLES: Exports['trouble'] = {
 
 export const EXPORT_ZH: Exports = {
   title: '导出',
-  tabs: { file: '场景文件', trace: '轨迹', text: '文本与表格', picture: '图片与视频' },
+  tabs: {
+    file: '场景文件',
+    trace: '轨迹',
+    picture: '图片',
+    video: '视频',
+    mermaid: 'Mermaid 时序图',
+    shiviz: 'ShiViz 日志',
+    tables: '表格（CSV）',
+  },
+  groups: { show: '用于展示', reopen: '用于再次打开', tools: '用于其他工具' },
+  download: { svg: '下载 SVG', png: '下载 PNG', webm: '下载 WebM', mp4: '下载 MP4', steps: '下载步骤表', calls: '下载调用表' },
   file: {
     about: '以文本描述一次运行：集群、命令和预期结果。可用 npm run scenario 检查此类文件。',
     label: '场景文件',
@@ -202,16 +212,19 @@ export const EXPORT_ZH: Exports = {
   },
   range: { from: '起始步', to: '结束步' },
   text: {
-    about: '将这些步骤导出为其他工具的格式。',
+    about: {
+      mermaid: '把这些步骤中的消息画成时序图，可放入文档。',
+      shiviz: '这些步骤中的事件及其向量时钟，供 ShiViz 使用。',
+      tables: '一张表列出各个步骤，另一张表列出客户端的调用。',
+    },
     mermaid: 'Mermaid 时序图',
     mermaidTooLong: (length, limit) =>
       `它有 ${whole(length)} 个字符，而 Mermaid 默认最多绘制 ${whole(limit)} 个。请减少步骤，或调大它的 maxTextSize。`,
-    shiviz: 'ShiViz 日志',
     frames: '步骤表（CSV）',
-    calls: '调用表（CSV）',
     name: (scenario, from, to, what) => `${scenario}-${from}-${to}.${what}`,
   },
   picture: {
+    preview: '图片预览',
     view: '图片内容',
     current: (view) => `当前视图：${view}`,
     views: { 'space-time': '多个步骤的时空图', logs: '完整日志', timeline: '时间线' },

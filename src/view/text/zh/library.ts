@@ -3,6 +3,7 @@ import type { Words } from '../catalogue.ts';
 import type { LIBRARY_EN } from '../en/library.ts';
 
 export const LIBRARY_ZH: Words<typeof LIBRARY_EN> = {
+  groups: { raft: 'Raft 算法', etcd: '深入 etcd', more: '更多' },
   chapters: {
     elections: '选举',
     replication: '日志复制',

@@ -9,6 +9,7 @@ import { PageLink } from '../../../controls/screens/page-link.tsx';
 import { useBox } from '../../../controls/use-box.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
+import { useHasRoomForLargeFigure } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
 import type { Activity } from '../../content/chapters/chapters.ts';
 import { PICTURE_WIDTH } from '../../content/pictures/pictures.ts';
@@ -25,8 +26,9 @@ import { FigureFrame } from './figure-frame.tsx';
 
 const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
 
-/** In pixels. The figure fits a phone's window. */
+/** In pixels. With the first, the figure fits a phone's window. */
 const STAGE_HEIGHT = 310;
+const LARGE_STAGE_HEIGHT = 410;
 
 /** A poster's width is a multiple of this, so that resizing the window does not draw one for every pixel. */
 const POSTER_STEP = 20;
@@ -63,7 +65,8 @@ function questionTexts({ course: words, language }: Catalogue, id: string, file:
 export function RunFigure({ activity }: { readonly activity: Activity }): ReactNode {
   const text = useText();
   const { course: words } = text;
-  const { id, stageHeight = STAGE_HEIGHT } = activity;
+  const { id, stageHeight: ownHeight = STAGE_HEIGHT } = activity;
+  const stageHeight = Math.max(ownHeight, useHasRoomForLargeFigure() ? LARGE_STAGE_HEIGHT : 0);
   const of = useMemo((): CourseId => ({ kind: 'lessons', id }), [id]);
   const file = useMemo(() => builtInFile(id) as ScenarioFile, [id]);
   const { title, about } = useMemo(() => describeActivity(text, of), [text, of]);
@@ -98,7 +101,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
     </>
   );
   return (
-    <div style={{ '--stage-height': `${stageHeight}px` } as CSSProperties} data-tall={stageHeight > STAGE_HEIGHT}>
+    <div style={{ '--stage-height': `${stageHeight}px` } as CSSProperties} data-tall={ownHeight > STAGE_HEIGHT}>
       <FigureFrame
         ref={element}
         id={id}

@@ -27,7 +27,6 @@ export const COMPARE_EN = {
       clients: 'Linearizability',
     },
   },
-  showAll: 'Another option or rule…',
   timing: { title: 'Timeouts, latency and disk speed…', about: 'Compare them over many runs, in an experiment' },
   stop: 'Stop comparing',
   correctRaft: 'Correct Raft',

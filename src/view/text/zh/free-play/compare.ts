@@ -26,7 +26,6 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
       clients: '线性一致性',
     },
   },
-  showAll: '其他选项或规则…',
   timing: { title: '超时、延迟与磁盘速度…', about: '在实验中通过多次运行来对比' },
   stop: '结束对比',
   correctRaft: '正确的 Raft',

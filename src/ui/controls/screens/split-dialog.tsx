@@ -1,0 +1,119 @@
+/** Large dialogs with their contents at the side. On a phone the contents are a row above the rest. */
+import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { Dialog } from '../dialog.tsx';
+import { Contents, ContentsGroup, ContentsItem } from './contents.tsx';
+import { HeadingLevel } from './section.tsx';
+import styles from './split-dialog.module.css';
+import { walkCards } from './walk-cards.ts';
+
+export interface OutlineGroup<Id extends string> {
+  readonly title: string;
+  readonly items: readonly { readonly id: Id; readonly title: string }[];
+}
+
+interface SplitDialogProps<Id extends string> extends ComponentProps<typeof Dialog> {
+  readonly outline: readonly OutlineGroup<Id>[];
+  readonly current: Id | undefined;
+  readonly onChoose: (id: Id) => void;
+  /** Stays in sight below the scrolling pane. */
+  readonly footer?: ReactNode;
+  readonly pane?: ComponentProps<'div'>;
+}
+
+export function SplitDialog<Id extends string>(props: SplitDialogProps<Id>): ReactNode {
+  const { outline, current, onChoose, footer, pane, className = '', children, ...dialog } = props;
+  const layout = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (current !== undefined) layout.current?.querySelector('nav [aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
+  }, [current]);
+  return (
+    <Dialog {...dialog} className={`${styles.dialog} ${className}`}>
+      <div ref={layout} className={styles.layout}>
+        <Contents className={styles.side}>
+          {outline.map(({ title, items }) => (
+            <ContentsGroup key={title} title={title}>
+              {items.map((item) => (
+                <ContentsItem key={item.id} title={item.title} isCurrent={item.id === current} onOpen={() => onChoose(item.id)} />
+              ))}
+            </ContentsGroup>
+          ))}
+        </Contents>
+        <div className={styles.pane} {...pane}>
+          <HeadingLevel value={3}>{children}</HeadingLevel>
+        </div>
+        {footer && <div className={styles.footer}>{footer}</div>}
+      </div>
+    </Dialog>
+  );
+}
+
+interface ListDialogProps extends Omit<SplitDialogProps<string>, 'current' | 'onChoose' | 'pane'> {
+  /** The attributes of the search field. */
+  readonly field: ComponentProps<'input'>;
+  readonly query: string;
+  readonly onQuery: (query: string) => void;
+}
+
+/** A searchable list of cards. Each item of the outline leads to the child whose `data-group` is its id. */
+export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialogProps): ReactNode {
+  const list = useRef<HTMLDivElement>(null);
+  const input = useRef<HTMLInputElement>(null);
+  const [current, setCurrent] = useState(rest.outline[0]?.items[0]?.id);
+  const isSearching = query.trim() !== '';
+  useLayoutEffect(() => {
+    // The dialog has focused its search field. On a phone, that would raise the keyboard over the list.
+    if (!matchMedia('(pointer: fine)').matches) input.current?.closest('header')?.querySelector<HTMLElement>(':scope > button')?.focus();
+    list.current?.querySelector('[data-current="true"]')?.scrollIntoView({ block: 'center' });
+  }, []);
+  const goTo = (id: string): void => {
+    flushSync(() => onQuery(''));
+    const group = list.current?.querySelector(`[data-group="${id}"]`);
+    group?.scrollIntoView({ block: 'start' });
+    group?.querySelector<HTMLElement>('button, input')?.focus({ preventScroll: true });
+    setCurrent(id);
+  };
+  const search = (typed: string): void => {
+    onQuery(typed);
+    list.current?.scrollTo(0, 0);
+  };
+  const press = (event: KeyboardEvent): void => {
+    const first = list.current?.querySelector<HTMLElement>('li button');
+    if (event.key === 'Enter' && isSearching) first?.click();
+    else if (event.key === 'ArrowDown') first?.focus();
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <SplitDialog
+      {...rest}
+      className={styles.tall}
+      current={isSearching ? undefined : current}
+      onChoose={goTo}
+      pane={{ ref: list, onKeyDown: walkCards, onScroll: ({ currentTarget }) => setCurrent(groupInSight(currentTarget)) }}
+      tools={
+        <div className={styles.tools}>
+          <input
+            ref={input}
+            autoComplete="off"
+            value={query}
+            onChange={({ target }) => search(target.value)}
+            onKeyDown={press}
+            {...field}
+          />
+          {tools}
+        </div>
+      }
+    />
+  );
+}
+
+/** The last groups cannot scroll to the top, so a visible group with the focus takes precedence. */
+function groupInSight(list: HTMLElement): string | undefined {
+  const { top, bottom, height } = list.getBoundingClientRect();
+  const visible = [...list.querySelectorAll<HTMLElement>('[data-group]')].filter((group) => {
+    const box = group.getBoundingClientRect();
+    return box.bottom > top + height / 8 && box.top < bottom;
+  });
+  return (visible.find((group) => group.contains(document.activeElement)) ?? visible[0])?.dataset.group;
+}
