@@ -1,6 +1,8 @@
 /** During playback, messages and timers move on a canvas. The ring's elements change only with events. */
+
 import { ClusterPage } from './support/cluster-page.ts';
 import { transport } from './support/controls.ts';
+import { plainElection } from './support/plain-election.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const OVERLAY = 'canvas[data-part="moving"]';
@@ -9,7 +11,7 @@ const OVERLAY = 'canvas[data-part="moving"]';
 async function openElection(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await cluster.open('#calm-election?step=7', 'learn');
+  await cluster.open(await plainElection(7), 'learn');
   return cluster;
 }
 

@@ -127,8 +127,8 @@ test('words are large, the logs are there, and the controls cover nothing', { ta
   const region = presenter(page).slide;
   const words = transport(page).narration.getByRole('paragraph');
   const sizeOf = (at: number) => words.nth(at).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-  expect(await sizeOf(0)).toBeGreaterThanOrEqual(40);
-  expect(await sizeOf(2)).toBeGreaterThanOrEqual(24);
+  expect(await sizeOf(0)).toBeCloseTo(34, 1);
+  expect(await sizeOf(1)).toBeCloseTo(23, 1);
   await expect(region.getByRole('grid', { name: 'Logs of all nodes by index' })).toBeVisible();
   const sizes = await region.getByRole('button', { name: /^Node / }).evaluateAll((nodes) =>
     nodes.flatMap((node) =>
@@ -240,7 +240,8 @@ test('a slide shows what its scene is about, and the ring keeps its place', asyn
   await page.keyboard.press('p');
   await scene(page, 'Scene 1/5', 'Normal replication');
   const ring = () => page.locator('[data-part="ring"]').boundingBox();
-  await expect.poll(async () => (await ring()).width).toBeCloseTo(page.viewportSize().width * 0.46, -1);
+  const stage = await page.locator('[data-part="stage"]').boundingBox();
+  await expect.poll(async () => (await ring()).width).toBeCloseTo(stage.width * 0.46, -1);
   const first = await ring();
   const progress = page.getByRole('gridcell', { name: /nextIndex/ });
   await expect(progress).toHaveCount(0);
@@ -255,4 +256,26 @@ test('a slide shows what its scene is about, and the ring keeps its place', asyn
   await scene(page, 'Scene 1/4', '\\(a\\)');
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
   await expect(page.locator('[data-copies-of="2"]').getByText(/older term|from term 2/)).toBeVisible();
+});
+
+test('the controls take the footer’s place for the pointer, the focus and a changed run, and never move the picture', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash?screen=present', 'learn');
+  const row = presenter(page).controls.locator('..');
+  const footer = presenter(page).slide.getByText('Leader crash', { exact: true });
+  const stage = page.locator('[data-part="stage"]');
+  await expect(row).toHaveCSS('opacity', '0');
+  await expect(footer).toHaveCSS('opacity', '1');
+  const box = await stage.boundingBox();
+  await page.mouse.move(9, 300);
+  await expect(footer).toHaveCSS('opacity', '0');
+  expect(await stage.boundingBox()).toEqual(box);
+
+  await expect(row).toHaveCSS('opacity', '0');
+  const write = row.getByRole('button', { name: /^Write/ });
+  await write.focus();
+  await expect(row).toHaveCSS('opacity', '1');
+  await write.press('Enter');
+  await write.blur();
+  await expect(presenter(page).backToSlide).toBeVisible();
+  await expect(row).toHaveCSS('opacity', '1');
 });

@@ -66,7 +66,7 @@ test('a question keeps the cluster in sight, and its plain wording after Present
 
 test('a built-in slide shows its picture before its story, which Esc skips', async ({ page }) => {
   await openPart(page, 10, 'practice');
-  await expect(page.locator('[data-picture="with-read-index"]')).toBeVisible();
+  await expect(page.locator('[data-picture="confirmed-read"]')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectSituation(page, 'commit-before-read');
   await page.keyboard.press('Escape');
@@ -118,7 +118,7 @@ test('a lecturer skips one story or all the others, also after a reload', async 
 
 test('↓ skips to the next proof, and from the last one to the next part', async ({ page }) => {
   await openPart(page, 10);
-  for (const name of [/overlap/, 'Election Safety', 'Log Matching', 'Leader Completeness', 'State Machine Safety']) {
+  for (const name of ['Why a committed entry survives', 'Leader Completeness', 'State Machine Safety']) {
     await expect(page.getByRole('heading', { name })).toBeVisible();
     await page.keyboard.press('ArrowDown');
   }
@@ -215,7 +215,7 @@ test('Page Up takes back one press too many, into a story and out of it', async 
 test('a proof keeps its line under a rule, also after a reload', async ({ page }) => {
   await openPart(page, 10);
   await expect(partNumber(page, 10)).toBeVisible();
-  await page.keyboard.press('ArrowDown');
+  await page.getByRole('button', { name: 'Proof: Election Safety' }).click();
   await expect(page.getByRole('heading', { name: 'Election Safety' })).toBeVisible();
   const before = await shownStop(page);
   await page.getByRole('button', { name: 'Why is it needed?' }).click();

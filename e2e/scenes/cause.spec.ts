@@ -1,5 +1,7 @@
 /** A step shows its cause before its effect. */
+
 import { ClusterPage } from '../support/cluster-page.ts';
+import { plainElection } from '../support/plain-election.ts';
 import { expect, test } from '../support/test.ts';
 
 test('the deciding vote arrives before its receiver becomes leader, and stays as the amber arrow', async ({ browser }) => {
@@ -96,7 +98,7 @@ test('during playback, an amber arrow is that of the step drawn, and its hold re
   const page = await (await browser.newContext()).newPage();
   await page.clock.install();
   const cluster = new ClusterPage(page);
-  await cluster.open('#calm-election?step=7', 'learn');
+  await cluster.open(await plainElection(7), 'learn');
   const seen = await page.evaluateHandle(() => {
     const state = { arrows: new Set(), changes: 0 };
     const { postMessage } = Worker.prototype;
@@ -124,5 +126,19 @@ test('during playback, an amber arrow is that of the step drawn, and its hold re
 
   await page.clock.runFor(500);
   await expect(winning).toHaveCount(0);
-  expect(await seen.evaluate(({ arrows }) => [...arrows])).toEqual(['8: 3-2', '17: 1-3']);
+  expect(await seen.evaluate(({ arrows }) => [...arrows])).toEqual(['11: 3-2', '17: 1-3']);
+});
+
+test('Play holds at a scene with its note and its paused picture, and Pause stays there', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#read-index?step=52', 'learn');
+  await expect(page.getByText('Scene 1/6')).toBeVisible();
+  await page.keyboard.press('Space');
+  const countdown = page.getByRole('img', { name: 'Playback continues shortly' });
+  await expect(countdown).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Confirmed by a majority', exact: true })).toBeVisible();
+  await expect(page.locator('[data-cause-arrow]')).toHaveCount(1);
+  await page.keyboard.press('Space');
+  await expect(countdown).toBeHidden();
+  await expect(page.locator('[data-frame]')).toHaveAttribute('data-frame', '53');
 });
