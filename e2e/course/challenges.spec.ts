@@ -179,6 +179,11 @@ test('an attempt that is lost by waiting begins again', async ({ page }) => {
 });
 
 const cardOf = (page, id) => page.locator(`a[href*="challenges/${id}"]`);
+const tickOf = (page, id) =>
+  page
+    .getByRole('listitem')
+    .filter({ has: cardOf(page, id) })
+    .getByRole('img');
 
 test('a solution counts if the page is reloaded between its last command and the goal', async ({ page }) => {
   const { area, cluster, command } = await playerOf(page, '27-commit-a-write-twice');
@@ -191,7 +196,7 @@ test('a solution counts if the page is reloaded between its last command and the
   await transport(cluster.page).play.click();
   await hurry(page);
   await area.getByRole('button', { name: /^Continue/ }).click(SLOW);
-  await expect(cardOf(page, '27').getByRole('img')).toBeVisible();
+  await expect(tickOf(page, '27')).toBeVisible();
 });
 
 test('a card resumes an unfinished attempt, and begins a solved challenge again', async ({ page }) => {
@@ -204,7 +209,7 @@ test('a card resumes an unfinished attempt, and begins a solved challenge again'
   await expect(area).toContainText('Your commands: 1');
   await press('Deliver all');
   await area.getByRole('button', { name: /^Continue/ }).click();
-  await expect(cardOf(page, '24').getByRole('img')).toBeVisible();
+  await expect(tickOf(page, '24')).toBeVisible();
   await cardOf(page, '24').click();
   await expect(area).toContainText('Your commands: 0');
 });
