@@ -47,7 +47,7 @@ const SOURCES = filesUnder('src', /(?<!\.test|\.testkit)\.tsx?$/).map((path) => 
 const ENGLISH = /\/text\/en(?:\/[\w-]+)*\.ts$/;
 const CHINESE = /\/text\/zh(?:\/[\w-]+)*\.ts$/;
 /** Data that carries both languages: a feature's titles, which are needed before it loads, and rule changes, which assignments copy. */
-const BILINGUAL = /^src\/(?:features\/[\w-]+\/about|ui\/app\/screens\/screen-list|scenario\/course\/(?:rule|paper)-changes)\.ts$/;
+const BILINGUAL = /^src\/(?:features\/[\w-]+\/about|ui\/app\/screens\/own-screens|scenario\/course\/(?:rule|paper)-changes)\.ts$/;
 /** The words that users type into a search field, whatever the field calls them. */
 const SEARCH_TERMS = 'src/view/text/en/everyday.ts';
 /** Phrases that several Chinese files share. */
