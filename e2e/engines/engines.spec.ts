@@ -12,7 +12,7 @@ import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } fro
 /** Frames played of each scenario that is compared. */
 const FRAMES = 120;
 const COMPARED = 50;
-const SAMPLE = sampleOf(PRESETS.slice(0, COMPARED), 4);
+const SAMPLE = sampleOf(PRESETS.slice(0, COMPARED), 8);
 /** Milliseconds between two looks at the page. */
 const LOOKS = { intervals: [150] };
 
