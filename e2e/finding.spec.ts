@@ -163,3 +163,24 @@ test('a link that is sent to a chat tells its title and has a picture, and opens
   await cluster.settled();
   expect(await cluster.hash()).toBe(hash);
 });
+
+test('a scenario’s title opens it without a command, and Space then plays', async ({ page }) => {
+  await new ClusterPage(page).open('#calm-election?step=60', 'learn');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('leader crash');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#leader-crash/);
+  await expect(page.locator('[data-part="stage"]')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(page.getByRole('img', { name: 'Playback continues shortly' })).toBeVisible();
+});
+
+test('the search opens from a terminal, finds the manual, and states its limit', async ({ page }) => {
+  await new ClusterPage(page).open('#etcd-put', 'learn');
+  await page.getByRole('textbox').first().press('Control+k');
+  const field = page.getByRole('dialog').getByRole('combobox');
+  await field.fill('what does the dotted entry mean');
+  await expect(page.getByRole('dialog').getByRole('option').first()).toHaveText(/^Manual: .*dotted/);
+  await field.fill('x'.repeat(201));
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('200 characters');
+});

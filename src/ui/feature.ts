@@ -118,6 +118,8 @@ export interface SearchEntry {
   /** Other identifiers that find it. */
   readonly aliases?: readonly string[];
   readonly explanation: Label;
+  /** The link to the run that `open` shows. With it, the run can open over a presented slide. */
+  readonly fragment?: string;
   readonly open: (session: Session) => Promise<void>;
 }
 

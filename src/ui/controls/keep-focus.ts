@@ -21,8 +21,10 @@ export function useKeepFocus(): void {
       const check = (): void => {
         const isLost = control !== undefined && (!control.isConnected || control.matches(':disabled'));
         if (!isLost || (document.activeElement !== document.body && document.activeElement !== control)) return;
-        if (currentRoute().screen === screen) focusNear(ancestors);
-        else focusContent(document.querySelector<HTMLElement>('[data-part="stage"]') ?? document.querySelector('main'));
+        // Around a dialog there is only the whole page, whose first button would take the next Space.
+        const hasLeftDialog = ancestors.some((ancestor) => ancestor instanceof HTMLDialogElement && !ancestor.open);
+        if (currentRoute().screen === screen && !hasLeftDialog) focusNear(ancestors);
+        else focusScreen();
       };
       timers = CHECKS.map((delay) => setTimeout(check, delay));
     };
@@ -37,6 +39,13 @@ export function useKeepFocus(): void {
       stop();
     };
   }, []);
+}
+
+/** Focuses the stage, where Space plays, or the content of a screen that has none. The stage of a chapter's figure does not count. */
+export function focusScreen(): void {
+  focusContent(
+    document.querySelector<HTMLElement>('[data-part="stage"]:not(figure *, [data-part="easel"] *)') ?? document.querySelector('main'),
+  );
 }
 
 /** Focuses the outcome that replaced the control, or else the first control inside the nearest ancestor that still has one. */

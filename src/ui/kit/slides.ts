@@ -1,7 +1,7 @@
 /** Slides: the deck that a feature passes to Present, slides of text, and still pictures of scenes. */
 
 export { isProofId, picturesOfRule, takePictures } from '../course/content/pictures/pictures.ts';
-export { closingStory, type Deck, type DeckPart, type DeckPlace, deckPlaceOf, RESUME_DECK } from '../course/slides/deck.ts';
+export { closingStory, type Deck, type DeckPart, type DeckPlace, deckPlaceOf } from '../course/slides/deck.ts';
 export { ExperimentSlide, useExperiments } from '../course/slides/experiments.ts';
 export { convertPasted } from '../course/slides/pasted-text.ts';
 export { useAreDrawnForPaper } from '../course/slides/pictures/drawn.ts';
@@ -13,5 +13,5 @@ export { slideLayoutOf } from '../course/slides/slide-layout.ts';
 export { SlideText } from '../course/slides/slide-text.tsx';
 export { lessonStill, type Still, StillStage } from '../course/slides/still-stage.tsx';
 export { NextSlidePictures, TextSlide } from '../course/slides/text-slide.tsx';
-export { coveredStop, keepStopWhenCovered } from '../state/covered-stop.ts';
+export { coveredStop, keepStopWhenCovered, RESUME_DECK } from '../state/covered-stop.ts';
 export { useStageScene } from '../state/stage-scene.ts';

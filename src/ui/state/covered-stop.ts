@@ -5,6 +5,9 @@ import { json, tabValue } from '#page/storage.ts';
 /** The data of a route that asks a host to open its lesson again, in Present. */
 export const RESUME_PRESENTATION = Symbol('resume presentation');
 
+/** The data of a route that asks the deck's screen to present the part `item` again, after a reload or Back. */
+export const RESUME_DECK = Symbol('resume deck');
+
 interface CoveredStop {
   readonly slide: string;
   readonly stop: number;

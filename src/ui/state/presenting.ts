@@ -1,8 +1,9 @@
 /** Starts and ends Present. Full screen is separate: the browser may end it at any time, and the presentation continues. */
 
 import { create } from 'zustand';
-import { currentRoute, LAB, navigate, onRouteChange, useRoute } from '#page/route.ts';
+import { currentRoute, LAB, navigate, onRouteChange, type Route, useRoute } from '#page/route.ts';
 import { attempt, attemptNow } from '#session';
+import { RESUME_DECK } from './covered-stop.ts';
 import { draftPreview } from './playable-draft.ts';
 
 const SCREEN = 'present';
@@ -40,7 +41,11 @@ export function stopPresenting(): void {
   navigate({ screen: from, parameters, data });
 }
 
-onRouteChange((route, previous) => previous.screen === SCREEN && route.screen !== SCREEN && leaveFullScreen());
+onRouteChange((route, previous) => {
+  // On its way to a slide's address, Present passes through the lecture's screen, which loads the deck.
+  const isPresented = ({ screen, data }: Route): boolean => screen === SCREEN || data === RESUME_DECK;
+  if (isPresented(previous) && !isPresented(route)) leaveFullScreen();
+});
 
 export function toggleFullScreen(): void {
   if (document.fullscreenElement) leaveFullScreen();

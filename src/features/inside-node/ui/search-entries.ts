@@ -11,6 +11,7 @@ export const SEARCH_ENTRIES: readonly SearchEntry[] = Object.values(ETCD_NAMES)
     name: row.name,
     aliases: aliasesOf(row.name),
     explanation: { en: NAMES_EN[row.name], zh: NAMES_ZH[row.name] },
+    fragment: `#${fragmentOf(row)}`,
     open: async (session) => {
       await session.openLink(fragmentOf(row));
     },

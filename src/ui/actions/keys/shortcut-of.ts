@@ -11,8 +11,15 @@ export function shortcutOf(event: KeyboardEvent): ActionId | undefined {
   const { key, target } = event;
   const found = bound(event) ?? (digitOf(event) === undefined ? undefined : { act: 'node' as const, chord: key });
   if (found === undefined || event.defaultPrevented || isSwitchedOff(found.chord)) return undefined;
+  if (found.act === 'palette' && opensSearchFromField(event)) return found.act;
   const isTaken = found.chord.startsWith('Alt ') ? isTextField(target) && typesWithAlt(key, navigator.platform) : belongsToControl(event);
   return isTaken ? undefined : found.act;
+}
+
+/** The search's key also works in a text field, and in the search itself. On a Mac, only Command does, because Control+K edits text. */
+function opensSearchFromField({ ctrlKey, metaKey }: KeyboardEvent): boolean {
+  const hasModifier = /Mac|iP/.test(navigator.platform) ? metaKey : ctrlKey;
+  return hasModifier && document.querySelector('dialog[open]:not([data-part="search"])') === null;
 }
 
 export function digitOf({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): number | undefined {

@@ -1,4 +1,5 @@
 /** A cluster of one's own: its size, its timing, its options, its disks and its seed. Opens as a scenario without a past; undo goes back. */
+
 import type { FormEvent, ReactNode } from 'react';
 import { useState } from 'react';
 import { encodeLink, presetScenario } from '#scenario';
@@ -9,6 +10,7 @@ import { Dialog } from '../../controls/dialog.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { Note, Row } from '../../controls/screens/section.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
+import { usePageDialog } from '../../state/page-dialogs.ts';
 import { type Groups, ONE_GROUP, setupOf } from './even-regions.ts';
 import styles from './new-cluster-dialog.module.css';
 import {
@@ -153,8 +155,9 @@ interface MoreOptionsProps {
 /** Unfolds when one of its fields is invalid, because the browser cannot point at a hidden field. */
 function MoreOptions({ onEtcdDefaults, children }: MoreOptionsProps): ReactNode {
   const { newCluster: words } = useText();
+  const isAskedFor = usePageDialog().part === 'options';
   return (
-    <details className={styles.more} onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')}>
+    <details open={isAskedFor} className={styles.more} onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')}>
       <summary>{words.more}</summary>
       {onEtcdDefaults && (
         <Row>

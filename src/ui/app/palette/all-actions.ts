@@ -16,6 +16,7 @@ import { setMessageNaming } from '../../state/language/message-naming.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
 import { SCREENS } from '../screens/screen-list.ts';
+import { MENU_ACTIONS, OPTION_ACTIONS } from './menu-actions.ts';
 
 export interface ListedAction {
   readonly action: Action;
@@ -33,7 +34,7 @@ export function allActions(frame: Frame): readonly ListedAction[] {
   const ofNode = [...NODE_MENU.flat(), ...MEMBERSHIP_ACTIONS];
   return [
     ...ACTION_IDS.filter((id) => id !== 'palette').map((id) => ({ id, action: SHORTCUTS[id] })),
-    ...[...GENERAL_ACTIONS, ...SETTINGS, ...SHARING].map((action) => ({ action })),
+    ...[...GENERAL_ACTIONS, ...MENU_ACTIONS, ...OPTION_ACTIONS, ...SETTINGS, ...SHARING].map((action) => ({ action })),
     ...nodes.flatMap(({ id }) => ofNode.map((action) => ({ node: id, action }))),
   ];
 }

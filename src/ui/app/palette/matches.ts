@@ -1,21 +1,34 @@
 /** Merges the commands and the answers that match a query into the one list of the header's search. */
+import { isChinese, normalizeQuery } from '../../controls/search/terms.ts';
 import type { Match, TextSearch } from '../../controls/search/text-search.ts';
 import type { Answer } from '../../course/search/answer-list.ts';
-import { isNamedBy } from '../../course/search/answers.ts';
+import { isNamedBy, isQuestion } from '../../course/search/answers.ts';
 
 export interface CommandRow {
+  readonly name: string;
   /** Rows that give the same command to different nodes share one action. */
   readonly action: object;
+  /** Set if the row changes the run or moves through it: its label, without the node. The label begins with the command's verb. */
+  readonly imperative?: string | undefined;
 }
 
-/** A query that asks for an explanation, not for a command. */
-const QUESTION = /^\s*(why|what|when)\s+\S+|为什么.|为何|什么是|是什么/i;
-/** This many answers may come before the commands that match only by a keyword or a synonym. */
+/** This many answers may come before the commands that the query does not name. */
 const LEADING_ANSWERS = 3;
 
+function verbOf(sentence: string): string {
+  const text = normalizeQuery(sentence).toLowerCase();
+  return isChinese(text.slice(0, 1)) ? text.slice(0, 2) : (text.split(/[\s:,]/)[0] ?? '');
+}
+
+/** True if the row would act on the run, although the query neither begins with its verb nor spells out its name. */
+export function isUnasked({ name, imperative }: CommandRow, query: string): boolean {
+  if (imperative === undefined || normalizeQuery(name).toLowerCase() === normalizeQuery(query).toLowerCase()) return false;
+  return verbOf(imperative) !== verbOf(query) || /[?？]\s*$/.test(query);
+}
+
 /**
- * A command that the query names comes first, so that typing "crash" and Enter crashes a node. Only an identifier that is spelled out
- * comes before it. A command is listed near the top for one node only, and for the other nodes at the end.
+ * An answer whose title is the query comes first, and then a command that the query asks for, so that "crash" and Enter crashes a node
+ * but "leader crash" does not. A command is listed near the top for one node only, and for the other nodes at the end.
  */
 export function mergedResults<Row extends CommandRow>(
   query: string,
@@ -24,13 +37,16 @@ export function mergedResults<Row extends CommandRow>(
 ): readonly (Row | Answer)[] {
   const commands = commandSearch.search(query).filter(({ isComplete }) => isComplete);
   const distinct = commands.filter((match) => commands.find(({ item }) => item.action === match.item.action) === match);
-  const isQuestion = QUESTION.test(query);
-  const namedCommands = isQuestion ? [] : distinct.filter(({ isLiteral, isInTitle }) => isLiteral && isInTitle);
-  const leadingAnswers = answers.slice(0, LEADING_ANSWERS).filter(({ isLiteral, isPartial }) => isQuestion || (isLiteral && !isPartial));
+  const wantsAnswer = isQuestion(query);
+  const inTitle = wantsAnswer ? [] : distinct.filter(({ isLiteral, isInTitle }) => isLiteral && isInTitle);
+  const askedFor = inTitle.filter(({ item }) => !isUnasked(item, query));
+  const leadingAnswers = answers.slice(0, LEADING_ANSWERS).filter(({ isLiteral, isPartial }) => wantsAnswer || (isLiteral && !isPartial));
   const ordered = [
     ...answers.filter(({ item }) => isNamedBy(item, query)),
-    ...namedCommands,
+    ...askedFor,
+    ...(askedFor.some(({ item }) => item.imperative !== undefined) ? inTitle : []),
     ...leadingAnswers,
+    ...(distinct[0]?.item.imperative === undefined ? [] : answers.slice(0, 1)),
     ...distinct,
     ...answers,
     ...commands,

@@ -2,6 +2,8 @@
 
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useWrittenKey } from '../../actions/keys/bindings.ts';
+import { LongQueryNotice } from '../../controls/search/long-query-notice.tsx';
+import { loadManualSections, type ManualSection } from '../../course/search/manual-sections.ts';
 import { loadSearchEntries } from '../../course/search/search-entries.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { useSession, useText } from '../../session-context.tsx';
@@ -17,27 +19,29 @@ interface PaletteResultsProps {
   readonly onChoose: (run: (() => void) | undefined) => void;
 }
 
-/** Waits for the features' search entries, so that an early Enter finds them too. */
+/** Waits for the features' search entries and the manual, so that an early Enter finds them too. */
 export async function loadPaletteResults(): Promise<ComponentType<PaletteResultsProps>> {
-  const entries = await loadSearchEntries();
-  return (props) => <PaletteResults {...props} entries={entries} />;
+  const [entries, manual] = await Promise.all([loadSearchEntries(), loadManualSections()]);
+  return (props) => <PaletteResults {...props} entries={entries} manual={manual} />;
 }
 
 function PaletteResults({
   query,
   entries,
+  manual,
   onActiveChange,
   onChoose,
-}: PaletteResultsProps & { readonly entries: readonly SearchEntry[] }): ReactNode {
+}: PaletteResultsProps & { readonly entries: readonly SearchEntry[]; readonly manual: readonly ManualSection[] }): ReactNode {
   const session = useSession();
   const text = useText();
   const { palette } = text;
   const keyOf = useWrittenKey();
   // The rows describe the moment at which the list appeared, so that they keep their places during playback.
-  const [search] = useState(() => paletteSearch(session, text, entries));
-  const { rows: found, isPartial } = useMemo(() => search(query.text), [search, query.text]);
-  const active = ((query.moves % found.length) + found.length) % found.length;
-  const activeId = found.length === 0 ? undefined : `command-${active}`;
+  const [search] = useState(() => paletteSearch(session, text, entries, manual));
+  const { rows: found, isPartial, needsChoice } = useMemo(() => search(query.text), [search, query.text]);
+  const moves = needsChoice && query.moves > 0 ? query.moves - 1 : query.moves;
+  const active = needsChoice && query.moves === 0 ? -1 : ((moves % found.length) + found.length) % found.length;
+  const activeId = found[active] === undefined ? undefined : `command-${active}`;
   useEffect(() => {
     onActiveChange(activeId);
     if (activeId !== undefined) document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
@@ -46,8 +50,11 @@ function PaletteResults({
   useEffect(() => {
     if (query.isSubmitted) onChoose(found[active]?.run);
   }, [query.isSubmitted]);
+  const count = isPartial ? text.compare.partialMatch : palette.count(found.length);
+  const status = active < 0 ? palette.choose : count;
   return (
     <>
+      <LongQueryNotice query={query.text} />
       <div id="commands" className={styles.list} role="listbox" aria-label={palette.title}>
         {found.map(({ key, name, detail, id, run }, i) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: Enter in the text field runs the highlighted row.
@@ -70,7 +77,7 @@ function PaletteResults({
         ))}
       </div>
       <p className={styles.count} role="status">
-        {found.length === 0 ? palette.nothing : isPartial ? text.compare.partialMatch : palette.count(found.length)}
+        {found.length === 0 ? palette.nothing : status}
       </p>
     </>
   );

@@ -1,4 +1,5 @@
 /** The ranking of the real commands. Their modules read the document when they load, so this cannot run in Node. */
+import { listedScenarios } from '../../state/library.ts';
 import '#testkit/page-features';
 import { expect, test } from 'vitest';
 import { openDesk } from '#testkit/session/session';
@@ -42,6 +43,8 @@ const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['restart', /restart/i],
   ['election', /election timeout/],
   ['snapshot', /snapshot/i],
+  ['turn on prevote', /^Option of a new cluster: PreVote/],
+  ['random faults', /^Turn on or off: Random faults/],
 ];
 
 const { session } = await openDesk({ fragment: '#leader-crash?step=60' });
@@ -50,4 +53,31 @@ const search = paletteSearch(session, EN, await loadSearchEntries());
 test.each(EVERYDAY)('%j finds %s among the first five rows', (typed, command) => {
   const names = search(typed).rows.map(({ name }) => name);
   expect(names.slice(0, 5)).toContainEqual(expect.stringMatching(command));
+});
+
+const givesCommand = (query) => {
+  const { rows, needsChoice } = search(query);
+  return !needsChoice && rows[0]?.action !== undefined;
+};
+
+test('no title of a scenario or a chapter, followed by Enter, gives a command', () => {
+  const titles = [...listedScenarios(EN), ...Object.values(EN.course.chapters)].map(({ title }) => title);
+  expect(titles.length).toBeGreaterThan(100);
+  expect(titles.filter(givesCommand)).toEqual([]);
+});
+
+test.each(['leader', 'snapshot', 'election timeout', 'learner', 'commit', 'leader crashes', 'kill node 2', 'crash the leader?'])(
+  'Enter after %j gives no command',
+  (query) => expect(givesCommand(query)).toBe(false),
+);
+
+test.each([
+  ['crash the leader', /^Crash the leader/],
+  ['crash node 2', /^Node 2: Crash/],
+  ['take a snapshot', /: Take a snapshot/],
+])('%j asks for its command', (query, name) => {
+  expect(search(query)).toMatchObject({
+    needsChoice: false,
+    rows: expect.objectContaining({ 0: expect.objectContaining({ name: expect.stringMatching(name) }) }),
+  });
 });

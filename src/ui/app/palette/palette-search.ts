@@ -1,4 +1,5 @@
 /** Turns a query into the rows of the header's search. */
+
 import { currentRoute, LAB, navigate } from '#page/route.ts';
 import type { Session } from '#session';
 import { leaderOf } from '#sim';
@@ -8,13 +9,18 @@ import { actionContext } from '../../actions/context.ts';
 import type { ActionId } from '../../actions/shortcuts.ts';
 import { type Searchable, TextSearch } from '../../controls/search/text-search.ts';
 import type { Answer } from '../../course/search/answer-list.ts';
-import { answerLabel, findAnswers } from '../../course/search/answers.ts';
+import { answerDetail, answerLabel, findAnswers } from '../../course/search/answers.ts';
+import type { ManualSection } from '../../course/search/manual-sections.ts';
 import { canOpenAnswer, openAnswer } from '../../course/search/open-answer.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { screenNamed } from '../screens/screen-list.ts';
 import { allActions, pageActions } from './all-actions.ts';
-import { mergedResults } from './matches.ts';
+import { isUnasked, mergedResults } from './matches.ts';
+import { MENU_ACTIONS } from './menu-actions.ts';
+
+/** The menus have many variants of one command, such as the shapes of a partition, which would crowd out other rows. */
+const MENU_BOOST = 0.3;
 
 interface Row {
   /** Unique in the list. Names are not. */
@@ -29,6 +35,7 @@ interface Row {
 
 interface CommandRow extends Row {
   readonly action: Action;
+  readonly imperative: string | undefined;
   readonly keywords: readonly string[];
 }
 
@@ -36,18 +43,32 @@ interface PaletteResults {
   readonly rows: readonly Row[];
   /** No row matches the whole query. */
   readonly isPartial: boolean;
+  /** The first row is a command that the query did not ask for, so Enter needs a choice first. */
+  readonly needsChoice: boolean;
 }
 
 /** Lists the commands as they are now, and returns a function that searches them together with the shared index. */
-export function paletteSearch(session: Session, text: Catalogue, entries: readonly SearchEntry[]): (query: string) => PaletteResults {
+export function paletteSearch(
+  session: Session,
+  text: Catalogue,
+  entries: readonly SearchEntry[],
+  manual?: readonly ManualSection[],
+): (query: string) => PaletteResults {
   const commands = commandRows(session, text);
-  const describe = ({ name, keywords }: CommandRow): Searchable => ({ title: name, keywords, sentences: '' });
+  const describe = ({ name, keywords, action }: CommandRow): Searchable => ({
+    title: name,
+    keywords,
+    sentences: '',
+    boost: MENU_ACTIONS.includes(action) ? MENU_BOOST : 1,
+  });
   const commandSearch = new TextSearch(commands, describe, text.top.synonyms);
   return (query) => {
-    if (query.trim() === '') return { rows: commands, isPartial: false };
-    const answers = findAnswers(query, text, entries).filter(({ item }) => canOpenAnswer(item));
+    if (query.trim() === '') return { rows: commands, isPartial: false, needsChoice: false };
+    const answers = findAnswers(query, text, entries, manual).filter(({ item }) => canOpenAnswer(item));
     const results = mergedResults(query, commandSearch, answers);
+    const [first] = results;
     return {
+      needsChoice: first !== undefined && 'action' in first && isUnasked(first, query),
       rows: results.map((result) => ('action' in result ? result : answerRow(session, text, result, query))),
       isPartial: results.length === answers.length && answers.every(({ isPartial }) => isPartial),
     };
@@ -65,27 +86,37 @@ function commandRows(session: Session, text: Catalogue): readonly CommandRow[] {
   const rows = (showsRun() ? allActions(frame) : pageActions()).flatMap(({ action, id, node }, position): CommandRow | [] => {
     const context = actionContext(session, node);
     if (stageScene.get(session).challengeRule !== null && actionStatus(action, context) === 'forbidden') return [];
-    const name = node === undefined ? action.label(text) : text.top.command.node(node, (action.menuLabel ?? action.label)(text, context));
+    const label = node === undefined ? action.label(text) : (action.menuLabel ?? action.label)(text, context);
+    const name = node === undefined ? label : text.top.command.node(node, label);
+    const actsOnRun = 'command' in action || action.changesRun || (id !== undefined && !action.worksWithoutRun);
     const run = isEnabled(action, context) ? () => runAction(action, node === undefined ? actionContext(session) : context) : undefined;
     const role = node !== undefined && node === leader ? text.screen.role.leader : '';
-    return { key: `command ${position}`, name, keywords: [action.keywords?.(text) ?? '', role], action, id, run };
+    return {
+      key: `command ${position}`,
+      name,
+      keywords: [action.keywords?.(text) ?? '', role],
+      action,
+      imperative: actsOnRun ? label : undefined,
+      id,
+      run,
+    };
   });
   return rows.toSorted((a, b) => Number(a.run === undefined) - Number(b.run === undefined));
 }
 
 function answerRow(session: Session, text: Catalogue, answer: Answer, query: string): Row {
-  const { kind, id, about } = answer;
+  const { kind, id, entry } = answer;
   const name = answerLabel(answer, query, text);
   const replacesRun = kind === 'scenario' || kind === 'identifier';
   const action: Action = {
     label: () => name,
     ...((replacesRun || kind === 'rule') && { changesRun: true }),
-    ...(kind !== 'identifier' && { worksWithoutRun: true }),
+    ...((kind !== 'identifier' || entry?.fragment !== undefined) && { worksWithoutRun: true }),
     run: () => {
       if (replacesRun && !showsRun()) navigate(LAB);
       return openAnswer(session, text, answer);
     },
   };
   const run = isEnabled(action, actionContext(session)) ? () => runAction(action, actionContext(session)) : undefined;
-  return { key: `${kind} ${id}`, name, detail: about, run };
+  return { key: `${kind} ${id}`, name, detail: answerDetail(answer, query), run };
 }

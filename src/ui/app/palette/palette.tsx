@@ -2,6 +2,7 @@
 
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import frame from '../../controls/dialog.module.css';
+import { focusScreen } from '../../controls/keep-focus.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { useModal } from '../../controls/use-modal.ts';
 import { useText } from '../../session-context.tsx';
@@ -37,10 +38,12 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
     modal.ref.current?.close();
     // The close event comes later, and the action may open another dialog before that.
     onClose();
+    // On the button that opened the search, Space would open it again.
+    if (document.activeElement?.closest('header')) focusScreen();
     run();
   };
   return (
-    <dialog {...modal} className={`${frame.dialog} ${styles.dialog}`} aria-label={palette.title}>
+    <dialog {...modal} className={`${frame.dialog} ${styles.dialog}`} aria-label={palette.title} data-part="search">
       <input
         className={styles.find}
         type="text"

@@ -1,7 +1,9 @@
 /** Large dialogs with their contents at the side. On a phone the contents are a row above the rest. */
+
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Dialog } from '../dialog.tsx';
+import { LongQueryNotice } from '../search/long-query-notice.tsx';
 import { Contents, ContentsGroup, ContentsItem } from './contents.tsx';
 import { HeadingLevel } from './section.tsx';
 import styles from './split-dialog.module.css';
@@ -104,7 +106,10 @@ export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialog
           {tools}
         </div>
       }
-    />
+    >
+      <LongQueryNotice query={query} />
+      {rest.children}
+    </SplitDialog>
   );
 }
 

@@ -1,5 +1,7 @@
 /** Splits texts and queries into the terms of the search index. */
+
 import { stemmer } from 'stemmer';
+import { MAX_QUERY_LENGTH } from './query-limit.ts';
 
 /** Words that say nothing about the subject of a question. */
 const STOP_WORDS = new Set(
@@ -25,6 +27,14 @@ export interface Word {
   readonly stem: string;
   /** The stems of an identifier's words. An ordinary word has only its own stem. */
   readonly parts: readonly string[];
+}
+
+/** In these phrases, "consensus" only names Raft, and says nothing about joint consensus. */
+const NAME_OF_RAFT = /raft\s*(?:consensus|共识(?:算法|协议)?)|(?<!joint )consensus (?:algorithm|protocol)/gi;
+
+/** Applies the limit of length, and turns full-width letters into ordinary ones. */
+export function normalizeQuery(query: string): string {
+  return query.trim().slice(0, MAX_QUERY_LENGTH).normalize('NFKC').replace(NAME_OF_RAFT, 'Raft');
 }
 
 export function isChinese(text: string): boolean {

@@ -1,6 +1,6 @@
 /** Searches a list of items with MiniSearch. A query may be a whole question, so an item does not have to contain all of its words. */
 import MiniSearch, { type SearchOptions } from 'minisearch';
-import { isChinese, phrasesOf, termsOf, type Word, withoutStopWords, wordSplitter } from './terms.ts';
+import { isChinese, normalizeQuery, phrasesOf, termsOf, type Word, withoutStopWords, wordSplitter } from './terms.ts';
 
 export interface Searchable {
   readonly title: string;
@@ -76,7 +76,7 @@ export class TextSearch<Item> {
 
   /** Returns the matches, the best first. Items with equal scores keep their order. */
   search(query: string): readonly Match<Item>[] {
-    const words = this.#queryWords(query);
+    const words = this.#queryWords(normalizeQuery(query));
     const hitsByWord = words.map((word) => this.#wordHits(word, words));
     const weights = words.map((word, position) => this.#weightOf(word, hitsByWord[position] as Hits));
     const phraseHits = phrasesOf(words).map((phrase) => this.#hits(phrase));

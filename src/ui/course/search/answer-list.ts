@@ -1,4 +1,5 @@
 /** Everything that the search can find, apart from commands. */
+
 import { presetSource, presetWords, RULE_CATALOGUE } from '#scenario';
 import type { Catalogue, Language } from '#view/text';
 import type { Searchable } from '../../controls/search/text-search.ts';
@@ -7,18 +8,30 @@ import { courseEntries } from '../../files/editing/course-entries.ts';
 import { listedScenarios } from '../../state/library.ts';
 import { ALL_CHAPTERS, chapterNumber, isEtcdChapter, listedEditionOf } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
+import { isForUsers, type ManualSection } from './manual-sections.ts';
 
 export interface Answer extends Searchable {
-  readonly kind: 'rule' | 'scenario' | 'misconception' | 'section' | 'identifier';
+  readonly kind: 'rule' | 'scenario' | 'misconception' | 'section' | 'identifier' | 'manual';
   readonly id: string;
   /** The line that a list shows below the title. */
   readonly about: string;
+  /** The title of the chapter that begins with this section. */
+  readonly chapterTitle?: string | undefined;
+  /** The answer belongs to the course Inside etcd. */
+  readonly isAdvanced?: boolean;
   /** The feature's entry, if the answer is an identifier. */
   readonly entry?: SearchEntry;
 }
 
-export function allAnswers(text: Catalogue, entries: readonly SearchEntry[]): readonly Answer[] {
-  return [...sections(text), ...rules(text), ...scenarios(text), ...misconceptions(text), ...identifiers(text, entries)];
+export function allAnswers(text: Catalogue, entries: readonly SearchEntry[], manual: readonly ManualSection[] = []): readonly Answer[] {
+  return [
+    ...sections(text),
+    ...rules(text),
+    ...scenarios(text),
+    ...misconceptions(text),
+    ...identifiers(text, entries),
+    ...manualAnswers(manual),
+  ];
 }
 
 /** Chinese questions often use English terms, so an answer is also found by its title in the other language. */
@@ -48,7 +61,7 @@ function scenarios(text: Catalogue): readonly Answer[] {
     title,
     about: summary,
     keywords: [id, summary, presetWords(id, otherLanguage(text.language))?.title ?? ''],
-    sentences: [text.library.chapters[chapter], ...scenes, ...(presetSource(id)?.sceneNotes(text.language) ?? [])].join(' '),
+    sentences: [text.library.chapters[chapter], ...scenes, ...(presetSource(id)?.sceneNotes(text.language) ?? [])].join('\n'),
   }));
 }
 
@@ -66,12 +79,21 @@ function sections({ course: words, language }: Catalogue): readonly Answer[] {
       .map(({ id }, position): Answer => {
         const { title, problem, rule, reason } = courseSection(id, language);
         const chapterTitle = words.chapters[chapter.id].title;
-        const sentences = [problem, rule, reason].join(' ');
+        const sentences = [problem, rule, reason].join('\n');
         const terms = new Set(sentences.match(/\*\*.+?\*\*|`.+?`/g));
         const opening = chapter === ALL_CHAPTERS[0] && position === 0 ? [words.openingKeywords] : [];
         const keywords = [id, chapterTitle, ...terms, ...opening, rule, courseSection(id, otherLanguage(language)).title];
         const about = words[isEtcdChapter(chapter) ? 'inEtcdChapter' : 'inChapter'](chapterNumber(chapter), chapterTitle);
-        return { kind: 'section', id, title, about, keywords, sentences };
+        return {
+          kind: 'section',
+          id,
+          title,
+          about,
+          keywords,
+          sentences,
+          chapterTitle: position === 0 ? chapterTitle : undefined,
+          isAdvanced: isEtcdChapter(chapter),
+        };
       }),
   );
 }
@@ -82,4 +104,10 @@ function identifiers({ language }: Catalogue, entries: readonly SearchEntry[]): 
     const about = explanation[language];
     return { kind: 'identifier', id: name, title: name, about, keywords: [about], sentences: aliases.join(' '), entry };
   });
+}
+
+function manualAnswers(manual: readonly ManualSection[]): readonly Answer[] {
+  return manual
+    .filter(isForUsers)
+    .map(({ id, page, title, text }) => ({ kind: 'manual', id, title, about: page, keywords: [page], sentences: text }));
 }

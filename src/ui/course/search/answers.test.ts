@@ -80,3 +80,25 @@ test.each([
   const scenarios = findAnswers(typed, language === 'en' ? EN : ZH).filter(({ item }) => item.kind === 'scenario');
   expect(scenarios.map(({ item }) => item.id)).toContain(id);
 });
+
+test('“consensus” as a name of Raft does not lead to joint consensus', () => {
+  const titles = findAnswers('what is a term in the Raft consensus algorithm?', EN).map(({ item }) => item.title);
+  expect(titles.slice(0, 3).join()).not.toMatch(/joint/i);
+  expect(titles[0]).toMatch(/term/i);
+});
+
+test.each(['what is a snapshot?', 'what is a log entry?', 'how does a leader send messages?'])('%j prefers the first course', (query) => {
+  expect(findAnswers(query, EN).find(({ item }) => item.kind === 'section').item.isAdvanced).toBe(false);
+});
+
+test('full-width letters find the same as ordinary ones', () => {
+  expect(findAnswers('ＷＡＬ', EN)[0]).toEqual(findAnswers('WAL', EN)[0]);
+});
+
+test('only the beginning of a very long query is searched', () => {
+  expect(findAnswers(`${'f3'.repeat(50_000)} snapshot`, EN)).toEqual([]);
+});
+
+test('Compare lists the rule of the consistency check before its section', () => {
+  expect(withKindFirst(findAnswers('consistency check', EN), 'rule')[0].item).toMatchObject({ kind: 'rule', id: 'consistency-check' });
+});

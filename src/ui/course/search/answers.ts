@@ -1,8 +1,12 @@
 /** The one index that the header's search, the gallery, Compare and Add a part share. */
+
 import type { Catalogue } from '#view/text';
+import { matchingSentence } from '../../controls/search/matching-sentence.ts';
+import { normalizeQuery } from '../../controls/search/terms.ts';
 import { type Match, TextSearch } from '../../controls/search/text-search.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { type Answer, allAnswers } from './answer-list.ts';
+import type { ManualSection } from './manual-sections.ts';
 
 /** An answer that lacks a word of the query is listed if its score is at least this share of the best score. */
 const MIN_SCORE_SHARE = 0.25;
@@ -17,31 +21,63 @@ const KIND_BOOSTS: Readonly<Record<Answer['kind'], number>> = {
   misconception: 1.15,
   scenario: 1,
   identifier: 0.85,
+  manual: 0.6,
 };
 const NO_ENTRIES: readonly SearchEntry[] = [];
+const NO_MANUAL: readonly ManualSection[] = [];
+
+/** A query that names etcd, one of its parts, or an identifier from its source. */
+const ABOUT_ETCD = /etcd|tikv|\bwal\b|raftexample|region|\bready\b|goroutine|channel|lease|watch|mvcc|\bmsg|源码/i;
+/** A query about using the page. */
+const ABOUT_PAGE = /\b(i|my|me|button|menu|shortcut|turn o(n|ff))\b|^(how to|where)\b|\bmeans?\??$|我|按钮|菜单|快捷键/i;
+/** The factors for Inside etcd under a beginner's question, and for the manual under a question about the page. */
+const INTENT_BOOSTS = { advanced: 0.65, manual: 2.5 };
 
 interface Index {
   readonly entries: readonly SearchEntry[];
+  readonly manual: readonly ManualSection[];
   readonly search: TextSearch<Answer>;
 }
 
-const indexes = new WeakMap<Catalogue, Index>();
+const indexes = new WeakMap<Catalogue, readonly Index[]>();
 
-/** The index is built at the first query, and again if the features' entries have arrived since. */
-function indexFor(text: Catalogue, entries: readonly SearchEntry[]): TextSearch<Answer> {
-  const known = indexes.get(text);
-  if (known?.entries === entries) return known.search;
-  const search = new TextSearch(allAnswers(text, entries), (answer) => ({ ...answer, boost: KIND_BOOSTS[answer.kind] }), text.top.synonyms);
-  indexes.set(text, { entries, search });
+/** An index is built at the first query that needs it. Only the header's search includes the manual. */
+function indexFor(text: Catalogue, entries: readonly SearchEntry[], manual: readonly ManualSection[]): TextSearch<Answer> {
+  const built = indexes.get(text) ?? [];
+  const known = built.find((index) => index.entries === entries && index.manual === manual);
+  if (known !== undefined) return known.search;
+  const search = new TextSearch(
+    allAnswers(text, entries, manual),
+    (answer) => ({ ...answer, boost: KIND_BOOSTS[answer.kind] }),
+    text.top.synonyms,
+  );
+  indexes.set(text, [...built, { entries, manual, search }]);
   return search;
 }
 
-/** Returns the matches, the best first. An identifier whose name or alias is the whole query comes before all others. */
-export function findAnswers(query: string, text: Catalogue, entries = NO_ENTRIES): readonly Match<Answer>[] {
-  if (query.trim() === '') return [];
-  const matches = indexFor(text, entries).search(query);
+function intentBoost({ item, isComplete, isInTitle }: Match<Answer>, query: string): number {
+  if (item.kind === 'manual') return ABOUT_PAGE.test(query) ? INTENT_BOOSTS.manual : 1;
+  const isAskedFor = ABOUT_ETCD.test(query) || (isComplete && isInTitle && !isQuestion(query));
+  return item.isAdvanced && !isAskedFor ? INTENT_BOOSTS.advanced : 1;
+}
+
+/** True if the query asks for an explanation. */
+export function isQuestion(query: string): boolean {
+  return /^\s*(why|what|when|how (does|is|are))\s+\S+|为什么.|为何|什么是|是什么/i.test(query);
+}
+
+/** Returns the matches, the best first. An answer whose title, name or alias is the whole query comes before all others. */
+export function findAnswers(typed: string, text: Catalogue, entries = NO_ENTRIES, manual = NO_MANUAL): readonly Match<Answer>[] {
+  const query = normalizeQuery(typed);
+  if (query === '') return [];
+  const matches = indexFor(text, entries, manual)
+    .search(query)
+    .map((match) => ({ ...match, score: match.score * intentBoost(match, query) }))
+    .sort((a, b) => b.score - a.score);
   const minScore = MIN_SCORE_SHARE * (matches[0]?.score ?? 0);
-  const named = matches.filter(({ item }) => isNamedBy(item, query));
+  const named = matches
+    .filter(({ item }) => isNamedBy(item, query))
+    .sort((a, b) => Number(b.item.entry?.name === query) - Number(a.item.entry?.name === query));
   const aliased = matches.filter(({ item }) => aliasFor(item, query) !== undefined);
   const listed = [...new Set([...named, ...aliased, ...matches.filter(({ score, isComplete }) => isComplete || score >= minScore)])];
   return listed.filter(
@@ -49,11 +85,14 @@ export function findAnswers(query: string, text: Catalogue, entries = NO_ENTRIES
   );
 }
 
-/** Moves the good matches of one kind to the front. */
+/** Moves the good matches of one kind to the front. Any rule with all the query's words is good enough, because rules have short texts. */
 export function withKindFirst(matches: readonly Match<Answer>[], kind: Answer['kind']): readonly Match<Answer>[] {
   const minScore = MIN_PREFERRED_SHARE * Math.max(...matches.map(({ score }) => score));
   const hasFullMatch = matches.some(({ isPartial }) => !isPartial);
-  const preferred = matches.filter(({ item, score, isPartial }) => item.kind === kind && score >= minScore && !(isPartial && hasFullMatch));
+  const preferred = matches.filter(
+    ({ item, score, isPartial, isComplete }) =>
+      item.kind === kind && (score >= minScore || (isComplete && kind === 'rule')) && !(isPartial && hasFullMatch),
+  );
   return [...new Set([...preferred, ...matches])];
 }
 
@@ -62,8 +101,19 @@ export function fullAnswersTo(query: string, text: Catalogue): readonly Answer[]
   return findAnswers(query, text).flatMap(({ item, isPartial }) => (isPartial ? [] : item));
 }
 
-export function isNamedBy({ entry }: Answer, query: string): boolean {
-  return entry?.name.toLowerCase() === query.trim().toLowerCase();
+/** True if the query is the title of the answer or of its chapter. The manual's headings are too general to count. */
+export function isNamedBy({ kind, title, chapterTitle }: Answer, query: string): boolean {
+  const wanted = normalizeQuery(query).toLowerCase();
+  return kind !== 'manual' && [title, chapterTitle].some((name) => name !== undefined && normalizeQuery(name).toLowerCase() === wanted);
+}
+
+/** Returns the line under an answer's title. A section shows where it is, and the sentence that matches. */
+export function answerDetail({ kind, title, about, sentences }: Answer, query: string): string {
+  const isSection = kind === 'section' || kind === 'manual';
+  if (!isSection)
+    return kind === 'identifier' || matchingSentence(`${title} ${about}`, query) ? about : (matchingSentence(sentences, query) ?? about);
+  const sentence = matchingSentence(sentences, query);
+  return sentence === undefined ? about : `${about} · ${sentence}`;
 }
 
 /** Returns the alias that the query spells out. `Put` is enough for `kvServer.Put`. */

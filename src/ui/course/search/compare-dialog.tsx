@@ -2,7 +2,7 @@
 import { type ReactNode, useCallback } from 'react';
 import { ChoiceDialog, type Search } from '../../compare/choice-dialog.tsx';
 import type { DialogProps } from '../../feature.ts';
-import { answerLabel, findAnswers, withKindFirst } from './answers.ts';
+import { answerDetail, answerLabel, findAnswers, withKindFirst } from './answers.ts';
 import { canOpenAnswer, openAnswer } from './open-answer.ts';
 import { useSearchEntries } from './search-entries.ts';
 
@@ -16,7 +16,7 @@ export function SearchingChoiceDialog(props: DialogProps): ReactNode {
       const matches = withKindFirst(available, 'rule').slice(0, MAX_RESULTS);
       const items = matches.map(({ item }) => ({
         title: item.kind === 'rule' ? item.title : answerLabel(item, query, text),
-        about: item.about,
+        about: answerDetail(item, query),
         open: () => openAnswer(session, text, item),
       }));
       return { items, isPartial: matches.every(({ isPartial }) => isPartial) };

@@ -25,7 +25,10 @@ export async function openAnswer(session: Session, text: Catalogue, { kind, id, 
     case 'scenario':
       return openScenario(session, id);
     case 'identifier':
-      return entry?.open(session);
+      return entry?.fragment !== undefined && isOnSlide() ? openOverSlide(session, entry.fragment) : entry?.open(session);
+    case 'manual':
+      // A new tab keeps the run open.
+      return void window.open(`manual/${id}`, '_blank', 'noopener');
     case 'misconception':
       return openLesson({ kind: 'misconceptions', id });
     case 'section': {
@@ -35,12 +38,18 @@ export async function openAnswer(session: Session, text: Catalogue, { kind, id, 
   }
 }
 
-/** In a presented lecture, a scenario opens over the slide, as a rule does. */
-export async function openScenario(session: Session, id: string): Promise<void> {
+export function openScenario(session: Session, id: string): Promise<void> {
+  return isOnSlide() ? openOverSlide(session, `#${id}`) : session.openPreset(id);
+}
+
+function isOnSlide(): boolean {
   const route = currentRoute();
   const slide = route.covered ?? route;
-  const isOverSlide = isPresenting() && slide.screen === route.screen && slide.parameters.item !== undefined;
-  if (!isOverSlide) return session.openPreset(id);
-  const isOpen = await coverPage(`#${id}`, (opened) => opened.scenario().name === id);
+  return isPresenting() && slide.screen === route.screen && slide.parameters.item !== undefined;
+}
+
+/** In a presented lecture, a built-in scenario opens over the slide, as a rule does. */
+async function openOverSlide(session: Session, fragment: string): Promise<void> {
+  const isOpen = await coverPage(fragment, (opened) => fragment.split('?')[0] === `#${opened.scenario().name}`);
   if (!isOpen) session.store.setState({ notice: { code: 'not-fetched', detail: '' } });
 }

@@ -24,9 +24,6 @@ export interface DeckPlace {
   readonly startsAtEnd: boolean;
 }
 
-/** The data of a route that asks the deck's screen to present the part `item` again, after a reload or Back. */
-export const RESUME_DECK = Symbol('resume deck');
-
 /** A lesson carries its place in its host; any other part is opened with the data `{ place }`. */
 export function deckPlaceOf({ data }: Route): DeckPlace | undefined {
   const { host, place } = Object(data);

@@ -5,9 +5,9 @@
 import { create } from 'zustand';
 import { onRouteChange } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
-import { RESUME_PRESENTATION } from '../../state/covered-stop.ts';
+import { RESUME_DECK, RESUME_PRESENTATION } from '../../state/covered-stop.ts';
 import { RUN_PICTURES, takePictures } from '../content/pictures/pictures.ts';
-import { closingStory, type DeckPlace, RESUME_DECK } from './deck.ts';
+import { closingStory, type DeckPlace } from './deck.ts';
 import { storiesOnSlide } from './linked-rules.ts';
 
 interface StoryProgress {

@@ -1,7 +1,9 @@
 /** A searchable list of the things that can be added to a lecture or an assignment. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../controls/button.tsx';
 import { Dialog } from '../../controls/dialog.tsx';
+import { LongQueryNotice } from '../../controls/search/long-query-notice.tsx';
 import { useText } from '../../session-context.tsx';
 import styles from './editing.module.css';
 
@@ -58,6 +60,7 @@ export function ItemPicker({ title, entries, search, onClose }: ItemPickerProps)
             onChange={({ target }) => setQuery(target.value)}
           />
           <div className={styles.entries}>
+            <LongQueryNotice query={query} />
             {found.length === 0 && <p role="status">{words.noMatch}</p>}
             {[...new Set(found.map(({ group }) => group))].map((group) => (
               <section key={group} aria-label={group}>

@@ -1,6 +1,8 @@
 /** The rulebook: every rule that makes Raft safe, what it decided in this run, its broken forms, and a search for what goes wrong without it. */
+
 import { useState } from 'react';
 import { Button } from '../../controls/button.tsx';
+import { LongQueryNotice } from '../../controls/search/long-query-notice.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
 import { findRules } from './find-rules.ts';
 import { RuleEntry } from './rule-entry.tsx';
@@ -38,6 +40,7 @@ export function RulebookPanel() {
           </label>
           {brokenRules.length > 0 && <Button onClick={() => void setBrokenRules(session, text, [])}>{words.mend}</Button>}
         </div>
+        <LongQueryNotice query={wanted} />
         {counted === 'failed' && <p role="alert">{words.countFailed}</p>}
         {groups.length === 0 && <p className={styles.hint}>{words.noRule(wanted)}</p>}
         {groups.map(({ group, entries }) => (

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { allowsRandomFaults } from '#session';
-import { LIMITS, leaderOf } from '#sim';
+import { leaderOf } from '#sim';
 import { type Action, actionStatus } from '../../actions/action.ts';
 import { useActionContext } from '../../actions/context.ts';
 import { useHasRows } from '../../actions/drawing-tool.ts';
@@ -18,7 +18,8 @@ import { runAndPlay } from '../narration/acts.ts';
 import type { CommandProps } from './command-bar.tsx';
 import { useOfferedCommands } from './offered.ts';
 import { PartitionShapes } from './partition-shapes.tsx';
-import { showNodeFaults } from './shown-faults.ts';
+import { showLinkFaults, showNodeFaults } from './shown-faults.ts';
+import { steadyWritesCommand, toggleRandomFaults } from './switches.ts';
 
 export function ClientItems({ playsOn }: CommandProps): ReactNode {
   const { commandMenus: words } = useText();
@@ -52,16 +53,12 @@ export function FaultItems({ playsOn }: CommandProps): ReactNode {
   const offered = useOfferedCommands();
   const frame = useFrame();
   const node = leaderOf(frame)?.id ?? 1;
-  const showLink = (): void => {
-    session.select({ type: 'link', from: node, to: (node % frame.nodes.length) + 1 });
-    openTab('details');
-  };
   return (
     <>
       {offered.partition && <ActionItem action={STAGE_ACTIONS.isolate} playsOn={playsOn} />}
       {offered.pause && <ActionItem action={FAULT_ACTIONS.pauseLeader} playsOn={playsOn} />}
       {offered.crash && <ActionItem action={FAULT_ACTIONS.crashFollower} playsOn={playsOn} />}
-      {offered.link && frame.nodes.length > 1 && <MenuItem title={words.linkFaults} onClick={showLink} />}
+      {offered.link && frame.nodes.length > 1 && <MenuItem title={words.linkFaults} onClick={() => showLinkFaults(session, frame)} />}
       {(offered.disk || offered.clock) && <MenuItem title={words.nodeFaults} onClick={() => showNodeFaults(session, node)} />}
       <RandomFaults />
     </>
@@ -99,11 +96,10 @@ function useHasSwitches(): boolean {
 function SteadyWrites(): ReactNode {
   const session = useSession();
   const { steady: words } = useText();
-  const { tick, heartbeatTick } = useSetup();
-  const isOn = Boolean(useFrame().steady?.every);
+  const frame = useFrame();
+  const isOn = Boolean(frame.steady?.every);
   const canGive = useCanGive();
-  const interval = Math.min(LIMITS.micros, Math.max(LIMITS.writeInterval, tick * heartbeatTick));
-  const command = { type: 'write-every', micros: isOn ? 0 : interval } as const;
+  const command = steadyWritesCommand(useSetup(), frame);
   if (!useHasSwitches() || !canGive(command)) return null;
   return <Switch title={words.writes} about={words.writesMean} isOn={isOn} onClick={() => void session.act(command)} />;
 }
@@ -111,15 +107,11 @@ function SteadyWrites(): ReactNode {
 function RandomFaults(): ReactNode {
   const session = useSession();
   const { steady: words } = useText();
-  const { manual } = useFrame();
+  const frame = useFrame();
   const { isOn } = randomFaults.useValue();
   const isInChallenge = useChallengeRule() !== null;
   if (!useHasSwitches() || isInChallenge) return null;
-  const toggle = (): void => {
-    randomFaults.set(session, { isOn: !isOn });
-    if (!isOn && manual === undefined) session.play();
-  };
-  return <Switch title={words.faults} about={words.faultsMean} isOn={isOn} onClick={toggle} />;
+  return <Switch title={words.faults} about={words.faultsMean} isOn={isOn} onClick={() => toggleRandomFaults(session, frame)} />;
 }
 
 interface SwitchProps {

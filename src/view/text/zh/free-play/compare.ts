@@ -88,7 +88,12 @@ export const COMPARE_ZH: typeof COMPARE_EN = {
   summaries: '完整摘要',
   working: '正在计算…',
   tryOnRun: '在我的运行上试试',
-  found: { scenario: (title) => `场景：${title}`, misconception: (title) => `误解：${title}`, section: (title) => `课程：${title}` },
+  found: {
+    scenario: (title) => `场景：${title}`,
+    misconception: (title) => `误解：${title}`,
+    manual: (title) => `手册：${title}`,
+    section: (title) => `课程：${title}`,
+  },
   situation: '当前局面',
   story: {
     rule: (title) => `规则：${title}`,
