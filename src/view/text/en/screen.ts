@@ -182,7 +182,6 @@ export const SCREEN_EN = {
     state: { unstable: 'in memory only', stable: 'on disk', committed: 'committed', applied: 'applied' },
     legend: { unstable: 'in memory', stable: 'on disk', committed: 'committed', applied: 'applied' },
     majority: 'majority',
-    majorityMeans: 'All entries up to here are stored on a majority.',
     followEnd: 'Scroll to the end',
     emptyEntry: 'no-op',
     config: 'membership change',

@@ -22,7 +22,6 @@ export const STAGE_EN = {
     notMember: 'not a member',
     drew: (millis: number) => `timer ${millis} ms`,
     left: (millis: number) => `${millis} ms`,
-    timerName: (millis: number) => `election timeout in ${millis} ms`,
   },
   /** The labels of replies. */
   says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected' },

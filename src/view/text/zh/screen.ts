@@ -239,7 +239,6 @@ export const SCREEN_ZH: Screen = {
     state: { unstable: '仅在内存', stable: '已落盘', committed: '已提交', applied: '已应用' },
     legend: { unstable: '仅在内存', stable: '已落盘', committed: '已提交', applied: '已应用' },
     majority: '多数派',
-    majorityMeans: '截至此处的条目均已存储在多数派节点上。',
     followEnd: '滚动到末尾',
     emptyEntry: '空操作（no-op）',
     config: '成员变更',

@@ -19,7 +19,6 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     notMember: '不是成员',
     drew: (millis) => `超时 ${millis} ms`,
     left: (millis) => `${millis} ms`,
-    timerName: (millis) => `${millis} ms 后选举超时`,
   },
   says: { granted: '同意', denied: '拒绝', success: '成功', rejected: '失败' },
   leader: {
