@@ -1,6 +1,7 @@
 /** Adds the previews for chats to dist/. `npm start` runs this in a process of its own, while it already serves the page. */
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { runnerImport } from 'vite';
 
 const { module } = await runnerImport(resolve(import.meta.dirname, 'previews-plugin.ts'), { configFile: false });
@@ -11,5 +12,13 @@ const folder = resolve(import.meta.dirname, '../../dist', module.PREVIEW_FOLDER)
 const unfinished = `${folder}-${process.pid}`;
 mkdirSync(unfinished);
 for (const { fileName, source } of files) writeFileSync(join(unfinished, basename(fileName)), source);
-if (existsSync(folder)) rmSync(unfinished, { recursive: true });
-else renameSync(unfinished, folder);
+for (let attemptsLeft = 20; !existsSync(folder); attemptsLeft -= 1) {
+  try {
+    renameSync(unfinished, folder);
+  } catch (error) {
+    // Windows refuses to rename a folder while a virus scanner reads its new files.
+    if (attemptsLeft === 0) throw error;
+    await setTimeout(250);
+  }
+}
+rmSync(unfinished, { recursive: true, force: true });
