@@ -2,7 +2,7 @@
 
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useWrittenKey } from '../../actions/keys/bindings.ts';
-import { LongQueryNotice } from '../../controls/search/long-query-notice.tsx';
+import { LongQueryNotice } from '../../controls/notices/long-query-notice.tsx';
 import { loadManualSections, type ManualSection } from '../../course/search/manual-sections.ts';
 import { loadSearchEntries } from '../../course/search/search-entries.ts';
 import type { SearchEntry } from '../../feature.ts';

@@ -3,7 +3,7 @@
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Dialog } from '../dialog.tsx';
-import { LongQueryNotice } from '../search/long-query-notice.tsx';
+import { LongQueryNotice } from '../notices/long-query-notice.tsx';
 import { Contents, ContentsGroup, ContentsItem } from './contents.tsx';
 import { HeadingLevel } from './section.tsx';
 import styles from './split-dialog.module.css';

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../controls/button.tsx';
 import { Dialog } from '../../controls/dialog.tsx';
-import { LongQueryNotice } from '../../controls/search/long-query-notice.tsx';
+import { LongQueryNotice } from '../../controls/notices/long-query-notice.tsx';
 import { useText } from '../../session-context.tsx';
 import styles from './editing.module.css';
 

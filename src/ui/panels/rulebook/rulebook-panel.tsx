@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { Button } from '../../controls/button.tsx';
-import { LongQueryNotice } from '../../controls/search/long-query-notice.tsx';
+import { LongQueryNotice } from '../../controls/notices/long-query-notice.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
 import { findRules } from './find-rules.ts';
 import { RuleEntry } from './rule-entry.tsx';
