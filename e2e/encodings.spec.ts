@@ -134,7 +134,7 @@ test('the legend explains the dots of a large cluster', async ({ page }) => {
 test('a row names no term for a node whose disk cannot be read', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#flipped-bit?step=82&view=disk:1');
-  const termOf = (id) => page.locator(`[data-node="${id}"] [data-mark="term"]`);
+  const termOf = (id) => page.locator(`[data-node="${id}"] [data-badge]`);
   await expect(termOf(2)).toHaveText(/1$/);
   await expect(page.locator('[data-node="1"]')).toContainText('bit flipped');
   await expect(page.locator('[data-node="1"]')).not.toContainText(/t(erm )?0/);

@@ -93,11 +93,11 @@ test('the remedy is a button, and the next outcome tells what it did', async ({ 
   await expect(narration(page).getByRole('heading')).toHaveText(/x=7 was discarded\.$/);
 });
 
-test('on a phone, Summary opens the whole outcome in the panel', async ({ page }) => {
+test('on a phone, Why? opens the whole outcome', async ({ page }) => {
   await strandWrite(page);
   await page.setViewportSize({ width: 390, height: 664 });
-  await narration(page).getByRole('button', { name: 'Summary' }).click();
-  await expect(page.locator('[data-part="side"] [data-part="outcome"]')).toContainText('Partition');
+  await narration(page).getByRole('button', { name: 'Why?', expanded: false }).click();
+  await expect(page.locator('[data-part="reason"]')).toContainText('Partition');
 });
 
 test('playback states the outcome, and its button performs the remedy', async ({ page }) => {

@@ -210,3 +210,25 @@ test('a message’s toolbar leaves the narration uncovered', async ({ page }) =>
     }
   }
 });
+
+test('playback shows each note whole, and the picture stays in place', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#minority-partition', 'learn');
+  const stage = page.locator('[data-part="stage"]');
+  const box = await stage.boundingBox();
+  await cluster.button('Play').tap();
+  const note = page.locator('[data-whole="true"]', { hasText: 'No heartbeats' }).locator('p');
+  await expect(note).toBeInViewport({ ratio: 1, timeout: 60_000 });
+  await expect(page.locator('[data-part="board"]')).toHaveAttribute('data-form', 'ring');
+  expect(await stage.boundingBox()).toEqual(box);
+});
+
+test('a small embed lists its views beside the narration', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 480 });
+  await page.goto('./?embed=1#leader-crash?step=60');
+  await page.locator('[data-part="head"]').getByRole('combobox').selectOption('space-time');
+  const stage = page.locator('[data-part="stage"]');
+  await expect(stage).toHaveAttribute('data-view', 'space-time');
+  expect((await stage.boundingBox()).y).toBeLessThan(100);
+});

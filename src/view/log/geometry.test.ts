@@ -231,3 +231,8 @@ test('the cells of a slide without a ring do not stretch into bars', () => {
   const { column, cell } = logGeometry('main', { width: 768, height: 330 }, content(3, 5, { isSlide: true, tags: {} }));
   expect(column / cell).toBeLessThan(2.5);
 });
+
+test('without a ring, low rows get a column that holds both sets of voters on one line', () => {
+  const logs = content(2, 5, { tags: { members: 58 }, namesLeaders: true });
+  expect([140, 180].map((height) => logGeometry('main', { width: 350, height }, logs).tags.members)).toEqual([132, 66]);
+});

@@ -362,7 +362,9 @@ function fixedColumns(width: number, { cell, row }: RowSizes, content: LogConten
   for (const column of ['values', 'members', 'state'] as const) {
     const usualWidth = content.tags[column];
     if (usualWidth === undefined) continue;
-    const textWidth = column === 'members' && !isCompact && !hasTwoLines({ row, tagFont }) ? MEMBERS_LINE : usualWidth;
+    // Without a ring, nothing else names the two sets of a joint configuration.
+    const mayWiden = !isCompact || (content.namesLeaders && free - MEMBERS_LINE - END_GAP >= MIN_ENTRIES.members);
+    const textWidth = column === 'members' && mayWiden && !hasTwoLines({ row, tagFont }, column) ? MEMBERS_LINE : usualWidth;
     const wanted = column === 'state' ? textWidth + 12 : Math.ceil((textWidth * tagFont) / 12) + (isCompact ? 8 : 16);
     const room = free - MIN_ENTRIES[column === 'state' && content.isStateRequired ? 'values' : column];
     // The values are never left out.
@@ -377,9 +379,9 @@ function fixedColumns(width: number, { cell, row }: RowSizes, content: LogConten
   return { names, snapshots: hasSnapshots ? SNAPSHOT : 0, stats: width - names - free, isCompact, tags, tagFont, numbers };
 }
 
-/** Whether a tag at the end of a row has room for two lines. */
-export function hasTwoLines({ row, tagFont }: Pick<LogGeometry, 'row' | 'tagFont'>): boolean {
-  return row >= 2 * tagFont + 5;
+/** Whether a tag at the end of a row has room for two lines. Lists of members have no descenders, and need less. */
+export function hasTwoLines({ row, tagFont }: Pick<LogGeometry, 'row' | 'tagFont'>, column?: TagColumn | 'status'): boolean {
+  return row >= 2 * tagFont + (column === 'members' ? 2 : 5);
 }
 
 function numbersWithin(room: number): FixedColumns['numbers'] {

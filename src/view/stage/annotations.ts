@@ -34,6 +34,8 @@ export interface AnnotationRequest {
   readonly refusal?: { readonly from: NodeId; readonly to: NodeId; readonly width: number } | undefined;
   /** The width of the label that counts waiting messages. Absent if no message can wait. */
   readonly counter?: number | undefined;
+  /** The amber arrow has taken some label's place, so a label goes further before it is shortened. */
+  readonly isDisplaced?: boolean;
   /** The size of the key to the ring's marks. */
   readonly key?: Size | undefined;
 }
@@ -52,6 +54,7 @@ export interface Annotations {
   readonly links: ReadonlyMap<string, Area>;
   readonly refusal: Area | undefined;
   readonly counter: Area | undefined;
+  /** The key's corner is not reserved, because a long note matters more. */
   readonly key?: Area | undefined;
 }
 
@@ -72,8 +75,8 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   return places;
 }
 
-function annotationAreas({ sides, voters, sectors, links, refusal, counter, key }: Annotations): readonly Area[] {
-  return [...sides, ...voters, ...sectors, ...links.values(), refusal, counter, key].filter((area) => area !== undefined);
+function annotationAreas({ sides, voters, sectors, links, refusal, counter }: Annotations): readonly Area[] {
+  return [...sides, ...voters, ...sectors, ...links.values(), refusal, counter].filter((area) => area !== undefined);
 }
 
 function placeInFreeSpace(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
@@ -81,7 +84,7 @@ function placeInFreeSpace(layout: StageLayout, space: Space, request: Annotation
   const hasPlates = request.voters.length + request.sides.length + request.sectors.length > 0;
   const roomy = hasPlates && !hasFixedPlaces(layout) ? withWords(layout, space) : space;
   const place = ({ nodes, widths }: SetLabel, target: Point = targetOf(layout, nodes)): LabelPlace | undefined =>
-    space.place(plateCandidates(layout, roomy, nodes[0] ?? 0, target, widths));
+    space.place(plateCandidates(layout, roomy, nodes[0] ?? 0, target, widths, request.isDisplaced ? 2 * NEAR : NEAR));
   const voters = request.voters.map(({ nodes, widths }, i) => {
     const own = nodes.filter((id) => !request.voters[1 - i]?.nodes.includes(id));
     const named = own.length > 0 ? own : nodes;
@@ -141,6 +144,7 @@ function* plateCandidates(
   node: NodeId,
   target: Point,
   widths: readonly number[],
+  usualReach: number,
 ): Generator<LabelPlace> {
   const candidates = function* (wording: number, radius: number): Generator<LabelPlace> {
     const width = widths[wording];
@@ -149,7 +153,7 @@ function* plateCandidates(
       if (wallPart(layout.walls, target, area) === undefined) yield { ...area, wording };
   };
   // The links of a large side leave room only in its corners.
-  const reach = layout.bands.length > 1 && layout.places.length > MOST_IN_BANDS ? 4 * NEAR : NEAR;
+  const reach = layout.bands.length > 1 && layout.places.length > MOST_IN_BANDS ? 4 * NEAR : usualReach;
   for (const wording of widths.keys()) {
     for (const area of candidates(wording, reach)) if (roomy.isFree(area) && !isOnLink(layout, node, area)) yield area;
   }

@@ -158,7 +158,7 @@ export function RowEnd({ node, marks, geometry }: RowEndProps): ReactNode {
 /** In a low row, the members stand on one line if their column is wide enough. Any other tag of several lines is shortened. */
 function shownLines(tag: MarkOf<'tag'>, geometry: LogGeometry, width: number, text: Catalogue): readonly string[] {
   const lines = tag.lines(text);
-  if (hasTwoLines(geometry) || lines.length < 2) return lines.slice(0, geometry.cell >= THREE_LINES_FROM ? 3 : 2);
+  if (hasTwoLines(geometry, tag.column) || lines.length < 2) return lines.slice(0, geometry.cell >= THREE_LINES_FROM ? 3 : 2);
   const brief = tag.brief?.(text)[0] ?? lines[0] ?? '';
   if (tag.column === 'values') return [`${brief}…`];
   const joined = lines.join(', ');

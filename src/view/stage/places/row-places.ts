@@ -33,7 +33,7 @@ function columnOf(layout: StageLayout, { wordsStart, wordsEnd, height }: RowColu
     const badge = { ...line(y - LINE / 2), right: Math.min(right, wordsStart + BADGE_WIDTH) };
     return { badge, note: line(badge.top, badge.right) };
   }
-  const top = Math.min(y - (height < LEAST_ROW.level ? LINE : LINE / 2), bandOf(layout, node).box.bottom - 2 * LINE);
+  const top = Math.min(y - (height < LEAST_ROW.level ? 0.75 : 0.5) * LINE, bandOf(layout, node).box.bottom - 2 * LINE);
   return { badge: line(top), note: line(top + LINE) };
 }
 

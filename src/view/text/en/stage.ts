@@ -26,7 +26,6 @@ export const STAGE_EN = {
   /** The labels of replies. */
   says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected' },
   leader: {
-    of: (term: Term) => `leader of term ${term}`,
     stale: 'stale',
     'can-commit': 'can commit',
     'cannot-commit': 'cannot commit',

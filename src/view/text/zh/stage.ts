@@ -22,7 +22,6 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
   },
   says: { granted: '同意', denied: '拒绝', success: '成功', rejected: '失败' },
   leader: {
-    of: (term) => `任期 ${term} 的领导者`,
     stale: '已过期',
     'can-commit': '可以提交',
     'cannot-commit': '无法提交',

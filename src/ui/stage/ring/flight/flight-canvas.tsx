@@ -1,15 +1,18 @@
 /** Many messages at once, as dots: on a canvas under the picture while paused, and on the overlay during playback. */
 
 import { type ReactNode, type RefObject, useMemo, useRef } from 'react';
-import { type Frame, pairKey } from '#sim';
+import { type Flight, type Frame, pairKey } from '#sim';
+import { messageKind } from '#view/frame';
 import type { LinkCurve, Point, Space, StageLayout } from '#view/stage';
 import { curvePoint, detailOf, flightPose, linkCurve, NODE_SIZE, wallPart } from '#view/stage';
 import { useText } from '../../../session-context.tsx';
 import { useHighlight } from '../../../state/highlight.ts';
+import { useIsTimeRunning, useStep } from '../../../state/step.ts';
 import styles from '../cluster-view.module.css';
 import { usePainter } from '../motion.ts';
 import { circlePath, clearCanvas, paintSprite, rectPath, type Sprite } from '../overlay/paint.ts';
 import { dotSprite } from './dot-sprite.ts';
+import { RECEDED } from './use-traffic.ts';
 
 interface FlightCanvasProps {
   readonly frame: Frame;
@@ -33,6 +36,13 @@ export function FlightCanvas({ frame, layout, space, found }: FlightCanvasProps)
   const isBlank = useRef(true);
   const ways = useMemo(() => ({ layout, of: new Map<number, Way>() }), [layout]).of;
   const mask = useMemo(() => maskOf(layout, space), [layout, space]);
+  const isTimeRunning = useIsTimeRunning();
+  const { scene, decision } = useStep();
+  // Dots have no names, so in a scene only the heartbeats recede.
+  const isUnrelated = (flight: Flight): boolean => {
+    if (flight.sentIn >= decision.frame.number || flight.status !== 'flying' || lit.has(flight.id)) return false;
+    return scene === undefined || messageKind(flight.message.type) === 'heartbeat';
+  };
   usePainter(({ now, still, overlay, sprites, latest = frame }) => {
     const element = canvas.current;
     const context = element?.getContext('2d');
@@ -45,7 +55,8 @@ export function FlightCanvas({ frame, layout, space, found }: FlightCanvasProps)
       const { from, to } = flight.message;
       const way = ways.get(pairKey(from, to)) ?? wayOf(layout, from, to);
       ways.set(pairKey(from, to), way);
-      const { part, opacity, crossed } = flightPose(flight, now, { still, lostAt: way.lostAt });
+      const { part, opacity: usual, crossed } = flightPose(flight, now, { still, lostAt: way.lostAt });
+      const opacity = !isTimeRunning && isUnrelated(flight) ? RECEDED * usual : usual;
       // With reduced motion, the dots of a broadcast would otherwise all lie on their sender.
       const flown = still ? Math.max(0.5, part) : part;
       const { x, y } = curvePoint(way.curve, crossed ? (way.lostAt ?? part) : flown);

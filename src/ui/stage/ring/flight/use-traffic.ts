@@ -17,7 +17,7 @@ const GLIDE = 45;
 const LEAVING = 100;
 const LANDING = 240;
 /** The opacity of a token that recedes, as in flight-mark.module.css. */
-const RECEDED = 0.45;
+export const RECEDED = 0.45;
 
 export interface DrawnTrip extends Trip {
   readonly flight: Flight;

@@ -80,7 +80,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout): Annotated {
     const hasOutlines = voterSets.length > 0 && !layout.isInset && !layout.rows;
     const space = nodeSpace(layout, hasOutlines ? OUTLINE_PADDING.new + (layout.terse ? 0 : OUTLINE_GAP) : 0);
     if (avoided !== undefined) space.takeLine(avoided);
-    return { space, places: placeAnnotations(layout, space, { ...request, links }) };
+    return { space, places: placeAnnotations(layout, space, { ...request, links, isDisplaced: avoided !== undefined }) };
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request.
   const usual = useMemo(() => place(), [key, layout, links]);

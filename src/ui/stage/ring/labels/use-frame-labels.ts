@@ -21,6 +21,8 @@ import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 export interface FrameLabels extends FilledPlaces {
   /** Everything that messages must keep clear of. */
   readonly space: Space;
+  /** The place of the ring's key, unless a label needs it. */
+  readonly key: Area | undefined;
   /** The votes that are drawn, each with the place of its disk mark. */
   readonly votes: readonly { readonly line: VoteLine; readonly mark: Area | undefined }[];
 }
@@ -44,7 +46,8 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const space = annotated.space.fork();
   const hasWaiting = layout.rows !== undefined && frame.flights.some((flight) => isWaiting(flight) && (showsMessage?.(flight) ?? true));
   const { nodes, clients } = fillPlaces(layout, { space, arrow: annotated.arrow?.line, hasWaiting }, content);
-  return { nodes: useSameItems(nodes), clients, votes: useVoteLines(frame, layout, space), space };
+  const key = annotated.places.key && space.place([annotated.places.key]);
+  return { nodes: useSameItems(nodes), clients, key, votes: useVoteLines(frame, layout, space), space };
 }
 
 /** A message is named at its sender, and any other cause at its own node. So is a message whose arrow would cross a wall. */

@@ -18,7 +18,10 @@ addEventListener('message', ({ data: { opens, sprites, marks, wantsReply } }: Me
 });
 
 // Without the font the worker never reports that it is ready, and the page keeps moving the elements themselves.
-void new FontFace('Inter', `url("${inter}")`, { weight: '100 900' }).load().then((font) => {
-  scope.fonts.add(font);
-  scope.postMessage('ready');
-});
+void new FontFace('Inter', `url("${inter}")`, { weight: '100 900' })
+  .load()
+  .then((font) => {
+    scope.fonts.add(font);
+    scope.postMessage('ready');
+  })
+  .catch(() => undefined);
