@@ -23,5 +23,5 @@ export function SlideTitle({ text, as: Element = 'h2', isViolation, children = t
 
 /** The number of the scene. It is read with the slide's text, but drawn at the right end of the footer. */
 export function SlidePlace({ children }: { readonly children: ReactNode }): ReactNode {
-  return <div className={styles.place}>{children}</div>;
+  return <p className={styles.place}>{children}</p>;
 }
