@@ -164,7 +164,7 @@ test('a file with a question opens as a lesson, is presented with voting cards, 
 
   await page.goto(embed.replaceAll('&amp;', '&'));
   await button(page, 'One').click();
-  await expect(lessonArea(page)).toContainText('Correct. Elected');
+  await expect(lessonArea(page)).toContainText(/Elected\s*Correct\./);
 });
 
 test('a solution link is judged again, and without the commands it is the challenge alone', async ({ page }) => {

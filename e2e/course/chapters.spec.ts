@@ -208,6 +208,8 @@ test('the contents lead to a section, and Back and a reload return to the reader
   await expect(later).toBeInViewport();
   await page.reload();
   await expect(later).toBeInViewport();
+  await page.setViewportSize({ width: 844, height: 390 });
+  await expect(later).toBeInViewport();
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
 });

@@ -42,7 +42,7 @@ const PROMISES = {
       .getByText(/^You are node \d/)
       .first(),
   '#practice?question=repair&number=7': (page: Page) => page.getByRole('heading', { name: /^Trace the repair/ }),
-  '#learn': heading('Learn'),
+  '#learn': heading('Raft, step by step'),
   '#learn?chapter=elections': (page: Page) => page.getByRole('heading', { name: '2. Leader election' }),
   '#rule-one-vote': (page: Page) => page.getByRole('button', { name: 'From the start' }),
   '#teach': heading('Teach'),

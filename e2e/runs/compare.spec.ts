@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { header, presenter, teach } from '../support/controls.ts';
+import { chooseExport, header, presenter, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const slide = (item) => `#?screen=present&from=lecture&unit=safety&item=${item}`;
@@ -213,7 +213,7 @@ test('an image and a file hold both runs', async ({ page }) => {
   const cluster = await open(page, '#figure-8?versus=brokenRules');
   await showOutcomes(cluster);
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('Export');
+  await page.keyboard.type('Export SVG');
   await page.keyboard.press('Enter');
   const saved = async (name) => {
     const download = page.waitForEvent('download');
@@ -221,6 +221,7 @@ test('an image and a file hold both runs', async ({ page }) => {
     return readFileSync(await (await download).path(), 'utf8');
   };
   expect(await saved(/SVG/)).toMatch(/An acknowledged write is lost.*commit by counting.*Raft/s);
+  await chooseExport(page, 'file');
   expect(await saved(/^Save|^Download/)).toMatch(/^versus: brokenRules$/m);
 });
 

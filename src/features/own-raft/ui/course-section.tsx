@@ -25,7 +25,7 @@ export function CourseSection() {
         {card(PAPER, paper.course.title, paper.course.own)}
       </Cards>
       <Section title={course.title}>
-        <Cards>{EXERCISE_IDS.map((id, index) => card(id, `${index + 1}. ${exercises[id].title}`, exercises[id].about))}</Cards>
+        <Cards>{EXERCISE_IDS.map((id) => card(id, exercises[id].title, exercises[id].about))}</Cards>
       </Section>
     </>
   );

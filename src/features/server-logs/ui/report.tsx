@@ -100,7 +100,7 @@ function Actions({ report }: { readonly report: Report }) {
   const [isSharing, setSharing] = useState(false);
   return (
     <>
-      <Row className={styles.ways}>
+      <Row className={styles.ways} data-paper="no">
         <Button kind="strong" onClick={() => showMoment(main?.from ?? report.from, main?.proof[0])}>
           {words.stage.open}
         </Button>

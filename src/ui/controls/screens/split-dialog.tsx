@@ -66,7 +66,9 @@ export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialog
   useLayoutEffect(() => {
     // The dialog has focused its search field. On a phone, that would raise the keyboard over the list.
     if (!matchMedia('(pointer: fine)').matches) input.current?.closest('header')?.querySelector<HTMLElement>(':scope > button')?.focus();
-    list.current?.querySelector('[data-current="true"]')?.scrollIntoView({ block: 'center' });
+    const pane = list.current;
+    // In a low window the whole dialog scrolls, and the search field must stay in sight.
+    if (pane && pane.scrollHeight > pane.clientHeight) pane.querySelector('[data-current="true"]')?.scrollIntoView({ block: 'center' });
   }, []);
   const goTo = (id: string): void => {
     flushSync(() => onQuery(''));

@@ -45,10 +45,21 @@ export function useReadingPosition(article: RefObject<HTMLElement | null>, chapt
     if (!page) return undefined;
     const visit = currentVisit();
     const isOfVisit = (position: Position): boolean => (position.visit ?? visit) === visit;
-    const stored = positions.get().find((each) => isOfVisit(each) && each.chapter === chapter);
-    if (stored === undefined) showNamedPlace(page, parameters);
-    else page.scrollTop += (landmarkTops(page)[stored.index] ?? stored.top) - stored.top;
+    const restore = (): void => {
+      const stored = positions.get().find((each) => isOfVisit(each) && each.chapter === chapter);
+      if (stored === undefined) showNamedPlace(page, parameters);
+      else page.scrollTop += (landmarkTops(page)[stored.index] ?? stored.top) - stored.top;
+    };
+    restore();
+    // At another width, as when a phone is turned, the text above the reader has another height.
+    let width = page.clientWidth;
+    const resizing = new ResizeObserver(() => {
+      if (page.clientWidth !== width) restore();
+      width = page.clientWidth;
+    });
+    resizing.observe(page);
     const save = (): void => {
+      if (page.clientWidth !== width) return;
       const others = positions.get().filter((each) => !isOfVisit(each));
       positions.set([...others, { visit, chapter, ...measure(page) }].slice(-MAX_VISITS));
     };
@@ -57,7 +68,10 @@ export function useReadingPosition(article: RefObject<HTMLElement | null>, chapt
     // A click may leave the page before the last scroll event.
     for (const type of ['scroll', 'click']) page.addEventListener(type, save, { signal: listening.signal });
     addEventListener('pagehide', save, { signal: listening.signal });
-    return () => listening.abort();
+    return () => {
+      listening.abort();
+      resizing.disconnect();
+    };
   }, [article, chapter, parameters]);
 }
 
