@@ -180,9 +180,7 @@ test('a backup takes a half-done round to a new profile', async ({ page, browser
   await other.goto(new URL('#learn', page.url()).href);
   await other.getByText('Keep a backup.').click();
   await other.locator('details input[type="file"]').setInputFiles(await file.path());
-  await learn(other)
-    .contents.getByRole('link', { name: /^Practice/ })
-    .click();
+  await card(other, 'Practice').click();
   await finishFromLearn(other);
   await other.close();
 });

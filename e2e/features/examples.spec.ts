@@ -10,6 +10,7 @@ for (const [screen, example, result] of [
     const link = page.getByRole('link', { name: example });
     await link.click();
     await expect(page.getByText(result)).toBeVisible();
+    await expect(page.getByText('not started')).toHaveCount(0);
     await page.reload();
     await expect(page.getByText(`Example: ${example}`)).toBeVisible();
     await page.goBack();

@@ -1,6 +1,7 @@
 /** A part of the page that cannot be fetched costs that part alone, and comes when the network is back. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { EXAMPLE_INCIDENTS } from '../../src/features/server-logs/examples/names.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { transport } from '../support/controls.ts';
 import { chromium, expect, OFTEN, type Page, test } from '../support/test.ts';
@@ -22,7 +23,7 @@ function workerFiles(files: readonly string[]): ReadonlySet<string> {
 /**
  * Every file that the build has made for later: all but what the page names itself, other pages, workers, the languages not read here, what writes films
  * and pictures, and what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox),
- * and the runs of built-in links.
+ * and the runs of built-in links. The tools' examples are fetched only when one is opened.
  */
 async function laterParts(page: Page): Promise<readonly string[]> {
   const html = await (await page.request.get('./')).text();
@@ -34,6 +35,7 @@ async function laterParts(page: Page): Promise<readonly string[]> {
       !/^(embed-app|speaker-app|next-picture|embedded-fonts|zh|worker-room|src|rule-preset|multi-raft-engine|machine|program|raft|log-link|(changed-)?algorithm|emscripten|ffi|module)-/.test(
         file,
       ) &&
+      ![...EXAMPLE_INCIDENTS, 'example-directory'].some((name) => file.startsWith(`${name}-`)) &&
       !ofWorkers.has(file) &&
       !html.includes(file),
   );

@@ -152,7 +152,7 @@ interface FindingProps {
   readonly report: Report;
 }
 
-/** What to do about a finding, and how certain it is. */
+/** The advice for a finding, and its certainty. */
 function Finding({ finding, report }: FindingProps) {
   const { steps, links, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report), pageAddress());
   return (

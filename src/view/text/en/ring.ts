@@ -72,6 +72,7 @@ export const RING_EN = {
   timerKey: 'election timer',
   wall: 'Partition',
   wallHeals: 'Heal the partition',
+  unknownRole: 'role unknown',
   staleLeader: 'stale leader',
   /** For narrow rows. */
   short: { preCandidate: 'pre-vote', cannotCommit: 'stuck' },

@@ -66,6 +66,7 @@ export const RING_ZH: Catalogue['ring'] = {
   timerKey: '选举计时器',
   wall: '分区',
   wallHeals: '恢复网络',
+  unknownRole: '角色未知',
   staleLeader: '旧领导者',
   short: { preCandidate: '预投票', cannotCommit: '受阻' },
   writing: '写盘中…',

@@ -24,6 +24,8 @@ export interface NoteContext extends Wording {
 
 function roleWordings({ text, setup }: Wording, { node, role, crashed, standing }: NodeModel): readonly string[] {
   if (!crashed && !isThere(node, setup)) return [text.screen.outside];
+  // A recording that says nothing of a member's role does not show that the member has not started.
+  if (role === 'off' && setup.logs !== undefined) return [text.ring.unknownRole];
   if (standing === 'stale') return [text.ring.staleLeader, text.stage.leader.stale];
   return [text.screen.role[role], ...(role === 'pre-candidate' ? [text.ring.short.preCandidate] : [])];
 }
