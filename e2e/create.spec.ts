@@ -31,6 +31,7 @@ const courseProgress = (page: Page) => page.evaluate(() => localStorage.getItem(
 
 test('a lesson is written by mouse, and answered from its link in a new profile on a phone', async ({ page, browser }) => {
   const link = await authorElectionLesson(page);
+  await teach(page).showBoth.click();
   await expect(lessonText(page)).toContainText(/step \d+: crash 3/);
   await expectNoViolation(page, ['light', 'dark'], 'a draft', 'aside');
   const [first, second] = ELECTION_LESSON.questions;
@@ -61,12 +62,12 @@ test('a lesson is written by mouse, and answered from its link in a new profile 
 });
 
 test('a draft is reordered and previewed, survives a reload, and is not replaced by a link', async ({ page }) => {
-  await startDraft(page, /^New lesson/, 'Mine');
+  await startDraft(page, /etcd’s Raft/, 'Mine');
   await addScene(page, 'First', 'The first text.');
   await new ClusterPage(page).inTimeMenu('Next headline');
   await addScene(page, 'Second', 'The second text.');
   await button(page, 'Move item 2 up').click();
-  await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
+  await expect(lessonCards(page)).toHaveText([/^1\. Second/, /^2\. First/]);
   await teach(page).preview.click();
   await expect(lessonArea(page)).toContainText('The second text.');
   await learn(page).start.click();
@@ -74,11 +75,11 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
   await learn(page).next.click();
   await button(page, 'Back to editing').click();
   await button(page, 'Delete item 1').click();
-  await expect(lessonCards(page)).toHaveText([/^First/]);
+  await expect(lessonCards(page)).toHaveText([/^1\. First/]);
   await button(page, 'Undo the last edit').click();
 
   await page.reload();
-  await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
+  await expect(lessonCards(page)).toHaveText([/^1\. Second/, /^2\. First/]);
   await header(page).scenario.click();
   await page
     .getByRole('dialog')
@@ -86,16 +87,17 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
     .first()
     .click();
   await expect(createPanel(page)).toContainText('The stage shows a different run');
-  await expect(button(page, 'Add a scene')).toBeDisabled();
+  await expect(teach(page).addScene).toBeDisabled();
   await new ClusterPage(page).follow(GOLDEN_LESSON);
   await expect(lessonArea(page)).toContainText('Who wins?');
   await header(page).teach.click();
   await button(page, /^Mine/).click();
-  await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
+  await expect(lessonCards(page)).toHaveText([/^1\. Second/, /^2\. First/]);
 });
 
 test('the text has completion, help and inline errors, and the scenes follow it', async ({ page }) => {
-  await startDraft(page, /^New lesson/, 'Typed');
+  await startDraft(page, /etcd’s Raft/, 'Typed');
+  await teach(page).showBoth.click();
   await lessonText(page).click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('  when leader: cras');
@@ -106,10 +108,10 @@ test('the text has completion, help and inline errors, and the scenes follow it'
   await page.keyboard.type(' odl');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('odl');
   await expect(button(page, /^Line 6: “odl” is not defined/)).toBeVisible();
-  await expect(teach(page).getLink).toBeDisabled();
+  await expect(teach(page).preview).toBeDisabled();
   for (const _letter of 'odl') await page.keyboard.press('Backspace');
   await page.keyboard.type('3\nscene "Down"');
-  await expect(lessonCards(page)).toHaveText([/^Down/]);
+  await expect(lessonCards(page)).toHaveText([/^1\. Down/]);
   await expect(page.locator('.cm-lintRange-error')).toHaveCount(0);
 });
 
@@ -134,7 +136,7 @@ test('a built-in lesson is shared as a lesson, and its copy is edited without st
   expect(await sharedLink(page)).toMatch(/\?lesson=lessons(\/|%2F)04-log$/);
   await teach(page).editCopy.click();
   await expect(createPanel(page)).toContainText('This browser cannot save the draft.');
-  await button(page, /^The log Step/).click();
+  await button(page, /^1\. The log step/).click();
   await page.getByRole('textbox', { name: 'Text for students' }).fill('My own <b>words</b> # 1.');
   await teach(page).preview.click();
   await expect(lessonArea(page)).toContainText('My own <b>words</b> # 1.');

@@ -34,7 +34,7 @@ for (const [width, height] of sampleOf(SIZES, 2)) {
 
     test('a graded challenge opens at its goal, and returns to its item', async ({ page }) => {
       await page.goto('./#teach');
-      await homework(page).getByRole('button').first().click();
+      await teach(homework(page)).tryAsStudent.click();
       await page.getByRole('textbox', { name: 'Student id' }).fill('7');
       await page.keyboard.press('Enter');
       const start = button(page.getByRole('region', { name: 'Overwrite an entry' }), 'Start');
@@ -64,8 +64,12 @@ test('a moved part or item keeps the focus', async ({ page }) => {
   for (const row of [unit(page).first(), homework(page)]) {
     await page.goto('./#teach');
     await teach(row).editCopy.click();
-    const down = page.getByRole('button', { name: /^Move.* down$/ });
-    const titles = page.getByRole('listitem').filter({ has: down }).locator('strong');
+    const down = page.getByRole('button', { name: /^Move.* (down|later)$/ });
+    const titles = page
+      .getByRole('listitem')
+      .filter({ has: down })
+      .locator('h2, strong')
+      .filter({ hasText: /^\d+\. / });
     await expect(titles.first()).toHaveText(/^1\. \w/);
     const title = await titles.first().innerText();
     await down.first().press('Enter');

@@ -8,6 +8,7 @@ import {
   askOffered,
   authorElectionLesson,
   createPanel,
+  draftLink,
   ELECTION_LESSON,
   finishLesson,
   lessonArea,
@@ -151,16 +152,19 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
     await page.keyboard.type(terms);
   };
   await startDraft(page, /^Questions about given logs/, 'Exam');
+  await teach(page).showBoth.click();
   await typeRow(4, '1 1');
   await expect(lessonText(page)).toContainText(/One row of terms.*4: 1 1\s*5: /);
   await askOffered(page, /^Which future leaders will have entry 4 \(term 2\)/);
   await expect(lessonText(page)).toContainText('step 5: scene "": {explanation}');
   await typeRow(3, '1 1 2 4');
   await expect(lessonCards(page)).toContainText('This question no longer fits the run.');
-  await expect(teach(page).getLink).toBeDisabled();
+  await header(page).share.click();
+  await expect(dialogs(page).share.getByRole('alert')).toContainText('This link opens only the run.');
+  await page.keyboard.press('Escape');
   await page.keyboard.press('ControlOrMeta+z');
   await expect(button(page, /^Node 3, index 4, term 2/)).toBeVisible();
-  await expect(teach(page).getLink).toBeEnabled();
+  await expect(teach(page).preview).toBeEnabled();
 
   await button(page, 'Delete item 1').click();
   await expect(lessonCards(page)).toHaveCount(0);
@@ -169,7 +173,7 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await page.keyboard.press('Escape');
   await page.keyboard.press('2');
   await page.keyboard.press('k');
-  await button(createPanel(page), 'Text').click();
+  await teach(page).showSource.click();
   await expect(lessonText(page)).toContainText(/step \d+.*: crash 2/);
   await expect(page.locator('[data-mark="node"][data-node="2"]')).toHaveAccessibleName(/crashed|down/);
   await button(createPanel(page), 'Undo the last edit').click();
@@ -192,7 +196,7 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
 
 test('a lecture is presented as one, from its link in another browser', { tag: '@guide-lecture' }, async ({ page, browser }) => {
   test.slow();
-  await startDraft(page, /^New lesson/, 'Welcome');
+  await startDraft(page, /paper’s Raft/, 'Welcome');
   await addScene(page, 'Hello', 'Five followers.');
   await header(page).teach.click();
   await teach(page).newLecture.click();
@@ -206,16 +210,17 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   await button(page, 'Add a slide').click();
   await page.getByRole('textbox', { name: 'Text of the slide' }).fill('- **One** <b>leader</b>');
   await pick(page, /^Leader crash /);
-  await button(page, 'Delete item 2').click();
+  await button(page, 'Delete part 2').click();
   await button(page, 'Undo the last edit').click();
   await page.reload();
   await expect(page.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
   await expectNoViolation(page, ['light', 'dark'], 'a lecture', 'main');
 
   const hall = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  await hall.goto(await shownLink(page));
-  await expect(teach(hall).parts.getByRole('listitem')).toHaveText([/^1\. Start/, /^2\. New slide/, /^3\. Leader crash/]);
-  await button(hall, 'Present the lecture').click();
+  await hall.goto(await draftLink(page));
+  await expect(teach(hall).parts.getByRole('heading')).toHaveText([/^1\. Start/, /^2\. New slide/, /^3\. Leader crash/]);
+  await expect(teach(hall).parts.locator('img')).toHaveCount(2);
+  await button(hall, 'Present').click();
   for (const slide of [/^Monday/, /Five followers\./, /One <b>leader<\/b>/, /A leaderScene 1\//]) {
     await expect(region(hall, 'Presentation')).toContainText(slide);
     if (slide.source.startsWith('One')) await hall.reload();
@@ -235,7 +240,8 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   await expect(lessonArea(hall)).toContainText('Monday, part 3 of 3');
   await button(hall, 'Back to the lecture').click();
   await expect(hall.getByRole('heading', { name: 'Monday' })).toBeVisible();
-  await letAllFall(hall, { 'monday.json': await download(page, 'Download file') });
+  await header(page).share.click();
+  await letAllFall(hall, { 'monday.json': await download(page, 'Save as a file') });
   await expect(hall.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
 });
 
@@ -310,7 +316,7 @@ test('a pasted table becomes markup, and Undo restores what was pasted', async (
   await text.fill('Compare');
   await page.keyboard.press('ControlOrMeta+v');
   await expect(text).toHaveValue('Compare\n|  | Raft |\n| --- | --- |\n| Leader | yes |');
-  await expect(page.locator('[inert] th')).toHaveText(['Raft']);
+  await expect(page.locator('[inert]:not([aria-hidden]) th')).toHaveText(['Raft']);
   await expect(page.getByText('The pasted text was converted.')).toBeVisible();
   await page.keyboard.press('ControlOrMeta+z');
   await expect(text).toHaveValue(`Compare${pasted}`);

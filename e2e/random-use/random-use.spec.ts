@@ -9,6 +9,7 @@ import { Random } from '#raft';
 import { PRESETS, RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { COURSE_CHAPTERS } from '../../src/ui/course/content/chapters/chapters.ts';
+import { teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 import { readShortcuts, type Shortcut } from './controls.ts';
 import { compareSharedRun } from './shared-link.ts';
@@ -102,11 +103,10 @@ async function playSeed(browser: Browser, options: BrowserContextOptions, seed: 
   const play = async (): Promise<boolean> => {
     // Back must not lead to the empty page with which the tab began.
     await page.evaluate((url) => void setTimeout(() => location.replace(url)), `${options.baseURL}${address}`);
-    if (address === '#teach')
-      await page
-        .getByRole('main')
-        .getByRole('button', { name: pick([/^New lesson/, /^New challenge/]) })
-        .click();
+    if (address === '#teach') {
+      await teach(page).newLesson.click();
+      await page.getByRole('button', { name: pick([/^Lesson with etcd/, /^New challenge/]) }).click();
+    }
     await page.locator('[data-settled="true"], article [data-section]').first().waitFor({ state: 'attached' });
     while (user.actions.length < ACTIONS_PER_SEED && errors.length === 0) await user.act();
     return errors.length === 0 && compareSharedRun(page, freshPage, user.actions);

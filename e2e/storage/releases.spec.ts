@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { lessonCards, lessonText } from '../support/authoring.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { header, learn, scenarioNamed } from '../support/controls.ts';
+import { header, learn, scenarioNamed, teach } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
@@ -129,8 +129,9 @@ const region = (page: Page, name: string) => page.getByRole('region', { name, ex
 test('the open draft of c46ae4a2 comes back', async ({ page }) => {
   await reloadTab(page, WORK.tabs.create);
   await expect(lessonCards(page)).toHaveText([/next leader/, /How many votes/]);
+  await teach(page).showSource.click();
   await expect(lessonText(page)).toContainText('Compare the election timers.');
-  await expect(page.getByText('Saved in this browser')).toBeVisible();
+  await expect(page.getByText('Saved', { exact: true })).toBeVisible();
 });
 
 test('the course progress of c46ae4a2 comes back', async ({ page }) => {
@@ -146,10 +147,7 @@ test('the answers and assignments of c46ae4a2 come back', async ({ page }) => {
   await page.goto('./#assignment');
   await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 3');
   await header(page).teach.click();
-  await page
-    .getByRole('button', { name: /Assignment · / })
-    .last()
-    .click();
+  await page.getByRole('listitem').filter({ hasText: 'Assignment · ' }).last().click();
   await expect(region(page, 'Items')).toContainText('Who leads?');
   // The result finds the assignment that was handed out, although it is no longer the draft.
   await page.goto(`./${WORK.links.result}`);

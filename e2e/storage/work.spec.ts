@@ -124,16 +124,18 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
 test('an undone edit is redone, and a draft that another tab deletes is not called saved', async ({ page, context }) => {
   await page.goto('./#teach');
   await teach(page).newLesson.click();
+  await teach(page).etcdLesson.click();
+  await teach(page).showSource.click();
   await teach(page).lessonTitle.fill('Mine');
   await button(page, 'Undo the last edit').click();
   await expect(lessonText(page)).not.toContainText('Mine');
   await button(page, 'Redo the edit').click();
   await expect(lessonText(page)).toContainText('Mine');
-  await expect(createPanel(page)).toContainText('Saved in this browser');
+  await expect(createPanel(page)).toContainText('Saved');
   const other = await openTab(context, './#teach');
   await button(other, 'Delete “Mine”').dblclick();
   await button(other, 'Undo').click();
-  await expect(createPanel(page)).toContainText('Saved in this browser');
+  await expect(createPanel(page)).toContainText('Saved');
   await button(other, 'Delete “Mine”').click();
   await expect(createPanel(page)).toContainText('This draft was deleted outside this tab.');
   await teach(page).lessonTitle.fill('Mine again');

@@ -18,6 +18,7 @@ export async function startDraft(page: Page, option: RegExp, title: string): Pro
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   await header(page).teach.click();
+  await teach(page).newLesson.click();
   await click(page.getByRole('main'), option);
   await expect(cluster.button(/^Scenario: (Untitled|Questions about)/)).toBeVisible();
   await cluster.settled();
@@ -27,15 +28,15 @@ export async function startDraft(page: Page, option: RegExp, title: string): Pro
 }
 
 export async function addScene(page: Page, name: string, note: string): Promise<void> {
-  await click(createPanel(page), 'Add a scene');
-  await field(page, 'Name of the scene').fill(name);
+  await teach(page).addScene.click();
+  await field(page, 'Title').fill(name);
   await field(page, 'Text for students').fill(note);
   await click(createPanel(page), 'Done');
 }
 
 /** Picks one of the questions that are offered at the step shown, and leaves its form open. */
 async function pickQuestion(page: Page, question: RegExp): Promise<void> {
-  await click(createPanel(page), 'Ask a question here');
+  await teach(page).addQuestion.click();
   const offers = page.getByRole('region', { name: 'Questions about this step' });
   await expect(offers).toHaveAttribute('aria-busy', 'false');
   await click(offers, question);
@@ -70,7 +71,7 @@ export async function sharedLink(page: Page): Promise<string> {
 }
 
 export async function draftLink(page: Page): Promise<string> {
-  await click(createPanel(page), 'Get the link');
+  await header(page).share.click();
   return sharedLink(page);
 }
 
@@ -86,7 +87,7 @@ export const ELECTION_LESSON = {
 /** Writes a lesson with a scene, a command and two questions, without its syntax. Leaves the draft open, and returns its link. */
 export async function authorElectionLesson(page: Page): Promise<string> {
   const cluster = new ClusterPage(page);
-  await startDraft(page, /^New lesson/, ELECTION_LESSON.title);
+  await startDraft(page, /etcd’s Raft/, ELECTION_LESSON.title);
   await addScene(page, 'Five followers', 'Compare the election timers.');
   await askOffered(page, /^Which node will be the next leader\?/);
   await cluster.button(/^Crash the leader/).click();

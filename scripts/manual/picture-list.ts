@@ -134,7 +134,8 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     address: '#teach',
     prepare: async (page) => {
       await click(page, /^New lesson/);
-      await click(page, 'Add a scene');
+      await click(page, /^Lesson with the paper/);
+      await click(page, 'Scene at this step');
     },
   },
   assignment: {

@@ -61,6 +61,8 @@ export interface LessonOffer {
   readonly source: string;
   /** The id of its draft. */
   readonly draft?: string;
+  /** The assignment's Share dialog opens at once. */
+  readonly opensShare?: boolean;
 }
 
 /** A piece of the author's work, in the list of Teach. */

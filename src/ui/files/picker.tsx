@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 interface PickerProps {
   readonly label: string;
   readonly disabled?: boolean;
-  readonly kind?: 'quiet' | 'strong';
+  readonly kind?: 'quiet' | 'strong' | 'link';
   readonly takes?: 'file' | 'files' | 'folder';
   readonly onPick: (files: readonly [File, ...File[]]) => unknown;
 }

@@ -6,4 +6,4 @@ export { ItemPicker, type PickerEntry } from '../files/editing/item-picker.tsx';
 export { moveItem } from '../files/editing/move-item.ts';
 export { UndoButtons, undoActions, useUndoKeys } from '../files/editing/undo.tsx';
 export { useHasUnsavedInput, useUnsavedInput } from '../files/editing/unsaved-input.ts';
-export { WorkElsewhere } from '../files/editing/work-elsewhere.tsx';
+export { useIsElsewhere, WorkElsewhere } from '../files/editing/work-elsewhere.tsx';

@@ -10,6 +10,6 @@ export { useCauseFlight } from '../state/cause-flight.ts';
 export { beatsKnown, onPresetBeats, roadNow } from '../state/preset-beats.ts';
 export { useRunIndex } from '../state/run-index.ts';
 export { onScenesChange, useScene, useScenes } from '../state/scene.ts';
-export { describeStep, useStep } from '../state/step.ts';
+export { describeStep, narratedRun, useStep } from '../state/step.ts';
 export { useNarrateSubstep } from '../state/substep.ts';
 export { useAreLinesShown, useDescribeView } from '../state/view-description.ts';

@@ -1,10 +1,10 @@
 /** Slides: the deck that a feature passes to Present, slides of text, and still pictures of scenes. */
 
-export { isProofId, picturesOfRule, takePictures } from '../course/content/pictures/pictures.ts';
+export { isProofId, picturesOfRule, RUN_PICTURES, takePictures } from '../course/content/pictures/pictures.ts';
 export { closingStory, type Deck, type DeckPart, type DeckPlace, deckPlaceOf } from '../course/slides/deck.ts';
 export { ExperimentSlide, useExperiments } from '../course/slides/experiments.ts';
 export { convertPasted } from '../course/slides/pasted-text.ts';
-export { useAreDrawnForPaper } from '../course/slides/pictures/drawn.ts';
+export { type Drawn, useAreDrawnForPaper, useDrawing } from '../course/slides/pictures/drawn.ts';
 export { RunPicture } from '../course/slides/pictures/run-picture.tsx';
 export { stepPresentedProof } from '../course/slides/proof/presented.ts';
 export { ProofOnPaper } from '../course/slides/proof/slide.tsx';

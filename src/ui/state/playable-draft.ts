@@ -1,7 +1,11 @@
-/** The draft that is open in Create, while it can be played. Share offers its link. */
+/** The draft that is open in Create. Share offers its link. */
 import type { CourseId } from '#scenario';
 
-export const playableDraft: { current: CourseId | null } = { current: null };
+/** A draft is unfinished if it has no scene, or has an error. */
+export type PlayedDraft = CourseId | 'unfinished';
+
+/** Plays the latest text of the draft. */
+export const playableDraft: { current: (() => Promise<PlayedDraft>) | null } = { current: null };
 
 /** A function is undefined if there is nothing to undo or redo. */
 export interface UndoHistory {

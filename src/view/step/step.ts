@@ -134,7 +134,13 @@ function sentencesOf(
   const optional = (sentence: string | undefined): Sentence | undefined => (sentence ? sentenceOf(sentence) : undefined);
   if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
   const eventText = isDetailed || !scene.note ? sentences({ text }, headline, own.reason) : headline;
-  return { headline: sentenceOf(scene.name), reason: optional(scene.note), event: event && optional(eventText) };
+  // A scene from the lesson editor begins with its event's own words.
+  const repeatsEvent = !isDetailed && [scene.name, scene.note].some((words) => words?.startsWith(sentenceOf(headline).text));
+  return {
+    headline: sentenceOf(scene.name),
+    reason: optional(scene.note),
+    event: event && !repeatsEvent ? optional(eventText) : undefined,
+  };
 }
 
 function skippedText(run: NarratedRun, { number, time, regions }: Frame, { story, screen }: Catalogue): string | undefined {

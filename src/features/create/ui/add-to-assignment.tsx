@@ -6,9 +6,9 @@ import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import type { LessonOffer } from '#ui/feature.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { Card, Cards } from '#ui/kit/pages.ts';
 import { useAuthoredWork } from '#ui/kit/stored-work.ts';
 import { CREATE_WORDS } from '../text/index.ts';
-import styles from './create.module.css';
 
 export function AddToAssignment({ lesson, disabled }: { readonly lesson: LessonOffer; readonly disabled: boolean }): ReactNode {
   const { create: words } = useWords(CREATE_WORDS);
@@ -23,16 +23,11 @@ export function AddToAssignment({ lesson, disabled }: { readonly lesson: LessonO
       </Button>
       {isChoosing && (
         <Dialog title={words.toAssignment} onClose={() => setChoosing(false)}>
-          <ul className={styles.cards}>
-            {[...assignments, { id: '', title: words.start.assignment.title, detail: '' }].map(({ id, title, detail }) => (
-              <li key={id} className={styles.offer}>
-                <button type="button" onClick={() => addTo(id || newWorkId())}>
-                  <strong>{title}</strong>
-                  <small>{detail}</small>
-                </button>
-              </li>
+          <Cards columns={1}>
+            {[...assignments, { id: '', title: words.start.assignment.action, detail: '' }].map(({ id, title, detail }) => (
+              <Card key={id} title={title} text={detail} onOpen={() => addTo(id || newWorkId())} />
             ))}
-          </ul>
+          </Cards>
         </Dialog>
       )}
     </>

@@ -16,11 +16,12 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useUnsavedInput } from '#ui/kit/editing.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import { problemOf, validPart } from './card-problems.ts';
 import styles from './create.module.css';
-import { Field } from './field.tsx';
 import { ICONS } from './icons.ts';
+import { TextField } from './text-field.tsx';
 
 interface CardFormProps {
   readonly initial: CardText;
@@ -67,7 +68,7 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
     >
       {question && <QuestionFields question={question} correctRules={correctRules} onChange={(changed) => change({ question: changed })} />}
       {explanation !== undefined && (
-        <Field
+        <TextField
           label={words.explanation}
           value={explanation}
           max={NOTE_LENGTH}
@@ -75,25 +76,25 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
           onChange={(value) => change({ explanation: value })}
         />
       )}
-      {explanation?.includes(EXPLANATION) && <p className={styles.muted}>{words.computed(EXPLANATION, shownExplanation)}</p>}
+      {explanation?.includes(EXPLANATION) && <Note>{words.computed(EXPLANATION, shownExplanation)}</Note>}
       {(question === undefined || initial.name !== '') && (
-        <Field label={words.name} value={name} max={BOOKMARK_LENGTH} onChange={(value) => change({ name: value })} />
+        <TextField label={words.name} value={name} max={BOOKMARK_LENGTH} onChange={(value) => change({ name: value })} />
       )}
-      <Field
+      <TextField
         label={question ? words.intro : words.note}
         value={note}
         max={NOTE_LENGTH}
         isLong
         onChange={(value) => change({ note: value })}
       />
-      <div className={styles.row}>
+      <Row>
         <Button type="submit" disabled={problem !== undefined}>
           {words.done}
         </Button>
         <span className={styles.error} role="status">
           {problem && words.problems[problem]}
         </span>
-      </div>
+      </Row>
     </form>
   );
 }
@@ -119,7 +120,7 @@ function QuestionFields({ question, correctRules, onChange }: QuestionFieldsProp
     .find((each) => choices.every((choice) => choice.text !== each));
   return (
     <>
-      <Field
+      <TextField
         label={words.question}
         value={text}
         max={LESSON_TEXT_LIMITS.ask}
@@ -128,7 +129,7 @@ function QuestionFields({ question, correctRules, onChange }: QuestionFieldsProp
       />
       {condition !== undefined ? (
         !DECISION_CONDITION.test(condition) && (
-          <Field label={words.nodeReply} value={otherReply} max={LESSON_TEXT_LIMITS.reply} onChange={setOtherReply} />
+          <TextField label={words.nodeReply} value={otherReply} max={LESSON_TEXT_LIMITS.reply} onChange={setOtherReply} />
         )
       ) : (
         <fieldset className={styles.choices}>

@@ -7,6 +7,7 @@ import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem } from '#ui/kit/editing.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import { CardForm } from './card-form.tsx';
@@ -46,38 +47,38 @@ export function CardList({ draft, outline, hasError, findings, sync: { link, com
   };
   return (
     <>
-      <div className={styles.row}>
-        <Button disabled={!canAdd} onClick={() => void add({ name: words.newScene(cards.length + 1), note: '' })}>
-          <Icon name="plus" size={14} />
-          {words.addScene}
-        </Button>
-        <Button disabled={!canAdd} aria-expanded={isAsking} aria-pressed={isAsking} onClick={ask}>
-          <Icon name="help" size={16} />
-          {words.ask}
-        </Button>
-      </div>
+      {lost && !hasError && (
+        <p className={styles.notice} role="status">
+          {common === OTHER_RUN ? words.otherRun : words.diverged(common)}
+          <Button onClick={() => void link.show(outline)}>{words.showRun}</Button>
+          {common !== OTHER_RUN && <Button onClick={() => void tools.keepRun()}>{words.keepRun}</Button>}
+        </p>
+      )}
+      {tools.refusal !== '' && (
+        <p className={styles.notice} role="alert">
+          {tools.refusal}
+        </p>
+      )}
       <div className={styles.scroll}>
-        {lost && !hasError && (
-          <p className={styles.notice} role="status">
-            {common === OTHER_RUN ? words.otherRun : words.diverged(common)}
-            <Button onClick={() => void link.show(outline)}>{words.showRun}</Button>
-            {common !== OTHER_RUN && <Button onClick={() => void tools.keepRun()}>{words.keepRun}</Button>}
-          </p>
-        )}
-        {tools.refusal !== '' && (
-          <p className={styles.notice} role="alert">
-            {tools.refusal}
-          </p>
-        )}
-        {isAsking && canAdd && <QuestionPicker onPick={(card, answerFrame) => void add(card, answerFrame)} />}
-        {cards.length === 0 && !isAsking && <p className={styles.muted}>{words.empty}</p>}
+        {cards.length === 0 && !isAsking && <Note>{words.empty}</Note>}
         <ol className={styles.cards} aria-label={words.panes.cards} inert={hasError}>
           {cards.map((card, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a card has no identity but its place.
             <CardItem key={index} card={card} index={index} outline={outline} findings={findings} tools={tools} />
           ))}
         </ol>
+        {isAsking && canAdd && <QuestionPicker onPick={(card, answerFrame) => void add(card, answerFrame)} />}
       </div>
+      <Row>
+        <Button disabled={!canAdd} onClick={() => void add()}>
+          <Icon name="plus" size={12} />
+          {words.addScene}
+        </Button>
+        <Button disabled={!canAdd} aria-expanded={isAsking} onClick={ask}>
+          <Icon name="plus" size={12} />
+          {words.ask}
+        </Button>
+      </Row>
     </>
   );
 }
@@ -103,29 +104,32 @@ function CardItem({ card, index, outline, findings, tools }: CardItemProps) {
   const error = findings.find(({ line, severity }) => severity === 'error' && lines.includes(line));
   return (
     <li className={styles.card} data-open={open !== undefined}>
-      <div className={styles.cardHead}>
+      <div className={styles.cardHead} data-density="dense">
         <button type="button" aria-expanded={open !== undefined} onClick={() => (open ? tools.close() : void tools.edit(index))}>
-          <strong>{question?.text ?? (name || words.newScene(number))}</strong>
-          {question !== undefined && name !== '' && <small>{name}</small>}
-          <small>{answer === undefined ? words.sceneAt(scene.frame) : words.questionAt(scene.frame, answer)}</small>
+          <strong>{open ? words.newScene(number) : `${number}. ${question?.text ?? (name || words.newScene(number))}`}</strong>{' '}
+          <small>{words.sceneAt(scene.frame)}</small>{' '}
+          {!open && <span>{answer === undefined ? scene.shownNote : words.answer(answer)}</span>}
         </button>
-        {([-1, 1] as const).map((direction) => (
-          <Button
-            key={direction}
-            kind="icon"
-            label={direction < 0 ? words.up(number) : words.down(number)}
-            disabled={moveCard(outline, card, direction) === undefined}
-            data-move={direction < 0 ? 'up' : 'down'}
-            onClick={({ currentTarget }) => void moveItem(currentTarget, () => tools.move(index, direction))}
-          >
-            {direction < 0 ? <Icon path={ICONS.up} size={14} /> : <Icon name="down" size={14} />}
+        <div className={styles.arrange}>
+          {([-1, 1] as const).map((direction) => (
+            <Button
+              key={direction}
+              kind="icon"
+              label={direction < 0 ? words.up(number) : words.down(number)}
+              disabled={moveCard(outline, card, direction) === undefined}
+              data-move={direction < 0 ? 'up' : 'down'}
+              onClick={({ currentTarget }) => void moveItem(currentTarget, () => tools.move(index, direction))}
+            >
+              {direction < 0 ? <Icon path={ICONS.up} size={14} /> : <Icon name="down" size={14} />}
+            </Button>
+          ))}
+          <Button kind="icon" label={words.remove(number)} onClick={() => void tools.remove(index)}>
+            <Icon path={ICONS.remove} size={16} />
           </Button>
-        ))}
-        <Button kind="icon" label={words.remove(number)} onClick={() => void tools.remove(index)}>
-          <Icon path={ICONS.remove} size={16} />
-        </Button>
+        </div>
       </div>
       {error !== undefined && <p className={styles.cardError}>{error.message}</p>}
+      {open !== undefined && answer !== undefined && <Note className={styles.answer}>{words.answer(answer)}</Note>}
       {open !== undefined && (
         <CardForm
           key={keyOf(open.card)}

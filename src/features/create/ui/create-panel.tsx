@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { Alert } from '#ui/kit/pages.ts';
 import { ScreenAside } from '#ui/kit/screens.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
@@ -18,9 +19,10 @@ export function CreatePanel(): ReactNode {
     if (source !== undefined) startDraft(source);
   }, [source]);
   const hasDraft = useMemo(() => drafts.read(draft) !== undefined, [draft]);
+  if (hasDraft) return <DraftEditor key={draft} id={draft} />;
   return (
-    <ScreenAside label={words.label} className={styles.panel}>
-      {hasDraft ? <DraftEditor key={draft} id={draft} /> : source === undefined && <p role="alert">{words.noDraft}</p>}
+    <ScreenAside label={words.label} className={styles.panel} isNarrow>
+      {source === undefined && <Alert>{words.noDraft}</Alert>}
     </ScreenAside>
   );
 }

@@ -1,7 +1,8 @@
-/** An open draft: its scenes and questions, and beside them the same lesson as text. */
+/** An open draft: its scenes and questions, and the same lesson as source text. */
 
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useRoute } from '#page/route.ts';
+import { oneOf, preference } from '#page/storage.ts';
 import { type Outline, readScenarioFile, withTitle } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import type { CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
@@ -9,11 +10,14 @@ import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { Menu, MenuItem } from '#ui/controls/menu.tsx';
+import { Segmented } from '#ui/controls/segmented.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { UndoButtons, useHasUnsavedInput } from '#ui/kit/editing.ts';
 import { save } from '#ui/kit/files.ts';
-import { draftPreview, leaveLesson, openLessonSource, playableDraft, type UndoHistory } from '#ui/kit/lesson.ts';
-import { openDialog } from '#ui/kit/screens.ts';
+import { draftPreview, leaveLesson, openLessonSource, playableDraft } from '#ui/kit/lesson.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
+import { ScreenAside, useIsDesktop } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { fileStem } from '#view/export';
 import { CREATE_WORDS } from '../text/index.ts';
@@ -31,6 +35,24 @@ const RaftEditor = lazy(async () => (await import('#ui/controls/editor/raft-edit
 const FINDINGS_SHOWN = 3;
 const PREVIEW = 'preview';
 
+const PANES = ['cards', 'text', 'both'] as const;
+type Pane = (typeof PANES)[number];
+const TAB_KEY = 'flotilla/editor-tab';
+const preferredPane = preference(TAB_KEY, oneOf(PANES), 'cards');
+
+/** A challenge has no form, so it opens as source. Only a wide screen has room for both panes. */
+function usePane(isChallenge: boolean): readonly [Pane, (pane: Pane) => void] {
+  const [chosen, setChosen] = useState<Pane>();
+  if (isChallenge && chosen === undefined) setChosen('text');
+  const isDesktop = useIsDesktop();
+  const pane = chosen ?? preferredPane.get();
+  const choose = (next: Pane): void => {
+    setChosen(next);
+    preferredPane.set(next);
+  };
+  return [pane === 'both' && !isDesktop ? 'cards' : pane, choose];
+}
+
 export function DraftEditor({ id }: { readonly id: string }) {
   const text = useWords(CREATE_WORDS);
   const { create: words } = text;
@@ -44,55 +66,73 @@ export function DraftEditor({ id }: { readonly id: string }) {
   const history = useOneHistory(draft, sync, analysis?.outline);
   const hasError = analysis !== undefined && analysis.outline === undefined;
   const isChallenge = analysis?.played.run?.start !== undefined;
-  const [pane, setPane] = useState<'cards' | 'text'>('cards');
+  const [pane, setPane] = usePane(isChallenge);
+  const panes = useIsDesktop() ? PANES : PANES.filter((each) => each !== 'both');
   const editor = useRef<CodeEditorHandle>(null);
   const goTo = ({ line, column }: Finding) => {
-    setPane('text');
+    if (pane === 'cards') setPane('text');
     requestAnimationFrame(() => editor.current?.goTo(line, column));
   };
   return (
-    <>
-      <Head draft={draft} history={history} />
-      <div className={styles.switch}>
-        {(['cards', 'text'] as const).map((name) => (
-          <Button key={name} aria-pressed={pane === name} onClick={() => setPane(name)}>
-            {words.panes[name]}
-          </Button>
-        ))}
-      </div>
-      <div className={styles.panes} data-pane={pane}>
-        <div className={styles.cardsPane}>
-          {isChallenge && <p className={styles.muted}>{words.challengeAbout}</p>}
-          {!isChallenge && outline !== undefined && (
-            <CardList draft={draft} outline={outline} hasError={hasError} findings={findings} sync={sync} />
-          )}
-        </div>
-        <div className={styles.textPane}>
-          <RaftEditor
-            label={words.editor}
-            ref={editor}
-            value={draft.source}
-            findings={analysis?.source === draft.source ? findings : undefined}
-            onChange={(value) => draft.change(value, 'typing')}
+    <ScreenAside label={words.label} className={styles.panel} isNarrow={pane !== 'both'}>
+      <div className={styles.column} data-density="roomy" data-pane={pane}>
+        <TitleField draft={draft} />
+        <div className={styles.tabs} data-density="dense">
+          <Segmented
+            label={words.panes.label}
+            segments={panes.map((value) => ({ value, content: words.panes[value] }))}
+            chosen={pane}
+            onChoose={setPane}
           />
+          <SaveStatus draft={draft} />
+          <UndoButtons history={history} />
         </div>
+        {isChallenge && <Note>{words.challengeAbout}</Note>}
+        <div className={styles.panes}>
+          <div className={styles.cardsPane}>
+            {!isChallenge && outline !== undefined && (
+              <CardList draft={draft} outline={outline} hasError={hasError} findings={findings} sync={sync} />
+            )}
+          </div>
+          <div className={styles.textPane}>
+            <RaftEditor
+              label={words.editor}
+              ref={editor}
+              value={draft.source}
+              findings={analysis?.source === draft.source ? findings : undefined}
+              onChange={(value) => draft.change(value, 'typing')}
+            />
+          </div>
+        </div>
+        <ul className={styles.findings} aria-label={words.findings} aria-live="polite">
+          {findings.slice(0, FINDINGS_SHOWN).map((finding) => (
+            <li key={`${finding.line} ${finding.message}`}>
+              <button type="button" data-severity={finding.severity} onClick={() => goTo(finding)}>
+                {text.exports.file.line(finding.line, finding.message)}
+              </button>
+            </li>
+          ))}
+        </ul>
+        <Foot draft={draft} analysis={analysis} />
+        <StoredWork />
       </div>
-      <ul className={styles.findings} aria-label={words.findings} aria-live="polite">
-        {findings.slice(0, FINDINGS_SHOWN).map((finding) => (
-          <li key={`${finding.line} ${finding.message}`}>
-            <button type="button" data-severity={finding.severity} onClick={() => goTo(finding)}>
-              {text.exports.file.line(finding.line, finding.message)}
-            </button>
-          </li>
-        ))}
-      </ul>
-      <Foot draft={draft} analysis={analysis} />
-      <StoredWork />
-    </>
+    </ScreenAside>
   );
 }
 
-function Head({ draft: { source, change }, history }: { readonly draft: DraftState; readonly history: UndoHistory }) {
+function SaveStatus({ draft: { isSaved, isDeleted } }: { readonly draft: DraftState }): ReactNode {
+  const { create: words } = useWords(CREATE_WORDS);
+  const formProblem = useHasUnsavedInput() ? words.form.notSaved : undefined;
+  const storageProblem = isDeleted ? words.deleted : words.notSaved;
+  const problem = isSaved ? formProblem : storageProblem;
+  return (
+    <span className={problem === undefined ? styles.saved : styles.error} role="status">
+      {problem ?? words.saved}
+    </span>
+  );
+}
+
+function TitleField({ draft: { source, change } }: { readonly draft: DraftState }): ReactNode {
   const { create: words } = useWords(CREATE_WORDS);
   // While the author types, the field keeps spaces and an empty text, which the file does not.
   const [typed, setTyped] = useState<{ readonly text: string; readonly source: string }>();
@@ -102,40 +142,31 @@ function Head({ draft: { source, change }, history }: { readonly draft: DraftSta
     return read.ok ? read.file.title : last.current;
   }, [source]);
   return (
-    <header className={styles.head}>
-      <input
-        className={styles.title}
-        aria-label={words.title}
-        value={typed?.source === source ? typed.text : last.current}
-        maxLength={80}
-        onBlur={() => setTyped(undefined)}
-        onChange={({ target: { value } }) => {
-          const titled = value.trim() === '' ? source : withTitle(source, value);
-          setTyped({ text: value, source: titled });
-          change(titled, 'title');
-        }}
-      />
-      <UndoButtons history={history} />
-    </header>
+    <input
+      className={styles.title}
+      aria-label={words.title}
+      value={typed?.source === source ? typed.text : last.current}
+      maxLength={80}
+      onBlur={() => setTyped(undefined)}
+      onChange={({ target: { value } }) => {
+        const titled = value.trim() === '' ? source : withTitle(source, value);
+        setTyped({ text: value, source: titled });
+        change(titled, 'title');
+      }}
+    />
   );
 }
 
-function Foot({
-  draft: { id, source, isSaved, isDeleted },
-  analysis,
-}: {
-  readonly draft: DraftState;
-  readonly analysis: Analysis | undefined;
-}) {
+function Foot({ draft: { id, source, read }, analysis }: { readonly draft: DraftState; readonly analysis: Analysis | undefined }) {
   const { create: words, exports } = useWords(CREATE_WORDS);
   const run = finishedRun(analysis);
-  const isFormIncomplete = useHasUnsavedInput();
   useEffect(() => {
-    playableDraft.current = run?.of ?? null;
+    // The analysis that is shown may lag behind the text, and the link must not.
+    playableDraft.current = async () => finishedRun(await analyse(read()))?.of ?? 'unfinished';
     return () => {
       playableDraft.current = null;
     };
-  }, [run]);
+  }, [read]);
   const preview = () => {
     const onLeave = () => {
       runRequest.isPending = true;
@@ -158,30 +189,17 @@ function Foot({
       draftPreview.current = null;
     };
   });
-  // The analysis that is shown may lag behind the text, and the link must not.
-  const share = async () => {
-    const latest = finishedRun(await analyse(source));
-    if (latest === undefined) return;
-    playableDraft.current = latest.of;
-    openDialog('share');
-  };
+  const download = (): void => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source);
   return (
-    <footer className={styles.foot}>
-      <Button kind="strong" disabled={run === undefined} onClick={() => void share()}>
-        <Icon name="share" size={16} />
-        {words.getLink}
-      </Button>
-      <Button disabled={run === undefined} onClick={preview}>
+    <Row className={styles.foot}>
+      <Button kind="strong" title={words.previewAbout} disabled={run === undefined} onClick={preview}>
         {words.preview}
       </Button>
       <AddToAssignment lesson={{ source, draft: id }} disabled={run === undefined} />
-      <Button onClick={() => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source)}>
-        {exports.file.download}
-      </Button>
-      <span className={isSaved && !isFormIncomplete ? styles.saved : styles.error} role="status">
-        {isSaved ? (isFormIncomplete ? words.form.notSaved : words.saved) : isDeleted ? words.deleted : words.notSaved}
-      </span>
-      <ManualLink page="lessons">{words.manual}</ManualLink>
-    </footer>
+      <Menu label={words.more} title={words.more} face={<Icon name="more" />} tone="bare" align="end" opensUp>
+        <MenuItem title={exports.file.download} onClick={download} />
+        <ManualLink page="lessons">{words.manual}</ManualLink>
+      </Menu>
+    </Row>
   );
 }

@@ -1,9 +1,11 @@
-/** "Ask a question here": the questions that the run can answer at the step shown, and free multiple choice. */
+/** The questions that the run can answer at the step shown, and free multiple choice. */
 
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { type CardText, EXPLANATION } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
+import { Note } from '#ui/kit/pages.ts';
+import { focusContent } from '#ui/kit/screens.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
@@ -18,11 +20,16 @@ export function QuestionPicker({ onPick }: QuestionPickerProps) {
   const text = useWords(CREATE_WORDS);
   const { questions: words } = text.create;
   const offers = useOffers();
+  const section = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list grows when its questions arrive.
+  useEffect(() => void section.current?.scrollIntoView({ block: 'nearest' }), [offers === undefined]);
+  useEffect(() => focusContent(section.current), []);
   const pick = ({ question, answerFrame }: Offer) => onPick({ name: '', note: '', question, explanation: EXPLANATION }, answerFrame);
   const ofKind = (kind: QuestionKind) => offers?.filter((offer) => offer.kind === kind) ?? [];
   const kinds = QUESTION_KINDS.filter((kind) => ofKind(kind).length > 0);
   return (
-    <section className={styles.picker} aria-label={words.label} aria-busy={offers === undefined}>
+    <section ref={section} className={styles.picker} aria-label={words.label} aria-busy={offers === undefined}>
+      <h2>{words.label}</h2>
       {kinds.map((kind) => (
         <Kind key={`${kind} ${ofKind(kind).length}`} kind={kind} offers={ofKind(kind)} onPick={pick} />
       ))}
@@ -32,11 +39,11 @@ export function QuestionPicker({ onPick }: QuestionPickerProps) {
           <small>{words.free.about}</small>
         </button>
       </div>
-      <p className={styles.muted}>
+      <Note>
         {offers === undefined
           ? words.waiting
           : text.screen.sentences(QUESTION_KINDS.flatMap((kind) => (kinds.includes(kind) ? [] : (words.missing[kind] ?? []))))}
-      </p>
+      </Note>
     </section>
   );
 }

@@ -1,20 +1,22 @@
-/** Teach: the ways to begin, and the author's work in this browser. */
+/** Teach: the author's work in this browser, the prepared unit, and the ways to start. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { newWorkId } from '#page/work/store.ts';
 import { printWithRecording } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { Menu, MenuItem } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker, SCENARIO_BYTES, withOneFile } from '#ui/kit/files.ts';
-import { Page } from '#ui/kit/pages.ts';
+import { Alert, Card, Cards, Page, Section } from '#ui/kit/pages.ts';
 import { useScenario, useScenes } from '#ui/kit/run.ts';
-import { StoredWork } from '#ui/kit/stored-work.ts';
+import { StoredWork, useAuthoredWork } from '#ui/kit/stored-work.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
-import styles from './create.module.css';
 import { isLectureFile } from './lecture/lecture.ts';
 import { openLectureFiles } from './lecture/open-lecture.ts';
 import { startDraft } from './open-draft.ts';
+import styles from './teach.module.css';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
 import { UnitList } from './unit/unit-list.tsx';
 import { WorkList } from './work-list.tsx';
@@ -22,66 +24,90 @@ import { WorkList } from './work-list.tsx';
 /** More than the largest assignment or lecture. */
 const ASSIGNMENT_BYTES = 4_194_304;
 
-export function TeachScreen() {
-  const session = useSession();
+const newLecture = (): void => navigate({ screen: 'lecture', parameters: { id: newWorkId() } });
+const newAssignment = (): void => navigate({ screen: 'assignment', parameters: { id: newWorkId() } });
+
+export function TeachScreen(): ReactNode {
+  const { create: words } = useWords(CREATE_WORDS);
+  const { start } = words;
+  const hasWork = useAuthoredWork().length > 0;
+  const actions = (
+    <>
+      <Button onClick={() => navigate({ screen: 'grade' })}>{start.grade}</Button>
+      <Menu face={start.menu} title={start.title} align="end" hasArrow>
+        <MenuItem title={start.lecture.action} onClick={newLecture} />
+        <MenuItem title={start.assignment.action} onClick={newAssignment} />
+        <hr />
+        <LessonChoices />
+      </Menu>
+    </>
+  );
+  const backups = (
+    <div key="backups" className={styles.backups}>
+      <StoredWork />
+    </div>
+  );
+  const material = (
+    <div key="material">
+      <UnitList />
+      <WaysToStart />
+    </div>
+  );
+  return (
+    <Page title={words.teachTitle} label={words.teach} lead={words.about} actions={actions}>
+      <WorkList />
+      {/* The note on backups follows the work, if there is any. With its key, it keeps its message when restoring moves it. */}
+      {hasWork ? [backups, material] : [material, backups]}
+    </Page>
+  );
+}
+
+function WaysToStart(): ReactNode {
   const text = useWords(CREATE_WORDS);
-  const { create: words } = text;
-  const { title = words.templates.lesson } = useScenario();
-  const { scenes, tells } = useScenes();
+  const { title, file: fileLabel, lesson, lecture, assignment } = text.create.start;
   const [problem, setProblem] = useState('');
-  const fromRun = async () => {
-    const bookmarks = scenes.filter(({ frame }) => frame <= tells);
-    const versus = session.store.getState().versus ?? undefined;
-    startDraft(await printWithRecording({ scenario: { ...session.portableScenario(), name: title }, versus, bookmarks }), false);
-  };
-  const openFile = (picked: File) =>
+  const openFile = (picked: File): Promise<void> =>
     withOneFile(text, picked, setProblem, async (file) => {
       const source = await file.readText(file.kind === 'json' ? ASSIGNMENT_BYTES : SCENARIO_BYTES);
       if (file.kind === 'json' && isLectureFile(source)) openLectureFiles([source]);
       else if (file.kind === 'json') navigate({ screen: 'assignment', parameters: { id: newWorkId() }, data: { source } });
       else startDraft(source);
     });
+  const lessonMenu = (
+    <Menu face={lesson.action} title={lesson.action} hasArrow>
+      <LessonChoices />
+    </Menu>
+  );
   return (
-    <Page title={words.teach} lead={words.about}>
-      <div className={styles.teach}>
-        <WorkList />
-        <UnitList />
-        <h2>{words.drafts.startNew}</h2>
-        <ul className={styles.cards}>
-          <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />
-          <StartOption {...words.start.run} onClick={() => void fromRun()} />
-          <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
-          <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
-          <StartOption {...words.start.copy} onClick={() => navigate({ screen: 'learn' })} />
-          <StartOption {...words.start.lecture} onClick={() => navigate({ screen: 'lecture', parameters: { id: newWorkId() } })} />
-          <StartOption {...words.start.assignment} onClick={() => navigate({ screen: 'assignment', parameters: { id: newWorkId() } })} />
-          <StartOption {...words.start.grade} onClick={() => navigate({ screen: 'grade' })} />
-        </ul>
-        <div className={styles.row}>
-          <Picker label={words.start.file} onPick={([file]) => openFile(file)} />
-          <span className={styles.error} role="status">
-            {problem}
-          </span>
-        </div>
-        <StoredWork />
-      </div>
-    </Page>
+    <Section title={title} actions={<Picker kind="link" label={fileLabel} onPick={([file]) => openFile(file)} />}>
+      {problem !== '' && <Alert>{problem}</Alert>}
+      <Cards>
+        <Card title={lesson.title} text={lesson.about} actions={lessonMenu} />
+        <Card title={lecture.title} text={lecture.about} actions={<Button onClick={newLecture}>{lecture.action}</Button>} />
+        <Card title={assignment.title} text={assignment.about} actions={<Button onClick={newAssignment}>{assignment.action}</Button>} />
+      </Cards>
+    </Section>
   );
 }
 
-interface StartOptionProps {
-  readonly title: string;
-  readonly about: string;
-  readonly onClick: () => void;
-}
-
-function StartOption({ title, about, onClick }: StartOptionProps) {
+function LessonChoices(): ReactNode {
+  const session = useSession();
+  const { create: words } = useWords(CREATE_WORDS);
+  const { title = words.templates.lesson } = useScenario();
+  const { scenes, tells } = useScenes();
+  const fromRun = async (): Promise<void> => {
+    const bookmarks = scenes.filter(({ frame }) => frame <= tells);
+    const versus = session.store.getState().versus ?? undefined;
+    startDraft(await printWithRecording({ scenario: { ...session.portableScenario(), name: title }, versus, bookmarks }), false);
+  };
   return (
-    <li className={styles.offer}>
-      <button type="button" onClick={onClick}>
-        <strong>{title}</strong>
-        <small>{about}</small>
-      </button>
-    </li>
+    <>
+      <MenuItem {...words.start.paper} onClick={() => startDraft(lessonTemplate(words, 'paper'))} />
+      <MenuItem {...words.start.etcd} onClick={() => startDraft(lessonTemplate(words, 'etcd'))} />
+      <MenuItem {...words.start.run} onClick={() => void fromRun()} />
+      <MenuItem {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
+      <MenuItem {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
+      <MenuItem {...words.start.copy} onClick={() => navigate({ screen: 'learn' })} />
+    </>
   );
 }

@@ -1,11 +1,11 @@
 /** The texts with which new drafts begin. */
 import type { CreateWords } from '../text/en.ts';
 
-export function lessonTemplate({ templates }: CreateWords): string {
+export function lessonTemplate({ templates }: CreateWords, algorithm: 'paper' | 'etcd'): string {
   return `scenario: ${templates.lesson}
 seed: 11
 cluster:
-  voters: 5
+  voters: 5${algorithm === 'paper' ? '\n  algorithm: paper' : ''}
 steps:
 `;
 }

@@ -17,9 +17,11 @@ import { lastCommonFrame } from '#session';
 import type { FrameNumber } from '#sim';
 import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { narratedRun } from '#ui/kit/run.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import { type Analysis, analyse, findingsOf } from './analysis.ts';
+import { sceneTextAt, withoutSuggestedText } from './scene-text.ts';
 import { positionOf, type StageLink, startGivenNodes, withShownRun } from './stage-sync.ts';
 import type { DraftState } from './use-draft.ts';
 
@@ -38,7 +40,8 @@ export interface CardTools {
   readonly refusal: string;
   /** Takes over the run on the stage, at the price of the later scenes. */
   readonly keepRun: () => Promise<void>;
-  readonly add: (card: CardText, answerFrame?: FrameNumber) => Promise<void>;
+  /** Adds a question, or without one a scene with the words of the step shown. */
+  readonly add: (question?: CardText, answerFrame?: FrameNumber) => Promise<void>;
   readonly edit: (index: number) => Promise<void>;
   readonly update: (card: CardText) => void;
   readonly close: () => void;
@@ -84,14 +87,16 @@ export function useCardTools({ source, read, change }: DraftState, link: StageLi
       const [base, recorded] = await withRecordedRun();
       if (base !== undefined) await apply(base, recorded, true);
     },
-    add: async (cardText, offeredFrame) => {
+    add: async (question, offeredFrame) => {
       session.pause();
       await startGivenNodes(session);
       const [base, recorded] = await withRecordedRun();
       const position = positionOf(session);
       // A question that was offered before the nodes started is asked after that, and cannot be answered earlier.
       const answerFrame = offeredFrame === undefined ? undefined : Math.max(offeredFrame, position.frame);
-      const added = recorded && addCard(recorded, position, cardText, answerFrame);
+      const run = narratedRun(session);
+      const prepared = recorded && question ? withoutSuggestedText(recorded, run, position.frame, text) : recorded;
+      const added = prepared && addCard(prepared, position, question ?? sceneTextAt(run, position.frame, text), answerFrame);
       const result = base && (await apply(base, added?.outline));
       if (added === undefined || result === undefined) return;
       const cards = cardsOf(result.outline);

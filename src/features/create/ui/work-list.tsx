@@ -5,10 +5,11 @@ import { Icon } from '#ui/controls/icon.tsx';
 import type { AuthoredItem } from '#ui/feature.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { deleteWork, useDeletions, useUndoKeys } from '#ui/kit/editing.ts';
+import { Card, Cards, Section } from '#ui/kit/pages.ts';
 import { useAuthoredWork } from '#ui/kit/stored-work.ts';
 import { CREATE_WORDS } from '../text/index.ts';
-import styles from './create.module.css';
 import { ICONS } from './icons.ts';
+import styles from './teach.module.css';
 
 type Row = AuthoredItem & { readonly undo?: () => void };
 
@@ -22,9 +23,7 @@ function deleteRow(item: AuthoredItem, position: number): void {
 }
 
 export function WorkList(): ReactNode {
-  const { create, storedWork } = useWords(CREATE_WORDS);
-  const { drafts: words } = create;
-  const { editing } = storedWork;
+  const { drafts: words } = useWords(CREATE_WORDS).create;
   const deleted = useDeletions().flatMap(({ name, undo }) => {
     const row = deletedRows.get(name);
     return row === undefined ? [] : [{ ...row, undo }];
@@ -34,35 +33,42 @@ export function WorkList(): ReactNode {
   for (const row of deleted.toSorted((a, b) => a.position - b.position)) rows.splice(row.position, 0, row);
   if (rows.length === 0) return null;
   return (
-    <>
-      <h2>{words.title}</h2>
-      <ul className={styles.cards} aria-label={words.title}>
+    <Section title={words.title}>
+      <Cards aria-label={words.title}>
         {rows.map((row, position) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the button keeps the focus when its row is deleted or restored.
-          <li key={position} className={styles.offer} data-deleted={row.undo !== undefined}>
-            {row.undo === undefined ? (
-              <button type="button" onClick={row.open}>
-                <strong>{row.title}</strong>
-                <small>
-                  {words.kinds[row.kind]} · {row.isSaved ? row.detail : words.unsaved}
-                </small>
-              </button>
-            ) : (
-              <p role="status">
-                {editing.deleted(row.title)}
-                <small>{editing.undeleteUntil}</small>
-              </p>
-            )}
-            {row.undo === undefined ? (
-              <Button kind="icon" label={words.remove(row.title)} onClick={({ detail }) => detail < 2 && deleteRow(row, position)}>
-                <Icon path={ICONS.remove} size={16} />
-              </Button>
-            ) : (
-              <Button onClick={({ detail }) => detail < 2 && row.undo?.()}>{editing.undelete}</Button>
-            )}
-          </li>
+          // biome-ignore lint/suspicious/noArrayIndexKey: the button keeps the focus when its card is deleted or restored.
+          <WorkCard key={position} row={row} position={position} />
         ))}
-      </ul>
-    </>
+      </Cards>
+    </Section>
+  );
+}
+
+function WorkCard({ row, position }: { readonly row: Row; readonly position: number }): ReactNode {
+  const { create, storedWork } = useWords(CREATE_WORDS);
+  const { drafts: words } = create;
+  const { editing } = storedWork;
+  const { title, undo } = row;
+  if (undo !== undefined) {
+    return (
+      <Card className={styles.work} data-deleted title={<span role="status">{editing.deleted(title)}</span>} text={editing.undeleteUntil}>
+        <Button className={styles.remove} onClick={({ detail }) => detail < 2 && undo()}>
+          {editing.undelete}
+        </Button>
+      </Card>
+    );
+  }
+  const about = `${words.kinds[row.kind]} · ${row.isSaved ? row.detail : words.unsaved}`;
+  return (
+    <Card className={styles.work} data-deleted={false} title={title} text={about} onOpen={row.open}>
+      <Button
+        kind="icon"
+        className={styles.remove}
+        label={words.remove(title)}
+        onClick={({ detail }) => detail < 2 && deleteRow(row, position)}
+      >
+        <Icon path={ICONS.remove} size={16} />
+      </Button>
+    </Card>
   );
 }

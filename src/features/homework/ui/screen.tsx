@@ -6,7 +6,7 @@ import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { WorkElsewhere } from '#ui/kit/editing.ts';
+import { useIsElsewhere, WorkElsewhere } from '#ui/kit/editing.ts';
 import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
 import { isBackup, restoreWork } from '#ui/kit/stored-work.ts';
 import { useText } from '#ui/session-context.tsx';
@@ -49,6 +49,7 @@ export function HomeworkScreen(): ReactNode {
   const { view, assignment, result } = useView();
   const { notice, isError, offersUpdate } = useHomework();
   const stored = useStoredHomework();
+  const isElsewhere = useIsElsewhere(stored.hasDraft(draftId(route)));
   const isUnsaved = stored.hasUnsaved();
   const [takeFiles, restored] = useDroppedFiles();
   const opened = useRef<Route>(undefined);
@@ -67,11 +68,7 @@ export function HomeworkScreen(): ReactNode {
       <div className={styles.page} data-view={view}>
         {restored !== '' && <p role="status">{restored}</p>}
         <Reading />
-        {view === 'compose' && (
-          <WorkElsewhere isStored={stored.hasDraft(draftId(route))} message={words.elsewhere.message} startLabel={words.elsewhere.startNew}>
-            <Compose key={draftId(route)} />
-          </WorkElsewhere>
-        )}
+        {view === 'compose' && (isElsewhere ? <WorkElsewhere {...words.elsewhere} /> : <Compose key={draftId(route)} />)}
         {view === 'grade' && <Grade />}
         {view === 'print' && <Print />}
         {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}

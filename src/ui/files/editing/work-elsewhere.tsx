@@ -2,30 +2,22 @@
 import type { ReactNode } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
 import { Button } from '../../controls/button.tsx';
+import { Alert } from '../../controls/screens/section.tsx';
 
-interface WorkElsewhereProps {
-  readonly isStored: boolean;
-  readonly message: string;
-  /** The label of the button that starts new work. */
-  readonly startLabel: string;
-  /** The editor. */
-  readonly children: ReactNode;
+/** True if the address came from outside and names no stored work. New work is not stored until its first edit. */
+export function useIsElsewhere(isStored: boolean): boolean {
+  const { parameters, isChosen } = useRoute();
+  return !isStored && !isChosen && parameters.id !== undefined;
 }
 
-/** Replaces the editor with an explanation if the address came from outside. New work is not stored until its first edit. */
-export function WorkElsewhere({ isStored, message, startLabel, children }: WorkElsewhereProps): ReactNode {
-  const {
-    screen,
-    parameters: { id },
-    isChosen,
-  } = useRoute();
-  if (isStored || isChosen || id === undefined) return children;
+/** Takes the place of the editor. `startNew` is the label of the button that starts new work. */
+export function WorkElsewhere({ message, startNew }: Readonly<Record<'message' | 'startNew', string>>): ReactNode {
+  const { screen, parameters } = useRoute();
+  const { id = '' } = parameters;
   return (
-    <>
-      <p role="alert">{message}</p>
-      <p>
-        <Button onClick={() => navigate({ screen, parameters: { id } })}>{startLabel}</Button>
-      </p>
-    </>
+    <div>
+      <Alert>{message}</Alert>
+      <Button onClick={() => navigate({ screen, parameters: { id } })}>{startNew}</Button>
+    </div>
   );
 }

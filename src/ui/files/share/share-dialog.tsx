@@ -1,16 +1,14 @@
 /** All ways to give this very moment to somebody else. */
 
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { FRAGMENT_LIMIT } from '#scenario';
 import { Button } from '../../controls/button.tsx';
-import { Dialog } from '../../controls/dialog.tsx';
 import { save } from '../../pictures/save.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { type PlayedDraft, playableDraft } from '../../state/playable-draft.ts';
 import { DownloadHint } from '../download-hint.tsx';
-import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
-import { QrCode } from './lazy-qr.ts';
-import { LocalAddress } from './local-address.tsx';
+import { type CopyOutcome, LinkDialog } from './link-dialog.tsx';
 import { isTooLong, LONG_LINK } from './moment.ts';
 import styles from './share.module.css';
 import { useMoment } from './use-moment.tsx';
@@ -21,7 +19,15 @@ interface ShareProps {
   readonly part: string | undefined;
 }
 
-export function ShareDialog({ onClose, part }: ShareProps) {
+/** In Create, the dialog waits until the draft's latest text has been played. */
+export function ShareDialog(props: ShareProps): ReactNode {
+  const [playDraft] = useState(() => playableDraft.current);
+  const [draft, setDraft] = useState<PlayedDraft | null>(null);
+  useEffect(() => void playDraft?.().then(setDraft), [playDraft]);
+  return (playDraft === null || draft !== null) && <MomentDialog {...props} draft={draft} />;
+}
+
+function MomentDialog({ onClose, part, draft }: ShareProps & { readonly draft: PlayedDraft | null }): ReactNode {
   const { share, screen } = useText();
   const session = useSession();
   // The link is that of one step. A command that was still pending may start playback after the dialog has opened.
@@ -30,41 +36,16 @@ export function ShareDialog({ onClose, part }: ShareProps) {
     if (isMoving) session.pause();
   }, [session, isMoving]);
   const [showsEmbed, setShowsEmbed] = useState(part === 'embed');
-  const { link, lesson, said, say, options, privateOptions } = useMoment();
+  const { link, lesson, said, say, options, privateOptions } = useMoment(draft === 'unfinished' ? null : draft);
   const heading = lesson === null ? share : lesson.kind === 'challenges' ? share.challenge : share.lesson;
-  const field = useRef<HTMLInputElement>(null);
-  useEffect(() => field.current?.focus(), []);
-  // The field gets the focus while it is still empty.
-  useEffect(() => {
-    if (link !== '' && document.activeElement === field.current) field.current?.select();
-  }, [link]);
-  const copy = async () => {
+  const onCopy = (outcome: CopyOutcome): void => {
     setShowsEmbed(false);
-    const isCopied = await copyText(link);
-    say(isCopied ? 'copied' : 'by-hand');
-    if (!isCopied) field.current?.focus();
+    say(outcome);
   };
-  return (
-    <Dialog title={heading.title} onClose={onClose} className={styles.share}>
-      <p className={styles.muted}>{heading.text}</p>
-      <div className={styles.linkRow}>
-        <input
-          ref={field}
-          className={styles.link}
-          readOnly
-          value={link}
-          aria-label={share.link}
-          onFocus={(event) => event.target.select()}
-        />
-        <Button kind="strong" onClick={() => void copy()}>
-          {share.copy}
-        </Button>
-      </div>
+  const text = draft === 'unfinished' ? <strong role="alert">{share.unfinishedDraft}</strong> : heading.text;
+  const notes = (
+    <>
       {privateOptions}
-      <p className={styles.said} role="status" data-said={said}>
-        {!showsEmbed && said === 'copied' && share.copied}
-        {!showsEmbed && said === 'by-hand' && share.copyByHand}
-      </p>
       {link.length > LONG_LINK && (
         <div className={styles.linkRow}>
           <p className={styles.muted}>
@@ -73,8 +54,18 @@ export function ShareDialog({ onClose, part }: ShareProps) {
           {!isTooLong(link) && <SaveFile link={link} />}
         </div>
       )}
-      <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>
-      <LocalAddress />
+    </>
+  );
+  return (
+    <LinkDialog
+      title={heading.title}
+      text={text}
+      link={link}
+      outcome={showsEmbed ? null : said}
+      notes={notes}
+      onCopy={onCopy}
+      onClose={onClose}
+    >
       <details className={styles.more} open={part === 'embed'}>
         <summary>{share.more}</summary>
         <div>
@@ -90,7 +81,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
           {showsEmbed && <EmbedCode link={link} />}
         </div>
       </details>
-    </Dialog>
+    </LinkDialog>
   );
 }
 

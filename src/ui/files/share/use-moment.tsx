@@ -6,25 +6,22 @@ import { type CourseId, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useLanguageChoice } from '../../state/language/language.ts';
+import { useMessageNaming } from '../../state/language/message-naming.ts';
 import { useLayoutName } from '../../state/layout.ts';
 import { useLesson } from '../../state/open-lesson.ts';
-import { playableDraft } from '../../state/playable-draft.ts';
 import { shownTab, tabTitle } from '../../tabs.ts';
 import { copyText } from './copy.ts';
 import { lessonAddress } from './lesson-address.ts';
+import type { CopyOutcome } from './link-dialog.tsx';
 import { momentAddress, previewPage } from './moment.ts';
 import styles from './share.module.css';
-
-export type Said = 'copied' | 'by-hand';
-
-import { useMessageNaming } from '../../state/language/message-naming.ts';
 
 interface Moment {
   readonly link: string;
   /** The lesson or challenge that the link opens; null if it opens a run. */
   readonly lesson: CourseId | null;
-  readonly said: Said | null;
-  readonly say: (said: Said) => void;
+  readonly said: CopyOutcome | null;
+  readonly say: (said: CopyOutcome) => void;
   /** What goes with the run, to tick. */
   readonly options: ReactNode;
   /** The options that put the user's solution or notes into the link. They are on by default, so they must stay in sight. */
@@ -34,7 +31,8 @@ interface Moment {
 const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false, lesson: true, attempt: true };
 type Part = keyof typeof NOTHING;
 
-export function useMoment(): Moment {
+/** `draft` is the lesson that is open in Create. */
+export function useMoment(draft: CourseId | null): Moment {
   const session = useSession();
   const layout = useLayoutName();
   const lang = useLanguage();
@@ -44,15 +42,14 @@ export function useMoment(): Moment {
   // A changed slide is shared as it is shown. The link to its lesson would not have the user's commands.
   const isChangedSlide = useSessionState(({ original }) => original !== null) && open?.kind !== 'challenges';
   const [chosen, setChosen] = useState({ ...NOTHING, lesson: !isChangedSlide });
-  const [playable] = useState(playableDraft.current);
-  const offered = open ?? playable;
+  const offered = open ?? draft;
   const lesson = chosen.lesson ? offered : null;
   // In a preview or a homework, the commands are not meant for the readers of the link.
   const hasAttempt = open?.kind === 'challenges' && open.host === undefined;
   const withAttempt = hasAttempt && chosen.attempt;
   const published = studentAddress.use();
   const [link, setLink] = useState('');
-  const [said, say] = useState<Said | null>(null);
+  const [said, say] = useState<CopyOutcome | null>(null);
   const holdsRun = lesson === null || withAttempt;
   const step = useSessionState(({ cursor }) => (holdsRun ? `${cursor} ${session.frame(cursor).hash}` : ''));
   // biome-ignore lint/correctness/useExhaustiveDependencies: pending work may change the step after the dialog has opened.

@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { useRoute } from '#page/route.ts';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { momentHeadline } from '#view/step';
@@ -18,6 +19,8 @@ export function useAllMarks(): readonly AnyMark[] {
   const moments = useStore(session.store, () => session.moments());
   const bookmarks = useSessionState((state) => state.bookmarks);
   const stops = useStops();
+  // In the lesson editor, the bookmarks are the draft's scenes.
+  const areScenes = useRoute().screen === 'create';
   return useMemo(() => {
     const happened = moments.flatMap((moment) => {
       const mark = markOf(moment, session.frame(moment.frame), text);
@@ -27,12 +30,12 @@ export function useAllMarks(): readonly AnyMark[] {
     const own = bookmarks.map(({ frame, name }) => ({
       type: 'bookmark' as const,
       frame,
-      label: words.bookmark,
-      name: timeline.bookmark(name),
+      label: areScenes ? words.scene : words.bookmark,
+      name: areScenes ? name || words.scene : timeline.bookmark(name),
     }));
     const stopped = stops.map((frame) => ({ type: 'breakpoint' as const, frame, label: words.breakpoint, name: timeline.breakpoint }));
     return [...happened, ...own, ...stopped];
-  }, [moments, bookmarks, stops, text, timeline, session]);
+  }, [moments, bookmarks, areScenes, stops, text, timeline, session]);
 }
 
 function hitsOf({ breakpoints }: SessionState): number {

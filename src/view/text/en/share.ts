@@ -12,6 +12,7 @@ export const SHARE_EN = {
     text: 'The link opens the challenge with its goal. Commands in the link are replayed and checked against that goal.',
     option: 'Opens the challenge, not only this step',
   },
+  unfinishedDraft: 'This link opens only the run. To share your lesson, give it at least one scene and correct any errors.',
   attempt: 'Include my commands',
   local: {
     warning: 'This address opens only on this computer. Set an address for students.',
@@ -29,7 +30,7 @@ export const SHARE_EN = {
   copyByHand: 'Copy the link from this field.',
   qr: 'QR code',
   more: 'More options',
-  qrLabel: 'QR code of this step',
+  qrLabel: 'QR code of this link',
   qrTooLong: (length: number, most: number) =>
     `This link has ${length} characters; a QR code that phones can read has at most ${most}. Send the link or the file.`,
   send: 'Send …',

@@ -36,6 +36,7 @@ export const TIMELINE_EN = {
     'change-proposed': 'membership',
     transfer: 'transfer',
     bookmark: 'bookmark',
+    scene: 'scene',
     breakpoint: 'breakpoint',
   },
   outage: 'No write was acknowledged',

@@ -35,6 +35,7 @@ export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
     'change-proposed': '成员变更',
     transfer: '转移领导权',
     bookmark: '书签',
+    scene: '一幕',
     breakpoint: '断点',
   },
   outage: '没有写入得到确认',

@@ -4,12 +4,12 @@ import { LISTED_PRESETS, presetWords, RULE_CATALOGUE, ruleAddress, ruleName } fr
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry } from '#ui/kit/editing.ts';
+import { Alert } from '#ui/kit/pages.ts';
 import { courseSection, fullAnswersTo } from '#ui/kit/search.ts';
 import { useExperiments } from '#ui/kit/slides.ts';
 import { listedEditionOf } from '#ui/kit/unit.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { authoredWork } from '../authored.ts';
-import styles from '../create.module.css';
 import { UNIT_LECTURES, unitLecture } from '../unit/unit.ts';
 import type { Part } from './lecture.ts';
 import { partTitle } from './lecture-parts.ts';
@@ -93,11 +93,7 @@ function PastedExperiment({ onAdd, onClose }: AddPartProps): ReactNode {
   return (
     <>
       <textarea rows={6} aria-label={words.title} value={pasted} onChange={({ target }) => setPasted(target.value)} />
-      {refused === pasted && (
-        <p role="alert" className={styles.error}>
-          {words.invalid}
-        </p>
-      )}
+      {refused === pasted && <Alert>{words.invalid}</Alert>}
       <Button kind="strong" disabled={experiments === undefined || pasted.trim() === ''} onClick={add}>
         {words.add}
       </Button>

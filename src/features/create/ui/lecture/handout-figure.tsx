@@ -8,10 +8,16 @@ import paper from './handout.module.css';
 /** Without this, the browser rounds each letter's width at the printed size, and words overflow their cells. */
 const EXACT_TEXT = '<style>text{text-rendering:geometricPrecision}</style>';
 
+const dataAddress = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+
+/** Returns the picture with its fonts, as the source of an image. */
+export async function imageAddress({ svg }: Picture): Promise<string> {
+  return dataAddress(await withFonts(svg.replace(/<\/svg>$/, `${EXACT_TEXT}</svg>`)));
+}
+
 export function PrintedPicture({ picture, label }: { readonly picture: Picture; readonly label: string }): ReactNode {
-  const [svg, setSvg] = useState(picture.svg);
-  useEffect(() => void withFonts(picture.svg.replace(/<\/svg>$/, `${EXACT_TEXT}</svg>`)).then(setSvg), [picture]);
-  const address = useMemo(() => `data:image/svg+xml,${encodeURIComponent(svg)}`, [svg]);
+  const [address, setAddress] = useState(() => dataAddress(picture.svg));
+  useEffect(() => void imageAddress(picture).then(setAddress), [picture]);
   return <img src={address} alt={label} />;
 }
 

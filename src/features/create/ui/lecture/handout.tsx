@@ -1,18 +1,19 @@
 /** A lecture on paper. Its pictures are drawn one part after the other, and printing is offered when all are there. */
 
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
-import { hrefOf, navigate } from '#page/route.ts';
+import { hrefOf } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { LocalAddress } from '#ui/kit/links.ts';
+import { Note, Page, Row } from '#ui/kit/pages.ts';
 import { takePictures, useAreDrawnForPaper } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
-import styles from '../create.module.css';
 import paper from './handout.module.css';
 import { HandoutExperiment } from './handout-experiment.tsx';
 import { HandoutLesson } from './handout-lesson.tsx';
 import { HandoutSlide } from './handout-slide.tsx';
 import { HandoutStories, storyPictureNames } from './handout-stories.tsx';
+import { LectureCrumbs } from './lecture-crumbs.tsx';
 import type { LectureDeck } from './lecture-parts.ts';
 
 export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
@@ -27,26 +28,32 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
   const onDone = useCallback((position: number) => setFinished((before) => Math.max(before, position)), []);
   useDocumentTitle(deck.title);
   useLightTheme(drawing !== undefined);
+  const print = (
+    <Button kind="strong" disabled={drawing !== undefined} onClick={() => window.print()}>
+      {words.handout.print}
+    </Button>
+  );
   return (
-    <>
-      <div className={styles.teach} data-paper="no">
-        <div className={paper.controls}>
-          <Button onClick={() => navigate({ screen: 'lecture', parameters: deck.parameters })}>{words.back}</Button>
-          <Button kind="strong" disabled={drawing !== undefined} onClick={() => window.print()}>
-            {words.handout.print}
-          </Button>
+    <Page
+      title={words.handout.title}
+      above={<LectureCrumbs deck={deck}>{words.handout.title}</LectureCrumbs>}
+      actions={print}
+      printsHead={false}
+    >
+      <div className={paper.controls} data-paper="no">
+        <Row>
           {(['answers', 'notes'] as const).map((name) => (
             <label key={name}>
               <input type="checkbox" checked={shown[name]} onChange={({ target }) => setShown({ ...shown, [name]: target.checked })} />
               {words.handout[name]}
             </label>
           ))}
-        </div>
-        {!shown.answers && <p className={styles.muted}>{words.handout.withoutAnswers}</p>}
+        </Row>
+        {!shown.answers && <Note>{words.handout.withoutAnswers}</Note>}
         {illustrated.length > 0 && <LocalAddress />}
       </div>
       {drawing !== undefined && <p role="status">{words.handout.drawing(drawing, deck.parts.length - 1)}</p>}
-      <article className={paper.handout} aria-label={words.handout.title} aria-busy={drawing !== undefined}>
+      <article className={paper.handout} data-density="dense" aria-label={words.handout.title} aria-busy={drawing !== undefined}>
         {deck.parts.slice(0, (drawing ?? deck.parts.length) + 1).map((part, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place.
           <section key={position} className={paper.part} data-type={part.type}>
@@ -73,7 +80,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
           </section>
         ))}
       </article>
-    </>
+    </Page>
   );
 }
 

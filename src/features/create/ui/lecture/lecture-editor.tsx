@@ -7,14 +7,17 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { historyOf, UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
+import { Alert, Cards, Note, Page, Row } from '#ui/kit/pages.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { analyse, finishedRun } from '../analysis.ts';
-import styles from '../create.module.css';
+import { TextField } from '../text-field.tsx';
 import { AddPart } from './add-part.tsx';
+import styles from './lecture.module.css';
 import { exceededLimit, LECTURE, LECTURE_LIMITS, LECTURE_PREFIX, type Lecture, type LectureLimit, type Part } from './lecture.ts';
+import { LectureCrumbs } from './lecture-crumbs.tsx';
 import { isUnknown, type LectureDeck } from './lecture-parts.ts';
-import { LectureActions, LectureLink } from './lecture-sharing.tsx';
+import { LectureActions } from './lecture-sharing.tsx';
 import { type Editing, PartCard, TitleCard } from './part-card.tsx';
 
 /** Returns the texts of the author's parts that have an error. */
@@ -70,37 +73,38 @@ export function LectureEditor({ id, lecture, deck }: LectureEditorProps): ReactN
   const firstBroken = lecture.parts.findIndex((part) => isUnknown(part) || (part.type === 'own' && broken.includes(part.source)));
   const isReady = firstBroken < 0 && exceededLimit(lecture) === undefined;
   return (
-    <>
-      <div className={styles.row}>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.title}
-          <input
-            value={lecture.title}
-            maxLength={LECTURE_LIMITS.title}
-            onChange={({ target }) => change({ title: target.value }, 'title')}
-          />
-        </label>
-        <LectureActions lecture={lecture} deck={deck} isReady={isReady} />
-      </div>
-      <div className={styles.toolbar}>
+    <Page
+      title={deck.title}
+      label={words.label}
+      above={<LectureCrumbs />}
+      actions={<LectureActions lecture={lecture} deck={deck} isReady={isReady} />}
+      className={styles.editor}
+    >
+      <TextField
+        className={styles.titleField}
+        label={words.title}
+        value={lecture.title}
+        max={LECTURE_LIMITS.title}
+        onChange={(title) => change({ title }, 'title')}
+      />
+      <Row className={styles.toolbar}>
         <AddButtons {...editing} />
+        <Note className={styles.saved}>{store.isSaved(key) && create.saved}</Note>
         <UndoButtons history={actions} />
-        {store.isSaved(key) && <span className={styles.saved}>{create.saved}</span>}
-        {store.unsavedKeys().includes(key) && <p role="alert">{words.notSaved}</p>}
-        {firstBroken >= 0 && <p role="status">{words.correctFirst(firstBroken + 1)}</p>}
-        {limit !== undefined && <p role="alert">{words.overLimit[limit](LECTURE_LIMITS[limit].toLocaleString('en'))}</p>}
-      </div>
-      <ol className={styles.parts} aria-label={words.parts}>
+        {store.unsavedKeys().includes(key) && <Alert>{words.notSaved}</Alert>}
+        {firstBroken >= 0 && <Alert role="status">{words.correctFirst(firstBroken + 1)}</Alert>}
+        {limit !== undefined && <Alert>{words.overLimit[limit](LECTURE_LIMITS[limit].toLocaleString('en'))}</Alert>}
+      </Row>
+      <Cards className={styles.parts} columns={4} pictures="slide" aria-label={words.parts}>
         <TitleCard {...editing} />
         {lecture.parts.map((part, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place.
           <PartCard key={at} editing={editing} at={at} isBroken={part.type === 'own' && broken.includes(part.source)} />
         ))}
-      </ol>
-      <p className={styles.muted}>{words.adding}</p>
-      {isReady && lecture.parts.length > 0 && <LectureLink lecture={lecture} />}
+      </Cards>
+      <Note className={styles.end}>{words.adding}</Note>
       <StoredWork />
-    </>
+    </Page>
   );
 }
 

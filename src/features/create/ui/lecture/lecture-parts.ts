@@ -7,6 +7,7 @@ import { present } from '#ui/kit/screens.ts';
 import type { Deck, DeckPart, DeckPlace } from '#ui/kit/slides.ts';
 import type { CreateText } from '../../text/index.ts';
 import { type Lecture, type Part, sourceOf } from './lecture.ts';
+import { plannedMinutes } from './part-preview.ts';
 
 export interface LectureDeck extends Deck {
   /** The parameters of the lecture's screen. */
@@ -82,4 +83,14 @@ function openPart(text: CreateText, place: DeckPlace, ofLecture: RouteParameters
   if (!isPresented) return openLessonSource(part.source, hostOf(text, place));
   const lesson: OpenLesson = { ...ownLessonId(part.source, false), host: hostOf(text, place) };
   navigate({ screen: 'present', parameters: { from: 'lesson', host: 'lecture', ...parameters }, data: lesson }, options);
+}
+
+/** Returns the kind of a part, with its planned time. */
+export function partSummary({ create: { lecture: words } }: CreateText, part: Part): string {
+  if (isUnknown(part)) return words.unknown;
+  const source = sourceOf(part);
+  const runKind = /^[^#"\n]*\bask "/m.test(source ?? '') ? 'questions' : 'run';
+  const kind = words.types[part.type === 'slide' || part.type === 'experiment' ? part.type : runKind];
+  const minutes = plannedMinutes(part.notes ?? '');
+  return minutes === undefined ? kind : `${kind} · ${words.minutes(minutes)}`;
 }

@@ -1,19 +1,19 @@
 /** A lecture: its editor for the author, its list of parts for a reader, one of its slides, or its handout. */
 
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { navigate, type RouteParameters, useRoute } from '#page/route.ts';
+import { type RouteParameters, useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { WorkElsewhere } from '#ui/kit/editing.ts';
-import { Crumbs, Page } from '#ui/kit/pages.ts';
+import { useIsElsewhere, WorkElsewhere } from '#ui/kit/editing.ts';
+import { Alert, Card, Cards, Page, Section } from '#ui/kit/pages.ts';
 import { PartRules } from '#ui/kit/rules.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
-import { ExperimentSlide, RESUME_DECK, SlideAnnouncer, SlideText, TextSlide } from '#ui/kit/slides.ts';
+import { type DeckPart, ExperimentSlide, RESUME_DECK, SlideAnnouncer, SlideText, TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS, type CreateText } from '../../text/index.ts';
-import styles from '../create.module.css';
-import { unitLecture } from '../unit/unit.ts';
+import { topicOf, UNIT_LECTURES, unitLecture } from '../unit/unit.ts';
 import { Handout } from './handout.tsx';
+import styles from './lecture.module.css';
 import {
   type Damage,
   EMPTY_LECTURE,
@@ -25,10 +25,12 @@ import {
   type LectureProblem,
   unpackLecture,
 } from './lecture.ts';
+import { LectureCrumbs } from './lecture-crumbs.tsx';
 import { LectureEditor } from './lecture-editor.tsx';
-import { deckOf, isUnknown, type LectureDeck } from './lecture-parts.ts';
+import { deckOf, isUnknown, type LectureDeck, partSummary } from './lecture-parts.ts';
 import { LectureActions } from './lecture-sharing.tsx';
 import { editCopy } from './open-lecture.ts';
+import { PartPicture } from './part-picture.tsx';
 
 export function LectureScreen(): ReactNode {
   const { create, language } = useWords(CREATE_WORDS);
@@ -45,26 +47,11 @@ export function LectureScreen(): ReactNode {
   }, [id, payload, unit, language]);
   const lecture: Lecture | LectureProblem | Damage =
     Object(data).problem ?? given ?? store.read(LECTURE, LECTURE_PREFIX + id) ?? EMPTY_LECTURE;
+  const isElsewhere = useIsElsewhere(lecture !== EMPTY_LECTURE);
+  if (isLecture(lecture) && !isElsewhere) return <OpenLecture key={payload ?? unit ?? id} lecture={lecture} parameters={parameters} />;
   return (
-    <Page
-      title={create.lecture.label}
-      above={<Crumbs parents={[{ title: create.teach, to: { screen: 'teach' } }]} />}
-      printsHead={false}
-      className={styles.lecturePage}
-    >
-      <div className={styles.teach}>
-        {!isLecture(lecture) ? (
-          <Refusal problem={lecture} />
-        ) : (
-          <WorkElsewhere
-            isStored={lecture !== EMPTY_LECTURE}
-            message={create.lecture.elsewhere.message}
-            startLabel={create.lecture.elsewhere.startNew}
-          >
-            <OpenLecture key={payload ?? unit ?? id} lecture={lecture} parameters={parameters} />
-          </WorkElsewhere>
-        )}
-      </div>
+    <Page title={create.lecture.label} above={<LectureCrumbs />}>
+      {isLecture(lecture) ? <WorkElsewhere {...create.lecture.elsewhere} /> : <Refusal problem={lecture} />}
     </Page>
   );
 }
@@ -98,42 +85,48 @@ function damageText(words: CreateText['create']['lecture']['damage'], damage: Da
 
 function Refusal({ problem }: { readonly problem: LectureProblem | Damage }): ReactNode {
   const { refused, overLimit, cannotOpen, damage } = useWords(CREATE_WORDS).create.lecture;
-  if (typeof problem === 'object') return <p role="alert">{cannotOpen(damageText(damage, problem))}</p>;
+  if (typeof problem === 'object') return <Alert>{cannotOpen(damageText(damage, problem))}</Alert>;
   const isLimit = problem === 'parts' || problem === 'title' || problem === 'text' || problem === 'characters';
   return (
-    <p role="alert">
+    <Alert>
       {isLimit ? cannotOpen(overLimit[problem](LECTURE_LIMITS[problem].toLocaleString('en'))) : refused[problem]}{' '}
       {problem === 'later-version' && <UpdateOffer />}
-    </p>
+    </Alert>
   );
 }
 
 function Reader({ lecture, deck }: { readonly lecture: Lecture; readonly deck: LectureDeck }): ReactNode {
-  const { lecture: words } = useWords(CREATE_WORDS).create;
+  const text = useWords(CREATE_WORDS);
+  const { lecture: words } = text.create;
   const hasAllParts = !lecture.parts.some(isUnknown);
-  return (
+  const number = (UNIT_LECTURES as readonly string[]).indexOf(deck.parameters.unit ?? '') + 1;
+  const isListed = number > 0;
+  // The title slide of a listed lecture has a subtitle, and then the reading.
+  const [lead, details = ''] = isListed ? (lecture.text ?? '').split('\n\n') : [undefined, lecture.text];
+  const actions = (
     <>
-      <h2>{deck.title}</h2>
-      <SlideText text={lecture.text ?? ''} />
-      {!hasAllParts && <UpdateOffer />}
-      <div className={styles.row}>
-        <LectureActions lecture={lecture} deck={deck} isReady={hasAllParts} />
-        <Button onClick={() => editCopy(lecture)}>{words.editCopy}</Button>
-      </div>
-      <ol className={styles.parts} aria-label={words.parts}>
-        {lecture.parts.map((part, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place.
-          <li key={at} className={styles.offer}>
-            <button type="button" disabled={isUnknown(part)} onClick={() => deck.open(at + 1)}>
-              <strong>
-                {at + 1}. {deck.parts[at + 1]?.title}
-              </strong>
-              <small>{isUnknown(part) ? words.unknown : words.types[part.type]}</small>
-            </button>
-          </li>
-        ))}
-      </ol>
+      <Button onClick={() => editCopy(lecture)}>{words.editCopy}</Button>
+      <LectureActions lecture={lecture} deck={deck} isReady={hasAllParts} />
     </>
+  );
+  const crumbs = <LectureCrumbs>{isListed ? text.create.unit.lecture(number) : words.label}</LectureCrumbs>;
+  return (
+    <Page title={isListed ? topicOf(lecture) : deck.title} label={words.label} above={crumbs} lead={lead} actions={actions}>
+      <div className={styles.citation}>
+        <SlideText text={details} />
+      </div>
+      {!hasAllParts && <UpdateOffer />}
+      <Section title={words.count(lecture.parts.length)} note={words.choosePart}>
+        <Cards columns={4} pictures="slide" aria-label={words.parts}>
+          {lecture.parts.map((part, at) => {
+            const shown = deck.parts[at + 1] as DeckPart;
+            const title = `${at + 1}. ${shown.title}`;
+            const open = isUnknown(part) ? undefined : () => deck.open(at + 1);
+            return <Card key={title} title={title} picture={<PartPicture part={shown} />} meta={partSummary(text, part)} onOpen={open} />;
+          })}
+        </Cards>
+      </Section>
+    </Page>
   );
 }
 
@@ -147,26 +140,27 @@ function SlideReader({ deck, position }: { readonly deck: LectureDeck; readonly 
   const root = useRef<HTMLDivElement>(null);
   const last = deck.parts.length - 1;
   if (part === undefined || part.type === 'lesson') return null;
-  return (
+  const actions = (
     <>
-      <div className={styles.row}>
-        <Button onClick={() => navigate({ screen: 'lecture', parameters: deck.parameters })}>{words.back}</Button>
-        <Button disabled={position === 0} onClick={() => deck.open(position - 1)}>
-          {words.previous}
-        </Button>
-        <Button disabled={position === last} onClick={() => deck.open(position + 1)}>
-          {words.next}
-        </Button>
-        <Button kind="strong" onClick={() => deck.present(position)}>
-          {words.presentFrom}
-        </Button>
-        <PartRules deck={deck} position={position} />
-      </div>
+      <Button disabled={position === 0} onClick={() => deck.open(position - 1)}>
+        {words.previous}
+      </Button>
+      <Button disabled={position === last} onClick={() => deck.open(position + 1)}>
+        {words.next}
+      </Button>
+      <Button kind="strong" onClick={() => deck.present(position)}>
+        {words.presentFrom}
+      </Button>
+      <PartRules deck={deck} position={position} />
+    </>
+  );
+  const crumbs = <LectureCrumbs deck={deck}>{position > 0 ? present.part(position, last) : words.titleSlide}</LectureCrumbs>;
+  return (
+    <Page title={deck.title} label={words.label} above={crumbs} actions={actions}>
       <div ref={root} className={styles.slide} data-reading data-spoken="">
         {part.type === 'experiment' ? <ExperimentSlide key={position} experiment={part.experiment} /> : <TextSlide {...part} />}
       </div>
       <SlideAnnouncer parent={root} slide={`${position}`} />
-      {position > 0 && <p className={styles.muted}>{present.part(position, last)}</p>}
-    </>
+    </Page>
   );
 }

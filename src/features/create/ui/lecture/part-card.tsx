@@ -1,18 +1,21 @@
-/** One part in the editor of a lecture: its heading and buttons, and its form while it is expanded. */
+/** One part in the editor of a lecture: its card, and its form while it is expanded. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem } from '#ui/kit/editing.ts';
+import { Alert, Box, Card, Row } from '#ui/kit/pages.ts';
 import { closingStory, type DeckPart, TextSlide } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
-import styles from '../create.module.css';
-import { Field } from '../field.tsx';
 import { ICONS } from '../icons.ts';
 import { drafts, openDraft } from '../open-draft.ts';
+import { TextField } from '../text-field.tsx';
+import styles from './lecture.module.css';
 import { LECTURE_LIMITS, type Lecture, type Part, sourceOf } from './lecture.ts';
-import { isUnknown, type LectureDeck } from './lecture-parts.ts';
+import { isUnknown, type LectureDeck, partSummary } from './lecture-parts.ts';
+import { PartPicture } from './part-picture.tsx';
 import { SlideTextField } from './slide-text-field.tsx';
 
 export interface Editing {
@@ -29,13 +32,14 @@ export function TitleCard({ deck, expanded, expand, change }: Editing): ReactNod
   const { lecture: words } = useWords(CREATE_WORDS).create;
   const isOpen = expanded === 0;
   return (
-    <li className={styles.card} data-open={isOpen}>
-      <div className={styles.cardHead}>
-        <button type="button" aria-expanded={isOpen} onClick={() => expand(isOpen ? undefined : 0)}>
-          <strong>{deck.title}</strong>
-          <small>{words.titleSlide}</small>
-        </button>
-      </div>
+    <>
+      <Card
+        title={deck.title}
+        text={words.titleSlide}
+        picture={<PartPicture part={deck.parts[0] as DeckPart} />}
+        isCurrent={isOpen}
+        onOpen={() => expand(isOpen ? undefined : 0)}
+      />
       {isOpen && (
         <PartForm
           deck={deck}
@@ -43,7 +47,7 @@ export function TitleCard({ deck, expanded, expand, change }: Editing): ReactNod
           onChange={(field, value, isOwnStep) => change({ [field]: value }, isOwnStep ? undefined : field)}
         />
       )}
-    </li>
+    </>
   );
 }
 
@@ -54,62 +58,42 @@ interface PartCardProps {
   readonly isBroken: boolean;
 }
 
-export function PartCard({ editing: { lecture, deck, expanded, expand, change }, at, isBroken }: PartCardProps): ReactNode {
-  const { create: words } = useWords(CREATE_WORDS);
+export function PartCard({ editing, at, isBroken }: PartCardProps): ReactNode {
+  const text = useWords(CREATE_WORDS);
+  const { create: words } = text;
+  const { lecture, deck, expanded, expand, change } = editing;
   const part = lecture.parts[at] as Part;
-  const others = lecture.parts.toSpliced(at, 1);
   const position = at + 1;
+  const shown = deck.parts[position] as DeckPart;
   const isOpen = expanded === position;
   const source = sourceOf(part);
   const latest = part.type === 'own' ? drafts.read(part.id)?.source : undefined;
   const update = (changes: object, field?: string): void => change({ parts: lecture.parts.with(at, { ...part, ...changes }) }, field);
-  const rearrange = (parts: readonly Part[]): void => {
-    change({ parts });
-    expand(undefined);
-  };
   const editLesson = (copy: string): void => {
     const id = drafts.start(copy);
     update({ type: 'own', id, source: copy });
     openDraft(id);
   };
   return (
-    <li className={styles.card} data-open={isOpen}>
-      <div className={styles.cardHead}>
-        <button type="button" aria-expanded={isOpen} onClick={() => expand(isOpen ? undefined : position)}>
-          <strong>
-            {position}. {deck.parts[position]?.title}
-          </strong>
-          <small>{isUnknown(part) ? words.lecture.unknown : words.lecture.types[part.type]}</small>
-          {isBroken && <span className={styles.error}>{words.lecture.broken}</span>}
-        </button>
-        <Button
-          kind="icon"
-          label={words.up(position)}
-          disabled={at === 0}
-          data-move="up"
-          onClick={({ currentTarget }) => void moveItem(currentTarget, () => rearrange(others.toSpliced(at - 1, 0, part)))}
-        >
-          <Icon path={ICONS.up} size={14} />
-        </Button>
-        <Button
-          kind="icon"
-          label={words.down(position)}
-          disabled={at === others.length}
-          data-move="down"
-          onClick={({ currentTarget }) => void moveItem(currentTarget, () => rearrange(others.toSpliced(at + 1, 0, part)))}
-        >
-          <Icon name="down" size={14} />
-        </Button>
-        <Button kind="icon" label={words.remove(position)} onClick={({ detail }) => detail < 2 && rearrange(others)}>
-          <Icon path={ICONS.remove} size={16} />
-        </Button>
-      </div>
-      {latest !== undefined && latest !== source && (
-        <p className={styles.notice}>
-          {words.lecture.differs}
-          <Button onClick={() => update({ source: latest })}>{words.lecture.update}</Button>
-        </p>
-      )}
+    <>
+      <Card
+        title={`${position}. ${shown.title}`}
+        text={partSummary(text, part)}
+        picture={<PartPicture part={shown} />}
+        actions={<Arrange editing={editing} at={at} />}
+        isCurrent={isOpen}
+        onOpen={() => expand(isOpen ? undefined : position)}
+      >
+        {isBroken && <Alert role="note">{words.lecture.broken}</Alert>}
+        {latest !== undefined && latest !== source && (
+          <>
+            <p>{words.lecture.differs}</p>
+            <Button className={styles.update} onClick={() => update({ source: latest })}>
+              {words.lecture.update}
+            </Button>
+          </>
+        )}
+      </Card>
       {isOpen && !isUnknown(part) && (
         <PartForm
           deck={deck}
@@ -117,10 +101,50 @@ export function PartCard({ editing: { lecture, deck, expanded, expand, change },
           onChange={(field, value, isOwnStep) => update({ [field]: value }, isOwnStep ? undefined : `${at} ${field}`)}
         >
           {source !== undefined && <Button onClick={() => editLesson(source)}>{words.lecture.editLesson}</Button>}
-          <ClosingStory part={deck.parts[position]} onRemove={() => update({ story: undefined })} />
+          <ClosingStory part={shown} onRemove={() => update({ story: undefined })} />
         </PartForm>
       )}
-    </li>
+    </>
+  );
+}
+
+/** The buttons that move and delete a part. */
+function Arrange({ editing: { lecture, expand, change }, at }: Omit<PartCardProps, 'isBroken'>): ReactNode {
+  const { lecture: words } = useWords(CREATE_WORDS).create;
+  const others = lecture.parts.toSpliced(at, 1);
+  const move = (button: HTMLElement, to: number): void => {
+    // The focus moves to the neighbouring card, and an open form would stand between the two.
+    flushSync(() => expand(undefined));
+    void moveItem(button, () => change({ parts: others.toSpliced(to, 0, lecture.parts[at] as Part) }));
+  };
+  const remove = (): void => {
+    expand(undefined);
+    change({ parts: others });
+  };
+  return (
+    <>
+      <Button
+        kind="icon"
+        label={words.earlier(at + 1)}
+        disabled={at === 0}
+        data-move="up"
+        onClick={({ currentTarget }) => move(currentTarget, at - 1)}
+      >
+        <Icon name="left" size={16} />
+      </Button>
+      <Button
+        kind="icon"
+        label={words.later(at + 1)}
+        disabled={at === others.length}
+        data-move="down"
+        onClick={({ currentTarget }) => move(currentTarget, at + 1)}
+      >
+        <Icon name="right" size={16} />
+      </Button>
+      <Button kind="icon" label={words.remove(at + 1)} onClick={({ detail }) => detail < 2 && remove()}>
+        <Icon path={ICONS.remove} size={16} />
+      </Button>
+    </>
   );
 }
 
@@ -140,35 +164,37 @@ interface PartFormProps {
 
 function PartForm({ deck, position, onChange, children }: PartFormProps): ReactNode {
   const { lecture: words } = useWords(CREATE_WORDS).create;
-  const form = useRef<HTMLDivElement>(null);
+  const form = useRef<HTMLLIElement>(null);
   useEffect(() => void form.current?.scrollIntoView({ block: 'nearest' }), []);
   const part = deck.parts[position];
   if (part === undefined) return null;
   return (
-    <div ref={form} className={styles.form}>
-      {(part.type === 'title' || part.type === 'slide') && (
-        <div className={styles.slideForm}>
-          <div className={styles.parts}>
-            {position > 0 && (
-              <Field
-                label={words.slideTitle}
-                value={part.title}
-                max={LECTURE_LIMITS.title}
-                onChange={(value) => onChange('title', value)}
-              />
-            )}
-            <SlideTextField value={part.text} onChange={(value, isOwnStep) => onChange('text', value, isOwnStep)} />
+    <li ref={form} className={styles.form}>
+      <Box className={styles.stack}>
+        {(part.type === 'title' || part.type === 'slide') && (
+          <div className={styles.slideForm}>
+            <div className={styles.stack}>
+              {position > 0 && (
+                <TextField
+                  label={words.slideTitle}
+                  value={part.title}
+                  max={LECTURE_LIMITS.title}
+                  onChange={(value) => onChange('title', value)}
+                />
+              )}
+              <SlideTextField value={part.text} onChange={(value, isOwnStep) => onChange('text', value, isOwnStep)} />
+            </div>
+            <div className={styles.slide} inert>
+              <TextSlide {...part} />
+            </div>
           </div>
-          <div className={styles.slide} inert>
-            <TextSlide {...part} />
-          </div>
-        </div>
-      )}
-      <Field label={words.notes} value={part.notes} max={LECTURE_LIMITS.text} isLong onChange={(value) => onChange('notes', value)} />
-      <div className={styles.row}>
-        <Button onClick={() => deck.present(position)}>{words.presentFrom}</Button>
-        {children}
-      </div>
-    </div>
+        )}
+        <TextField label={words.notes} value={part.notes} max={LECTURE_LIMITS.text} isLong onChange={(value) => onChange('notes', value)} />
+        <Row>
+          <Button onClick={() => deck.present(position)}>{words.presentFrom}</Button>
+          {children}
+        </Row>
+      </Box>
+    </li>
   );
 }

@@ -2,11 +2,11 @@
 import { type ClipboardEvent, type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useWords } from '#ui/feature-text.ts';
+import { Note } from '#ui/kit/pages.ts';
 import { unknownRuleLinks } from '#ui/kit/rules.ts';
 import { convertPasted } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
-import styles from '../create.module.css';
-import { Field } from '../field.tsx';
+import { TextField } from '../text-field.tsx';
 import { LECTURE_LIMITS } from './lecture.ts';
 
 interface SlideTextFieldProps {
@@ -36,13 +36,13 @@ export function SlideTextField({ value, onChange }: SlideTextFieldProps): ReactN
   };
   return (
     <>
-      <Field label={words.slideText} value={value} max={LECTURE_LIMITS.text} isLong onChange={onChange} onPaste={paste} />
-      <p className={styles.muted}>
+      <TextField label={words.slideText} value={value} max={LECTURE_LIMITS.text} isLong onChange={onChange} onPaste={paste} />
+      <Note>
         <strong aria-live="polite">
           {value === afterConversion && words.converted} {unknownRule !== undefined && words.unknownRule(unknownRule)}
         </strong>{' '}
         {words.markup}
-      </p>
+      </Note>
     </>
   );
 }

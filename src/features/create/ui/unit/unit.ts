@@ -19,3 +19,8 @@ export function unitLecture(name: string, language: Language): Lecture | undefin
   const [first, ...parts] = unitSections(name, language).map(readPart);
   return first?.type === 'slide' ? { ...EMPTY_LECTURE, title: first.title, text: first.text, notes: first.notes ?? '', parts } : undefined;
 }
+
+/** Returns the title of a listed lecture without its prefix, such as "Raft 2:". */
+export function topicOf({ title }: Lecture): string {
+  return title.replace(/^.*?[:：]\s*/, '');
+}

@@ -1,10 +1,11 @@
 /** A labelled text field with a limit. */
-import { type ClipboardEvent, type ReactNode, useId } from 'react';
+import type { ClipboardEvent, ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
+import { Field } from '#ui/kit/pages.ts';
 import { CREATE_WORDS } from '../text/index.ts';
-import styles from './create.module.css';
 
-interface FieldProps {
+interface TextFieldProps {
+  readonly className?: string | undefined;
   readonly label: string;
   readonly value: string;
   readonly max: number;
@@ -14,15 +15,12 @@ interface FieldProps {
 }
 
 /** The browser would cut pasted text silently, so a full field says that it is full. */
-export function Field({ label, value, max, isLong = false, onChange, onPaste }: FieldProps): ReactNode {
+export function TextField({ className, label, value, max, isLong = false, onChange, onPaste }: TextFieldProps): ReactNode {
   const { form: words } = useWords(CREATE_WORDS).create;
-  const id = useId();
   const Input = isLong ? 'textarea' : 'input';
   return (
-    <div className={styles.field}>
-      <label htmlFor={id}>{label}</label>
-      <Input id={id} value={value} maxLength={max} onPaste={onPaste} onChange={(event) => onChange(event.target.value)} />
-      {value.length >= max && <span className={styles.error}>{words.full(max)}</span>}
-    </div>
+    <Field className={className} label={label} hint={value.length >= max && <strong>{words.full(max)}</strong>}>
+      <Input value={value} maxLength={max} onPaste={onPaste} onChange={(event) => onChange(event.target.value)} />
+    </Field>
   );
 }

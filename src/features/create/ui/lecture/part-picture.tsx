@@ -1,0 +1,94 @@
+/** The picture on a part's card. Runs are drawn one at a time, and only near the window, so that the page stays responsive. */
+import { type ReactNode, type RefObject, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { create } from 'zustand';
+import { ownLessonId, placeAt } from '#scenario';
+import { Icon } from '#ui/controls/icon.tsx';
+import { useLectureRun } from '#ui/kit/lesson.ts';
+import type { Picture } from '#ui/kit/pictures.ts';
+import { type DeckPart, type Drawn, lessonStill, RunPicture, StillStage, TextSlide, useDrawing } from '#ui/kit/slides.ts';
+import { ICONS } from '../icons.ts';
+import paper from './handout.module.css';
+import { imageAddress } from './handout-figure.tsx';
+import styles from './lecture.module.css';
+import { previewScene, slidePreview } from './part-preview.ts';
+
+export function PartPicture({ part }: { readonly part: DeckPart }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const isNear = useIsNear(box);
+  return (
+    <div ref={box} className={styles.picture} aria-hidden="true" inert>
+      {isNear && <Preview part={part} />}
+    </div>
+  );
+}
+
+function useIsNear(box: RefObject<HTMLElement | null>): boolean {
+  const [isNear, setNear] = useState(false);
+  useEffect(() => {
+    if (box.current === null) return undefined;
+    const options = { root: box.current.closest('main'), rootMargin: '300px 0px' };
+    const observer = new IntersectionObserver((entries) => setNear(entries.at(-1)?.isIntersecting === true), options);
+    observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [box]);
+  return isNear;
+}
+
+function Preview({ part }: { readonly part: DeckPart }): ReactNode {
+  if (part.type === 'lesson') return <LessonPicture source={part.source} />;
+  if (part.type === 'experiment') return <Icon path={ICONS.plot} size={48} />;
+  const preview = slidePreview(part.text);
+  if ('picture' in preview) return <RunPicture name={preview.picture} caption="" />;
+  // The card has the title already.
+  const title = part.type === 'title' || preview.text === '' ? part.title : '';
+  return (
+    <div className={styles.miniature}>
+      <TextSlide type={part.type} title={title} text={preview.text} />
+    </div>
+  );
+}
+
+/** The ids of the pictures that wait to be drawn. The first is being drawn. */
+const useQueue = create<{ readonly ids: readonly string[] }>(() => ({ ids: [] }));
+
+function useTurn(isWaiting: boolean): boolean {
+  const id = useId();
+  useEffect(() => {
+    if (!isWaiting) return undefined;
+    useQueue.setState(({ ids }) => ({ ids: [...ids, id] }));
+    return () => useQueue.setState(({ ids }) => ({ ids: ids.filter((other) => other !== id) }));
+  }, [id, isWaiting]);
+  return useQueue(({ ids }) => ids[0] === id) && isWaiting;
+}
+
+function LessonPicture({ source }: { readonly source: string }): ReactNode {
+  const { key, drawn, onDrawn } = useDrawing(source, useRef(null), false);
+  const hasTurn = useTurn(drawn === undefined);
+  if (drawn?.image !== undefined) return <img src={drawn.image} alt="" />;
+  return (
+    <span aria-busy={drawn === undefined}>
+      <Icon name="cluster" size={32} />
+      {hasTurn && <LessonEasel key={key} source={source} onDrawn={onDrawn} />}
+    </span>
+  );
+}
+
+function LessonEasel({ source, onDrawn }: { readonly source: string; readonly onDrawn: (drawn: Drawn) => void }): ReactNode {
+  const { run, failure } = useLectureRun(useMemo(() => ownLessonId(source, false), [source]));
+  const still = useMemo(() => (run?.steps.length ? lessonStill(run, placeAt(previewScene(run.steps))) : undefined), [run]);
+  const onPicture = useCallback(
+    async (picture: Picture | undefined) => onDrawn({ image: picture && (await imageAddress(picture)), fragment: undefined }),
+    [onDrawn],
+  );
+  const hasNoScene = failure !== undefined || run?.steps.length === 0;
+  useEffect(() => {
+    if (hasNoScene) void onPicture(undefined);
+  }, [hasNoScene, onPicture]);
+  return createPortal(
+    <div className={paper.easel} data-part="easel" aria-hidden="true">
+      {still && <StillStage still={still} onPicture={onPicture} />}
+    </div>,
+    document.body,
+  );
+}

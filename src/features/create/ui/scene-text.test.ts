@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { addCard, BOOKMARK_LENGTH, cardsOf, NOTE_LENGTH, outlineOf, runLesson, writeOutline } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { presetRun } from '#testkit/view/step/presets';
+import { stepAt } from '#view/step';
+import { EN } from '#view/text';
+import { CREATE_EN } from '../text/en.ts';
+import { fitted, sceneTextAt, withoutSuggestedText } from './scene-text.ts';
+import { lessonTemplate } from './templates.ts';
+
+const { run, last } = presetRun('leader-crash');
+const POSITION = { frame: 116, view: { name: 'cluster' }, region: 1 };
+
+function read(source) {
+  const played = runLesson(source, 'en', WITH_PROGRAMS).run;
+  return outlineOf(source, played.file, played);
+}
+
+const EMPTY = read(lessonTemplate(CREATE_EN, 'etcd'));
+const withScene = (text, position = POSITION) => read(writeOutline(addCard(EMPTY, position, text).outline));
+
+test.each([
+  ['Node 1 wins.', 'Node 1 wins.'],
+  ['Node 1 wins. It sends heartbeats to all.', 'Node 1 wins.'],
+  ['Node 1 times out, and starts an election.', 'Node 1 times out'],
+  ['Node 1 sends to nodes 2, 3, 4 and 5.', 'Node 1 sends to nodes 2, 3, 4…'],
+  ['节点 1 赢得了任期 2 的选举，并立即向其他所有节点发送了心跳消息。', '节点 1 赢得了任期 2 的选举'],
+])('“%s” is shortened to 30 characters', (text, expected) => {
+  expect(fitted(text, 30)).toBe(expected);
+});
+
+test('the words of every step fit a scene, and are read back from its source', () => {
+  for (let frame = 0; frame <= last; frame++) {
+    const text = sceneTextAt(run, frame, EN);
+    expect(text.name.length).toBeLessThanOrEqual(BOOKMARK_LENGTH);
+    expect(text.note.length).toBeLessThanOrEqual(NOTE_LENGTH);
+    expect(cardsOf(withScene(text, { ...POSITION, frame: 0 }))).toMatchObject([text]);
+  }
+});
+
+test('a scene with the words of its step does not tell its event twice', () => {
+  const scene = { frame: 116, ...sceneTextAt(run, 116, EN) };
+  const { headline, event } = stepAt({ ...run, scenes: [scene] }, 116).sentences(EN);
+  expect([headline.text, event]).toEqual(['Node 2 appends entry 4.', undefined]);
+});
+
+test('a question removes the suggested text of its scene, and keeps what the author wrote', () => {
+  const outline = withScene({ ...sceneTextAt(run, 116, EN), name: 'Look at node 2' });
+  const cleared = read(writeOutline(withoutSuggestedText(outline, run, 116, EN)));
+  expect(cardsOf(cleared)).toMatchObject([{ name: 'Look at node 2', note: '' }]);
+});
+
+test('a new lesson runs the chosen algorithm', () => {
+  expect(read(lessonTemplate(CREATE_EN, 'paper')).scenario.cluster.algorithm).toBe('paper');
+  expect(EMPTY.scenario.cluster.algorithm).toBeUndefined();
+});

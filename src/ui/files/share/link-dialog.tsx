@@ -1,0 +1,66 @@
+/** The Share dialog's frame: a link with its button and its QR code. Runs, lessons, lectures and assignments all use it. */
+import { type ReactNode, useEffect, useRef } from 'react';
+import { Button } from '../../controls/button.tsx';
+import { Dialog } from '../../controls/dialog.tsx';
+import { useText } from '../../session-context.tsx';
+import { copyText } from './copy.ts';
+import { QrCode } from './lazy-qr.ts';
+import { LocalAddress } from './local-address.tsx';
+import styles from './share.module.css';
+
+export type CopyOutcome = 'copied' | 'by-hand';
+
+interface LinkDialogProps {
+  readonly title: string;
+  /** Says what the link opens. */
+  readonly text: ReactNode;
+  /** Empty until the link is known. */
+  readonly link: string;
+  readonly outcome: CopyOutcome | null;
+  readonly onCopy: (outcome: CopyOutcome) => void;
+  readonly onClose: () => void;
+  /** The options and warnings that stand above the QR code. */
+  readonly notes: ReactNode;
+  readonly children?: ReactNode;
+}
+
+export function LinkDialog({ title, text, link, outcome, onCopy, onClose, notes, children }: LinkDialogProps): ReactNode {
+  const { share } = useText();
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.focus(), []);
+  // The field gets the focus while it is still empty.
+  useEffect(() => {
+    if (link !== '' && document.activeElement === field.current) field.current?.select();
+  }, [link]);
+  const copy = async (): Promise<void> => {
+    const isCopied = await copyText(link);
+    onCopy(isCopied ? 'copied' : 'by-hand');
+    if (!isCopied) field.current?.focus();
+  };
+  return (
+    <Dialog title={title} onClose={onClose} className={styles.share}>
+      <p className={styles.muted}>{text}</p>
+      <div className={styles.linkRow}>
+        <input
+          ref={field}
+          className={styles.link}
+          readOnly
+          value={link}
+          aria-label={share.link}
+          onFocus={({ target }) => target.select()}
+        />
+        <Button kind="strong" onClick={() => void copy()}>
+          {share.copy}
+        </Button>
+      </div>
+      <p className={styles.said} role="status" data-said={outcome}>
+        {outcome === 'copied' && share.copied}
+        {outcome === 'by-hand' && share.copyByHand}
+      </p>
+      {notes}
+      <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>
+      <LocalAddress />
+      {children}
+    </Dialog>
+  );
+}
