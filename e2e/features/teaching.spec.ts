@@ -356,5 +356,7 @@ test('the handout tells a rule that is a part of the lecture, and prints its add
   await button(page, 'Add a slide').click();
   await page.getByLabel('Text of the slide').fill('[Why?](#rule-one-vote)');
   await teach(page).openHandout.click();
-  await expect(page.getByText(/Without this rule, term 1 has two leaders. http\S+#rule-one-vote/)).toBeVisible();
+  const story = page.locator('[data-story="one-vote"]');
+  await expect(story).toContainText(/http\S+#rule-one-vote.*two leaders/);
+  await expect(story.locator('img')).toHaveCount(2);
 });

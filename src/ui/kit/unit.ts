@@ -2,4 +2,4 @@
 
 export { COURSE_CHAPTERS, listedEditionOf } from '../course/content/chapters/chapters.ts';
 export { type UnitSection, unitRunSource, unitSections } from '../course/content/lectures/files.ts';
-export { Miniature } from '../course/learn/figures/miniature.tsx';
+export { isProofId, RUN_PICTURES, takePictures } from '../course/content/pictures/pictures.ts';

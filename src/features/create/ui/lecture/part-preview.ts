@@ -1,6 +1,6 @@
 /** Chooses what a lecture's overview says and shows of a part. A class may see the overview, so its pictures answer no question. */
 import type { LessonStep } from '#scenario';
-import { isProofId, RUN_PICTURES, takePictures } from '#ui/kit/slides.ts';
+import { isProofId, RUN_PICTURES, takePictures } from '#ui/kit/unit.ts';
 
 /** Returns the index of the scene that asks the first question, or of the middle scene if there is no question. */
 export function previewScene(steps: readonly Pick<LessonStep, 'question'>[]): number {
