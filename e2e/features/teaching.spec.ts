@@ -357,6 +357,6 @@ test('the handout tells a rule that is a part of the lecture, and prints its add
   await page.getByLabel('Text of the slide').fill('[Why?](#rule-one-vote)');
   await teach(page).openHandout.click();
   const story = page.locator('[data-story="one-vote"]');
-  await expect(story).toContainText(/http\S+#rule-one-vote.*two leaders/);
+  await expect(story).toContainText(/http\S+#rule-one-vote.*Violated: Election safety/);
   await expect(story.locator('img')).toHaveCount(2);
 });
