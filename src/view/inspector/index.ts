@@ -4,7 +4,7 @@ export type { CrashChoice, PendingWrite, WriteFate } from './crash-loss.ts';
 export { fateOf, longestTear, lossText, pendingWrites, recordText, TEAR_STEP } from './crash-loss.ts';
 export { type MessageField, messageFields } from './message-fields.ts';
 export type { ProgressEdge, ProgressRow, ProgressState, ProgressTable } from './progress.ts';
-export { progressTable } from './progress.ts';
+export { PROGRESS_EDGES, progressTable } from './progress.ts';
 export { type Replacement, replacementOf } from './replacement.ts';
 export type { StorageThreads, Waiting } from './storage-threads.ts';
 export { storageThreads } from './storage-threads.ts';

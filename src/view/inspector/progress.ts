@@ -52,7 +52,7 @@ export interface ProgressEdge {
   readonly peers: readonly NodeId[];
 }
 
-const EDGES: readonly Omit<ProgressEdge, 'peers'>[] = [
+export const PROGRESS_EDGES: readonly Omit<ProgressEdge, 'peers'>[] = [
   { from: 'StateProbe', to: 'StateReplicate', reason: 'ack' },
   { from: 'StateReplicate', to: 'StateProbe', reason: 'reject' },
   { from: 'StateReplicate', to: 'StateProbe', reason: 'unreachable' },
@@ -127,7 +127,7 @@ export function progressEdges(frame: Frame, leader: NodeView, previous: Frame | 
     const to = leader.progress.find((each) => each.id === id)?.state ?? from;
     return to === from || id === leader.id ? [] : [{ id, from, to, reason: reasonOf(frame, leader.id, id, from, to) }];
   });
-  return EDGES.map((edge) => ({
+  return PROGRESS_EDGES.map((edge) => ({
     ...edge,
     peers: changes.filter(({ from, to, reason }) => from === edge.from && to === edge.to && reason === edge.reason).map(({ id }) => id),
   }));

@@ -101,20 +101,6 @@ export const ETCD_EN = {
     `Client using ${speaks} on port ${port}: ${tries.map(({ node, state }) => `node ${node} ${WAY[state] ?? ''}`).join(', ')}.`,
 };
 
-/** Bootstrapping a cluster. */
-export const FOUNDING_EN = {
-  title: 'Bootstrapping and sizing a cluster',
-  list: 'Static: every member starts with the addresses of all members.',
-  discovery:
-    'Discovery: another etcd collects addresses until the expected cluster size is reached, then gives every member the same list.',
-  join: 'Runtime reconfiguration: a member is first added through a log entry. It is then started and receives the log from the leader.',
-  watch: { list: 'Show static bootstrap', discovery: 'Show discovery', join: 'Show a member joining' },
-  even: 'Committing an entry needs a majority. An even cluster size raises the majority without tolerating more failures: 4 members tolerate one failure, as 3 do.',
-  members: 'Members',
-  majority: 'Majority',
-  spare: 'Failures tolerated',
-};
-
 /** The opened log of a real etcd. */
 export const REAL_LOG_EN = {
   title: 'WAL of a real etcd',

@@ -1,6 +1,6 @@
 /** Chinese: etcd clusters. */
 import type { Words } from '#view/text';
-import type { ETCD_EN, FOUNDING_EN, REAL_LOG_EN } from './en.ts';
+import type { ETCD_EN, REAL_LOG_EN } from './en.ts';
 
 const WAY: Readonly<Record<string, string>> = { asked: '已收到请求', answered: '已响应', unreachable: '不可达', silent: '无响应' };
 
@@ -91,18 +91,6 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   leftOut: '此处不支持：用户与角色、TLS、v2 API、make-mirror、downgrade、gRPC 代理和 etcdctl check。',
   way: (tries, speaks, port) =>
     `客户端通过 ${speaks} 访问端口 ${port}：${tries.map(({ node, state }) => `节点 ${node} ${WAY[state] ?? ''}`).join('，')}。`,
-};
-
-export const FOUNDING_ZH: Words<typeof FOUNDING_EN> = {
-  title: '集群的引导与规模',
-  list: '静态配置：每个成员启动时都指定所有成员的地址。',
-  discovery: '服务发现：由另一个 etcd 收集地址，达到预定的集群规模后，向每个成员返回同一份列表。',
-  join: '运行时重配置：先通过一个日志条目添加成员，再启动该成员，由领导者向它复制日志。',
-  watch: { list: '演示静态引导', discovery: '演示服务发现', join: '演示成员加入' },
-  even: '提交条目需要多数派。偶数规模会增大多数派，却不能容忍更多故障：4 个成员和 3 个成员一样，只能容忍一个故障。',
-  members: '成员',
-  majority: '多数派',
-  spare: '可容忍故障数',
 };
 
 export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {

@@ -8,7 +8,6 @@ import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
 import styles from './etcd.module.css';
-import { Founding } from './founding.tsx';
 import { RealEtcd } from './real-etcd.tsx';
 import { Workbench } from './workbench.tsx';
 
@@ -57,7 +56,6 @@ function ClusterTools() {
           <Workbench member={member} onChoose={setMember} />
         </div>
       )}
-      <Founding />
       <RealEtcd />
       <p className={styles.hint}>{words.leftOut}</p>
     </>

@@ -5,7 +5,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 import { commandName } from './client-way.ts';
-import { addressOf, clientWay, extendEtcdHistory, foundingCommands, SIZES } from './index.ts';
+import { addressOf, clientWay, extendEtcdHistory } from './index.ts';
 
 /** Events until the preset's last command has ended, and until the same one, typed once more, has its answer. */
 const ENDED = 150;
@@ -67,13 +67,6 @@ test('the way of a client with one endpoint is seen while it runs and a little l
   expect(states.filter((state, i) => state !== states[i - 1]).slice(0, 3)).toEqual(['', 'asked', 'answered']);
   // Long after the last command nobody is on the way any more.
   expect(states.at(-1)).toBe('');
-});
-
-test('an even number of members survives no more failures than one fewer', () => {
-  expect(SIZES.map(({ members, majority, spare }) => `${members} ${majority} ${spare}`)).toEqual([
-    ...['1 1 0', '2 2 0', '3 2 1', '4 3 1', '5 3 2', '6 4 2', '7 4 3', '8 5 3', '9 5 4'],
-  ]);
-  expect(foundingCommands(3).join[0]).toBe('etcdctl member add n4 --peer-urls=http://n4:2380');
 });
 
 test.each([

@@ -2,7 +2,6 @@
 
 export { type Address, addressOf, clientWay, type Try, typedLast } from './client-way.ts';
 export type { Recovery, Write } from './cluster-history.ts';
-export { foundingCommands, SIZES } from './founding.ts';
 export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
 export { extendDeadlines } from './lease-deadlines.ts';

@@ -291,8 +291,8 @@ export const INSIDE_EN = {
     },
     channelsTitle: 'Channels and connections',
     channels: {
-      proposeC: 'raftexample: writes from the store to the node loop',
-      confChangeC: 'raftexample: membership changes to the node loop',
+      proposeC: 'raftexample: writes from the store to the goroutine that proposes',
+      confChangeC: 'raftexample: membership changes to the goroutine that proposes',
       commitC: 'raftexample: committed writes to the store',
       errorC: 'raftexample: closed when the node loop stops, which ends the process',
       stopc: 'raftexample: tells the node loop to stop, once proposeC or confChangeC is closed',

@@ -1,7 +1,4 @@
-/**
- * Where each part of a node is in the source. etcd at c34dc7ee0 and its Raft library at cdfbeed (both 2026-08-20); raftexample on etcd's branch
- * release-3.7 in contrib/raftexample; Flotilla: this project, from src/.
- */
+/** Where each part of a node is in the source. The names are those of etcd 3.6 and its Raft library, and Flotilla's paths begin in src/. */
 import type { Station } from './places.ts';
 
 export const PROJECTS = ['raft', 'raftexample', 'etcd', 'flotilla'] as const;
@@ -29,8 +26,8 @@ export const SOURCE: Readonly<Record<Project, Readonly<Record<SourceRow, string>
   raft: {
     api: '',
     store: '',
-    loop: 'node.go: node.run',
-    core: 'raft.go: raft.Step',
+    loop: '',
+    core: 'raft.go: raft.Step; node.go: node.run',
     unstable: 'log_unstable.go: unstable',
     memory: 'storage.go: MemoryStorage',
     disk: '',
@@ -57,7 +54,7 @@ export const SOURCE: Readonly<Record<Project, Readonly<Record<SourceRow, string>
     memory: 'raftStorage.Append',
     disk: 'storage.Save: WAL.Save',
     transport: 'Transport.Send: peer.pick',
-    reads: 'LinearizableReadLoop',
+    reads: 'linearizableReadLoop',
   },
   flotilla: {
     api: 'node/process.ts: request',

@@ -111,41 +111,4 @@ export const REGIONS_EN = {
   support: (messages: number): string =>
     `Nodes also exchange liveness support: ${messages} messages per round, regardless of the number of regions. If a leader’s node loses support, its hibernating regions wake up.`,
   supportEnded: (by: NodeId, of: NodeId): string => `Node ${by} no longer supports node ${of}.`,
-
-  questions: 'Common questions',
-  answers: [
-    [
-      'Region 1 is on nodes 1, 2, 3 and region 2 on nodes 1, 3, 4. How does node 1 serve both?',
-      'It runs two Raft cores, one per region. Membership is per region, not per node. In etcd’s library, these are two RawNodes.',
-    ],
-    [
-      'Do all regions share storage and connections?',
-      'Yes. They share a connection, and each message carries its region ID. They also share a log file, from which each region reads only its own entries.',
-    ],
-    ['Does a shared log mean shared indexes?', 'No. Each region numbers its own entries, so every region has its own index 2.'],
-    [
-      'Why not one Raft group for all regions?',
-      'Term, vote, log and commit index would be shared, so all regions would have the same members and the same leader.',
-    ],
-    [
-      'Is one heartbeat between two nodes enough for all regions?',
-      'No. A reply from a region in term 8 would make another region’s leader in term 6 step down. CockroachDB had this bug in 2015 (issue 1024). Heartbeats can share a packet, but each region needs its own.',
-    ],
-    [
-      'When does a node create a Raft core for a region?',
-      'When the cluster starts, when the node applies a split, or when it receives the first message for a region of which it has no replica. Such a replica is uninitialized until it receives a snapshot.',
-    ],
-    [
-      'Are keys assigned to regions by hash?',
-      'No, by range. TiDB’s AUTO_RANDOM prefixes row IDs with random bits, so new rows spread over many ranges instead of the last one.',
-    ],
-    [
-      'Where does TiKV keep the log?',
-      'In a log engine shared by all regions on the node; the data is in RocksDB. MemoryStorage in etcd’s library is only the part that the Raft core reads.',
-    ],
-    [
-      'When a node is lost, what replaces its replicas?',
-      'Not Raft itself. TiKV uses the Placement Driver (PD); CockroachDB runs an allocator on every node.',
-    ],
-  ],
 };

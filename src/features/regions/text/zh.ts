@@ -91,32 +91,4 @@ export const REGIONS_ZH: Words<typeof REGIONS_EN> = {
   support: (messages) =>
     `节点之间还会交换存活支持消息：每轮 ${messages} 条，与 Region 数量无关。领导者所在节点失去支持后，其休眠的 Region 会被唤醒。`,
   supportEnded: (by, of) => `节点 ${by} 不再支持节点 ${of}。`,
-
-  questions: '常见问题',
-  answers: [
-    [
-      'Region 1 位于节点 1、2、3，Region 2 位于节点 1、3、4。节点 1 如何同时服务两者？',
-      '它运行两个 Raft 核心，每个 Region 一个。成员关系按 Region 而非按节点划分。在 etcd 的库中，这就是两个 RawNode。',
-    ],
-    ['所有 Region 共用存储和连接吗？', '是的。它们共用连接，每条消息都带有 Region ID；也共用日志文件，但每个 Region 只读取自己的条目。'],
-    ['共用日志是否意味着共用索引？', '不是。每个 Region 独立为条目编号，因此各有自己的索引 2。'],
-    ['为什么不让所有 Region 用同一个 Raft 组？', '那样任期、投票、日志和提交索引都会共用，所有 Region 就只能有同样的成员和同一个领导者。'],
-    [
-      '两个节点之间能否只发一个心跳供所有 Region 使用？',
-      '不能。处于任期 8 的 Region 的响应，会使另一个 Region 中处于任期 6 的领导者退位。CockroachDB 在 2015 年出现过该缺陷（issue 1024）。心跳可以共用数据包，但每个 Region 都需要自己的心跳。',
-    ],
-    [
-      '节点何时为 Region 创建 Raft 核心？',
-      '集群启动时、应用分裂时，或首次收到本地尚无副本的 Region 的消息时。这样的副本在收到快照前处于未初始化状态。',
-    ],
-    [
-      'Region 是按键的哈希划分的吗？',
-      '不是，按范围划分。TiDB 的 AUTO_RANDOM 在行 ID 前加上随机位，使新行分散到多个范围，而不是集中在最后一个。',
-    ],
-    [
-      'TiKV 的日志存储在哪里？',
-      '存储在节点上所有 Region 共用的日志引擎中；数据则在 RocksDB 中。etcd 库中的 MemoryStorage 只是 Raft 核心读取的那部分。',
-    ],
-    ['节点永久丢失后，由谁补齐它的副本？', 'Raft 本身不负责。TiKV 使用调度器 PD；CockroachDB 在每个节点上运行分配器。'],
-  ],
 };

@@ -32,7 +32,6 @@ export function Panel() {
       <section className={styles.panel} aria-label={words.title}>
         <p className={styles.hint}>{words.none}</p>
         <Button onClick={() => void session.openPreset('two-regions')}>{words.open}</Button>
-        <Questions />
       </section>
     );
   }
@@ -45,22 +44,6 @@ export function Panel() {
       <HeatMap frame={frame} />
       <Shared frame={frame} />
       <Heartbeats frame={frame} />
-      <Questions />
-    </section>
-  );
-}
-
-function Questions() {
-  const { regions: words } = useWords(REGIONS_WORDS);
-  return (
-    <section className={styles.questions} aria-label={words.questions}>
-      <h3>{words.questions}</h3>
-      {words.answers.map(([question, answer]) => (
-        <details key={question}>
-          <summary>{question}</summary>
-          <p>{answer}</p>
-        </details>
-      ))}
     </section>
   );
 }

@@ -94,13 +94,13 @@ function measure(page: HTMLElement): Pick<Position, 'section' | 'index' | 'top'>
   return { section: current?.dataset.section, index, top: tops[index] ?? 0 };
 }
 
-/** `after` names an activity, and `picture` the figure from whose run the reader returns. */
+/** `after` names an activity, and `picture` the figure or section from whose run the reader returns. */
 function showNamedPlace(page: HTMLElement, { after, picture, section }: RouteParameters): void {
   const find = (attribute: string, name: string | undefined): HTMLElement | null =>
     name === undefined ? null : page.querySelector(`[data-${attribute}="${CSS.escape(name)}"]`);
   const figure = find('picture', picture) ?? find('figure', picture);
   const card = find('activity', after);
-  const place = figure ?? card ?? find('figure', after) ?? find('section', section);
+  const place = figure ?? card ?? find('figure', after) ?? find('section', section ?? picture);
   if (place === null) return page.scrollTo(0, 0);
   if (place === card) card.querySelector('a')?.focus({ preventScroll: true });
   else focusContent(place);

@@ -1,7 +1,10 @@
 /** A section of a chapter: the problem, the rule in a box, and the reasons, with their pictures, pairs and proofs. */
 import type { ReactNode } from 'react';
+import { PROGRESS_EDGES } from '#view/inspector';
+import { ManualLink } from '../../controls/manual-link.tsx';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { PageLink } from '../../controls/screens/page-link.tsx';
+import { ProgressMachine } from '../../panels/inspector/progress-machine.tsx';
 import { useText } from '../../session-context.tsx';
 import type { Chapter, Explanation } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
@@ -14,14 +17,22 @@ import { PairFigure } from './figures/pair-figure.tsx';
 import { ProofFigure } from './figures/proof-figure.tsx';
 import { toChapter } from './ways-on.tsx';
 
+const WITHOUT_FOLLOWERS = { rows: [], edges: PROGRESS_EDGES.map((edge) => ({ ...edge, peers: [] })) };
+
+/** Makes each scenario that a text links to offer the way back to this section. A rule opens over the chapter, and needs none. */
+function withWayBack(text: string, chapter: string, section: string): string {
+  return text.replace(/(?<=\]\()#(?!rule-)[\w-]+(?=\))/g, `$&?chapter=${chapter}&picture=${section}`);
+}
+
 /** Keeps a command such as "x = 5" on one line. */
 export function Prose({ text }: { readonly text: string }): ReactNode {
   return <SlideText text={text.replace(/(?<=\b[xy]) = /g, '\u00a0=\u00a0')} />;
 }
 
 export function ExplanationSection({ explanation, chapter }: { readonly explanation: Explanation; readonly chapter: Chapter }): ReactNode {
-  const { id, logQuestions = [] } = explanation;
-  const { title, problem, rule, reason } = courseSection(id, useText().language);
+  const { id, logQuestions = [], hasProgressDiagram, linksToSourceIndex } = explanation;
+  const { course: words, language } = useText();
+  const { title, problem, rule, reason } = courseSection(id, language);
   const pairs = pairsIn([problem, rule, reason].join('\n'));
 
   /** A pair stands at the place of its first picture. */
@@ -47,7 +58,17 @@ export function ExplanationSection({ explanation, chapter }: { readonly explanat
       </h2>
       {prose(problem)}
       <div className={styles.rule}>{prose(rule)}</div>
-      {prose(reason)}
+      {hasProgressDiagram && (
+        <div className={styles.diagram}>
+          <ProgressMachine table={WITHOUT_FOLLOWERS} />
+        </div>
+      )}
+      {prose(withWayBack(reason, chapter.id, id))}
+      {linksToSourceIndex && (
+        <p>
+          <ManualLink page="etcd-source">{words.sourceIndex}</ManualLink>
+        </p>
+      )}
       {logQuestions.map((kind) => (
         <PartBoundary key={kind}>
           <LogQuestion kind={kind} />

@@ -43,7 +43,7 @@ const LINE = 15;
 /** The followers in a box: the most that are drawn, the centre of the first, and their distance. More are counted. */
 const FOLLOWERS = { most: 5, first: 100, pitch: 23 };
 
-export function ProgressMachine({ table }: { readonly table: ProgressTable }): ReactNode {
+export function ProgressMachine({ table }: { readonly table: Pick<ProgressTable, 'rows' | 'edges'> }): ReactNode {
   const { screen, stage } = useText();
   const { progress } = stage;
   const lit = table.edges.filter((edge) => edge.peers.length > 0);

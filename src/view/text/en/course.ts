@@ -116,6 +116,7 @@ export const COURSE_EN = {
   continueWith: (title: string) => `Continue: ${title}`,
   paperName: 'Paper’s Raft',
   ruleStory: (title: string): string => `See why, step by step: ${title}`,
+  sourceIndex: 'The manual has an index of etcd’s names, with a picture of each.',
   backToChapter: 'Back to the chapter',
   /** The same, in a narrow header. */
   chapter: 'Chapter',

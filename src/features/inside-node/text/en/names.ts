@@ -2,7 +2,7 @@
 export const NAMES_EN = {
   raftexample: 'The library’s sample application: a key-value store with an HTTP API.',
   httpKVAPI: 'raftexample’s HTTP handler, where a request arrives.',
-  proposeC: 'Carries a write from the store to the node loop.',
+  proposeC: 'Carries a write from the store to the goroutine that proposes.',
   propc: 'Carries proposals to the core.',
   MsgProp: 'A proposal. A leader appends it, and a follower forwards it.',
   Step: 'Checks a message’s term, and passes most messages to the role’s function.',
@@ -62,7 +62,7 @@ export const NAMES_EN = {
   ReadStates: 'The confirmed read indexes in a Ready.',
   ReadOnlyLeaseBased: 'Lets a leader serve reads without a round of heartbeats.',
   Lookup: 'raftexample’s local read, which can be stale.',
-  confChangeC: 'Carries a ConfChange from the API to the node loop.',
+  confChangeC: 'Carries a ConfChange from the API to the goroutine that proposes.',
   ApplyConfChange: 'Puts a committed membership change into effect.',
   confc: 'Carries ApplyConfChange to the core.',
   ConfState: 'The members that are in effect at a node.',

@@ -4,7 +4,6 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { lessonToResume, placeToContinue, statusOf } from '../../lesson/chapter-progress.ts';
 import { builtInFile, builtInSource, furtherChallenges } from '../../lesson/course-content.ts';
 import type { Progress } from '../../lesson/progress.ts';
-import { DISK_CHAPTER } from '../etcd/chapters.ts';
 import { COURSE_PICTURES, isProofId, PROOF_IDS, pairsIn, takePictures } from '../pictures/pictures.ts';
 import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, listedEditionOf } from './chapters.ts';
 import { activityIntroduction, courseSection } from './sections.ts';
@@ -13,8 +12,8 @@ const ACTIVITIES = COURSE_CHAPTERS.flatMap(activitiesOf);
 const MISCONCEPTIONS = COURSE_CHAPTERS.flatMap(({ misconceptions }) => misconceptions);
 const FILES = [...ALL_CHAPTERS.flatMap(activitiesOf), ...MISCONCEPTIONS].filter(({ kind, id }) => kind !== 'decide' && !isProofId(id));
 const SECTIONS = ALL_CHAPTERS.flatMap(({ parts }) => parts.flatMap(({ kind, id }) => (kind === 'explanation' ? id : [])));
-/** The other chapters of "Inside etcd" run etcd's core, and show a run after each section instead of a picture in it. */
-const isIntroductory = (chapter) => COURSE_CHAPTERS.includes(chapter) || chapter === DISK_CHAPTER;
+/** The chapters of "Inside etcd" run etcd's core, and show a run after each section instead of a picture in it. */
+const isIntroductory = (chapter) => COURSE_CHAPTERS.includes(chapter);
 const ILLUSTRATED = SECTIONS.filter((id) => ALL_CHAPTERS.filter(isIntroductory).some(({ parts }) => parts.some((part) => part.id === id)));
 
 function sectionText(id, language) {
@@ -153,7 +152,7 @@ test('the summary lists only rules that a chapter teaches, and each rule names a
 test('only disks and membership, which the paper’s program lacks, run on etcd’s core', () => {
   const ids = FILES.filter((file) => isIntroductory(chapterOf(file))).map(({ id }) => id);
   const others = ids.filter((id) => builtInFile(id)?.cluster.algorithm !== 'paper');
-  expect(others).toEqual(['unit-direct-switch', 'unit-joint', '28-commit-a-joint-entry', 'unit-disk', '12-restored-backup']);
+  expect(others).toEqual(['unit-direct-switch', 'unit-joint', '28-commit-a-joint-entry', '12-restored-backup']);
 });
 
 test('an unlisted misconception leads to the listed one with the same title', () => {

@@ -14,6 +14,10 @@ export interface Explanation {
   readonly proof?: Activity;
   /** The generated questions that follow the section. They are optional. */
   readonly logQuestions?: readonly LogQuestionKind[];
+  /** The diagram of etcd's progress states follows the rule. */
+  readonly hasProgressDiagram?: boolean;
+  /** The section ends with a link to the manual's index of etcd's identifiers. */
+  readonly linksToSourceIndex?: boolean;
 }
 
 export interface Activity extends CourseId {

@@ -1,15 +1,16 @@
 /** Checks what the chapters say about their runs. The tests in `../chapters` check the form of both courses. */
 import { describe, expect, test } from 'vitest';
-import { questionsOf, readExpression, runLesson } from '#scenario';
+import { PRESETS, questionsOf, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { chapterProgress, placeToContinue } from '../../lesson/chapter-progress.ts';
 import { builtInSource, chapterRunSource } from '../../lesson/course-content.ts';
 import { pictureStep } from '../../slides/pictures/scene.ts';
+import { linksIn } from '../../slides/slide-inline.tsx';
 import { activitiesOf, COURSE_CHAPTERS, chapterAfter, chapterNumber, chapterOf } from '../chapters/chapters.ts';
 import { courseSection } from '../chapters/sections.ts';
-import { DISK_CHAPTER, ETCD_CHAPTERS } from './chapters.ts';
+import { ETCD_CHAPTERS } from './chapters.ts';
 
-const PARTS = ETCD_CHAPTERS.filter((chapter) => chapter !== DISK_CHAPTER).flatMap(({ parts }) => parts);
+const PARTS = ETCD_CHAPTERS.flatMap(({ parts }) => parts);
 const SECTIONS = PARTS.filter(({ kind }) => kind === 'explanation').map(({ id }) => id);
 const SCENARIOS = PARTS.filter(({ kind, isExercise }) => kind === 'lessons' && !isExercise).map(({ id }) => id);
 const EXERCISES = PARTS.filter(({ isExercise }) => isExercise).map(({ id }) => id);
@@ -41,6 +42,7 @@ const CLAIMS = {
     'The window is full': progressIs(3, 'StateReplicate'),
     Snapshot: progressIs(3, 'StateSnapshot'),
   },
+  'unit-disk': { 'Written, but not yet safe': 'nodes[2].last == 2 and nodes[2].durable == 1 and inflight(2, 1) == 0' },
   'inside-restart': { 'Recovery from disk': anyNode('nodes[N].starts == 2 and nodes[N].commit < nodes[N].last') },
   'torn-entry': { 'The record is truncated': 'nodes[1].up and nodes[1].last == 4' },
   'flipped-bit': { 'The node refuses to start': anyNode('not nodes[N].up') },
@@ -82,8 +84,10 @@ describe.each(SECTIONS)('%s', (id) => {
     expect(namesIn('zh')).toEqual(namesIn('en'));
   });
 
-  test('is followed by a run or an exercise', () => {
-    expect(PARTS[PARTS.findIndex((part) => part.id === id) + 1].kind).toBe('lessons');
+  test('is followed by a run or an exercise, or links to scenarios that exist', () => {
+    const linked = linksIn(courseSection(id, 'en').reason).map(({ target }) => target.slice(1));
+    expect(PRESETS.map((preset) => preset.id)).toEqual(expect.arrayContaining(linked));
+    if (linked.length === 0) expect(PARTS[PARTS.findIndex((part) => part.id === id) + 1].kind).toBe('lessons');
   });
 });
 

@@ -8,7 +8,7 @@ const section = (id: string): Explanation => ({ kind: 'explanation', id });
 const scenario = (id: string): Activity => ({ kind: 'lessons', id, stageHeight: STAGE_HEIGHT });
 const exercise = (id: string): Activity => ({ kind: 'lessons', id, isExercise: true });
 
-/** Unlike the other chapters, it needs no knowledge of etcd's library. Its text is with the first course's chapter on persistence. */
+/** Earlier releases had this chapter in the first course. */
 export const DISK_CHAPTER: Chapter = {
   id: 'disk',
   picture: { run: 'unit-disk', scene: 'The power fails' },
@@ -30,6 +30,8 @@ export const ETCD_CHAPTERS: readonly Chapter[] = [
       section('tick'),
       scenario('inside-election'),
       exercise('12d-inside-an-election'),
+      section('node-loop'),
+      { ...section('raftpb'), linksToSourceIndex: true },
       section('differences'),
       exercise('13-the-paper-and-etcd'),
       exercise('13b-the-same-story-in-etcd'),
@@ -56,7 +58,7 @@ export const ETCD_CHAPTERS: readonly Chapter[] = [
     id: 'progress',
     picture: { run: 'flow-control', scene: 'The window is full' },
     parts: [
-      section('progress-states'),
+      { ...section('progress-states'), hasProgressDiagram: true },
       scenario('unreachable'),
       section('reject-hint'),
       scenario('log-repair'),
@@ -99,6 +101,7 @@ export const ETCD_CHAPTERS: readonly Chapter[] = [
       scenario('etcd-watch'),
       section('leases'),
       scenario('etcd-lease'),
+      section('bootstrap'),
     ],
     misconceptions: [],
   },
@@ -112,6 +115,7 @@ export const ETCD_CHAPTERS: readonly Chapter[] = [
       scenario('region-epochs'),
       section('hibernation'),
       scenario('region-asleep'),
+      section('placement'),
     ],
     misconceptions: [],
   },

@@ -118,7 +118,6 @@ export const COURSE_PICTURES: Pictures = {
     answers: 'own-term-commit',
   },
   properties: still('paper-figure-3', 'One command for each index', figure(340)),
-  fsync: { ...still('unit-disk', 'Written, but not yet safe', figure(390)), answers: 'fsync' },
   'confirmed-read': still('confirmed-read', 'served', { ...RING, height: 280 }),
   snapshot: still('compaction', 'taken', logs(3)),
   configurations: still('removal', 'stored', withoutTallies(logs(5))),
@@ -135,6 +134,7 @@ export const COURSE_PICTURES: Pictures = {
 
 /** Only users' slides still place these pictures. */
 const RETIRED_PICTURES: Pictures = {
+  fsync: { ...still('unit-disk', 'Written, but not yet safe', figure(390)), answers: 'fsync' },
   heartbeats: corrected('ignore-heartbeats', 'The harm', RING),
   'heartbeats-ignored': harmed('ignore-heartbeats', 'The harm', RING),
   election: corrected('unanimous-election', 'A majority', RING),
