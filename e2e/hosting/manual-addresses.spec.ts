@@ -35,7 +35,7 @@ const PROMISES = {
   '#?lesson=lessons/04-log': (page: Page) => learn(page).lesson.getByText('Log replication').first(),
   '?lesson=lessons/04-log': (page: Page) => learn(page).lesson.getByText('Log replication').first(),
   '#figure-8?screen=present': (page: Page) => presenter(page).slide,
-  '#experiment': (page: Page) => page.getByRole('radio', { name: 'The first election' }),
+  '#experiment': (page: Page) => page.getByRole('combobox', { name: 'Measure' }),
   '#?lesson=decide/2': (page: Page) =>
     page
       .getByRole('region', { name: 'Lesson', exact: true })
