@@ -2,7 +2,7 @@
 
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, unfoldOptions } from './support/controls.ts';
+import { dialogs, header, lab, unfoldOptions } from './support/controls.ts';
 import { holdRequests } from './support/hold-requests.ts';
 import { expect, test } from './support/test.ts';
 
@@ -92,8 +92,9 @@ test('a message has one label in the ring and in the diagram, and the legend fol
 test('Code shows the failing handler, its call and its state together, and no green verdict', async ({ page }) => {
   await page.goto('./#?screen=code&exercise=two-votes');
   await page.getByRole('button', { name: 'Check', exact: true }).click();
-  const handler = page.getByRole('region', { name: 'Handler', exact: true });
-  await expect(handler).toContainText('onRequestVote', { timeout: 120_000 });
+  await lab(page).showCall.click({ timeout: 120_000 });
+  const handler = lab(page).call;
+  await expect(handler).toContainText('onRequestVote');
   await expect(handler.getByRole('table')).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Go to the mistake' })).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.cm-line').filter({ hasText: /^\s*onRequestVote\(/ })).toBeInViewport();

@@ -4,7 +4,7 @@ import { firefox } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { header } from '../support/controls.ts';
+import { header, lab } from '../support/controls.ts';
 import { StaticSite } from '../support/static-site.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -12,8 +12,7 @@ const REFERENCE = readFileSync(new URL('../../src/features/own-raft/programs/ref
 const VOTES_TWICE = REFERENCE.replace('isCurrent && isFree', 'isCurrent');
 const SLOW = { timeout: 120_000 };
 
-const button = (page: Page, name: string) =>
-  page.getByRole('complementary', { name: 'Your Raft' }).getByRole('button', { name, exact: true });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' });
 const verdict = (page: Page) => page.getByRole('region', { name: 'What went wrong' });
 
@@ -53,25 +52,31 @@ test.beforeEach(() => test.setTimeout(600_000));
 
 test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab' }, async ({ page, browser }) => {
   const cluster = await open(page);
+  await expect(lab(page).results).toContainText('This run uses the built-in Raft');
+  await editor(page).press('ControlOrMeta+End');
+  const column = await page.locator('.cm-scroller').boundingBox();
   await button(page, 'Check').click();
-  await expect(verdict(page)).toContainText('it always needs a running timer', SLOW);
+  await expect(verdict(page)).toContainText('Node 1 has no election timer', SLOW);
+  expect(await page.locator('.cm-scroller').boundingBox()).toEqual(column);
+  await page.keyboard.insertText('// The cursor stayed.');
+  await expect(page.locator('.cm-line').last()).toHaveText('// The cursor stayed.');
+  await expect(lab(page).results).toContainText('The code has changed since this result.');
 
   await write(page, VOTES_TWICE);
   await button(page, 'Check').click();
   await expect(verdict(page)).toContainText('A node votes for at most one candidate in a term', SLOW);
   await cluster.settled();
-  const mistake = Number(/in step (\d+)/.exec(await verdict(page).innerText())?.[1]);
+  const mistake = Number(/Step (\d+)/.exec(await verdict(page).innerText())?.[1]);
   expect(await cluster.frame()).toBe(mistake - 1);
-  await expect(page.getByRole('region', { name: 'Handler', exact: true })).toContainText(
-    /onRequestVote.*candidateId.*voteGranted: true.*votedFor/s,
-  );
+  await lab(page).showCall.click();
+  await expect(lab(page).call).toContainText(/onRequestVote.*candidateId.*voteGranted: true.*votedFor/s);
   const link = await cluster.share();
   await button(page, 'Go to the mistake').click();
   await expect.poll(() => cluster.frame()).toBe(mistake);
 
   const fresh = new ClusterPage(await (await browser.newContext()).newPage());
   await fresh.page.goto(new URL(link, new URL('.', page.url())).href);
-  await expect(verdict(fresh.page)).toContainText(`departs from Figure 2 in step ${mistake}`, SLOW);
+  await expect(verdict(fresh.page)).toContainText(`Step ${mistake} ·`, SLOW);
   await button(fresh.page, 'Go to the mistake').click();
   await expect.poll(() => fresh.hash()).toBe(await cluster.hash());
   await expect(editor(fresh.page)).toContainText('Begin here');
@@ -101,6 +106,7 @@ test('typed keys go to the editor, the draft survives a reload, and a link with 
   await write(author, VOTES_TWICE);
   await button(author, 'Check').click();
   await expect(verdict(author)).toBeVisible(SLOW);
+  await lab(author).more.click();
   await button(author, 'Copy link with my code').click();
   const link = await author.getByRole('textbox', { name: 'Copy link' }).inputValue();
 
@@ -117,6 +123,7 @@ test('typed keys go to the editor, the draft survives a reload, and a link with 
   await page.reload();
   await page.getByRole('combobox', { name: 'Program' }).selectOption('own');
   await expect(editor(page)).toContainText('// k 1 v mine');
+  await expect(verdict(page)).toBeHidden();
 });
 
 test('a syntax error and an exception mark their line, an endless loop ends, and Check can be cancelled', async ({ page }) => {
@@ -125,6 +132,7 @@ test('a syntax error and an exception mark their line, an endless loop ends, and
   await withStatement('const = 1;');
   await button(page, 'Run').click();
   await expect(page.getByText(/^Line 10: SyntaxError/)).toBeVisible(SLOW);
+  await button(page, 'Show in the code').click();
   await expect(page.locator('.cm-faulty')).toHaveText(/const = 1/);
   await withStatement("fetch('/');");
   await button(page, 'Run').click();

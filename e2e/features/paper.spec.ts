@@ -3,7 +3,7 @@ import { decodeLink, encodeLink, parseLogs, RULE_CHANGES, runScenario } from '#s
 import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { dialogs, learn, teach, transport, unfoldOptions } from '../support/controls.ts';
+import { dialogs, lab, learn, teach, transport, unfoldOptions } from '../support/controls.ts';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -72,6 +72,7 @@ test('the commit rule is changed, and the violation is stepped through in a fres
   await expect(verdict(page)).toContainText('Figure 2 gives commitIndex');
   await page.getByText(/^The change \(\d+ lines\)/).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Commit any term');
+  await lab(page).more.click();
   await button(page, 'Copy link with my code').click();
   await expect(page.getByText('Anyone with this link can read the code.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -113,6 +114,7 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   await expect(page.getByText('Every run started from the given logs.')).toBeVisible(SLOW);
   await expect(verdict(page)).toContainText('is violated in step');
 
+  await lab(page).more.click();
   await button(page, 'Make a lesson').click();
   const workers: string[] = [];
   page.on('worker', (worker) => workers.push(worker.url()));

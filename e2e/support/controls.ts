@@ -7,6 +7,7 @@
 import type { FrameLocator, Locator, Page } from 'playwright/test';
 import { EN } from '#view/text';
 import { CREATE_EN as create } from '../../src/features/create/text/en.ts';
+import { OWN_EN as own } from '../../src/features/own-raft/text/en.ts';
 import { SERVER_LOGS } from '../../src/features/server-logs/about.ts';
 import { LAB_SCREEN, LEARN_SCREEN } from '../../src/ui/app/screens/own-screens.ts';
 
@@ -105,6 +106,14 @@ export const teach = group({
   presentFromHere: ['button', create.lecture.presentFrom],
   openHandout: ['button', create.lecture.handout.title],
   handout: ['article', create.lecture.handout.title],
+});
+
+/** The programming lab. */
+export const lab = group({
+  more: ['button', own.panel.more],
+  showCall: ['button', own.panel.handler],
+  call: ['region', own.panel.handler],
+  results: ['region', own.panel.results],
 });
 
 /** The page's dialogs, and their main controls. */

@@ -1,5 +1,6 @@
 /** The frames of a feature's screens, and opening dialogs and Present. */
 
+export { AboveStage, OverStage } from '../app/layout/stage-slots.tsx';
 export { ScreenAside } from '../app/screens/screen-aside.tsx';
 export { NoticeBar } from '../controls/notices/notice-bar.tsx';
 export { UpdateOffer } from '../controls/notices/update-offer.tsx';

@@ -22,7 +22,7 @@ function Call({ node, summary }: { readonly node: number; readonly summary: Call
   ] as const;
   return (
     <div className={styles.call}>
-      <h4>{words.title(node, summary.handler)}</h4>
+      <h2>{words.title(node, summary.handler)}</h2>
       <dl>
         {parts
           .filter(([, lines]) => lines.length > 0)

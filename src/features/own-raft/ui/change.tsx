@@ -19,7 +19,7 @@ export function Change(): ReactNode {
       <summary>
         {words.yourChange(diff.length)} <b>{name}</b>
       </summary>
-      <label className={styles.row}>
+      <label className={styles.option}>
         {words.changeName}
         <input
           value={name}

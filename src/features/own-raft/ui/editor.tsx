@@ -1,7 +1,7 @@
 /** The code editor. It is a chunk of its own, because a recorded run can be viewed without CodeMirror. */
 import { javascript } from '@codemirror/lang-javascript';
 import { Decoration, EditorView } from '@codemirror/view';
-import { useEffect, useMemo, useRef } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { CodeEditor, type CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { OWN_WORDS } from '../text/index.ts';
@@ -23,22 +23,28 @@ function lineMark(line: number | undefined) {
   );
 }
 
-/** `faultyLine`: the line of a syntax error or an exception. */
-export function Editor({ faultyLine, shownLine }: Record<'faultyLine' | 'shownLine', number | undefined>) {
+/** `faultyLine` is marked. The editor scrolls to it only until the user has put the cursor somewhere. */
+export function Editor({ faultyLine }: { readonly faultyLine: number | undefined }): ReactNode {
   const { own } = useWords(OWN_WORDS);
   const source = useSelectedSource();
   const id = useWorkbench(({ selected }) => selected);
   const target = useWorkbench((state) => state.target);
   const handle = useRef<CodeEditorHandle>(null);
-  const extensions = useMemo(() => [LANGUAGE, lineMark(faultyLine)], [faultyLine]);
+  const usedProgram = useRef<string>(undefined);
+  const extensions = useMemo(() => {
+    const focus = (): void => {
+      usedProgram.current = id;
+    };
+    return [LANGUAGE, lineMark(faultyLine), EditorView.domEventObservers({ focus })];
+  }, [faultyLine, id]);
   useEffect(() => {
     if (target === undefined) return;
     handle.current?.goTo(target.line);
     useWorkbench.setState({ target: undefined });
   }, [target]);
   useEffect(() => {
-    if (shownLine !== undefined) handle.current?.reveal(shownLine);
-  }, [shownLine]);
+    if (faultyLine !== undefined && usedProgram.current !== id) handle.current?.reveal(faultyLine);
+  }, [faultyLine, id]);
   // The key gives each program an undo history of its own.
   return (
     <CodeEditor

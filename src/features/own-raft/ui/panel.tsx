@@ -1,25 +1,28 @@
-/** The Code screen: Run and Check, their result, the calls of the step, and the editor. */
+/** The Code screen: the editor in its own column, and the result of Check above the run. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
+import { Segmented } from '#ui/controls/segmented.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenAside, UpdateOffer } from '#ui/kit/screens.ts';
+import { Alert, Box, Note, Row } from '#ui/kit/pages.ts';
+import { AboveStage, OverStage, ScreenAside, UpdateOffer } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
 import { handlerName } from '#view/step';
 import { ruleChangeOf } from '../core/paper/changes.ts';
-import { nameOfChange, withoutName } from '../core/paper/diff.ts';
+import { nameOfChange } from '../core/paper/diff.ts';
 import { EXERCISE_IDS, isExercise } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import { isStall } from '../view/verdict-text.ts';
 import { CallView } from './call-view.tsx';
 import { Change } from './change.tsx';
 import styles from './panel.module.css';
-import { AttemptStatus, VerdictCard } from './report.tsx';
+import { type Problem, ProblemCard, RepeatButton } from './problem-card.tsx';
+import { Checklist, CheckStatus } from './report.tsx';
 import { Share } from './share.tsx';
 import { StartOver } from './start-over.tsx';
 import { copyOf } from './stored-programs.ts';
@@ -32,13 +35,13 @@ import {
   followRun,
   isPaperVariant,
   OWN,
+  originOfRun,
   PAPER,
   programs,
+  type RunOrigin,
   run,
   SNAPSHOT_PAPER,
   select,
-  showLine,
-  sourceOfRun,
   usePrograms,
   useSelectedSource,
   useWorkbench,
@@ -49,62 +52,88 @@ const Editor = lazy(async () => (await import('./editor.tsx')).Editor);
 export function CodeScreen(): ReactNode {
   const { panel: words } = useWords(OWN_WORDS).own;
   const { exercise } = useRoute().parameters;
+  const requested = exercise !== undefined && isKnown(exercise) ? exercise : undefined;
   const setup = useSetup();
+  useEffect(() => followRun(setup, requested), [setup, requested]);
+  useProgramInRoute(exercise);
   const { attempt, selected } = useWorkbench();
   const source = useSelectedSource();
-  const verdict = useVerdict();
-  const mistake = useMistake(verdict);
-  const difference = useDifference();
-  // The last step of a changed rule's run is a consequence, often in a handler that was not changed.
-  const blamed = setup.algorithm === 'paper' ? difference?.frame : verdict && !isStall(verdict) ? mistake : undefined;
-  useEffect(() => followRun(setup), [setup]);
-  useProgramInRoute(exercise);
-  const isEdited = attempt !== undefined && withoutName(attempt.source) !== withoutName(source);
-  const isSourceOfRun = withoutName(sourceOfRun(setup) ?? '') === withoutName(source);
-  const problem = mistake?.handled?.at(-1)?.problem;
-  const thrownIn = isSourceOfRun && problem !== undefined && 'line' in problem ? problem.line : undefined;
-  const faultyLine = attempt?.problem?.kind === 'source' && !isEdited ? attempt.problem.line : thrownIn;
-  const line = blamed === undefined || sourceOfRun(setup) === undefined ? undefined : (thrownIn ?? handlerLine(source, blamed));
-  // After a pass, the recorded failure is that of older code.
-  const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
+  const origin = originOfRun(setup, selected, source);
+  const problem = useOpenProblem(origin, source);
+  const [shown, setShown] = useState<Shown>('cluster');
+  const syntaxLine = attempt?.problem?.kind === 'source' && attempt.source === source ? attempt.problem.line : undefined;
+  const task = <Task hasProblem={problem !== undefined} />;
+  const hasCalls = setup.code !== undefined || setup.algorithm !== undefined;
   return (
-    <ScreenAside label={words.name} className={styles.screen}>
-      <Toolbar />
-      {exercise !== undefined && !isKnown(exercise) && (
-        <p className={styles.status} role="alert" data-tone="bad">
-          {words.unknownExercise(exercise.slice(0, 40))} <UpdateOffer />
-        </p>
-      )}
-      <Task />
-      {isPaperVariant(selected) && <Change />}
-      {programs.hasUnsaved() && (
-        <p className={styles.status} role="alert" data-tone="bad">
-          {words.notSaved}
-        </p>
-      )}
-      <AttemptStatus isEdited={isEdited} />
-      <div className={styles.result}>
-        {verdict && mistake && !isOutdated && (
-          <VerdictCard
-            verdict={verdict}
-            frame={mistake}
-            difference={difference}
-            onShowCode={line === undefined ? undefined : () => showLine(line)}
-          />
+    <>
+      <ScreenAside label={words.name} className={styles.screen}>
+        <Toolbar />
+        {exercise !== undefined && requested === undefined && (
+          <Alert>
+            {words.unknownExercise(exercise.slice(0, 40))} <UpdateOffer />
+          </Alert>
         )}
-        {(setup.code !== undefined || setup.algorithm !== undefined) && (
-          <Throttled>
-            <Step mistake={blamed} />
-          </Throttled>
+        {isPaperVariant(selected) && (
+          <>
+            {task}
+            <Change />
+          </>
         )}
-      </div>
-      <div className={styles.code}>
-        <Editor faultyLine={faultyLine} shownLine={isSourceOfRun && !isOutdated ? line : undefined} />
-      </div>
-      <Share />
-      <StoredWork />
-    </ScreenAside>
+        {programs.hasUnsaved() && <Alert>{words.notSaved}</Alert>}
+        <div className={styles.code}>
+          <Editor faultyLine={syntaxLine ?? (origin === 'editor' ? problem?.line : undefined)} />
+        </div>
+        <StoredWork />
+      </ScreenAside>
+      <AboveStage className={styles.results} aria-label={words.results}>
+        {!isPaperVariant(selected) && <Checklist />}
+        <div className={styles.findings}>
+          {!isPaperVariant(selected) && task}
+          <CheckStatus isRunEdited={problem !== undefined && origin === 'earlier'} />
+          {problem && <ProblemCard {...problem} isEdited={origin === 'earlier'} />}
+        </div>
+        <Row className={styles.spread}>
+          <p className={styles.origin} data-origin={origin}>
+            {words.origins[origin]}
+          </p>
+          {setup.code?.recording !== undefined && problem === undefined && origin !== 'other' && <RepeatButton />}
+          {hasCalls && (
+            <Segmented
+              label={words.shown}
+              segments={SHOWN.map((value) => ({ value, content: words[value] }))}
+              chosen={shown}
+              onChoose={setShown}
+            />
+          )}
+        </Row>
+      </AboveStage>
+      {hasCalls && shown === 'handler' && (
+        <Throttled>
+          <Step mistake={problem?.blamed} />
+        </Throttled>
+      )}
+    </>
   );
+}
+
+const SHOWN = ['cluster', 'handler'] as const;
+type Shown = (typeof SHOWN)[number];
+
+/** Returns the problem of the open run, unless it is another program's or a later result has replaced it. `blamed` is the call to fix. */
+function useOpenProblem(origin: RunOrigin, source: string): (Problem & { readonly blamed: Frame | undefined }) | undefined {
+  const setup = useSetup();
+  const { attempt } = useWorkbench();
+  const verdict = useVerdict();
+  const frame = useMistake(verdict);
+  const difference = useDifference();
+  const isReplaced = origin !== 'editor' && attempt?.setup === setup && (attempt.hasPassed || attempt.problem?.kind === 'source');
+  if (verdict === undefined || frame === undefined || origin === 'other' || isReplaced) return undefined;
+  // The last step of a changed rule's run is a consequence, often in a handler that was not changed.
+  const blamed = setup.algorithm === 'paper' ? difference?.frame : isStall(verdict) ? undefined : frame;
+  const thrown = frame.handled?.at(-1)?.problem;
+  const thrownIn = origin === 'editor' && thrown !== undefined && 'line' in thrown ? thrown.line : undefined;
+  const line = origin === 'recorded' ? undefined : (thrownIn ?? handlerLine(source, blamed));
+  return { verdict, frame, difference, line, blamed };
 }
 
 /** Keeps the selected program and the route's `exercise` equal. Code from a link is named by the link's run instead. */
@@ -141,13 +170,18 @@ function handlerLine(source: string, frame: Frame | undefined): number | undefin
   return position < 0 ? undefined : position + 1;
 }
 
-function Toolbar() {
+/** After a click on Check, the student can go on typing at the cursor. */
+function keepFocus(event: MouseEvent): void {
+  if (document.activeElement?.matches('[data-code-editor]')) event.preventDefault();
+}
+
+function Toolbar(): ReactNode {
   const session = useSession();
   const text = useWords(OWN_WORDS);
   const { own, language } = text;
   const { given } = useSetup();
   const { panel: words, exercises, paper } = own;
-  const { selected, linked, attempt, wantsSnapshots } = useWorkbench();
+  const { selected, linked, attempt } = useWorkbench();
   const { sources } = usePrograms();
   const [startsFromGiven, setStartsFromGiven] = useState(false);
   const offered = isPaperVariant(selected) ? given : undefined;
@@ -168,40 +202,41 @@ function Toolbar() {
     </option>
   );
   return (
-    <div className={styles.row}>
+    <Row className={styles.toolbar} data-density="roomy">
       <select aria-label={words.program} value={selected} onChange={({ target }) => openProgram(target.value)}>
         {[OWN, ...EXERCISE_IDS].map(option)}
         <optgroup label={paper.questions}>{[PAPER, SNAPSHOT_PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
         {others.map(option)}
       </select>
       <Button onClick={() => void run(session, undefined, start)}>{words.run}</Button>
-      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session, text, start))}>
+      <Button
+        kind="strong"
+        className={styles.check}
+        onMouseDown={keepFocus}
+        onClick={() => (attempt?.isBusy ? cancel() : void check(session, text, start))}
+      >
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
-      {!isPaperVariant(selected) && !isExercise(selected) && (
-        <label className={styles.row}>
-          <input type="checkbox" checked={wantsSnapshots} onChange={() => useWorkbench.setState({ wantsSnapshots: !wantsSnapshots })} />
-          {words.withSnapshots}
-        </label>
-      )}
+      <Share />
       {offered !== undefined && (
-        <label className={styles.row}>
+        <label className={styles.option}>
           <input type="checkbox" checked={startsFromGiven} onChange={() => setStartsFromGiven(!startsFromGiven)} />
           {paper.fromGiven}
         </label>
       )}
-    </div>
+    </Row>
   );
 }
 
 /** Says what the selected program is. A changed rule stays in view, and its reason appears once the check has answered. */
-function Task() {
+function Task({ hasProblem }: { readonly hasProblem: boolean }): ReactNode {
   const { own, language } = useWords(OWN_WORDS);
   const { panel: words, exercises, paper } = own;
   const { selected: id, attempt } = useWorkbench();
   const { sources } = usePrograms();
   const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language]];
-  if (id === OWN || copyOf(id) !== undefined || (attempt !== undefined && change === undefined)) return null;
+  if (attempt !== undefined && change === undefined) return null;
+  if (id === OWN || copyOf(id) !== undefined) return !hasProblem && <Note>{words.begin}</Note>;
   if (original === undefined) return <p className={styles.status}>{words.linkedHint}</p>;
   const isAnswered = attempt?.hasPassed !== undefined && attempt.source === original;
   const about = isExercise(id) ? `${exercises[id].about} ${words.exerciseHint}` : (change?.[1] ?? paper.programHint);
@@ -214,40 +249,17 @@ function Task() {
 }
 
 /** One step before the mistake, it shows the call that is about to happen. */
-function Step({ mistake }: { readonly mistake: Frame | undefined }) {
-  const session = useSession();
+function Step({ mistake }: { readonly mistake: Frame | undefined }): ReactNode {
   const { panel: words, paper } = useWords(OWN_WORDS).own;
   const current = useFrame();
-  const setup = useSetup();
-  const { algorithm, code } = setup;
-  const isRecorded = code?.recording !== undefined;
-  const [repeated, setRepeated] = useState<typeof setup>();
-  const repeat = async (): Promise<void> => {
-    await run(session, session.scenario());
-    if (session.setup() !== setup) setRepeated(session.setup());
-  };
-  const nextStep = algorithm === 'paper' ? paper.difference.next : words.nextStep;
+  const nextStep = useSetup().algorithm === 'paper' ? paper.difference.next : words.nextStep;
   const frame = mistake?.number === current.number + 1 ? mistake : current;
-  if (frame.number === 0 && code === undefined) return null;
-  const calls = (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
-    <section className={styles.step} aria-label={words.handler} tabIndex={0}>
-      <p className={styles.status}>{frame === current ? words.step(frame.number) : nextStep(frame.number)}</p>
-      <CallView frame={frame} />
-      {isRecorded && (
-        <div className={styles.row}>
-          <Button onClick={() => void repeat()}>{words.repeat}</Button>
-        </div>
-      )}
-      {repeated === setup && <p role="status">{words.repeated}</p>}
-    </section>
-  );
-  if (setup.given === undefined || code !== undefined) return calls;
-  // Until the editor's code runs from the given logs, the editor needs the space more.
   return (
-    <details>
-      <summary>{words.handler}</summary>
-      {calls}
-    </details>
+    <OverStage className={styles.step} aria-label={words.handler} tabIndex={0}>
+      <Box>
+        <Note>{frame === current ? words.step(frame.number) : nextStep(frame.number)}</Note>
+        <CallView frame={frame} />
+      </Box>
+    </OverStage>
   );
 }

@@ -1,149 +1,127 @@
-/** Shows the results of Run and Check: the stages, a problem with the source, and the verdict on the open run. */
-
-import type { Frame } from '#sim';
-import { Button } from '#ui/controls/button.tsx';
+import type { ReactNode } from 'react';
+import { TextButton } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
+import { Note, Row } from '#ui/kit/pages.ts';
+import type { CheckProgress, CheckReport } from '../core/check/check.ts';
+import { withoutName } from '../core/paper/diff.ts';
+import { isExercise } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { type Difference, differenceText } from '../view/difference.ts';
-import { changeResultsText, resultsText } from '../view/results.ts';
-import { isStall, type OwnCatalogue, type Verdict, verdictText } from '../view/verdict-text.ts';
-import { CallView } from './call-view.tsx';
+import { mistakeTitle, stageState, verdictsOf } from '../view/checklist.ts';
+import { changeResultsText } from '../view/results.ts';
+import type { OwnCatalogue } from '../view/verdict-text.ts';
 import styles from './panel.module.css';
-import { type Attempt, isPaperVariant, openFinding, useWorkbench } from './workbench.ts';
+import { useProblems } from './problem-card.tsx';
+import { type Attempt, isPaperVariant, showLine, useSelectedSource, useWorkbench } from './workbench.ts';
 
-export function AttemptStatus({ isEdited }: { readonly isEdited: boolean }) {
-  const text = useWords(OWN_WORDS);
-  const attempt = useWorkbench((state) => state.attempt);
-  const { own } = text;
+const STAGES = [1, 2, 3, 4, 5, 6] as const;
+const MARKS = { passed: <Icon name="check" size={14} />, failed: <Icon name="close" size={14} />, departs: '!' } as const;
+
+export function Checklist(): ReactNode {
+  const { stages: names, panel: words } = useWords(OWN_WORDS).own;
+  const { selected, attempt, lastCheck, wantsSnapshots } = useWorkbench();
   const progress = attempt?.progress;
-  const tone = attempt?.hasPassed ? 'good' : attempt?.problem && attempt.problem.kind !== 'cancelled' ? 'bad' : undefined;
+  const results = (progress ?? lastCheck?.report)?.stages ?? [];
+  const offersSnapshots = !isExercise(selected);
+  const hasSixth = (offersSnapshots && wantsSnapshots) || results.some(({ stage }) => stage === 6);
+  return (
+    <Row className={styles.spread}>
+      <ol className={styles.stages} aria-label={words.checklist}>
+        {STAGES.slice(0, hasSixth ? 6 : 5).map((stage) => {
+          const state = progress?.stage === stage ? 'running' : stageState(results.find((result) => result.stage === stage));
+          return (
+            <li key={stage} data-state={state} title={words.stageStates[state]}>
+              <i aria-hidden="true">{state === 'waiting' || state === 'running' ? stage : MARKS[state]}</i>
+              {names[stage]} <span className="hidden-text">{words.stageStates[state]}</span>
+            </li>
+          );
+        })}
+      </ol>
+      {offersSnapshots && (
+        <label className={styles.option}>
+          <input type="checkbox" checked={wantsSnapshots} onChange={() => useWorkbench.setState({ wantsSnapshots: !wantsSnapshots })} />
+          {words.withSnapshots}
+        </label>
+      )}
+    </Row>
+  );
+}
+
+/** `isRunEdited`: the code has changed since the run whose problem is shown. */
+export function CheckStatus({ isRunEdited }: { readonly isRunEdited: boolean }): ReactNode {
+  const text = useWords(OWN_WORDS);
+  const { panel: words } = text.own;
+  const { attempt, lastCheck } = useWorkbench();
+  const source = withoutName(useSelectedSource());
+  const problems = useProblems();
+  const isFinished = !attempt?.isBusy && attempt?.problem === undefined;
+  const shown = isFinished ? lastCheck : attempt;
+  const isEdited = !attempt?.isBusy && (isRunEdited || (shown !== undefined && withoutName(shown.source) !== source));
+  const hasError = shown?.problem !== undefined && shown.problem.kind !== 'cancelled';
+  const tone = shown?.hasPassed ? 'good' : hasError ? 'bad' : undefined;
+  const line = shown?.problem?.kind === 'source' ? shown.problem.line : undefined;
   return (
     <>
       {/* Progress changes ten times a second, so it stays out of the live region. */}
-      {progress && (
-        <p className={styles.status}>
-          {own.panel.status(
-            own.stage(progress.stage, own.stages[progress.stage]),
-            progress.steps === undefined ? own.running(progress.runs, progress.of) : own.shrinking(progress.steps),
-          )}
-        </p>
-      )}
-      {progress?.found && (
-        <div className={styles.found}>
-          <p className={styles.status}>{own.found(progress.found.verdict.node, progress.found.verdict.rule)}</p>
-          <CallView frame={{ event: { type: 'timer', node: progress.found.verdict.node }, handled: [progress.found.call] }} />
-        </div>
-      )}
+      {attempt?.progress && <Progress {...attempt.progress} />}
       <p className={styles.status} role="status" data-tone={isEdited ? undefined : tone}>
-        {attempt && !progress && !(isEdited && attempt.problem) && statusText(text, attempt, isEdited)}
+        {shown && !attempt?.progress && <span>{statusText(text, shown)} </span>}
+        {isEdited && <strong>{words.edited} </strong>}
+        {line !== undefined && <TextButton onClick={() => showLine(line)}>{words.showCode}</TextButton>}
+        {isFinished && problems.count > 0 && problems.current < 0 && (
+          <TextButton onClick={() => problems.open(0)}>{words.showProblem}</TextButton>
+        )}
       </p>
-      {attempt && <Findings attempt={attempt} />}
+      {shown?.report !== undefined && !isPaperVariant(shown.id) && <LimitsOfPass {...shown.report} />}
     </>
   );
 }
 
-/** A button for each finding, if there are several. */
-function Findings({ attempt }: { readonly attempt: Attempt }) {
-  const session = useSession();
+function Progress({ stage, steps, runs, of, found }: CheckProgress): ReactNode {
   const text = useWords(OWN_WORDS);
-  const { code } = useSetup();
-  const { faults = [], departures = [] } = attempt.report ?? {};
-  const findings = [...faults, ...departures.filter(({ verdict }) => faults.every((fault) => fault.verdict.rule !== verdict.rule))];
-  if (findings.length < 2) return null;
+  const { own } = text;
   return (
-    <div className={styles.row}>
-      {findings.map((finding) => (
-        <Button
-          key={JSON.stringify(finding.verdict)}
-          kind="plain"
-          aria-pressed={finding.scenario.cluster.code === code}
-          onClick={() => void openFinding(session, text, attempt, finding)}
-        >
-          {text.own.panel.openFinding(finding.verdict.rule)}
-        </Button>
-      ))}
-    </div>
+    <Note>
+      {own.panel.status(own.stage(stage, own.stages[stage]), steps === undefined ? own.running(runs, of) : own.shrinking(steps))}{' '}
+      <strong>{found && mistakeTitle(text, found.verdict)}</strong>
+    </Note>
   );
 }
 
-function statusText(
-  { own, handlers }: OwnCatalogue,
-  { id, isBusy, problem, report, hasPassed, givenLogs }: Attempt,
-  isEdited: boolean,
-): string {
+function LimitsOfPass({ stages, unchecked, idleRate }: CheckReport): ReactNode {
+  const { results, rules, panel } = useWords(OWN_WORDS).own;
+  if (!stages.every(({ isSafeAndLive }) => isSafeAndLive)) return null;
+  return (
+    <>
+      <Note>
+        {results.evidence} {idleRate !== undefined && results.idleRate(idleRate)}
+      </Note>
+      {unchecked.length > 0 && (
+        <details>
+          <summary>{panel.unchecked}</summary>
+          {unchecked.map((rule) => (
+            <Note key={rule}>{rules[rule]}</Note>
+          ))}
+        </details>
+      )}
+    </>
+  );
+}
+
+function statusText(text: OwnCatalogue, { id, problem, report, hasPassed, givenLogs }: Attempt): string {
+  const { own, handlers, screen } = text;
   if (problem?.kind === 'source') return own.sourceProblem(problem.line, problem.text);
   if (problem?.kind === 'unavailable') return own.panel.unavailable(problem.text);
   if (problem !== undefined) return problem.kind === 'stuck' ? handlers.problem.time : own.panel.cancelled;
-  if (report === undefined) return isBusy ? own.panel.starting : '';
-  const { stages } = report;
-  const failed = stages.find(({ isSafeAndLive }) => !isSafeAndLive);
-  const ofStages = [
-    ...(hasPassed
-      ? [
-          own.panel.allPassed(
-            stages.reduce((sum, stage) => sum + stage.runs, 0),
-            stages.length > 5,
-          ),
-        ]
-      : []),
-    ...(failed
-      ? [
-          own.panel.stageFailed(
-            own.stage(failed.stage, own.stages[failed.stage]),
-            stages.every((each) => each === failed || each.passed) ? stages.length - 1 : 0,
-          ),
-        ]
-      : []),
-  ];
-  const ofLogs = [
-    ...(givenLogs === undefined ? [] : [own.paper.startedFromGiven]),
-    ...(givenLogs === 'impossible' && !hasPassed ? [own.paper.impossibleGiven] : []),
-  ];
-  const result = (isPaperVariant(id) ? [...changeResultsText(own, report), ...ofLogs] : [...ofStages, ...resultsText(own, report)]).join(
-    ' ',
-  );
-  return isEdited ? own.panel.beforeEdit(result) : result;
-}
-
-interface VerdictCardProps {
-  readonly verdict: Verdict;
-  /** The frame of the mistake. */
-  readonly frame: Frame;
-  /** For a changed rule: where the change first acts. */
-  readonly difference: Difference | undefined;
-  /** Moves the editor to the handler. Undefined if the editor holds other code. */
-  readonly onShowCode: (() => void) | undefined;
-}
-
-export function VerdictCard({ verdict, frame, difference, onShowCode }: VerdictCardProps) {
-  const session = useSession();
-  const text = useWords(OWN_WORDS);
-  const cursor = useSessionState((state) => state.cursor);
-  const isChangedRule = useSetup().algorithm === 'paper';
-  const { panel, paper } = text.own;
-  const toVerdict =
-    verdict.rule === 'violation' ? paper.difference.toViolation : isChangedRule || isStall(verdict) ? panel.toEnd : panel.toMistake;
-  const { title, rule, source, values } = verdictText(text, verdict, frame, isChangedRule);
-  return (
-    <section className={styles.verdict} aria-label={text.own.panel.verdict}>
-      <h3>{title}</h3>
-      <p>
-        {rule} {source && <small>{source}</small>}
-      </p>
-      {isChangedRule && <p>{difference === undefined ? paper.difference.none : differenceText(text, difference).join(' ')}</p>}
-      <div className={styles.row}>
-        <code translate="no">{values}</code>
-        {difference && (
-          <Button disabled={cursor === difference.frame.number} onClick={() => void session.runTo(difference.frame.number)}>
-            {paper.difference.go}
-          </Button>
-        )}
-        <Button disabled={cursor === verdict.frame} onClick={() => void session.runTo(verdict.frame)}>
-          {toVerdict}
-        </Button>
-        {onShowCode && <Button onClick={onShowCode}>{text.own.panel.showCode}</Button>}
-      </div>
-    </section>
-  );
+  if (report === undefined) return own.panel.starting;
+  if (isPaperVariant(id)) {
+    return screen.sentences([
+      ...changeResultsText(own, report),
+      ...(givenLogs === undefined ? [] : [own.paper.startedFromGiven]),
+      ...(givenLogs === 'impossible' && !hasPassed ? [own.paper.impossibleGiven] : []),
+    ]);
+  }
+  const runs = report.stages.reduce((sum, stage) => sum + stage.runs, 0);
+  const passed = hasPassed ? [own.panel.allPassed(runs, report.stages.length > 5)] : [];
+  return screen.sentences([...passed, ...verdictsOf(text, report)]);
 }

@@ -4,8 +4,9 @@ import { useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { linkForStudents } from '#page/student-address.ts';
 import { encodeLink, FILE_LIMIT, FRAGMENT_LIMIT, printWithRecording, type Scenario, SOURCE_LIMIT } from '#scenario';
-import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { Menu, MenuItem } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
 import { addressOf, copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
@@ -48,34 +49,22 @@ export function Share() {
   };
   const shown = result?.of === setup ? result : undefined;
   return (
-    <div className={styles.row}>
-      {setup.code && (
-        <Button kind="plain" onClick={() => void copy(undefined)}>
-          {words.copyLink}
-        </Button>
-      )}
-      {source !== undefined && (
-        <Button kind="plain" onClick={() => void copy(source)}>
-          {words.copyWithCode}
-        </Button>
-      )}
-      {setup.code && setup.algorithm === 'paper' && (
-        <Button kind="plain" onClick={() => void makeLesson()}>
-          {paper.makeLesson}
-        </Button>
-      )}
-      <Button kind="plain" onClick={() => save('raft.ts', selected)}>
-        {words.download}
-      </Button>
-      <ManualLink page="own-raft">{words.manual}</ManualLink>
-      <span role="status" className={styles.status}>
+    <>
+      <Menu label={words.more} title={words.more} face={<Icon name="more" />} tone="bare" align="end">
+        {setup.code && <MenuItem title={words.copyLink} onClick={() => void copy(undefined)} />}
+        {source !== undefined && <MenuItem title={words.copyWithCode} onClick={() => void copy(source)} />}
+        {setup.code && setup.algorithm === 'paper' && <MenuItem title={paper.makeLesson} onClick={() => void makeLesson()} />}
+        <MenuItem title={words.download} onClick={() => save('raft.ts', selected)} />
+        <ManualLink page="own-raft">{words.manual}</ManualLink>
+      </Menu>
+      <p role="status" className={styles.status}>
         {shown?.text}
         <LongLinkWarning link={shown?.link} />
-      </span>
+      </p>
       {shown?.link && !shown.isCopied && (
         <input readOnly aria-label={words.copyLink} value={shown.link} onFocus={({ target }) => target.select()} />
       )}
       {shown !== undefined && <LocalAddress />}
-    </div>
+    </>
   );
 }

@@ -19,7 +19,7 @@ export function StartOver({ label, source, original }: StartOverProps): ReactNod
   if (source === original)
     return (
       edited !== undefined && (
-        <Button kind="plain" onClick={() => edit(edited)}>
+        <Button kind="link" onClick={() => edit(edited)}>
           {undelete}
         </Button>
       )
@@ -29,7 +29,7 @@ export function StartOver({ label, source, original }: StartOverProps): ReactNod
     edit(original);
   };
   return (
-    <Button kind="plain" onClick={startOver}>
+    <Button kind="link" onClick={startOver}>
       {label}
     </Button>
   );

@@ -14,6 +14,7 @@ import { recordedFrames } from '../core/recording.ts';
 import { exerciseSource, isExercise } from '../exercises.ts';
 import SKELETON from '../programs/skeleton-ts.txt?raw';
 import { checkInSandbox, clusterForProgram, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
+import { problemsOf } from '../view/checklist.ts';
 import { firstDifference, noteOfChange, scenesOfChange } from '../view/difference.ts';
 import type { OwnCatalogue } from '../view/verdict-text.ts';
 import { copyOf, type Programs, StoredPrograms } from './stored-programs.ts';
@@ -45,6 +46,8 @@ export interface Attempt {
   /** The program, and its source at that click. */
   readonly id: string;
   readonly source: string;
+  /** The cluster that was on the stage at that click. */
+  readonly setup: ClusterSetup;
   readonly isBusy: boolean;
   readonly report?: CheckReport;
   readonly progress?: CheckProgress | undefined;
@@ -60,6 +63,8 @@ interface Workbench {
   /** The code that links have brought, by id. */
   readonly linked: Readonly<Record<string, string>>;
   readonly attempt: Attempt | undefined;
+  /** The selected program's last finished check. It stays on the checklist after a click on Run. */
+  readonly lastCheck: Attempt | undefined;
   /** The user has asked for snapshots, and so for the sixth stage. */
   readonly wantsSnapshots: boolean;
   /** The line that the editor should move to; a new object for each request. */
@@ -73,14 +78,15 @@ export const useWorkbench = create<Workbench>(() => ({
   linked: {},
   wantsSnapshots: false,
   attempt: undefined,
+  lastCheck: undefined,
   target: undefined,
 }));
 
 /** The states that the search for a history of given logs may visit. It runs on the page's thread. */
 const SEARCH_BUDGET = 5_000;
 
-/** The source behind each run that this page has made. */
-const sourcesOfRuns = new WeakMap<NonNullable<ClusterSetup['code']>, string>();
+/** The program behind each run, with its source if this page has made the run. */
+const programsOfRuns = new WeakMap<NonNullable<ClusterSetup['code']>, { readonly id: string; readonly source?: string }>();
 /** By program and given logs. */
 const retries = new Map<string, Retry>();
 let cancelCheck: AbortController | undefined;
@@ -112,7 +118,7 @@ export function edit(source: string): void {
 export function select(id: string): void {
   cancel();
   programs.select(id);
-  useWorkbench.setState({ selected: id, attempt: undefined, target: undefined });
+  useWorkbench.setState({ selected: id, attempt: undefined, lastCheck: undefined, target: undefined });
 }
 
 /** A changed rule has snapshots if its program does. A user's program has them on request. */
@@ -130,23 +136,35 @@ function digestOf(source: string): number {
 
 /** Returns the source that made a run, if this page knows it. */
 export function sourceOfRun({ code }: ClusterSetup): string | undefined {
-  return code && (code.source ?? sourcesOfRuns.get(code));
+  return code && (code.source ?? programsOfRuns.get(code)?.source);
 }
 
-const followed = new WeakSet<object>();
+/** Whose code a run uses, as seen from the editor. `earlier` is the selected program before an edit, and `recorded` is unknown code. */
+export type RunOrigin = 'builtIn' | 'editor' | 'earlier' | 'other' | 'recorded';
+
+export function originOfRun(setup: ClusterSetup, selected: string, source: string): RunOrigin {
+  if (setup.code === undefined) return 'builtIn';
+  const ofRun = sourceOfRun(setup);
+  if (ofRun !== undefined && withoutName(ofRun) === withoutName(source)) return 'editor';
+  if ((programsOfRuns.get(setup.code)?.id ?? selected) !== selected) return 'other';
+  return ofRun === undefined ? 'recorded' : 'earlier';
+}
 
 /** Shows what a newly opened link holds. Its code becomes a program of its own, so it replaces no draft, and it does not run. */
-export function followRun({ algorithm, code }: ClusterSetup): void {
-  if (code === undefined || followed.has(code)) return;
-  followed.add(code);
+export function followRun({ algorithm, code }: ClusterSetup, requested: string | undefined): void {
+  if (code === undefined || programsOfRuns.has(code)) return;
+  // A recording without its source belongs to the program with which it opens.
+  programsOfRuns.set(code, { id: requested ?? useWorkbench.getState().selected });
   const { source } = code;
   if (source !== undefined) {
     const id = `link-${digestOf(source).toString(36)}${algorithm === 'paper' ? `-${PAPER}` : ''}`;
+    programsOfRuns.set(code, { id });
     cancel();
     useWorkbench.setState(({ linked }) => ({
       linked: { ...linked, [id]: source },
       selected: id,
       attempt: undefined,
+      lastCheck: undefined,
     }));
   }
 }
@@ -157,13 +175,14 @@ export function cancel(): void {
 
 /** Runs `work` as the current attempt. `update` has no effect once another attempt has begun. */
 async function attempt(
+  session: Session,
   work: (begun: Attempt, update: (changes: Partial<Attempt>) => void, signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
   cancel();
   const controller = new AbortController();
   cancelCheck = controller;
   const state = useWorkbench.getState();
-  const begun: Attempt = { id: state.selected, source: selectedSource(state), isBusy: true };
+  const begun: Attempt = { id: state.selected, source: selectedSource(state), setup: session.setup(), isBusy: true };
   const update = (changes: Partial<Attempt>): void => {
     if (cancelCheck === controller) useWorkbench.setState(({ attempt: now }) => ({ attempt: now && { ...now, ...changes } }));
   };
@@ -173,14 +192,13 @@ async function attempt(
   } catch (error) {
     const problem: SandboxFailure = error instanceof SandboxError ? error.failure : { kind: 'unavailable', text: String(error) };
     update({ problem });
-    if (problem.kind === 'source') showLine(problem.line ?? 1);
   }
   update({ isBusy: false, progress: undefined });
 }
 
 /** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. A changed rule may start from `given` logs. */
 export function run(session: Session, recorded?: Scenario, given?: GivenLogs): Promise<void> {
-  return attempt(async ({ id, source }, _update, signal) => {
+  return attempt(session, async ({ id, source }, _update, signal) => {
     const snapshots = usesSnapshots(id, source);
     const plain: ClusterSetup = isPaperVariant(id) ? paperCluster(given, snapshots) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
     const fresh = snapshots ? { ...plain, snapshots, snapshotEvery: SNAPSHOT_EVERY } : plain;
@@ -195,14 +213,14 @@ export function run(session: Session, recorded?: Scenario, given?: GivenLogs): P
     );
     const { code } = session.setup();
     if (code?.digest !== digestOf(source)) return;
-    sourcesOfRuns.set(code, source);
+    programsOfRuns.set(code, { id, source });
     if (recorded === undefined) session.play();
   });
 }
 
 /** Runs the stages, and opens the finding that matters most. A changed rule may start from `given` logs. */
 export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): Promise<void> {
-  return attempt(async (begun, update, signal) => {
+  return attempt(session, async (begun, update, signal) => {
     const { id, source } = begun;
     const snapshots = usesSnapshots(id, source);
     const options: CheckOptions = isPaperVariant(id)
@@ -218,13 +236,14 @@ export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): 
     const { failure, faults } = report;
     update({ report, progress: undefined, hasPassed: failure === undefined });
     if (given !== undefined) update({ givenLogs: possibilityOf(given, SEARCH_BUDGET, 'paper').verdict });
+    if (signal.aborted) return;
+    useWorkbench.setState((state) => ({ lastCheck: state.attempt }));
     const fault = faults.at(-1);
     if (fault === undefined) retries.delete(start);
     else retries.set(start, fault.retry);
-    if (failure === undefined) return isExercise(id) ? programs.markSolved(id) : undefined;
-    // The cause shows the call to fix, so it comes before its consequence. An exception has its own line.
-    const cause = report.departures.find(({ verdict }) => verdict.rule === fault?.verdict.cause?.rule);
-    await openFinding(session, text, begun, fault?.verdict.rule === 'program-failed' ? fault : (cause ?? fault ?? failure));
+    const [problem] = problemsOf(report);
+    if (problem !== undefined) await openFinding(session, text, begun, problem);
+    else if (isExercise(id)) programs.markSolved(id);
   });
 }
 
@@ -240,7 +259,7 @@ export async function openFinding(
   { id, source }: Attempt,
   { scenario, verdict }: CheckFailure,
 ): Promise<void> {
-  if (scenario.cluster.code !== undefined) sourcesOfRuns.set(scenario.cluster.code, source);
+  if (scenario.cluster.code !== undefined) programsOfRuns.set(scenario.cluster.code, { id, source });
   if (!isPaperVariant(id)) return session.openScenario(scenario, Math.max(0, verdict.frame - 1));
   const frames = recordedFrames(scenario);
   const step = firstDifference(frames)?.frame.number ?? verdict.frame;

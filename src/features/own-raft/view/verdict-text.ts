@@ -18,22 +18,23 @@ export interface VerdictText {
 }
 
 /** A link may name any rule, also one of a newer version. */
-function isKeyOf<Table extends object>(table: Table, key: string): key is keyof Table & string {
+export function isKeyOf<Table extends object>(table: Table, key: string): key is keyof Table & string {
   return Object.hasOwn(table, key);
 }
 
-/** `frame`: the frame of the mistake. For a changed rule, whose run is on the stage, the cluster's size and the advice are left out. */
+/** `frame`: the frame of the mistake. A changed rule gets no advice, and a run on the stage needs no sentence on its size. */
 export function verdictText(
   text: OwnCatalogue,
   verdict: Verdict,
   frame: Pick<Frame, 'handled' | 'nodes'>,
   isChangedRule = false,
+  isOnStage = isChangedRule,
 ): VerdictText {
   const { verdict: words } = text.own;
   const { isBreach, wait, cause } = verdict;
   const finding = findingText(text, verdict, frame, !isChangedRule);
   const sentences = [
-    !isChangedRule && words.clusterSize(frame.nodes.length),
+    !isOnStage && words.clusterSize(frame.nodes.length),
     finding.rule,
     verdict.rule === 'not-committed' && frame.nodes.length === 1 && words.commitsAlone,
     isBreach && words.protectsSafety,

@@ -1,0 +1,40 @@
+/** A check as the page shows it to a student: stages and problems in plain words. The command line names rules by their ids instead. */
+import type { Frame } from '#sim';
+import type { CheckFailure, CheckReport, StageResult } from '../core/check/check.ts';
+import { isKeyOf, type OwnCatalogue, type Verdict, type VerdictText, verdictText } from './verdict-text.ts';
+
+export function stageState(result: StageResult | undefined): 'waiting' | 'passed' | 'departs' | 'failed' {
+  if (result === undefined) return 'waiting';
+  if (result.passed) return 'passed';
+  return result.isSafeAndLive ? 'departs' : 'failed';
+}
+
+/** Returns the findings of a check, beginning with the one to fix first. */
+export function problemsOf({ failure, faults, departures }: CheckReport): readonly CheckFailure[] {
+  if (failure === undefined) return [];
+  const fault = faults.at(-1);
+  // The cause shows the call to fix, so it comes before its consequence. An exception has its own line.
+  const cause = departures.find(({ verdict }) => verdict.rule === fault?.verdict.cause?.rule);
+  const first = fault?.verdict.rule === 'program-failed' ? fault : (cause ?? fault ?? failure);
+  const others = departures.filter(({ verdict }) => faults.every((each) => each.verdict.rule !== verdict.rule));
+  return [...new Set([first, ...faults, ...others])];
+}
+
+/** Returns the two verdicts of a student's program: whether it is safe and live, and whether it follows Figure 2. */
+export function verdictsOf({ own: { results, panel } }: OwnCatalogue, { stages, faults }: CheckReport): readonly string[] {
+  const isSafeAndLive = stages.every((stage) => stage.isSafeAndLive);
+  const departs = stages.some(({ departures }) => departures.length > 0) || faults.some(({ verdict }) => verdict.isBreach);
+  return [results.safeAndLive(isSafeAndLive), departs ? panel.departs : results.follows(isSafeAndLive)];
+}
+
+/** Returns undefined if the verdict names no rule of the referee. */
+export function mistakeTitle({ own }: OwnCatalogue, { node, rule }: Verdict): string | undefined {
+  return isKeyOf(own.mistakes, rule) ? own.panel.mistake(node, own.mistakes[rule]) : undefined;
+}
+
+export function problemText(text: OwnCatalogue, { cause, ...verdict }: Verdict, frame: Frame, isChangedRule: boolean): VerdictText {
+  const { mistakes, panel } = text.own;
+  const full = verdictText(text, verdict, frame, isChangedRule, true);
+  const causes = cause !== undefined && isKeyOf(mistakes, cause.rule) ? [panel.cause(cause.node, mistakes[cause.rule])] : [];
+  return { ...full, title: mistakeTitle(text, verdict) ?? full.title, rule: text.screen.sentences([full.rule, ...causes]) };
+}
