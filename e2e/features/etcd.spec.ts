@@ -185,8 +185,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
 test('a snapshot file and the directory of a restored member show their keys', async ({ page }) => {
   const recorded = 'src/features/etcd/core/real/recorded-restored';
   await openCluster(page);
-  await new ClusterPage(page).show('etcd');
-  await panelOf(page).getByRole('button', { name: 'Open the files of a real etcd' }).click();
+  await (await new ClusterPage(page).menu('tools')).getByText('etcd files').click();
   await page.getByLabel('Choose files').setInputFiles(`${recorded}/backup.db`);
   const snapshot = page.getByRole('main', { name: 'Snapshot of a real etcd' });
   await expect(snapshot.getByRole('region', { name: 'Keys at revision 5' }).getByRole('row', { name: /^city Bern/ })).toBeVisible();
@@ -208,8 +207,11 @@ test('a snapshot file and the directory of a restored member show their keys', a
   await expect(keys.getByRole('row', { name: /^result kept/ })).toBeVisible();
 });
 
-test('a table keeps one line per row and scrolls sideways; the panel has the terminal only beside another view', async ({ page }) => {
+test('a table keeps one line per row and scrolls sideways, and the prompt and the store stay in place', async ({ page }) => {
   await openCluster(page);
+  const parts = [page.getByRole('textbox', { name: /^Command on n/ }), page.getByRole('region', { name: /^Store of n/ })];
+  const places = () => Promise.all(parts.map((part) => part.boundingBox()));
+  const before = await places();
   const terminals = new Terminals(page);
   await terminals.type('etcdctl endpoint status --cluster -w table', 'DOWNGRADE ENABLED');
   const table = await terminals.log.getByText('IS LEADER').evaluate((box) => ({
@@ -217,12 +219,22 @@ test('a table keeps one line per row and scrolls sideways; the panel has the ter
     scrolls: box.scrollWidth > box.clientWidth,
   }));
   expect(table).toEqual({ lines: 7, scrolls: true });
-  await new ClusterPage(page).show('etcd');
-  await expect(panelOf(page)).toContainText('Export to a real etcd');
-  await expect(workbenchOf(page)).toHaveCount(1);
-  await expect(panelOf(page).getByRole('log')).toHaveCount(0);
-  await page.locator('[data-part="stage-bar"]').getByText('Cluster', { exact: true }).click();
-  await expect(panelOf(page).getByRole('log')).toContainText('IS LEADER');
+  await expect.poll(places).toEqual(before);
+});
+
+test('tab=etcd leads to the terminal, and Export has the members’ data directories', async ({ page }) => {
+  await page.goto('./?tab=etcd#calm-election');
+  await panelOf(page).getByRole('button', { name: 'Open an etcd cluster' }).click();
+  await expect(workbenchOf(page)).toBeVisible();
+  await expect(panelOf(page)).toHaveCount(0);
+  await page.goto('about:blank');
+  await page.goto('./?tab=etcd#etcd-put?step=300&view=cluster');
+  await expect(logOf(page, 1).or(logOf(page, 2)).or(logOf(page, 3)).first()).toContainText('etcdctl');
+  await page.getByRole('button', { name: 'Export', exact: true }).click();
+  await page.getByRole('dialog').getByText('Data for a real etcd').filter({ visible: true }).click();
+  const downloading = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download data directories' }).click();
+  expect((await downloading).suggestedFilename()).toBe('etcd-members.tar');
 });
 
 test('a click on a revision selects the entry that made it', async ({ page }) => {

@@ -139,7 +139,7 @@ export class ClusterPage {
   /** Shows a place of the side panel by clicking, in either language. `name` is its value of the page parameter `tab`. */
   async show(name: string): Promise<void> {
     const { page } = this;
-    if (['etcd', 'regions', 'inside-node', 'disk-view'].includes(name))
+    if (['regions', 'inside-node', 'disk-view'].includes(name))
       return (await this.reach(page.locator(`:is([data-part="stage-bar"], [data-part="stage"]) [data-tool="${name}"]`))).click();
     if (!['details', 'legend', 'events', 'network', 'cluster', 'leader', 'disk'].includes(name)) {
       const menu = ({ client: 'client', groups: 'partition' } as const)[name] ?? 'details';

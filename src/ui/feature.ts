@@ -185,6 +185,10 @@ export interface Feature<Id extends string = string> extends ScreenFeature {
   readonly isInClient?: true;
   /** A main view of the stage, drawn by the screen's `View`. The panel then opens from that view instead of Details. */
   readonly view?: FeatureView;
+  /** Its tab leads to its view. The panel appears only in a run that lacks the view, and offers one that has it. */
+  readonly isViewOnly?: true;
+  /** A job of the Export dialog, for runs that have its view. */
+  readonly exportJob?: { readonly title: Label; readonly load: () => Promise<ComponentType> };
   /** Its screen has a `Picture`: what there is to see in it. */
   readonly picture?: Label;
 }

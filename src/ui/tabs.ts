@@ -53,7 +53,7 @@ export function openTab(tab: TabName): void {
 }
 
 function changesFor(tab: TabName): Partial<SidePanelState> {
-  if (tab === 'logs' || tab === 'space-time') return { isOpened: false };
+  if (tab === 'logs' || tab === 'space-time' || featureOf(tab)?.isViewOnly) return { isOpened: false };
   if (tab === 'legend') return { isOpened: true, pane: 'legend' };
   if (tab === 'events' || tab === 'network') return { isOpened: true, pane: 'events', showsFlights: tab === 'network' };
   return {

@@ -5,8 +5,7 @@ const ICON = 'M3 4.500h14v11H3zM5.500 8l2.500 2-2.500 2M10 12.500h4';
 
 export const ETCD = {
   id: 'etcd',
-  title: { en: 'etcd tools', zh: 'etcd 工具' },
-  about: { en: 'Bootstrap a cluster, and exchange data with a real etcd', zh: '引导集群，并与真实的 etcd 交换数据' },
+  title: { en: 'etcd terminal', zh: 'etcd 终端' },
   icon: ICON,
   opensFiles: { en: 'Open etcd files', zh: '打开 etcd 文件' },
   screens: [
@@ -21,7 +20,11 @@ export const ETCD = {
     },
   ],
   dock: 'right',
-  selects: true,
+  isViewOnly: true,
+  exportJob: {
+    title: { en: 'Data for a real etcd', zh: '用于真实 etcd 的数据' },
+    load: async () => (await import('./ui/real-etcd.tsx')).RealEtcd,
+  },
   option: 'etcd',
   view: { name: 'etcd', title: { en: 'etcd', zh: 'etcd' }, icon: ICON, withLogs: true },
   entry: {

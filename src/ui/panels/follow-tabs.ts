@@ -7,6 +7,7 @@ import type { Selection, Session } from '#session';
 import { leaderOf } from '#sim';
 import { switchView } from '../actions/switch-view.ts';
 import { currentView } from '../current-view.ts';
+import { features } from '../installed-features.ts';
 import { barTargetOf } from '../stage/ring/bar-target.ts';
 import { hasMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
@@ -28,9 +29,7 @@ export function useFollowTabs(session: Session): void {
     handled.add(request);
     void session.idle().then(() => {
       if (sidePanel().request !== request) return;
-      // In a link, the name of a feature also means its view.
-      const view = request === LINKED_REQUEST ? featureOf(request.tab)?.view?.name : undefined;
-      if (view !== undefined && isViewAvailable(view, session.setup())) showView(session, view);
+      showFeatureView(session, request.tab, request === LINKED_REQUEST);
       showInRun(session, request.tab);
     });
   }, [session, request]);
@@ -70,6 +69,17 @@ function useCloseForLesson(): void {
     handled.add(lesson);
     if (!lesson.resumes || sidePanel().request !== LINKED_REQUEST) closeSidePanel();
   }, [lesson]);
+}
+
+/** The name of a feature means its view in a link, and wherever the feature has nothing else to show. */
+function showFeatureView(session: Session, tab: TabName, isLinked: boolean): void {
+  const feature = features().list.find(({ id }) => id === tab);
+  if (feature?.view === undefined) return;
+  const { name } = feature.view;
+  const isAvailable = isViewAvailable(name, session.setup());
+  if (feature.isViewOnly && !isAvailable) changeSidePanel({ isOpened: true, pane: 'inspector', tool: feature.id });
+  else if (feature.isViewOnly && currentView(session).name !== name) switchView(session, name);
+  else if (isLinked && isAvailable) showView(session, name);
 }
 
 /** A view that the link or the user has chosen stays. */

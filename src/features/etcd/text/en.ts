@@ -90,12 +90,10 @@ export const ETCD_EN = {
   leaseExpired: 'lease expired',
   notCounted: 'no leader tracks its TTL',
   leaseOf: (keys: string) => (keys === '' ? 'No keys' : keys),
-  real: 'Export to a real etcd',
   realMeans: 'The data directories of all members. etcd 3.4 or later starts from them with the same keys, values and revisions.',
   download: 'Download data directories',
   noReal: 'A real etcd cannot start from this log: it changes several members at once, or its beginning is missing.',
   commands: 'Extract the archive, change to its directory, and start the members:',
-  leftOut: 'Not supported here: users and roles, TLS, the v2 API, make-mirror, downgrade, the gRPC proxy and etcdctl check.',
   /** The members that a client has tried, for screen readers. */
   way: (tries: readonly { readonly node: number; readonly number: number; readonly state: string }[], speaks: string, port: number) =>
     `Client using ${speaks} on port ${port}: ${tries.map(({ node, state }) => `node ${node} ${WAY[state] ?? ''}`).join(', ')}.`,
@@ -104,7 +102,6 @@ export const ETCD_EN = {
 /** The opened log of a real etcd. */
 export const REAL_LOG_EN = {
   title: 'WAL of a real etcd',
-  open: 'Open the files of a real etcd',
   page: {
     title: 'etcd files',
     about: 'Step through the log of a real etcd member, and browse its keys at each revision.',

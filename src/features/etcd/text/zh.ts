@@ -83,19 +83,16 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   leaseExpired: '租约已过期',
   notCounted: '没有领导者跟踪其 TTL',
   leaseOf: (keys) => (keys === '' ? '未关联键' : keys),
-  real: '导出到真实的 etcd',
   realMeans: '所有成员的数据目录。etcd 3.4 及以上版本可直接从中启动，键、值和修订版本保持不变。',
   download: '下载数据目录',
   noReal: '真实的 etcd 无法从这份日志启动：它一次变更了多个成员，或缺少开头部分。',
   commands: '解压后进入该目录，然后启动各成员：',
-  leftOut: '此处不支持：用户与角色、TLS、v2 API、make-mirror、downgrade、gRPC 代理和 etcdctl check。',
   way: (tries, speaks, port) =>
     `客户端通过 ${speaks} 访问端口 ${port}：${tries.map(({ node, state }) => `节点 ${node} ${WAY[state] ?? ''}`).join('，')}。`,
 };
 
 export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   title: '真实 etcd 的 WAL',
-  open: '打开真实 etcd 的文件',
   page: {
     title: 'etcd 文件',
     about: '逐条查看真实 etcd 成员的日志，并浏览各修订版本的键。',

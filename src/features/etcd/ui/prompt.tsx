@@ -41,6 +41,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   const earlier = parts.filter(({ kind }) => kind === 'command').map(({ text }) => text);
   const found = isReading ? [] : completionsOf(line);
   const hasChoices = line !== '' && found.length > 1 && found.length < 12;
+  const showsHint = hasChoices || isReading || parts.length === 0;
   // An empty line ends a section of `etcdctl txn`.
   const canSubmit = isReading || line.trim() !== '';
   const submit = () => {
@@ -103,7 +104,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
           onPaste={paste}
         />
         {isRunning && (
-          <Button title={words.interruptMeans} onClick={onInterrupt}>
+          <Button data-low="" title={words.interruptMeans} onClick={onInterrupt}>
             {words.interrupt}
           </Button>
         )}
@@ -111,7 +112,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
           {isReading ? words.send : words.run}
         </Button>
       </div>
-      <p id={hintId} className={styles.hint} data-completions={hasChoices} data-moves-run="">
+      <p id={hintId} className={showsHint ? styles.hint : 'hidden-text'} data-completions={hasChoices} data-moves-run="">
         {hasChoices ? found.join('  ') : isReading ? words.inputHint : words.hint}
       </p>
     </>

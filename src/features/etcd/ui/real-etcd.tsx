@@ -1,10 +1,12 @@
 /** The members of the lab as data directories that a real etcd starts from. */
+
 import { useState } from 'react';
 import { writeTar } from '#session';
 import { entryAt, type Frame, lastIndexOf, type NodeView } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
+import { Alert, Note, Row } from '#ui/kit/pages.ts';
 import { useFrame } from '#ui/session-context.tsx';
 import { realDirectory, startCommands } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -24,14 +26,17 @@ export function RealEtcd() {
     if (files !== undefined) save('etcd-members.tar', writeTar(files));
   };
   return (
-    <details className={styles.real}>
-      <summary>{words.real}</summary>
-      <p className={styles.hint}>{words.realMeans}</p>
-      <Button onClick={download}>{words.download}</Button>
-      <p role="status">{isRefused ? words.noReal : ''}</p>
-      <p className={styles.hint}>{words.commands}</p>
-      <pre>{startCommands(members.map(({ id }) => id)).join('\n')}</pre>
-    </details>
+    <div className={styles.panel}>
+      <p>{words.realMeans}</p>
+      <Row>
+        <Button kind="strong" onClick={download}>
+          {words.download}
+        </Button>
+      </Row>
+      {isRefused && <Alert>{words.noReal}</Alert>}
+      <Note>{words.commands}</Note>
+      <pre className={styles.commands}>{startCommands(members.map(({ id }) => id)).join('\n')}</pre>
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The marks on the table of revisions: compaction and watches under the columns, and leases at the ends of the rows. */
+/** The marks on the table of revisions: compaction and watches under the columns, and leases under the rows. */
 import { leaderOf, type NodeView } from '#sim';
 import { alongRun } from '#ui/along-run.ts';
 import { useWords } from '#ui/feature-text.ts';

@@ -1,5 +1,5 @@
 /** The revisions that a store keeps, as a table, and what a read at one of them gives. */
-import { memo, type ReactNode, useEffect } from 'react';
+import { Fragment, memo, type ReactNode, useEffect } from 'react';
 import type { EntryId } from '#raft';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
@@ -13,7 +13,7 @@ interface RevisionsProps {
   readonly onChoose: (revision: number, entry: EntryId | undefined) => void;
   /** Who is at that revision. */
   readonly thereAt?: (revision: number) => readonly string[];
-  /** Returns what stands at the end of a key's row. */
+  /** Returns what stands under a key's row. */
   readonly noteOf?: (row: StoreScene['rows'][number]) => ReactNode;
   /** The table's footer. */
   readonly children?: ReactNode;
@@ -53,25 +53,32 @@ export function Revisions({ scene, chosen, onChoose, thereAt = () => [], noteOf,
         </thead>
         <tbody>
           {scene.rows.map(({ key, cells }) => (
-            <tr key={key}>
-              <th scope="row" title={key}>
-                <span>{clipped(key)}</span>
-              </th>
-              {cells.map((cell, i) => {
-                const { revision = 0, entry } = scene.columns[i] ?? {};
-                return (
-                  <Cell
-                    key={revision}
-                    name={key}
-                    cell={cell}
-                    revision={revision}
-                    isChosen={revision === chosen}
-                    onChoose={() => onChoose(revision, entry)}
-                  />
-                );
-              })}
-              <td className={styles.note}>{noteOf?.({ key, cells })}</td>
-            </tr>
+            <Fragment key={key}>
+              <tr>
+                <th scope="row" title={key}>
+                  <span>{clipped(key)}</span>
+                </th>
+                {cells.map((cell, i) => {
+                  const { revision = 0, entry } = scene.columns[i] ?? {};
+                  return (
+                    <Cell
+                      key={revision}
+                      name={key}
+                      cell={cell}
+                      revision={revision}
+                      isChosen={revision === chosen}
+                      onChoose={() => onChoose(revision, entry)}
+                    />
+                  );
+                })}
+                <td />
+              </tr>
+              {noteOf && (
+                <tr className={styles.note}>
+                  <td colSpan={cells.length + 2}>{noteOf({ key, cells })}</td>
+                </tr>
+              )}
+            </Fragment>
           ))}
         </tbody>
         {children}

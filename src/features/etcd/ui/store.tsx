@@ -1,6 +1,6 @@
 /** The store of a member: all revisions that it keeps, its leases, and its database file. */
 
-import { type CSSProperties, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { EntryId } from '#raft';
 import type { NodeView } from '#sim';
 import { alongRun } from '#ui/along-run.ts';
@@ -74,48 +74,38 @@ function Running({ node, server }: StoreProps & { readonly server: Server }) {
     session.select(made === undefined ? null : { type: 'entry', node: node.id, term: made.term, index: made.index });
   };
   const watches = watchMarks(nodes, (number) => session.frame(number), frame.number);
-  const lines = scene.rows.length + 0.75 * watches.length + (compacted > 1 ? 0.5 : 0);
   return (
     <section
       className={`${styles.store} ${layout.store}`}
       aria-label={words.store(node.id, revision)}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
       tabIndex={0}
-      style={{ '--lines': lines, '--columns': scene.columns.length } as CSSProperties}
     >
       <StoreDescription node={node} scene={scene} watches={watches} />
-      <div className={layout.history}>
-        {scene.rows.length + watches.length > 0 && (
-          <Revisions
-            scene={scene}
-            chosen={at}
-            onChoose={choose}
-            thereAt={thereAt}
-            noteOf={(row) => <KeyLease row={row} scene={scene} node={node} nodes={nodes} />}
-          >
-            <RevisionSpans scene={scene} watches={watches} />
-          </Revisions>
-        )}
-        {scene.rows.length === 0 && (
-          <p className={styles.hint}>
-            {words.noKeys} <span className={layout.optional}>{words.storeMeans}</span>
-          </p>
-        )}
-      </div>
-      <div className={layout.facts} data-wide={recovery !== undefined}>
-        <h3>{words.store(node.id, revision)}</h3>
-        {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
-        {recovery !== undefined && <LostWrites recovery={recovery} />}
-        <Database server={server} />
-        {scene.rows.length > 0 && (
-          <div className={isRedundant ? layout.optional : undefined}>
-            <Read revision={at} isRefused={at < compacted} isCurrent={at === revision} table={table} />
-          </div>
-        )}
-        {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
-        {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
-        <OtherLeases scene={scene} node={node} nodes={nodes} />
-      </div>
+      <h3>{words.store(node.id, revision)}</h3>
+      {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
+      {scene.rows.length + watches.length > 0 && (
+        <Revisions
+          scene={scene}
+          chosen={at}
+          onChoose={choose}
+          thereAt={thereAt}
+          noteOf={(row) => <KeyLease row={row} scene={scene} node={node} nodes={nodes} />}
+        >
+          <RevisionSpans scene={scene} watches={watches} />
+        </Revisions>
+      )}
+      {scene.rows.length === 0 && (
+        <p className={styles.hint}>
+          {words.noKeys} <span className={layout.optional}>{words.storeMeans}</span>
+        </p>
+      )}
+      {recovery !== undefined && <LostWrites recovery={recovery} />}
+      <Database server={server} />
+      {scene.rows.length > 0 && !isRedundant && <Read revision={at} isRefused={at < compacted} isCurrent={at === revision} table={table} />}
+      {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
+      {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
+      <OtherLeases scene={scene} node={node} nodes={nodes} />
     </section>
   );
 }

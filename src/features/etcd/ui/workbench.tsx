@@ -1,55 +1,58 @@
-/** The terminals of the active members, a prompt, and the store of the chosen member. The etcd view and the etcd panel both show it. */
+/** The etcd view: the terminals of the active members with a prompt, and the store of the chosen member. */
 
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
+import { chooseView, useView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { giveAndPlay } from '#ui/kit/run.ts';
-import { useFrame, useSession } from '#ui/session-context.tsx';
+import { giveAndPlay, useScenes } from '#ui/kit/run.ts';
+import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
 import { runState } from '#ui/state/run-state.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { lastActiveMember, shownMembers, type Told, tallContent } from '../view/index.ts';
+import { largestContent, lastActiveMember, shownMembers, type Told } from '../view/index.ts';
 import { MemberLog } from './member-log.tsx';
 import { Prompt } from './prompt.tsx';
+import { skipStart } from './skip-start.ts';
 import { Store } from './store.tsx';
 import { Terminal, type TerminalStatus } from './terminal.tsx';
 import { useEtcdHistory } from './use-etcd.ts';
 import styles from './workbench.module.css';
 
-/** The least width of a terminal, in pixels, and the most that stand side by side. */
-const PANES = { width: 160, most: 3 } as const;
+/** The least area of a terminal, in square pixels, and the most that are shown at once. */
+const PANES = { area: 20_000, most: 3 } as const;
 
 /** The pane stays open while another screen, such as the log analysis, hides the run. */
 const logPane = runState({ showsLog: false });
 
-interface WorkbenchProps {
-  /** Undefined: it follows the member at which something was last typed or printed. */
-  readonly member: NodeId | undefined;
-  readonly onChoose: (member: NodeId) => void;
-}
-
-export function Workbench({ member, onChoose }: WorkbenchProps) {
+export function Workbench(): ReactNode {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
+  // The chosen member is the view's target, so a link keeps it.
+  const member = useView().target;
+  const onChoose = (target: NodeId): void => chooseView(session, { name: 'etcd', target });
   const frame = useFrame();
   const { told } = useEtcdHistory();
   // The terminals change only in the frames in which something was typed or printed.
   const until = told.findLast((each) => each.frame <= frame.number)?.frame ?? 0;
-  const [box, { width }] = useBox();
+  const [box, { width, height }] = useBox();
   const chosen = chosenMember(frame, member, told);
   const id = chosen?.id ?? 1;
   const { showsLog } = logPane.useValue();
-  const most = showsLog ? 1 : Math.min(PANES.most, Math.floor(width / PANES.width));
+  const most = Math.min(PANES.most, Math.floor((width * height) / PANES.area));
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
-  const tall = useMemo(() => tallContent(told, until, id), [told, until, id]);
-  const run = (node: NodeId, line: string) => {
+  const runId = useSessionState((state) => state.runId);
+  const hasScenes = useScenes().scenes.length > 0;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the places are chosen once for a run, so that typing never moves them.
+  const content = useMemo(() => largestContent(session.scenario().acts.map(({ command }) => command)), [session, runId]);
+  const run = async (node: NodeId, line: string): Promise<boolean> => {
     onChoose(node);
+    await skipStart(session);
     return giveAndPlay(session, { type: 'run', node, line });
   };
   return (
     <section className={styles.container} aria-label={words.workbench}>
-      <div className={styles.workbench} data-log={showsLog} data-tall={tall}>
+      <div className={styles.workbench} data-content={hasScenes && !showsLog ? content : undefined}>
         <div ref={box} className={styles.terminals}>
           <div className={styles.panes}>
             {shown.map((node) => (
@@ -63,7 +66,6 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
                 onRun={run}
               />
             ))}
-            {showsLog && <MemberLog node={id} />}
           </div>
           <div className={styles.controls}>
             <div className={styles.choices}>
@@ -81,7 +83,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
             <Prompt node={id} told={told} until={until} onRun={run} onEdit={() => onChoose(id)} />
           </div>
         </div>
-        {chosen !== undefined && !showsLog && <Store node={chosen} />}
+        {showsLog ? <MemberLog node={id} /> : chosen !== undefined && <Store node={chosen} />}
       </div>
     </section>
   );
@@ -106,7 +108,13 @@ function chosenMember({ nodes, number }: Frame, member: NodeId | undefined, told
   );
 }
 
-function MemberChoice({ frame, chosen, onChoose }: { readonly frame: Frame; readonly chosen: NodeId } & Pick<WorkbenchProps, 'onChoose'>) {
+interface MemberChoiceProps {
+  readonly frame: Frame;
+  readonly chosen: NodeId;
+  readonly onChoose: (member: NodeId) => void;
+}
+
+function MemberChoice({ frame, chosen, onChoose }: MemberChoiceProps): ReactNode {
   const { etcd: words } = useWords(ETCD_WORDS);
   return (
     <fieldset className={styles.members}>

@@ -6,7 +6,7 @@ export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
 export { extendDeadlines } from './lease-deadlines.ts';
 export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } from './member-logs.ts';
-export { lastActiveMember, shownMembers, tallContent } from './panes.ts';
+export { largestContent, lastActiveMember, shownMembers } from './panes.ts';
 export { pastedCommand, withoutPrompt } from './paste.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
 export type { NamedLog, RealMember } from './recording.ts';

@@ -1,10 +1,13 @@
 /** What goes out of the page as a file, and what comes back in. */
 
 import { type ReactNode, useEffect, useState } from 'react';
+import { isViewAvailable } from '#scenario';
+import { lazy } from '#ui/controls/loading/lazy.ts';
 import type { DialogProps } from '#ui/feature.ts';
+import { features } from '#ui/installed-features.ts';
 import { DownloadHint } from '#ui/kit/files.ts';
 import { SplitDialog } from '#ui/kit/pages.ts';
-import { useSession, useText } from '#ui/session-context.tsx';
+import { useSession, useSetup, useText } from '#ui/session-context.tsx';
 import { FileSection } from './file-section.tsx';
 import { PictureSection } from './picture-section.tsx';
 import { TextSection } from './text-section.tsx';
@@ -16,22 +19,28 @@ const OUTLINE = [
   ['reopen', ['file', 'trace']],
   ['tools', ['mermaid', 'shiviz', 'tables']],
 ] as const;
-const JOBS = OUTLINE.flatMap(([, jobs]) => jobs);
+
+const FEATURE_JOBS = features().list.flatMap(({ id, view, exportJob }) =>
+  view && exportJob ? [{ id, view: view.name, title: exportJob.title, Body: lazy(exportJob.load) }] : [],
+);
 
 /** `part` names the job to begin with. */
 export function ExportDialog({ onClose, part }: DialogProps): ReactNode {
-  const { exports: words } = useText();
+  const { exports: words, language } = useText();
   const session = useSession();
-  const [job, setJob] = useState(JOBS.find((each) => each === part) ?? 'picture');
+  const setup = useSetup();
+  const featureJobs = FEATURE_JOBS.filter(({ view }) => isViewAvailable(view, setup));
+  const featureItems = featureJobs.map(({ id, title }) => ({ id, title: title[language] }));
+  const outline = OUTLINE.map(([group, jobs]) => ({
+    title: words.groups[group],
+    items: [...jobs.map((id) => ({ id, title: words.tabs[id] })), ...(group === 'tools' ? featureItems : [])],
+  }));
+  const [job, setJob] = useState(outline.flatMap(({ items }) => items).find(({ id }) => id === part)?.id ?? 'picture');
   // Once the file's editor has opened, it stays mounted, so that its edits survive a look at another job.
   const [hasEditor, setHasEditor] = useState(false);
   if (job === 'file' && !hasEditor) setHasEditor(true);
   // The preview must show the step that is saved.
   useEffect(() => session.pause(), [session]);
-  const outline = OUTLINE.map(([group, jobs]) => ({
-    title: words.groups[group],
-    items: jobs.map((id) => ({ id, title: words.tabs[id] })),
-  }));
   return (
     <SplitDialog title={words.title} outline={outline} current={job} onChoose={setJob} onClose={onClose}>
       {job === 'picture' && <PictureSection />}
@@ -43,6 +52,7 @@ export function ExportDialog({ onClose, part }: DialogProps): ReactNode {
       )}
       {job === 'trace' && <TraceSection />}
       {(job === 'mermaid' || job === 'shiviz' || job === 'tables') && <TextSection format={job} />}
+      {featureJobs.map(({ id, Body }) => id === job && <Body key={id} />)}
       <DownloadHint />
     </SplitDialog>
   );

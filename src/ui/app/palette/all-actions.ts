@@ -14,7 +14,7 @@ import { LOGS_EDITOR_WORDS } from '../../stage/given/text/index.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../../state/language/language.ts';
 import { setMessageNaming } from '../../state/language/message-naming.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
-import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
+import { featureOf, openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
 import { SCREENS } from '../screens/screen-list.ts';
 import { MENU_ACTIONS, OPTION_ACTIONS } from './menu-actions.ts';
 
@@ -34,7 +34,9 @@ export function allActions(frame: Frame): readonly ListedAction[] {
   const ofNode = [...NODE_MENU.flat(), ...MEMBERSHIP_ACTIONS];
   return [
     ...ACTION_IDS.filter((id) => id !== 'palette').map((id) => ({ id, action: SHORTCUTS[id] })),
-    ...[...GENERAL_ACTIONS, ...MENU_ACTIONS, ...OPTION_ACTIONS, ...SETTINGS, ...SHARING].map((action) => ({ action })),
+    ...[...GENERAL_ACTIONS, ...MENU_ACTIONS, ...OPTION_ACTIONS, ...SETTINGS, ...SHARING, ...featureExports(frame)].map((action) => ({
+      action,
+    })),
     ...nodes.flatMap(({ id }) => ofNode.map((action) => ({ node: id, action }))),
   ];
 }
@@ -109,6 +111,7 @@ const SHARING: readonly Action[] = [
   { ...sharing(({ embed }) => embed, 'embed'), keywords: ({ share }) => share.embedText },
   sharing(({ file }) => file),
   { label: ({ share }) => share.open, run: () => openDialog('scenarios') },
+  { label: ({ exports }) => exports.title, run: () => openDialog('export') },
   exporting(({ picture }) => picture.png, 'picture'),
   exporting(({ picture }) => picture.svg, 'picture'),
   exporting(({ picture }) => picture.mp4, 'video'),
@@ -118,3 +121,10 @@ const SHARING: readonly Action[] = [
   exporting(({ text }) => text.mermaid, 'mermaid'),
   exporting(({ text }) => text.frames, 'tables'),
 ];
+
+/** Only etcd servers have an export of their own. */
+function featureExports({ nodes }: Frame): readonly Action[] {
+  const job = featureOf('etcd')?.exportJob;
+  if (job === undefined || nodes.every(({ server }) => server === undefined)) return [];
+  return [{ label: ({ top, language }) => top.command.export(job.title[language]), run: () => openDialog('export', 'etcd') }];
+}

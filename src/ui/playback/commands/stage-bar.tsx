@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { ViewSwitch } from '../../stage/views/view-switch.tsx';
+import { useIsNarrow } from '../../state/layout.ts';
 import { CompareButton } from './compare-button.tsx';
 import { DetailsMenu } from './details-menu.tsx';
 import styles from './stage-bar.module.css';
@@ -14,11 +15,14 @@ interface StageBarProps {
 }
 
 export function StageBar({ withCommands, withPanels }: StageBarProps): ReactNode {
+  // The bar is aligned to the right, so a tool that comes and goes on its left does not move the switch.
+  const isNarrow = useIsNarrow();
   return (
     <div className={styles.bar} data-part="stage-bar" data-paper="no">
+      {withCommands && !isNarrow && <ViewTool />}
       <ViewSwitch />
       <div className={styles.tools}>
-        {withCommands && <ViewTool />}
+        {withCommands && isNarrow && <ViewTool />}
         {withCommands && <CompareButton />}
         {withPanels && <DetailsMenu />}
       </div>

@@ -39,7 +39,7 @@ export function ViewTool(): ReactNode {
   const owner = hasRegions ? 'regions' : name;
   const isIcon = isNarrow || owner !== name;
   const feature = features().list.find(({ view }) => view?.name === owner);
-  if (feature === undefined || isNodeView(name)) return null;
+  if (feature === undefined || feature.isViewOnly || isNodeView(name)) return null;
   const title = layout.menus.toolsOf(feature.view?.title[language] ?? '');
   return (
     <Button kind={isIcon ? 'icon' : 'quiet'} label={title} data-low="" data-tool={feature.id} onClick={() => openTab(feature.id)}>
