@@ -182,12 +182,12 @@ test('every key of the map does what the map says', async ({ page }) => {
     await expect(page.getByRole('region', { name: /^Inside node/ })).toHaveCount(0);
     await page.keyboard.press('Alt+2');
     await page.keyboard.press('Alt+l');
-    await expect(page.getByRole('checkbox', { name: 'More detail' })).not.toBeChecked();
+    await expect(page.getByText(/^About to happen/)).toHaveCount(0);
     await page.keyboard.press('Alt+4');
     await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
     await page.keyboard.press('Alt+Shift+L');
     await expect(page.getByRole('region', { name: 'Space-time diagram' })).toHaveCount(0);
-    await expect(page.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
+    await expect(page.getByText(/^About to happen/)).toHaveCount(1);
     await page.keyboard.press('Alt+2');
     await expect(page.getByRole('tab', { name: 'Inspector', selected: true })).toBeVisible();
     await page.keyboard.press('Alt+1');

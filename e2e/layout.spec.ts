@@ -60,9 +60,10 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   const moreDetail = page.getByRole('checkbox', { name: 'More detail' });
-  await cluster.choose('details', 'Nodes and options');
+  await cluster.menu('settings');
   await expect(moreDetail).not.toBeChecked();
   await moreDetail.check();
+  await cluster.closeMenu();
   expect(await cluster.share()).not.toContain('layout');
   await header(page).learn.click();
   await page
@@ -78,7 +79,9 @@ test('More detail is off at first and is remembered, and a lesson does not turn 
   await expect(page.getByRole('heading', { name: /A library that does no I\/O/ })).toBeVisible();
   await page.goto('./#calm-election');
   await page.reload();
+  await cluster.menu('settings');
   await expect(moreDetail).toBeChecked();
+  await cluster.closeMenu();
   await page.setViewportSize({ width: 1920, height: 1080 });
   await expect(page.getByRole('region', { name: 'Events' })).toBeVisible();
   await expect(page.getByRole('tabpanel', { name: 'Inspector' })).toBeVisible();

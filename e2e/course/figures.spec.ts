@@ -179,7 +179,8 @@ test('a pair tells its story in place, and has one link', async ({ page }) => {
   await button(pair, 'Step by step').click();
   await expect(pair).toContainText('Node 1 has won term 1 with node 2’s vote.');
   await expect(pair).toBeInViewport({ ratio: 0.99 });
-  for (const scene of [2, 3, 4]) {
+  // A phone shows the two decisions of scene 3 one after the other.
+  for (const scene of [2, 3, 3, 4]) {
     await button(pair, 'Next').click();
     await expect(pair).toContainText(`${scene} of 4`);
   }

@@ -80,6 +80,7 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
   await panel.getByRole('button', { name: /^Region 2 on node 4: follower, term 1, / }).click();
   await expect(region(page, /^Region 2/)).toBeChecked();
   await expect(cluster.node(4)).toHaveAttribute('aria-pressed', 'true');
+  await panel.getByText('Writes, disks and connections').click();
   await expect(panel.getByRole('region', { name: 'Resources shared by the regions on node 4' })).toContainText(
     /Last second: \d+ fsyncs? for \d+ writes?\./,
   );
@@ -151,6 +152,7 @@ test('placement tells what it does and why, and why it does no more; a person ca
   const cluster = new ClusterPage(page);
   await cluster.open('#machine-gone?step=1175');
   await openPanel(page);
+  await page.locator('summary', { hasText: /^Placement/ }).click();
   const placement = page.getByRole('region', { name: 'Placement', exact: true });
   await expect(placement.getByRole('listitem').filter({ hasText: 'r1: node 2 → node 4' })).toContainText(
     'Node 2 had not reported for 6 s.',

@@ -47,7 +47,7 @@ for (const [release, previousTerm] of [
   test(`the run, its marks, the layout and the key bindings of ${release} come back`, async ({ page }) => {
     const { tab, cluster } = await restore(page, release, 0);
     expect(await cluster.head()).toBe(JSON.parse(tab.sessionStorage['flotilla/session'] ?? '').head);
-    await expect(page.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
+    await expect(page.getByText(/^About to happen/)).toHaveCount(1);
     await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
     await header(page).share.click();

@@ -6,11 +6,8 @@ import { Icon } from '../controls/icon.tsx';
 import { lazy } from '../controls/loading/lazy.ts';
 import { PartBoundary } from '../controls/notices/failure.tsx';
 import { Segmented } from '../controls/segmented.tsx';
-import { useView } from '../current-view.ts';
-import { features } from '../installed-features.ts';
 import { Throttled, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/ring/with-ring.tsx';
-import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
 import { hasInspectedSelection } from './follow-tabs.ts';
@@ -56,7 +53,6 @@ export function Side({ isSheet, hasEvents, canClose, hasTabs = true }: SideProps
     <div ref={box} className={styles.side} data-part="side" data-sheet={isSheet} data-tabs={hasTabs} data-paper="no">
       <div className={styles.head}>
         {hasTabs && <PaneTabs panes={hasEvents ? ['inspector', 'events', 'legend'] : ['inspector', 'legend']} current={pane} />}
-        <MoreDetail />
         {canClose && (
           <Button kind="icon" label={text.layout.side.close} onClick={close}>
             <Icon name="close" size={16} />
@@ -98,23 +94,6 @@ function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonl
   );
 }
 
-function MoreDetail(): ReactNode {
-  const { side } = useText().layout;
-  const isOn = useMoreDetail();
-  const toggle = (): void => {
-    // The panel that holds this checkbox stays open.
-    changeSidePanel({ isOpened: true });
-    toggleMoreDetail();
-  };
-  const isInLesson = useLesson().open !== null;
-  return (
-    <label className={styles.check} hidden={isInLesson} data-needs-page="">
-      <input type="checkbox" checked={isOn} onChange={toggle} />
-      {side.moreDetail}
-    </label>
-  );
-}
-
 /** The open tool, else the selection, else the cluster as a whole. */
 function Inspector(): ReactNode {
   const text = useText();
@@ -140,24 +119,8 @@ function Inspector(): ReactNode {
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
       <div key={tool ?? `${hasSelection}`} ref={box} className={styles.body} tabIndex={0}>
-        <PartBoundary>{tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <Overview />}</PartBoundary>
+        <PartBoundary>{tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <ClusterPanel />}</PartBoundary>
       </div>
-    </>
-  );
-}
-
-/** What the inspector shows without a selection: the nodes and options, and the panel of the view's feature. */
-function Overview(): ReactNode {
-  const text = useText();
-  const view = useView().name;
-  const feature = features().list.find((each) => each.view?.name === view);
-  return (
-    <>
-      <div className={styles.nodes} data-section="cluster">
-        <h2>{tabTitle(text, 'cluster')}</h2>
-        <ClusterPanel />
-      </div>
-      {feature !== undefined && <Tool name={feature.id} />}
     </>
   );
 }

@@ -56,6 +56,7 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
       data-low-inset={insetHeight(sides, hasLogs) <= LOW_INSET}
       data-logs={hasLogs}
       data-panel={Boolean(panel)}
+      data-long-panel={hasSheet}
       data-diagram={Boolean(diagram)}
     >
       <div className={styles.main} data-part="main-view">

@@ -64,6 +64,7 @@ export const REGIONS_EN = {
     remove: 'remove',
   },
 
+  traffic: 'Writes, disks and connections',
   shared: (node: NodeId): string => `Resources shared by the regions on node ${node}`,
   choose: 'Node',
   disk: 'One disk, one log',

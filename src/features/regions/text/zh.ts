@@ -58,6 +58,7 @@ export const REGIONS_ZH: Words<typeof REGIONS_EN> = {
     remove: '移除',
   },
 
+  traffic: '写入、磁盘与连接',
   shared: (node) => `节点 ${node} 上各 Region 共享的资源`,
   choose: '节点',
   disk: '共用磁盘和日志',

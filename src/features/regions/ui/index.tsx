@@ -20,7 +20,7 @@ export { RegionsView as View } from './regions-view.tsx';
 
 export function Panel() {
   const session = useSession();
-  const { regions: words } = useWords(REGIONS_WORDS);
+  const { regions: words, placement } = useWords(REGIONS_WORDS);
   const frame = useCalmFrame();
   const regions = useRegions(frame);
   const region = useSessionState((state) => state.region);
@@ -38,12 +38,20 @@ export function Panel() {
   return (
     <section className={styles.panel} aria-label={words.title}>
       {!isViewShown && <Members regions={regions} />}
-      {frame.placement !== undefined && <Placement frame={frame} placement={frame.placement} />}
       {shown !== undefined && <Split key={shown.region} region={shown} />}
       {shown?.epoch !== undefined && <Move key={`move ${shown.region}`} region={shown} own={frame} />}
-      <HeatMap frame={frame} />
-      <Shared frame={frame} />
       <Heartbeats frame={frame} />
+      {frame.placement !== undefined && (
+        <details className={styles.more}>
+          <summary>{placement.title}</summary>
+          <Placement frame={frame} placement={frame.placement} />
+        </details>
+      )}
+      <details className={styles.more}>
+        <summary>{words.traffic}</summary>
+        <HeatMap frame={frame} />
+        <Shared frame={frame} />
+      </details>
     </section>
   );
 }

@@ -11,6 +11,8 @@ import type { FeatureScreen } from '../../feature.ts';
 import { useText } from '../../session-context.tsx';
 import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../../state/language/language.ts';
 import { setMessageNaming, useMessageNaming } from '../../state/language/message-naming.ts';
+import { toggleMoreDetail, useMoreDetail } from '../../state/layout.ts';
+import { useLesson } from '../../state/open-lesson.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { manualPageOf } from '../screens/screen-list.ts';
 import { Seed } from './seed.tsx';
@@ -45,10 +47,24 @@ export function SettingsItems({ of }: { readonly of: FeatureScreen }): ReactNode
       />
       <hr />
       <div className={styles.view}>
+        {hasRun && <MoreDetail />}
         <Choices />
         {hasRun && <Seed />}
       </div>
     </>
+  );
+}
+
+/** A lesson always has the default layout. */
+function MoreDetail(): ReactNode {
+  const { side } = useText().layout;
+  const isOn = useMoreDetail();
+  if (useLesson().open !== null) return null;
+  return (
+    <label className={styles.check}>
+      <input type="checkbox" checked={isOn} onChange={toggleMoreDetail} />
+      {side.moreDetail}
+    </label>
   );
 }
 

@@ -20,11 +20,19 @@ import { Membership } from './membership.tsx';
 import styles from './panels.module.css';
 
 export function ClusterPanel() {
-  const { screen } = useText();
+  const { screen, members, layout } = useText();
+  const storage = useSessionState((state) => state.storage);
   const frame = useFrame();
   const { columns } = screen.cluster;
   return (
-    <>
+    <div data-section="cluster">
+      <div className={styles.heading}>
+        <h2>{layout.tabs.cluster}</h2>
+        <EtcdOnly>
+          <CommandButton command={{ type: 'add-machine' }}>{members.addMachine}</CommandButton>
+        </EtcdOnly>
+      </div>
+      <SetupList />
       <table className={styles.table} data-long={useIsLargeCluster()}>
         <caption className="hidden-text">{screen.cluster.title}</caption>
         <thead>
@@ -47,8 +55,8 @@ export function ClusterPanel() {
       <EtcdOnly>
         <Membership />
       </EtcdOnly>
-      <SetupList />
-    </>
+      <p className={styles.wide}>{screen.cluster.storage[storage]}</p>
+    </div>
   );
 }
 
@@ -143,7 +151,6 @@ function PickActions({ frame }: { readonly frame: Frame }) {
 const SetupList = memo(function SetupList() {
   const { screen, newCluster, handlers, language } = useText();
   const setup = useSetup();
-  const storage = useSessionState((state) => state.storage);
   const words = screen.cluster;
   const ms = (micros: number) => String(Math.round(micros / 100) / 10);
   const between = (from: number, spread: number) => words.between(ms(from), ms(from + spread));
@@ -159,29 +166,26 @@ const SetupList = memo(function SetupList() {
     setup.asyncStorageWrites ? newCluster.asyncOption : '',
   ].filter((option) => option !== '');
   return (
-    <>
-      <dl className={styles.facts}>
-        {setup.algorithm !== 'own' && (
-          <>
-            <Fact name={words.electionTimeout}>{between(election, spreadTicks * setup.tick)}</Fact>
-            <Fact name={words.heartbeat}>{screen.millis(setup.heartbeatTick * setup.tick)}</Fact>
-          </>
-        )}
-        <Fact name={words.latency}>{between(setup.latency, setup.jitter)}</Fact>
-        <EtcdOnly>
-          <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
-        </EtcdOnly>
-        <Fact name={words.algorithm}>
-          {setup.algorithm === 'own'
-            ? handlers.ownProgram
-            : setup.algorithm === 'paper'
-              ? words[setup.snapshots ? 'snapshotPaperName' : 'paperName']
-              : words.algorithmName}
-        </Fact>
-        <Fact name={words.options}>{options.length === 0 ? words.plain : options.join(', ')}</Fact>
-      </dl>
-      <p className={styles.wide}>{words.storage[storage]}</p>
-    </>
+    <dl className={`${styles.facts} ${styles.options}`}>
+      {setup.algorithm !== 'own' && (
+        <>
+          <Fact name={words.electionTimeout}>{between(election, spreadTicks * setup.tick)}</Fact>
+          <Fact name={words.heartbeat}>{screen.millis(setup.heartbeatTick * setup.tick)}</Fact>
+        </>
+      )}
+      <Fact name={words.latency}>{between(setup.latency, setup.jitter)}</Fact>
+      <EtcdOnly>
+        <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
+      </EtcdOnly>
+      <Fact name={words.algorithm}>
+        {setup.algorithm === 'own'
+          ? handlers.ownProgram
+          : setup.algorithm === 'paper'
+            ? words[setup.snapshots ? 'snapshotPaperName' : 'paperName']
+            : words.algorithmName}
+      </Fact>
+      <Fact name={words.options}>{options.length === 0 ? words.plain : options.join(', ')}</Fact>
+    </dl>
   );
 });
 

@@ -29,14 +29,13 @@ export function Membership() {
     const changes = picks.map((nodeId) => ({ type, nodeId }));
     return { type: 'conf-change', node: leader.id, changes, transition, v1: false };
   };
-  if (isForbidden(LEAVE_JOINT) && isForbidden({ ...LEAVE_JOINT, node: 2 }) && isForbidden({ type: 'add-machine' })) return null;
+  if (isForbidden(LEAVE_JOINT) && isForbidden({ ...LEAVE_JOINT, node: 2 })) return null;
   return (
     <section>
       <h3 className={styles.subtitle}>{members.title}</h3>
       {leader === undefined ? <p className={styles.hint}>{members.noLeader}</p> : <Configuration conf={leader.conf} />}
       {leader !== undefined && picks.length === 0 && <p className={styles.hint}>{members.pickFirst}</p>}
       <div className={styles.actions}>
-        <CommandButton command={{ type: 'add-machine' }}>{members.addMachine}</CommandButton>
         <CommandButton command={change('ConfChangeAddNode')}>{members.toVoters}</CommandButton>
         <CommandButton command={change('ConfChangeAddLearnerNode')}>{members.toLearners}</CommandButton>
         <CommandButton command={change('ConfChangeRemoveNode')}>{members.remove}</CommandButton>

@@ -1,6 +1,6 @@
 /** What can be made wrong with a node's clock, disk and transport: each with what it means, and with the reason when it cannot be done now. */
 
-import { useId, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import type { Frame, NodeView } from '#sim';
 import type { DamagePlace, FaultChoice, MachineFault, NodeFault } from '#view/faults';
 import { FAULT_OFFERS, faultBar, MACHINE_FAULTS } from '#view/faults';
@@ -23,20 +23,21 @@ function revealList(list: HTMLElement | null): void {
 
 /** `offers` restricts the list, for a panel of its own. */
 export function NodeFaults({ node, frame, offers }: NodeFaultsProps & { readonly offers?: readonly MachineFault[] }) {
-  const { faults, screen } = useText();
-  const { menu } = faults;
+  const { menu } = useText().faults;
+  const listOf = (isBeyondModel: boolean): ReactNode =>
+    (offers ?? FAULT_OFFERS)
+      .filter((offer) => Boolean((MACHINE_FAULTS[offer] as NodeFault).isBeyondModel) === isBeyondModel)
+      .map((offer) => <Offer key={offer} offer={offer} node={node} frame={frame} />);
   return (
-    <section ref={offers ? undefined : revealList} className={styles.box} aria-label={menu.title}>
-      <h4>{screen.node(node.id)}</h4>
-      <ul className={styles.offers}>
-        {(offers ?? FAULT_OFFERS).map((offer) => (
-          <Offer key={offer} offer={offer} node={node} frame={frame} />
-        ))}
+    <section ref={offers ? undefined : revealList} className={styles.faults} aria-label={menu.title}>
+      <ul>
+        {listOf(false)}
         {!offers && node.state === 'StateLeader' && node.health === 'up' && <Reports leader={node} frame={frame} />}
       </ul>
       <p className={styles.hint}>
         <Beyond /> {menu.beyondMeans}
       </p>
+      <ul>{listOf(true)}</ul>
     </section>
   );
 }
@@ -56,20 +57,15 @@ function Offer({ offer, node, frame }: NodeFaultsProps & { readonly offer: Machi
   if (useIsForbidden()(command)) return null;
   return (
     <li className={styles.offer}>
-      <div className={styles.says}>
-        <strong>{menu.offer[offer]}</strong> {row.isBeyondModel && <Beyond />}
-        <p id={why} className={styles.hint}>
-          {menu.means[offer]} {bar !== undefined && <em>{menu.bar[bar]}</em>}
-        </p>
-      </div>
-      <div className={styles.does}>
-        {row.choices && (
-          <Choice {...choiceWords(menu)[offer as FaultWithChoices]} value={choice} all={row.choices.all} onChoose={setChoice} />
-        )}
-        <CommandButton disabled={bar !== undefined} aria-describedby={why} command={command}>
-          {menu.act[offer]}
-        </CommandButton>
-      </div>
+      <CommandButton disabled={bar !== undefined} aria-describedby={why} command={command}>
+        {menu.act[offer]}
+      </CommandButton>
+      <p id={why} className={styles.means}>
+        {menu.means[offer]} {bar !== undefined && <em>{menu.bar[bar]}</em>}
+      </p>
+      {row.choices && bar === undefined && (
+        <Choice {...choiceWords(menu)[offer as FaultWithChoices]} value={choice} all={row.choices.all} onChoose={setChoice} />
+      )}
     </li>
   );
 }
