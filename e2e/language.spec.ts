@@ -96,8 +96,9 @@ test.describe('a browser that prefers Chinese', () => {
     await cluster.open();
     await cluster.elect();
     await expectChinese(page);
+    // The label of a timeline's tick is drawn outside its button.
     const cut = await page.evaluate(() =>
-      [...document.querySelectorAll<HTMLElement>('button, [role=tab]')]
+      [...document.querySelectorAll<HTMLElement>('button:not([data-label]), [role=tab]')]
         .filter((each) => each.scrollWidth > each.clientWidth + 1 && each.clientWidth > 0)
         .map((each) => each.innerText || each.getAttribute('aria-label')),
     );

@@ -70,7 +70,7 @@ test('a QR code, the browser’s own sheet, a file that opens again, and HTML fo
     .getByLabel('Open a file …')
     .first()
     .setInputFiles({ name: 'x.txt', mimeType: 'text/plain', buffer: Buffer.from('nothing here') });
-  await expect(page.getByRole('dialog').getByRole('status').first()).toContainText('Flotilla cannot open this file');
+  await expect(page.getByRole('dialog').getByRole('status').filter({ hasText: /\S/ })).toContainText('Flotilla cannot open this file');
 });
 
 test('what is let fall on the page is opened as what it is, or told why not', async ({ page }) => {

@@ -159,6 +159,7 @@ test('placement tells what it does and why, and why it does no more; a person ca
   );
   await expect(placement).toContainText('2 operators are running, which is the limit.');
   await expect(overview(page).getByRole('button', { name: 'Region 1 on node 2: down, term 6, applied 5, leaving' })).toBeVisible();
+  await page.getByText('Writes, disks and connections').click();
   await expect(page.getByRole('region', { name: 'Writes by key and time' }).getByRole('img')).toBeVisible();
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'placement');
   await placement.getByRole('checkbox', { name: 'Drain node 3' }).click();

@@ -112,7 +112,10 @@ export async function lookAtThePanels(page: Page, text: Catalogue, look: Look): 
   await (await walk.cluster.reach(walk.cluster.button(text.views.named(text.layout.tabs['space-time'])))).click();
   await page.locator('[data-mark="lane"]').first().waitFor();
   await look('space-time', page, '[data-part="main-view"]');
-  const viewTools = { 'disk-view': '#torn-entry', 'inside-node': '#inside-write', etcd: '#etcd-put', regions: '#two-regions' };
+  await walk.open('#etcd-put', 'learn');
+  await page.getByRole('textbox').first().waitFor();
+  await look('the etcd view', page, '[data-part="main-view"]');
+  const viewTools = { 'disk-view': '#torn-entry', 'inside-node': '#inside-write', regions: '#two-regions' };
   for (const [name, fragment] of Object.entries(viewTools)) {
     await walk.open(fragment, 'learn');
     await walk.cluster.show(name);

@@ -68,7 +68,13 @@ export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, lead
           {...inColumn(geometry, column.column)}
         >
           {column.column === 0 && isNamed && <small>{screen.log.index}</small>}
-          {'hole' in column ? '…' : hasLabel(column.column, column.index) && column.index}
+          {'hole' in column ? (
+            '…'
+          ) : hasLabel(column.column, column.index) ? (
+            column.index
+          ) : (
+            <span className="hidden-text">{column.index}</span>
+          )}
         </span>
       ))}
       <RowEndTitles geometry={geometry} hasMembers={hasMembers} leader={leader} hasRival={hasRival} />
