@@ -1,9 +1,9 @@
 /** A student decides for a node: in a round, on a slide, and as homework. */
 
 import { sampleOf } from '#testkit/sample';
-import { lessonArea, pick } from './support/authoring.ts';
+import { draftLink, lessonArea, pick } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
-import { card, dialogs, header, learn, presenter, teach } from './support/controls.ts';
+import { card, header, learn, presenter, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
@@ -77,11 +77,13 @@ test('a slide shows only the deciding node, with four choices', async ({ page })
 test('a decision in homework keeps its first answer after a reload', async ({ page }) => {
   await page.goto('./#assignment');
   await pick(page, /^Be the node: a leader/);
-  const link = dialogs(page).link;
-  await expect(link).toHaveValue(/homework=/);
-  await page.goto(await link.inputValue());
+  await page.goto(await draftLink(page));
   await page.getByRole('textbox', { name: 'Student id' }).fill('1001');
   await button(page, 'Begin').click();
+  await button(page, 'Practise first').click();
+  await button(page.getByRole('region', { name: 'Practice decision' }), 'Reply success').click();
+  await expect(button(page, 'Try again')).toBeVisible();
+  await expect(page.getByText('0 of 6 answered')).toBeInViewport();
   const timeout = page.getByRole('region', { name: /^Decision \d of 6/ }).filter({ hasText: 'Your election timeout elapses' });
   const [you] = /node \d/.exec(await timeout.innerText());
   for (const name of ['Raise term', 'candidate', you, 'Done']) await button(timeout, name).click();

@@ -31,7 +31,7 @@ const MARKERS = {
   teach: (page: Page) => teach(page).newLesson,
   create: (page: Page) => teach(page).lessonTitle,
   assignment: (page: Page) => page.getByRole('button', { name: 'Add an item' }),
-  homework: (page: Page) => page.getByRole('heading', { name: 'Week 3' }).and(page.locator('[aria-label="Homework"] > div:first-child *')),
+  homework: (page: Page) => page.getByRole('heading', { name: 'Week 3', level: 1 }),
   result: (page: Page) => page.getByRole('button', { name: 'Continue this work' }),
   code: (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' }),
   report: (page: Page) => page.getByRole('button', { name: 'Show step by step' }),

@@ -7,15 +7,17 @@ import {
   answerQuestion,
   authorElectionLesson,
   createPanel,
+  draftLink,
   ELECTION_LESSON,
   finishLesson,
   lessonArea,
   openOnPhone,
   pick,
+  resultLink,
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { dialogs, header, learn, teach, transport } from '../support/controls.ts';
+import { card, dialogs, header, learn, teach, transport } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -24,12 +26,6 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const golden = (name: string) => readFileSync(new URL(`../../src/features/homework/core/golden/${name}`, import.meta.url), 'utf8');
-
-async function shownLink(page: Page): Promise<string> {
-  const link = dialogs(page).link;
-  await expect(link).toHaveValue(/homework=/);
-  return link.inputValue();
-}
 
 async function download(page: Page, name: string): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
@@ -61,7 +57,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await expect(region(page, 'Items').getByRole('listitem')).toHaveText([/Who leads\?.*2 points/, /Challenge · 1 point/, /Who can win\?/]);
   await expectNoViolation(page, ['light', 'dark'], 'an assignment', 'main');
 
-  const phone = await openOnPhone(browser, `${await shownLink(page)}).`);
+  const phone = await openOnPhone(browser, `${await draftLink(page)}).`);
   await phone.getByRole('textbox', { name: 'Student id' }).fill('00123');
   await phone.getByRole('textbox', { name: 'Name' }).fill('=张伟');
   await button(phone, 'Begin').tap();
@@ -86,7 +82,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   expect(await phone.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   await expectNoViolation(phone, ['light', 'dark'], 'a result', 'main');
   const result = JSON.parse(await download(phone, 'Download file'));
-  const link = await shownLink(phone);
+  const link = await resultLink(phone);
 
   await header(page).teach.click();
   await letAllFall(page, {
@@ -98,7 +94,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await expect(page.getByText('1 result graded, 3 not counted.')).toBeVisible();
   await expect(region(page, 'Results').getByRole('row').last()).toHaveText('00123=张伟3/4 the file says 4✗✓✓✓');
   await expect(region(page, 'Not counted').getByRole('listitem')).toHaveText([/same answers/, /not valid JSON/, /another assignment/]);
-  await expect(region(page, 'Answers by question').getByRole('figure').nth(1)).toHaveText(/✗ Two0✓ Three1✗ Four0/);
+  await expect(card(page, second.text)).toHaveText(/✗ Two0✓ Three1✗ Four0/);
   await expectNoViolation(page, ['light', 'dark'], 'grades', 'main');
   expect(await download(page, 'Download CSV')).toContain("\r\n'00123,'=张伟,3,4,0,1,1,1,http");
   await page.goto((await page.getByRole('link', { name: /^Correct: Solved with/ }).getAttribute('href')) ?? '');
@@ -121,7 +117,7 @@ test('an unfinished graded challenge survives the way back and a reload, and its
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 4');
   await pick(page, /^Commit a write twice/);
   await expect(region(page, 'Items').getByRole('listitem')).toHaveCount(1);
-  await page.goto(await shownLink(page));
+  await page.goto(await draftLink(page));
   await page.getByRole('textbox', { name: 'Student id' }).fill('7');
   await button(page, 'Begin').click();
   await learn(page).start.click();
@@ -213,8 +209,12 @@ test('a Canvas gradebook comes back with the scores that the lecturer decided', 
     'bob_102_3_result.pdf': strToU8('%PDF-1.7'),
   });
   const files = { 'a.json': golden('assignment-v1.json'), 'export.csv': gradebook.join('\n'), 'submissions.zip': submissions };
-  // The first worker that is asked to replay never hears of it, so there is time to cancel.
   await page.goto('./#grade');
+  await button(page, 'Open the example').click();
+  await page.getByRole('combobox', { name: 'Result that counts' }).selectOption({ index: 1 });
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('homework');
+  await page.goBack();
+  // The first worker that is asked to replay never hears of it, so there is time to cancel.
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message, ...rest) {
@@ -256,7 +256,7 @@ test('a result continues the work on another device, as a link and as a file', a
   await chooseResult(page, begun);
   await expect(region(page, 'Hand in')).toContainText('Your score: 2 of 20.');
 
-  const phone = await openOnPhone(browser, await shownLink(page));
+  const phone = await openOnPhone(browser, await resultLink(page));
   await button(phone, 'Continue this work').tap();
   await expect(phone.getByText('Open the link or the file of “Week 3” to continue.')).toBeVisible();
   await phone.goto(assignmentUrl);
@@ -273,10 +273,11 @@ test('a local address is named, and the address for students replaces it in ever
   await pick(page, /^A lesson or challenge from elsewhere/);
   await page.getByRole('textbox', { name: 'A lesson or challenge from elsewhere' }).fill(golden('links-v1.txt').split('\n')[0]);
   await button(page, 'Add lesson').click();
+  await header(page).share.click();
   await page.getByText('This address opens only on this computer.').click();
   await page.getByRole('textbox', { name: 'Address for students' }).fill('https://example.org/lab');
-  expect(await shownLink(page)).toMatch(/^https:\/\/example\.org\/lab\/#/);
-  await expectNoViolation(page, ['light'], 'the address for students', 'main');
+  await expect(dialogs(page).link).toHaveValue(/^https:\/\/example\.org\/lab\/#/);
+  await expectNoViolation(page, ['light'], 'the address for students', 'dialog');
   await page.goto('./?layout=lab#calm-election');
   await page.getByRole('button', { name: /^Share/ }).click();
   await expect(page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/^https:\/\/example\.org\/lab\/#/);

@@ -16,6 +16,8 @@ import {
   lessonText,
   openOnPhone,
   pick,
+  resultLink,
+  sharedLink,
   startDraft,
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
@@ -29,13 +31,6 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: typeof name === 'string' });
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const items = (page: Page) => region(page, 'Items').getByRole('listitem');
-
-async function shownLink(page: Page): Promise<string> {
-  const link = dialogs(page).link;
-  await expect(link).toHaveValue(/(homework|lecture)=/);
-  await link.focus();
-  return link.inputValue();
-}
 
 async function download(page: Page, name: string): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
@@ -67,10 +62,10 @@ async function assign(page: Page): Promise<string> {
   await button(page, 'Add to an assignment').click();
   await button(page.getByRole('dialog'), /^Week 3/).click();
   await expect(items(page)).toHaveText([/^1\. ElectionsLesson · 6 points/, /^2\. .*1 point/]);
-  await button(page, 'Try as a student').click();
+  await teach(page).tryAsStudent.click();
   await expect(page.getByText('Preview as a student')).toBeVisible();
   await button(page, 'Back to editing').click();
-  return shownLink(page);
+  return draftLink(page);
 }
 
 test('one week: write, assign, begin on a phone, continue on a laptop, hand in twice, grade, read the gradebook', {
@@ -81,7 +76,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   const [first, second] = ELECTION_LESSON.questions;
 
   const phone = await openOnPhone(browser, link);
-  await expect(phone.getByRole('main')).toContainText(/Graded.*Due March 1, 2027Work <alone>\./);
+  await expect(phone.getByRole('main')).toContainText(/Graded.*Due March 1, 2027Week 3Work <alone>\./);
   await phone.getByRole('textbox', { name: 'Student id' }).fill('007');
   await button(phone, 'Begin').tap();
   await expect(button(phone, /Edit|Grade|Teach|Print/)).toHaveCount(0);
@@ -92,7 +87,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await expect(lessonArea(phone)).toContainText('You have answered this question.');
   await button(phone, 'Back to the assignment').tap();
   await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 7.');
-  const early = await shownLink(phone);
+  const early = await resultLink(phone);
 
   const laptop = await (
     await browser.newContext({ viewport: { width: 1366, height: 768 }, hasTouch: true, reducedMotion: 'reduce' })
@@ -127,7 +122,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await button(page, 'Assignment').click();
   await items(page).first().getByRole('textbox', { name: 'Points' }).fill('9');
   await button(items(page).first(), 'Move down').click();
-  await phone.goto(await shownLink(page));
+  await phone.goto(await draftLink(page));
   await expect(region(phone, 'Hand in')).toContainText('Your score: 4.5 of 10.');
   await phone.goto(new URL('#learn', link).href);
   await expect(region(phone, 'Your assignments').getByRole('link')).toHaveCount(1);
@@ -251,7 +246,8 @@ test('the unit is presented with one click, and its copies give a handout and an
   await button(unit.first(), 'Present').click();
   await expect(region(page, 'Presentation')).toContainText('Raft 1: Elections and replication');
   await page.goBack();
-  await button(unit.nth(3), 'Edit a copy').click();
+  await button(unit.nth(3), 'Hand it out').click();
+  expect(await sharedLink(page)).toContain('homework=');
   await expect(items(page)).toHaveText(Array(17).fill(/· \d points?/));
   await header(page).teach.click();
   await button(unit.last(), 'Edit a copy').click();

@@ -49,7 +49,7 @@ const PROMISES = {
   '#teach': heading('Teach Raft'),
   '#lecture?unit=elections': (page: Page) => page.getByRole('heading', { name: 'Elections and replication' }),
   '#assignment': heading('Assignment'),
-  '#grade': heading('Grade'),
+  '#grade': heading('Grade results'),
   '#print': heading('Print'),
   '#log-analysis': (page: Page) => page.getByText('Drop the logs'),
   '#etcd-files': (page: Page) => page.getByRole('button', { name: 'Choose a folder' }),

@@ -172,8 +172,11 @@ test('the links to a lesson, an assignment and a result of c46ae4a2 open in a ne
   await page.goto(`./${WORK.links.assignment}`);
   await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
   await page.goto('./#grade');
-  await page.getByRole('textbox', { name: 'Or paste links' }).fill(WORK.links.assignment);
-  await page.getByRole('button', { name: 'Add links' }).click();
+  await page.getByRole('textbox', { name: 'or paste links here' }).evaluate((field, link) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', link);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, WORK.links.assignment);
   await expect(page.getByText(/Week 3.*2 points/)).toBeVisible();
   await page.goto(`./${WORK.links.result}`);
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('S 123张伟0/2');

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
-import { createPanel, lessonText, pick } from '../support/authoring.ts';
+import { createPanel, draftLink, lessonText, pick } from '../support/authoring.ts';
 import { dialogs, header, teach } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
 import { type BrowserContext, expect, type Locator, type Page, test } from '../support/test.ts';
@@ -14,7 +14,6 @@ const region = (page: Page, name: string) => page.getByRole('region', { name, ex
 const title = (page: Page) => page.getByRole('textbox', { name: 'Title' });
 const items = (page: Page) => region(page, 'Items').getByRole('listitem');
 const work = (page: Page) => teach(page).ownWork.getByRole('listitem');
-const link = (page: Page) => dialogs(page).link;
 
 /** A tab that does not follow is one to which the browser has not yet delivered the other tab's changes. */
 async function openTab(context: BrowserContext, address: string, follows = true): Promise<Page> {
@@ -58,8 +57,7 @@ for (const follows of [true, false]) {
     test(`${older} hands in every saved answer as a ${forms.join(' and as a ')}`, async ({ context, page }) => {
       await page.goto('./#assignment');
       await pick(page, /^Who can win/);
-      await expect(link(page)).toHaveValue(/homework=/);
-      const address = await link(page).inputValue();
+      const address = await draftLink(page);
       const first = await openTab(context, address, follows);
       await first.getByRole('textbox', { name: 'Student id' }).fill('s1');
       await button(first, 'Begin').click();

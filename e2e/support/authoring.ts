@@ -70,6 +70,7 @@ export async function sharedLink(page: Page): Promise<string> {
   return address;
 }
 
+/** Shares the open lesson, lecture or assignment, and returns its link. */
 export async function draftLink(page: Page): Promise<string> {
   await header(page).share.click();
   return sharedLink(page);
@@ -135,4 +136,11 @@ export function finishLesson(page: Page): Promise<void> {
 export async function pick(page: Page, entry: RegExp): Promise<void> {
   await page.getByRole('button', { name: /^Add (an item|a part)$/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: entry }).first().click();
+}
+
+/** Returns the link in the section "Hand in" of a student's page. */
+export async function resultLink(page: Page): Promise<string> {
+  const link = dialogs(page).link;
+  await expect(link).toHaveValue(/homework=/);
+  return link.inputValue();
 }

@@ -51,7 +51,7 @@ async function answerQuestion(page: Page): Promise<void> {
   await click(page, 'Add an item');
   await page.getByRole('button', { name: /^Who can win/ }).click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
-  await page.reload();
+  await click(page, 'Share');
   const link = page.getByRole('textbox', { name: 'Link', exact: true }).and(page.locator('[value*="homework="]'));
   await page.goto(await link.inputValue());
   await page.getByRole('textbox', { name: 'Student id' }).fill('s1234');

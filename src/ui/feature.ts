@@ -1,6 +1,6 @@
 /** What a feature gives the page: a description that is always loaded (`about.ts`), and a screen that is fetched on demand. */
 
-import type { ComponentType } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import type { Input, Source } from '#input';
 import type { Destination, ScreenRoute } from '#page/route.ts';
 import type { AnyWorkKind } from '#page/work/store.ts';
@@ -106,6 +106,8 @@ export interface ExperimentSlides {
   readonly Slide: ComponentType<{ readonly experiment: string }>;
   /** Waits for all runs. Rejects with a sentence for the user. */
   readonly svgOf: (experiment: string, language: keyof Label) => Promise<ExperimentPicture>;
+  /** Needs no runs, so only a built-in experiment has one. */
+  readonly smallPlot: (experiment: string) => ReactNode;
   readonly builtIns: (language: keyof Label) => readonly { readonly id: string; readonly title: string; readonly description: string }[];
   /** Returns undefined for an invalid experiment. */
   readonly describe: (experiment: string, language: keyof Label) => { readonly title: string; readonly description: string } | undefined;

@@ -12,6 +12,7 @@ import { type OpenExperiment, openExperiment } from '../core/open.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import { plotPicture } from '../view/plot.ts';
 import { describe, Report } from '../view/report.ts';
+import { CardPlot } from './card-plot.tsx';
 import { Chart } from './chart.tsx';
 import styles from './experiments.module.css';
 import { type JobState, jobOf } from './job.ts';
@@ -76,6 +77,10 @@ async function svgOf(experiment: string, language: Language): ReturnType<Experim
 export const SLIDES: ExperimentSlides = {
   Slide,
   svgOf,
+  smallPlot: (experiment) => {
+    const builtIn = BUILT_IN.find(({ id }) => id === experiment);
+    return builtIn && <CardPlot id={builtIn.id} />;
+  },
   builtIns: (language) => BUILT_IN.map(({ id }) => ({ id, ...EXPERIMENT_WORDS[language].experiments.builtIn[id] })),
   describe: (experiment, language) => {
     const open = openExperiment(experiment);

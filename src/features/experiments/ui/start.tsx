@@ -7,11 +7,10 @@ import { Alert, Box, Card, Cards, Field, Note, Page, Section } from '#ui/kit/pag
 import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { LinkProblem } from '../core/address.ts';
-import { BUILT_IN, type BuiltInId } from '../core/built-in.ts';
+import { BUILT_IN } from '../core/built-in.ts';
 import { QUESTIONS, type Question, questionSource } from '../core/questions.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
-import { CARD_PLOTS } from '../view/card-plots.ts';
-import { colourOf, FILE_PALETTE } from '../view/marks.ts';
+import { CardPlot } from './card-plot.tsx';
 import { type Choice, CompareForm } from './compare-form.tsx';
 import styles from './experiments.module.css';
 import { launch } from './launch.ts';
@@ -70,27 +69,5 @@ export function Start({ problem }: { readonly problem: LinkProblem | undefined }
         </Cards>
       </Section>
     </Page>
-  );
-}
-
-/** The experiment's plot in small, from runs that `npm run examples` made. */
-function CardPlot({ id }: { readonly id: BuiltInId }): ReactNode {
-  const { experiments: words } = useWords(EXPERIMENT_WORDS);
-  const { measure, hasBars, series } = CARD_PLOTS[id];
-  return (
-    <svg className={styles.cardPlot} viewBox="-4 -2 208 80" aria-hidden="true">
-      <path d="M0 0V60H200" stroke="var(--line-strong)" />
-      {[...series.entries()].map(([variant, path]) => (
-        <path
-          key={variant}
-          d={path}
-          stroke={`var(--series-${variant}, ${colourOf(FILE_PALETTE, variant)})`}
-          strokeWidth={hasBars ? 7 : 1.5}
-        />
-      ))}
-      <text x={100} y={75}>
-        {words.known[measure].title}
-      </text>
-    </svg>
   );
 }

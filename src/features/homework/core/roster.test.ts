@@ -420,3 +420,12 @@ test('a section is not shown as the name of a student', () => {
   const book = gradeTwoWith('Login,Section,Marks\nal1,Tuesday,\nbc2,Friday,');
   expect(book.results.map((result) => book.nameOf(result))).toEqual(['Ann Lee', 'Bobby']);
 });
+
+test.each([
+  ['```csv', '```', '\n'],
+  ['```', '```', '\r\n'],
+  ['~~~', '~~~', '\n'],
+])('the fence %s around a class list is no student', (opening, closing, lineEnd) => {
+  const text = [opening, 'Id,Name', '1001,Ann Lee', '1002,Bo Chen', closing, ''].join(lineEnd);
+  expect(readClassList(strToU8(text), ['1001']).students.map(({ name }) => name)).toEqual(['Ann Lee', 'Bo Chen']);
+});

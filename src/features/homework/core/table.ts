@@ -36,6 +36,8 @@ const SAMPLE_ROWS = 50;
 const SAMPLE_LENGTH = 262_144;
 /** A spreadsheet can save a million empty rows. Those after this many are left out of `rows`. */
 const EMPTY_ROWS = 100;
+/** The lines around a table that was copied from Markdown. They are not rows. */
+const FENCE = /^(?:`{3,}|~{3,}) ?\w*$/;
 
 /** A cell as it is written: quoted where necessary, and never a formula. */
 export function cellText(text: string, { separator }: Table): string {
@@ -95,7 +97,7 @@ function parseRows(units: string, body: string, separator: string, decode: (valu
     if (errors.length > 0) problem = { code: 'bad-quotes', row: count };
     else if (count - empty > listRows || cells > listCells || data.length > listColumns) problem = { code: 'too-large' };
     if (problem !== undefined) parser.abort();
-    else if (!isEmpty || empty <= EMPTY_ROWS) rows.push(data.map(cellOf));
+    else if (isEmpty ? empty <= EMPTY_ROWS : !FENCE.test(data.join('').trim())) rows.push(data.map(cellOf));
     next = start + meta.cursor;
   };
   Papa.parse(body, { delimiter: separator, newline: '\n', fastMode: false, step });

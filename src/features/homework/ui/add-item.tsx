@@ -5,10 +5,10 @@ import { decisionWords, decodeLink, RULE_CHANGE_OUTCOMES, RULE_CHANGES, type Rul
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { courseEntries, ItemPicker, type PickerEntry, useUnsavedInput } from '#ui/kit/editing.ts';
+import { Alert, Field } from '#ui/kit/pages.ts';
 import { useAuthoredWork } from '#ui/kit/stored-work.ts';
 import { DECISION_SETS, HOMEWORK_LIMITS, QUESTION_KINDS } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
 import { notify, useHomework } from './state.ts';
 
@@ -55,14 +55,7 @@ export function AddItem({ onClose }: AddItemProps): ReactNode {
 function Refusal(): ReactNode {
   const words = useWords(HOMEWORK_WORDS).homework;
   const { notice, isError } = useHomework();
-  return (
-    notice !== undefined &&
-    isError && (
-      <p role="alert" className={styles.notice}>
-        {notice(words)}
-      </p>
-    )
-  );
+  return notice !== undefined && isError && <Alert>{notice(words)}</Alert>;
 }
 
 function PastedLesson({ onClose }: AddItemProps): ReactNode {
@@ -91,16 +84,13 @@ function OwnChange({ onClose }: AddItemProps): ReactNode {
   };
   return (
     <>
-      <label className={styles.field}>
-        {words.description}
+      <Field label={words.description}>
         <input value={own.text} maxLength={HOMEWORK_LIMITS.description} onChange={({ target }) => setOwn({ ...own, text: target.value })} />
-      </label>
-      <label className={styles.field}>
-        {words.link}
+      </Field>
+      <Field label={words.link}>
         <input value={own.link} onChange={({ target }) => setOwn({ ...own, link: target.value })} />
-      </label>
-      <label className={styles.field}>
-        {words.outcome}
+      </Field>
+      <Field label={words.outcome}>
         <select value={own.outcome} onChange={({ target }) => setOwn({ ...own, outcome: target.value as RuleChangeOutcome })}>
           {RULE_CHANGE_OUTCOMES.map((outcome) => (
             <option key={outcome} value={outcome}>
@@ -108,7 +98,7 @@ function OwnChange({ onClose }: AddItemProps): ReactNode {
             </option>
           ))}
         </select>
-      </label>
+      </Field>
       <Refusal />
       <Button kind="strong" disabled={own.text.trim() === ''} onClick={add}>
         {words.add}

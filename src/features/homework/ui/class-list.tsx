@@ -3,10 +3,11 @@ import { type ReactNode, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
+import { Alert, Field, Row, Section } from '#ui/kit/pages.ts';
 import { fileName, HOMEWORK_LIMITS, type MissingStudent, readOutOf, scoreColumns } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { filledLines, listProblemText } from '../view/index.ts';
-import grades from './grades.module.css';
+import { Findings } from './grades.tsx';
 import styles from './homework.module.css';
 import type { Outcome } from './outcome.ts';
 import type { GradingChoices } from './stored-grading.ts';
@@ -32,9 +33,8 @@ export function ClassListCard({
   const idColumns = problem?.code === 'ambiguous-ids' ? problem.columns : [choices.idColumn ?? []].flat();
   const [, stem = '', extension = 'csv'] = /([^/]*)\.([ct]sv|xls|txt)[^/]*$/i.exec(table ?? '') ?? [];
   return (
-    <section className={styles.card} aria-label={words.title}>
-      <h2>{words.title}</h2>
-      <div className={styles.row}>
+    <Section title={words.title} className={styles.section}>
+      <Row className={styles.fields}>
         <Choice
           label={words.file}
           empty={words.none}
@@ -76,12 +76,12 @@ export function ClassListCard({
             {words.download}
           </Button>
         )}
-      </div>
-      {!isOutOfValid && <p role="alert">{words.badOutOf(HOMEWORK_LIMITS.outOf)}</p>}
-      {problem !== undefined && <p role="alert">{listProblemText(all, problem)}</p>}
+      </Row>
+      {!isOutOfValid && <Alert>{words.badOutOf(HOMEWORK_LIMITS.outOf)}</Alert>}
+      {problem !== undefined && <Alert>{listProblemText(all, problem)}</Alert>}
       {list !== undefined && filled !== undefined && <p>{filledLines(all, list, filled).join(' ')}</p>}
       {book.missing.length > 0 && <Missing students={book.missing} />}
-    </section>
+    </Section>
   );
 }
 
@@ -90,14 +90,14 @@ function Missing({ students }: { readonly students: readonly MissingStudent[] })
   return (
     <>
       <h3>{words.missing}</h3>
-      <ul className={grades.rejected}>
+      <Findings>
         {students.map(({ id, name, reason }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a list can have an id twice.
           <li key={at}>
             <strong>{notes.who(name, id)}</strong> {words[reason]}
           </li>
         ))}
-      </ul>
+      </Findings>
     </>
   );
 }
@@ -107,8 +107,7 @@ function OutOf({ value, onChange }: { readonly value: number; readonly onChange:
   const { classList: words } = useWords(HOMEWORK_WORDS).homework;
   const [typed, setTyped] = useState<string>();
   return (
-    <label className={styles.field}>
-      {words.outOf}
+    <Field label={words.outOf}>
       <input
         inputMode="decimal"
         size={6}
@@ -118,7 +117,7 @@ function OutOf({ value, onChange }: { readonly value: number; readonly onChange:
           onChange(readOutOf(target.value));
         }}
       />
-    </label>
+    </Field>
   );
 }
 
@@ -136,8 +135,7 @@ interface ChoiceProps {
 function Choice({ label, prompt, empty, options, value, onChange }: ChoiceProps): ReactNode {
   if (options.length === 0) return null;
   return (
-    <label className={styles.field}>
-      {label}
+    <Field label={label}>
       <select value={prompt ?? value ?? ''} onChange={({ target }) => onChange(target.value || undefined)}>
         {prompt !== undefined && <option disabled>{prompt}</option>}
         <option value="">{empty}</option>
@@ -147,6 +145,6 @@ function Choice({ label, prompt, empty, options, value, onChange }: ChoiceProps)
           </option>
         ))}
       </select>
-    </label>
+    </Field>
   );
 }

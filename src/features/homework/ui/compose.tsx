@@ -1,4 +1,4 @@
-/** The lecturer's assignment: its items, ways to add more, and its link. */
+/** The lecturer's assignment: its title, its items, and the way to add more. */
 
 import { type ReactNode, useState } from 'react';
 import { useRoute } from '#page/route.ts';
@@ -6,111 +6,102 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem, UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
+import { Box, Field, Note, Row, Section } from '#ui/kit/pages.ts';
 import { StoredWork, useAuthoredWork } from '#ui/kit/stored-work.ts';
-import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, type Item, pointsOf, QUESTION_SIZES, type Section } from '../core/index.ts';
+import {
+  type Assignment,
+  fingerprintOf,
+  HOMEWORK_LIMITS,
+  type Item,
+  pointsOf,
+  QUESTION_SIZES,
+  type Section as SheetSection,
+} from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { AddItem } from './add-item.tsx';
 import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
-import { draftId, showView } from './route.ts';
-import { ShareDocument } from './share-document.tsx';
+import { draftId } from './route.ts';
 import { assignmentHistory, notify, setDraft, useStoredHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
-import { usePublished } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
 const COUNTS = Array.from({ length: HOMEWORK_LIMITS.count }, (_, i) => i + 1);
 
 export function Compose(): ReactNode {
-  const { compose: words } = useWords(HOMEWORK_WORDS).homework;
+  const { compose: words, points } = useWords(HOMEWORK_WORDS).homework;
   const id = draftId(useRoute());
   const draft = useStoredHomework().draft(id);
   const sheet = useWorksheet(draft);
   const [isAdding, setAdding] = useState(false);
   const history = undoActions(assignmentHistory(id), (text) => homework.editDraft(JSON.parse(text), id));
   useUndoKeys(history);
-  const published = usePublished(draft);
   const isEmpty = draft.items.length === 0;
   return (
     <>
-      <p>{words.about}</p>
-      <Heading draft={draft} />
-      <section className={styles.card} aria-label={words.items}>
-        <div className={styles.row}>
-          <h2 className={styles.grow}>{words.items}</h2>
-          <UndoButtons history={history} />
-        </div>
-        <p className={styles.hint}>{isEmpty ? words.empty : words.pointsAbout(HOMEWORK_LIMITS.points)}</p>
-        {homework.handedOut(fingerprintOf(draft)) !== undefined && <p>{words.handedOut}</p>}
+      <Details draft={draft} />
+      <Section
+        title={words.items}
+        className={styles.section}
+        note={isEmpty ? words.empty : sheet && points(pointsOf(sheet.tasks))}
+        actions={<UndoButtons history={history} />}
+      >
+        {homework.handedOut(fingerprintOf(draft)) !== undefined && <Note>{words.handedOut}</Note>}
         <ol className={styles.items}>
           {draft.items.map((_, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
             <ItemRow key={at} draft={draft} at={at} section={sheet?.sections[at]} />
           ))}
         </ol>
-        <div className={styles.row}>
-          <Button onClick={() => setAdding(true)}>
+        <Row>
+          <Button kind={isEmpty ? 'strong' : 'quiet'} onClick={() => setAdding(true)}>
             <Icon name="plus" size={14} />
             {words.add}
           </Button>
-        </div>
-      </section>
+          {!isEmpty && <Note>{words.pointsAbout(HOMEWORK_LIMITS.points)}</Note>}
+        </Row>
+      </Section>
       {isAdding && <AddItem onClose={() => setAdding(false)} />}
-      {!isEmpty && (
-        <section className={styles.card} aria-label={words.share}>
-          <div className={styles.row}>
-            <h2 className={styles.grow}>{words.share}</h2>
-            <Button onClick={() => void showView('solve', draft, { id })}>{words.preview}</Button>
-          </div>
-          {published && <ShareDocument document={published} onShare={() => homework.keepHandedOut(published)} />}
-          <p className={styles.hint}>
-            {words.keep} {words.notSecure}
-          </p>
-        </section>
-      )}
       <StoredWork />
     </>
   );
 }
 
 /** The fields that students read and grading ignores. */
-function Heading({ draft }: { readonly draft: Assignment }): ReactNode {
+function Details({ draft }: { readonly draft: Assignment }): ReactNode {
   const { compose: words } = useWords(HOMEWORK_WORDS).homework;
   const { title, instructions = '', due = '' } = draft;
   return (
-    <div className={styles.card}>
-      <div className={styles.row}>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.name}
+    <Box className={styles.stack}>
+      <Row className={styles.fields}>
+        <Field className={styles.grow} label={words.name}>
           <input
             value={title}
             maxLength={HOMEWORK_LIMITS.text}
             onChange={({ target }) => setDraft({ ...draft, title: target.value }, 'title')}
           />
-        </label>
-        <label className={styles.field}>
-          {words.due}
+        </Field>
+        <Field label={words.due}>
           <input
             type="date"
             max="9999-12-31"
             value={due}
             onChange={({ target }) => setDraft({ ...draft, due: target.value || undefined }, 'due')}
           />
-        </label>
-      </div>
-      <div className={styles.row}>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.instructions(HOMEWORK_LIMITS.instructions)}
+        </Field>
+      </Row>
+      <Row className={styles.fields}>
+        <Field className={styles.grow} label={words.instructions(HOMEWORK_LIMITS.instructions)}>
           <textarea
             rows={2}
             value={instructions}
             maxLength={HOMEWORK_LIMITS.instructions}
             onChange={({ target }) => setDraft({ ...draft, instructions: target.value || undefined }, 'instructions')}
           />
-        </label>
-      </div>
-    </div>
+        </Field>
+      </Row>
+    </Box>
   );
 }
 
@@ -118,7 +109,7 @@ interface ItemRowProps {
   readonly draft: Assignment;
   readonly at: number;
   /** Undefined while the lessons are being played. */
-  readonly section: Section | undefined;
+  readonly section: SheetSection | undefined;
 }
 
 function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {

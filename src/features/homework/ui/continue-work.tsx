@@ -4,6 +4,7 @@ import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker } from '#ui/kit/files.ts';
+import { Box, Note, Row } from '#ui/kit/pages.ts';
 import { type Assignment, fingerprintOf, type Result } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
@@ -18,7 +19,7 @@ interface ContinueOfferProps {
 }
 
 /** A result that is opened by itself may be the student's own. It does not contain its assignment, which may have to be opened again. */
-export function ContinueOffer({ result, assignment }: ContinueOfferProps): ReactNode {
+function ContinueOffer({ result, assignment }: ContinueOfferProps): ReactNode {
   const { solve: words, untitled } = useWords(HOMEWORK_WORDS).homework;
   const [adopted, setAdopted] = useState<{ readonly isConsistent: boolean }>();
   const isKnown = assignment !== undefined && fingerprintOf(assignment) === result.assignment;
@@ -29,17 +30,21 @@ export function ContinueOffer({ result, assignment }: ContinueOfferProps): React
     else void showView('solve', assignment);
   };
   return (
-    <div className={styles.card}>
-      <div className={styles.row}>
+    <Box className={styles.section}>
+      <Row>
         <p className={styles.grow} aria-live="polite">
           {adopted === undefined
             ? words.isYours(result.student, result.title || untitled)
             : !isKnown && words.needsAssignment(result.title || untitled)}{' '}
           {adopted?.isConsistent === false && words.keptOwn}
         </p>
-        {(adopted === undefined || isKnown) && <Button onClick={resume}>{words.resume}</Button>}
-      </div>
-    </div>
+        {(adopted === undefined || isKnown) && (
+          <Button kind="strong" onClick={resume}>
+            {words.resume}
+          </Button>
+        )}
+      </Row>
+    </Box>
   );
 }
 
@@ -50,11 +55,11 @@ export function OwnResult({ result }: { readonly result: Result }): ReactNode {
   return (
     <>
       <ContinueOffer result={result} assignment={taken.find((each) => fingerprintOf(each) === result.assignment)} />
-      <div className={styles.row}>
-        <Button kind="plain" onClick={() => void grade([{ ok: true, document: result, source: theLink }], false)}>
+      <Row>
+        <Button kind="link" onClick={() => void grade([{ ok: true, document: result, source: theLink }], false)}>
           {words.notMine}
         </Button>
-      </div>
+      </Row>
     </>
   );
 }
@@ -62,9 +67,9 @@ export function OwnResult({ result }: { readonly result: Result }): ReactNode {
 export function ChooseResult(): ReactNode {
   const { solve: words } = useWords(HOMEWORK_WORDS).homework;
   return (
-    <div className={styles.row}>
-      <p className={styles.grow}>{words.elsewhere}</p>
-      <Picker label={words.chooseResult} onPick={(files) => openSources(sourcesOfFiles(files)).catch(reportInputError)} />
-    </div>
+    <Row>
+      <Note>{words.elsewhere}</Note>
+      <Picker kind="link" label={words.chooseResult} onPick={(files) => openSources(sourcesOfFiles(files)).catch(reportInputError)} />
+    </Row>
   );
 }

@@ -1,7 +1,7 @@
 /** One decision for a student. The first answer is final; its rule is shown after it. */
 import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
-import { actionOf, correctionsOf, decisionWords, readAction, ruleOf, writeAction } from '#scenario';
+import { ACTION_PARTS, actionOf, correctionsOf, decisionWords, readAction, ruleOf, writeAction } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
 import { DecisionForm, Explanation } from '#ui/kit/decision.ts';
 import { Note } from '#ui/kit/pages.ts';
@@ -46,7 +46,11 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
           onAnswer(writeAction(action));
         }}
       />
-      {answer === undefined && <Note>{homework.solve.firstCounts}</Note>}
+      {answer === undefined && (
+        <Note>
+          {homework.solve.firstCounts} {ACTION_PARTS[decision.input.type].includes('accepts') && homework.warmUp.replyLast}
+        </Note>
+      )}
       <Explanation ref={feedback} tabIndex={-1} role="status" isRight={isRight}>
         {answer !== undefined && <strong>{isRight ? homework.solve.right : words.wrong}</strong>}
         {[...new Set(submitted && [...corrections, ruleOf(words, decision)])].map((sentence) => (

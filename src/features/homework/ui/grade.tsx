@@ -1,25 +1,23 @@
-/** The lecturer's grading view: takes results, replays them with progress, and shows the outcome. */
+/** The lecturer's grading view: takes results, and keeps them with the decisions about them. */
 
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ClipboardEvent, type ReactNode, useMemo } from 'react';
 import { sourcesOfFiles } from '#input';
-import { pageAddress } from '#page/address.ts';
+import { navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { Picker, save } from '#ui/kit/files.ts';
-import { fileName, fingerprintOf, HOMEWORK_LIMITS, isResult, pointsOf } from '../core/index.ts';
+import { Picker } from '#ui/kit/files.ts';
+import { Alert, Card, Cards, DropZone, Note, PasteField, Row, Section } from '#ui/kit/pages.ts';
+import { fingerprintOf, HOMEWORK_LIMITS, pointsOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { gradesCsv } from '../view/index.ts';
-import { ClassListCard } from './class-list.tsx';
 import { ClearGrading } from './clear-grading.tsx';
-import { ContinueOffer } from './continue-work.tsx';
-import { AnswerChart, Notes, Rejections, ResultsTable } from './grades.tsx';
-import { cancelReading, useMarking, useReading } from './grading-host.ts';
+import { Grading } from './grading.tsx';
+import { cancelReading, useReading } from './grading-host.ts';
 import styles from './homework.module.css';
 import { openSources, reportInputError } from './opening.ts';
-import { outcomeOf } from './outcome.ts';
-import { showView, useView } from './route.ts';
+import { EXAMPLE, showView, useView } from './route.ts';
 import { useStoredHomework } from './state.ts';
-import { type GradingChoices, gradings, WAITING } from './stored-grading.ts';
+import { gradings, WAITING } from './stored-grading.ts';
 import { type GradedVersions, useGradedVersions } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
@@ -32,61 +30,65 @@ export function Grade(): ReactNode {
   const { received, choices } = gradings.read(fingerprint);
   const sheet = useWorksheet(assignment);
   const { versions, takeOver } = useGradedVersions(sheet, received);
-  const { entries, done, isStopped, setStopped } = useMarking(sheet, versions, received);
-  const outcome = useMemo(() => sheet && entries && outcomeOf(sheet, received, entries, choices), [sheet, received, entries, choices]);
-  const choose = (change: GradingChoices): void => gradings.choose(fingerprint, change);
-  const book = outcome?.book;
-  const differences = outcome?.filled?.differences ?? [];
-  const carried = book?.results.filter(({ changed }) => changed !== undefined).length ?? 0;
-  const isUnfinished = sheet !== undefined && done < received.length;
-  const title = assignment?.title || all.untitled;
-  const [only, ...others] = received.flatMap((each) => (each.ok && isResult(each.document) ? [{ ...each, result: each.document }] : []));
+  const hasFiles = received.length > 0;
+  const clear = <ClearGrading fingerprint={fingerprint} hasFiles={hasFiles} />;
   return (
     <>
-      {only !== undefined && others.length === 0 && !outcome?.tables.length && (
-        <ContinueOffer key={only.source} result={only.result} assignment={assignment} />
+      {!hasFiles && (
+        // The whole screen takes dropped files.
+        <DropZone
+          title={words.drop}
+          text={words.about}
+          onDrop={() => undefined}
+          note={<strong>{words.private}</strong>}
+          links={<ManualLink page="homework">{words.manual}</ManualLink>}
+        >
+          <Intake kind="strong" />
+          {clear}
+        </DropZone>
       )}
-      <section className={styles.card} aria-label={all.views.grade}>
-        <p>{words.about}</p>
-        <Intake />
-        <div className={styles.row}>
-          <p role="status" className={styles.grow}>
-            {sheet !== undefined && words.against(title, book?.maximum ?? pointsOf(sheet.tasks))}{' '}
-            <strong>
-              {assignment === undefined && received.length > 0 && `${words.waiting(received.length)} ${words.noAssignment}`}
-              {isUnfinished && (isStopped ? words.stopped(done, received.length) : words.progress(done + 1, received.length))}
-              {book !== undefined && words.summary(book.results.length, book.rejected.length)}
-            </strong>{' '}
-            {carried > 0 && words.fromVersions(carried)} {book?.assignmentFiles.map(words.assignmentFile).join(' ')}
-          </p>
-          {isUnfinished && <Button onClick={() => setStopped(!isStopped)}>{isStopped ? words.resume : words.cancel}</Button>}
-          <ClearGrading fingerprint={fingerprint} hasFiles={received.length > 0} />
-          {book !== undefined && book.results.length > 0 && (
-            <Button
-              {...(outcome?.filled === undefined && { kind: 'strong' })}
-              onClick={() => save(fileName([title, 'grades'], 'csv'), gradesCsv(book, pageAddress(), all), 'text/csv')}
-            >
-              {words.csv}
-            </Button>
+      {!hasFiles && sheet !== undefined && <Note>{words.against(assignment?.title || all.untitled, pointsOf(sheet.tasks))}</Note>}
+      {hasFiles && (
+        <Grading
+          sheet={sheet}
+          versions={versions}
+          received={received}
+          choices={choices}
+          onChoose={(change) => gradings.choose(fingerprint, change)}
+        >
+          {assignment === undefined && (
+            <strong role="status">
+              {words.waiting(received.length)} {words.noAssignment}
+            </strong>
           )}
-        </div>
-        {isUnfinished && <progress aria-label={all.views.grade} value={done} max={received.length} />}
-        {gradings.isSaved(fingerprint) && <p className={styles.hint}>{words.kept(HOMEWORK_LIMITS.keptGrading)}</p>}
-        {gradings.isTooLarge(fingerprint) && <p role="alert">{words.notKept(HOMEWORK_LIMITS.keptGrading)}</p>}
-      </section>
-      {outcome !== undefined && outcome.tables.length > 0 && <ClassListCard outcome={outcome} choices={choices} onChoose={choose} />}
-      {book !== undefined && book.notes.length + differences.length > 0 && (
-        <Notes book={book} differences={differences} decisions={choices} onChoose={choose} />
-      )}
-      {book !== undefined && book.rejected.length > 0 && <Rejections book={book} />}
-      {book !== undefined && book.results.length > 0 && (
-        <>
-          <ResultsTable book={book} />
-          <AnswerChart book={book} onChoose={choose} />
-        </>
+          <Row>
+            <Intake kind="quiet" />
+            {clear}
+            <Note>{words.addMore}</Note>
+          </Row>
+          {gradings.isSaved(fingerprint) && <Note>{words.kept(HOMEWORK_LIMITS.keptGrading)}</Note>}
+          {gradings.isTooLarge(fingerprint) && <Alert>{words.notKept(HOMEWORK_LIMITS.keptGrading)}</Alert>}
+        </Grading>
       )}
       <OtherGradings except={fingerprint} versions={versions} takeOver={takeOver} />
+      {!hasFiles && <NoResults />}
     </>
+  );
+}
+
+function NoResults(): ReactNode {
+  const { title, example, handOut } = useWords(HOMEWORK_WORDS).homework.noResults;
+  return (
+    <Section title={title}>
+      <Cards columns={2}>
+        <Card title={example.title} text={example.about} actions={<Button onClick={() => navigate(EXAMPLE)}>{example.action}</Button>} />
+        <Card
+          title={handOut.title}
+          text={handOut.about}
+          actions={<Button onClick={() => navigate({ screen: 'teach' })}>{handOut.action}</Button>}
+        />
+      </Cards>
+    </Section>
   );
 }
 
@@ -97,8 +99,7 @@ function OtherGradings({ except, versions, takeOver }: { readonly except: string
   const others = gradings.fingerprints().filter((fingerprint) => fingerprint !== except);
   if (others.length === 0) return null;
   return (
-    <section className={styles.card} aria-label={words.others}>
-      <h2>{words.others}</h2>
+    <Section title={words.others} className={styles.section}>
       <ul className={styles.items}>
         {others.map((fingerprint) => {
           const assignment = stored.authored(fingerprint);
@@ -118,7 +119,7 @@ function OtherGradings({ except, versions, takeOver }: { readonly except: string
           );
         })}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -128,34 +129,27 @@ export function Reading(): ReactNode {
   const found = useReading();
   if (found === undefined) return null;
   return (
-    <div className={styles.row}>
+    <Row>
       <p className={styles.grow}>{words.reading(found)}</p>
       <Button onClick={cancelReading}>{words.cancel}</Button>
-    </div>
+    </Row>
   );
 }
 
-function Intake(): ReactNode {
+function Intake({ kind }: { readonly kind: 'strong' | 'quiet' }): ReactNode {
   const { grade: words, pasted } = useWords(HOMEWORK_WORDS).homework;
-  const [links, setLinks] = useState('');
-  const addLinks = (): void => {
-    void openSources(sourcesOfFiles([new File([links], pasted)]));
-    setLinks('');
+  const open = (files: readonly File[]): void => void openSources(sourcesOfFiles(files)).catch(reportInputError);
+  const paste = (event: ClipboardEvent): void => {
+    event.preventDefault();
+    const { clipboardData } = event;
+    const text = clipboardData.getData('text/plain');
+    if (text.trim() !== '') open([new File([text], pasted)]);
+    else if (clipboardData.files.length > 0) open([...clipboardData.files]);
   };
   return (
-    <div className={styles.row}>
-      <Picker takes="files" label={words.choose} onPick={(files) => openSources(sourcesOfFiles(files)).catch(reportInputError)} />
-      <textarea
-        className={styles.grow}
-        rows={1}
-        aria-label={words.paste}
-        placeholder={words.paste}
-        value={links}
-        onChange={({ target }) => setLinks(target.value)}
-      />
-      <Button disabled={links.trim() === ''} onClick={addLinks}>
-        {words.addLinks}
-      </Button>
-    </div>
+    <>
+      <Picker kind={kind} takes="files" label={words.choose} onPick={open} />
+      <PasteField label={words.paste} onPaste={paste} />
+    </>
   );
 }

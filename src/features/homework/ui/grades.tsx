@@ -3,8 +3,10 @@
 import type { ReactNode } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { Card, Cards, Field, Note, Row, Section } from '#ui/kit/pages.ts';
 import { useText } from '#ui/session-context.tsx';
-import { type Decisions, type Gradebook, type GradeDifference, type Mark, type Note, resultKey } from '../core/index.ts';
+import { type Decisions, type Gradebook, type GradeDifference, type Note as GradeNote, type Mark, resultKey } from '../core/index.ts';
+import { mostMissed } from '../core/missed-questions.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerLabel, changedQuestionLines, noteText, rejectionText, shownName, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
@@ -21,14 +23,14 @@ interface DecisionProps extends BookProps {
 
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
 
-export function ResultsTable({ book }: BookProps): ReactNode {
+export function ResultsTable({ book, actions }: BookProps & { readonly actions: ReactNode }): ReactNode {
   const { sheet, maximum, dropped } = book;
   const all = useWords(HOMEWORK_WORDS).homework;
+  const mean = book.results.reduce((sum, { score }) => sum + score, 0) / book.results.length;
   const results = book.results.map((result) => ({ ...result, name: shownName(all, book, result) }));
   const { grade: words } = all;
   return (
-    <section className={shared.card} aria-label={words.results}>
-      <h2>{words.results}</h2>
+    <Section title={words.results} note={words.mean(mean.toFixed(1), maximum)} actions={actions} className={shared.section}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
       <div className={styles.scroller} tabIndex={0}>
         <table className={styles.table}>
@@ -63,8 +65,8 @@ export function ResultsTable({ book }: BookProps): ReactNode {
           </tbody>
         </table>
       </div>
-      {results.some(({ marks }) => marks.some(({ fragment }) => fragment !== undefined)) && <p className={shared.hint}>{words.linkHint}</p>}
-    </section>
+      {results.some(({ marks }) => marks.some(({ fragment }) => fragment !== undefined)) && <Note>{words.linkHint}</Note>}
+    </Section>
   );
 }
 
@@ -95,14 +97,10 @@ export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
   const toggle = (key: string): void =>
     onChoose({ dropped: dropped.includes(key) ? dropped.filter((each) => each !== key) : [...dropped, key] });
   return (
-    <section className={shared.card} aria-label={words.chart}>
-      <h2>{words.chart}</h2>
-      <div className={styles.charts}>
-        {book.sheet.tasks.map((task) => (
-          <figure key={task.key}>
-            <figcaption>
-              <strong>{task.key}</strong> {taskTitle(all, task)}
-            </figcaption>
+    <Section title={words.mostMissed} className={shared.section}>
+      <Cards>
+        {mostMissed(book).map(({ task, missed }) => (
+          <Card key={task.key} label={words.missed(task.key, missed, total)} title={taskTitle(all, task)}>
             {book.answersTo(task).map(({ answer, verdict, count }) => (
               <div key={`${verdict} ${answer}`} className={styles.bar} data-verdict={verdict}>
                 <span>
@@ -121,10 +119,10 @@ export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
               />
               {words.counts}
             </label>
-          </figure>
+          </Card>
         ))}
-      </div>
-    </section>
+      </Cards>
+    </Section>
   );
 }
 
@@ -133,14 +131,15 @@ interface NotesProps extends DecisionProps {
 }
 
 export function Notes({ book, differences, decisions, onChoose }: NotesProps & DifferencesProps): ReactNode {
-  const notes = book.notes.filter(({ kind }) => kind !== 'changed-question');
+  const notes = book.notes
+    .filter(({ kind }) => kind !== 'changed-question')
+    .sort((a, b) => Number(needsDecision(b)) - Number(needsDecision(a)));
   const { preferred = [] } = decisions;
   const all = useWords(HOMEWORK_WORDS).homework;
   const { notes: words } = all;
   return (
-    <section className={shared.card} aria-label={words.title}>
-      <h2>{words.title}</h2>
-      <ul className={styles.rejected}>
+    <Section title={words.title} className={shared.section}>
+      <Findings>
         {changedQuestionLines(all, book).map((line) => (
           <li key={line}>{line}</li>
         ))}
@@ -153,9 +152,8 @@ export function Notes({ book, differences, decisions, onChoose }: NotesProps & D
               <strong>{words.who(shownName(all, book, note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
               {needsRow(note) && <RowChoice note={note} book={book} decisions={decisions} onChoose={onChoose} />}
               {note.kind === 'conflict' && (
-                <div className={shared.row}>
-                  <label className={shared.field}>
-                    {words.choose}
+                <Row className={shared.fields}>
+                  <Field label={words.choose}>
                     <select value={source} onChange={({ target }) => onChoose({ preferred: [...others, target.value] })}>
                       {conflict.map((version) => (
                         <option key={version.source} value={version.source}>
@@ -163,14 +161,14 @@ export function Notes({ book, differences, decisions, onChoose }: NotesProps & D
                         </option>
                       ))}
                     </select>
-                  </label>
-                </div>
+                  </Field>
+                </Row>
               )}
             </li>
           );
         })}
-      </ul>
-    </section>
+      </Findings>
+    </Section>
   );
 }
 
@@ -206,19 +204,21 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
   );
 }
 
-const needsRow = ({ kind }: Note): boolean => ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'by-id', 'assigned'].includes(kind);
+const needsRow = ({ kind }: GradeNote): boolean =>
+  ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'by-id', 'assigned'].includes(kind);
+
+const needsDecision = (note: GradeNote): boolean => needsRow(note) || note.kind === 'conflict';
 
 /** Gives a result with a mistyped id to a student of the class list who has none. */
-function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: Note }): ReactNode {
+function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: GradeNote }): ReactNode {
   const { notes: words } = useWords(HOMEWORK_WORDS).homework;
   const chosen = 'row' in note ? [note.row] : [];
   const rows = new Map([...chosen, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
   const choose = (id: string): void => onChoose({ assigned: { ...assigned, [resultKey(note.result)]: id } });
   if (rows.size === 0) return null;
   return (
-    <div className={shared.row}>
-      <label className={shared.field}>
-        {words.assignTo}
+    <Row className={shared.fields}>
+      <Field label={words.assignTo}>
         <select value={chosen[0]?.id ?? ''} onChange={({ target }) => choose(target.value)}>
           <option value="">{words.nobody}</option>
           {[...rows].map(([id, name]) => (
@@ -227,8 +227,18 @@ function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps
             </option>
           ))}
         </select>
-      </label>
-    </div>
+      </Field>
+    </Row>
+  );
+}
+
+/** A long list scrolls, so that the scores stay close. */
+export function Findings({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+    <ul className={styles.findings} tabIndex={0}>
+      {children}
+    </ul>
   );
 }
 
@@ -236,16 +246,15 @@ export function Rejections({ book }: BookProps): ReactNode {
   const { grade: words } = useWords(HOMEWORK_WORDS).homework;
   const language = useText().language;
   return (
-    <section className={shared.card} aria-label={words.rejected}>
-      <h2>{words.rejected}</h2>
-      <ul className={styles.rejected}>
+    <Section title={words.rejected} className={shared.section}>
+      <Findings>
         {book.rejected.map((rejection, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the same file can be added twice.
           <li key={at}>
             <strong>{rejection.source}</strong> {rejectionText(language, rejection)}
           </li>
         ))}
-      </ul>
-    </section>
+      </Findings>
+    </Section>
   );
 }

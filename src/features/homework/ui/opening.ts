@@ -24,7 +24,7 @@ import {
 import { problemText, rejectionText } from '../view/index.ts';
 import { readSources } from './grading-host.ts';
 import { draftId, linkedDocument, showView, VIEWS, viewOf } from './route.ts';
-import { notify, notifyRefused, setDraft } from './state.ts';
+import { notify, notifyRefused, setDraft, useSharedDraft } from './state.ts';
 import { gradings, WAITING } from './stored-grading.ts';
 import { homework } from './stored-homework.ts';
 import { continueWork } from './work.ts';
@@ -145,7 +145,7 @@ type Request = LessonOffer | { readonly sources: readonly Source[] } | { readonl
 export async function openRoute(route: Route, linkName: string): Promise<void> {
   notify(undefined);
   const request = route.data as Request | undefined;
-  if (request !== undefined && 'source' in request) return void (await addLesson(request.source, request.draft));
+  if (request !== undefined && 'source' in request) return takeOffer(request);
   if (request !== undefined && 'sources' in request) return openSources(request.sources).catch(reportInputError);
   if (request !== undefined) return openFormerView(request.formerView);
   const read = linkedDocument(route);
@@ -154,6 +154,11 @@ export async function openRoute(route: Route, linkName: string): Promise<void> {
   if (read === undefined && view === 'solve') return notify(({ noAssignment }) => noAssignment);
   if (result !== undefined && (view !== 'solve' || homework.authored(result.assignment) !== undefined))
     await grade([{ ok: true, document: result, source: linkName }], true);
+}
+
+async function takeOffer({ source, draft, opensShare }: LessonOffer): Promise<void> {
+  const isAdded = await addLesson(source, draft);
+  if (isAdded && opensShare) useSharedDraft.setState(draftId(), true);
 }
 
 /** `stored`: the open view and its assignment, as JSON. */

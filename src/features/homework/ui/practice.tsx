@@ -4,10 +4,9 @@ import { type Destination, setRouteParameters, useRoute } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { Alert, Card, Crumbs, Page } from '#ui/kit/pages.ts';
+import { Alert, Card, Crumbs, Page, Row } from '#ui/kit/pages.ts';
 import { generateQuestion, QUESTION_KINDS, type QuestionKind } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import styles from './homework.module.css';
 import { LogQuestionForm } from './log-task.tsx';
 
 const practiceOf = (question: QuestionKind, number: number): Destination => ({
@@ -113,11 +112,11 @@ function Exercise({ kind, number, seed = number, keptAnswer, onAnswer, onNext }:
   return (
     <>
       <LogQuestionForm title={words.question.number(`${number}`)} question={question} answer={answer} onAnswer={submit} />
-      <div className={styles.row}>
+      <Row>
         <Button kind={answer === undefined ? 'quiet' : 'strong'} onClick={() => onNext(number + 1)}>
           {course.another}
         </Button>
-      </div>
+      </Row>
     </>
   );
 }

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DecisionBoard } from '#ui/kit/decision.ts';
+import { Alert, Box, Field, Note, Row } from '#ui/kit/pages.ts';
 import {
   type Assignment,
   fingerprintOf,
@@ -85,17 +86,16 @@ export function Print(): ReactNode {
   const variants = useVariants(printed === undefined ? spec : sheet, series, series === 0 ? 0 : count);
   return (
     <>
-      <section className={`${shared.card} ${styles.controls}`} aria-label={words.print}>
-        <p>{words.about}</p>
-        <div className={shared.row}>
+      <Box className={`${shared.stack} ${shared.section}`} data-paper="no">
+        <Note>{words.about}</Note>
+        <Row className={shared.fields}>
           {assignment !== undefined && (
-            <label className={shared.field}>
-              {words.what}
+            <Field label={words.what}>
               <select value={`${isSingle}`} onChange={({ target }) => setSingle(target.value === 'true')}>
                 <option value="false">{assignment.title || untitled}</option>
                 <option value="true">{words.single}</option>
               </select>
-            </label>
+            </Field>
           )}
           {printed === undefined && <SpecFields spec={spec} onChange={setSpec} />}
           <NumberField label={words.count} text={countText} isValid={count > 0} onChange={setCount} />
@@ -103,9 +103,9 @@ export function Print(): ReactNode {
           <Button kind="strong" disabled={variants.length === 0 || variants.length < count} onClick={() => window.print()}>
             {words.print}
           </Button>
-        </div>
-        {count * series === 0 && <p role="alert">{words.range(1, count === 0 ? HOMEWORK_LIMITS.printedVariants : HIGHEST_SERIES)}</p>}
-      </section>
+        </Row>
+        {count * series === 0 && <Alert>{words.range(1, count === 0 ? HOMEWORK_LIMITS.printedVariants : HIGHEST_SERIES)}</Alert>}
+      </Box>
       {variants.length > 0 && (
         <div className={styles.paper}>
           {variants.map((variant) =>
@@ -131,10 +131,9 @@ interface NumberFieldProps {
 
 function NumberField({ label, text, isValid, onChange }: NumberFieldProps): ReactNode {
   return (
-    <label className={shared.field}>
-      {label}
+    <Field label={label}>
       <input inputMode="numeric" size={6} value={text} aria-invalid={!isValid} onChange={({ target }) => onChange(target.value)} />
-    </label>
+    </Field>
   );
 }
 

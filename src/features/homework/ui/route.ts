@@ -43,6 +43,13 @@ export function useView(): OpenView {
   return viewOf(useRoute());
 }
 
+/** Grade with a generated class in place of the lecturer's results. */
+export const EXAMPLE = { screen: SCREENS.grade, parameters: { show: 'example' } } as const;
+
+export function isExample({ screen, parameters }: Route): boolean {
+  return screen === EXAMPLE.screen && parameters.show === EXAMPLE.parameters.show;
+}
+
 /** The id of the assignment that is being composed. */
 export function draftId(route: Route = currentRoute()): string {
   return route.parameters.id ?? DEFAULT_ID;

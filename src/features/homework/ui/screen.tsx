@@ -1,24 +1,28 @@
 /** The homework screens. They take files that are dropped anywhere on them. */
 
-import { type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ComponentProps, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Source, sourcesOfDrop } from '#input';
-import { type Route, useRoute } from '#page/route.ts';
+import { navigate, type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { Segmented } from '#ui/controls/segmented.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useIsElsewhere, WorkElsewhere } from '#ui/kit/editing.ts';
-import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
+import { Alert, Crumbs, Page } from '#ui/kit/pages.ts';
+import { UpdateOffer } from '#ui/kit/screens.ts';
 import { isBackup, restoreWork } from '#ui/kit/stored-work.ts';
 import { useText } from '#ui/session-context.tsx';
 import { HOMEWORK_LIMITS } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { Compose } from './compose.tsx';
 import { OwnResult } from './continue-work.tsx';
+import { dueText } from './due-text.ts';
+import { ExampleGrading } from './example-grading.tsx';
 import { Grade, Reading } from './grade.tsx';
+import { HandOut } from './hand-out.tsx';
 import styles from './homework.module.css';
 import { listedFiles, openRoute, openSources, reportInputError } from './opening.ts';
 import { Print } from './print.tsx';
-import { draftId, showView, useView, type View } from './route.ts';
+import { draftId, isExample, showView, useView, type View } from './route.ts';
 import { Solve } from './solve.tsx';
 import { notify, useHomework, useStoredHomework } from './state.ts';
 
@@ -52,35 +56,31 @@ export function HomeworkScreen(): ReactNode {
   const isElsewhere = useIsElsewhere(stored.hasDraft(draftId(route)));
   const isUnsaved = stored.hasUnsaved();
   const [takeFiles, restored] = useDroppedFiles();
+  const head = useHead();
   const opened = useRef<Route>(undefined);
   useEffect(() => {
     if (opened.current !== route) void openRoute(route, words.theLink);
     opened.current = route;
   }, [route, words]);
   return (
-    <ScreenPage label={words.title} className={styles.screen} onDragOver={takeFiles} onDrop={takeFiles}>
-      <div className={styles.top}>
-        <Head />
-        <p role="alert" className={styles.notice} data-error={isError || isUnsaved} hidden={notice === undefined && !isUnsaved}>
-          {notice?.(words)} {isUnsaved && words.notSaved} {offersUpdate && <UpdateOffer />}
-        </p>
-      </div>
-      <div className={styles.page} data-view={view}>
-        {restored !== '' && <p role="status">{restored}</p>}
-        <Reading />
-        {view === 'compose' && (isElsewhere ? <WorkElsewhere {...words.elsewhere} /> : <Compose key={draftId(route)} />)}
-        {view === 'grade' && <Grade />}
-        {view === 'print' && <Print />}
-        {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}
-        {view === 'solve' && result !== undefined && <OwnResult key={route.parameters.homework} result={result} />}
-      </div>
-    </ScreenPage>
+    <Page {...head} label={words.title} className={styles.screen} printsHead={view !== 'print'} onDragOver={takeFiles} onDrop={takeFiles}>
+      <Alert data-paper="no" className={styles.notice} data-error={isError || isUnsaved} hidden={notice === undefined && !isUnsaved}>
+        {notice?.(words)} {isUnsaved && words.notSaved} {offersUpdate && <UpdateOffer />}
+      </Alert>
+      {restored !== '' && <p role="status">{restored}</p>}
+      <Reading />
+      {view === 'compose' && (isElsewhere ? <WorkElsewhere {...words.elsewhere} /> : <Compose key={draftId(route)} />)}
+      {view === 'grade' && (isExample(route) ? <ExampleGrading /> : <Grade />)}
+      {view === 'print' && <Print />}
+      {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}
+      {view === 'solve' && result !== undefined && <OwnResult key={route.parameters.homework} result={result} />}
+    </Page>
   );
 }
 
-/** The student's title bar, or the lecturer's three views of one assignment. */
-function Head(): ReactNode {
-  const words = useWords(HOMEWORK_WORDS).homework;
+/** The head of the student's page, or that of the lecturer's three views of one assignment. */
+function useHead(): Pick<ComponentProps<typeof Page>, 'title' | 'above' | 'lead' | 'actions'> {
+  const { homework: words, language } = useWords(HOMEWORK_WORDS);
   const route = useRoute();
   const { view, assignment, isPreview } = useView();
   const stored = useStoredHomework();
@@ -91,25 +91,25 @@ function Head(): ReactNode {
     else void showView(next, undefined, { id: route.parameters.id ?? (assignment && stored.startDraft(assignment)) });
   };
   if (view !== 'solve') {
-    return (
-      <div className={styles.head}>
-        <h1>{words.views[view]}</h1>
-        <nav aria-label={words.title}>
-          {LECTURER_VIEWS.map((each) => (
-            <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => show(each)}>
-              {words.views[each]}
-            </Button>
-          ))}
-        </nav>
-        <ManualLink page="homework">{words.manual}</ManualLink>
-      </div>
-    );
+    const segments = LECTURER_VIEWS.map((value) => ({ value, content: words.views[value] }));
+    return {
+      ...words.heads[isExample(route) ? 'example' : view],
+      above: <Crumbs parents={[{ title: words.teach, to: { screen: 'teach' } }]}>{words.title}</Crumbs>,
+      actions: isExample(route) ? (
+        <Button onClick={() => navigate({ screen: 'grade' })}>{words.example.leave}</Button>
+      ) : (
+        <>
+          {view === 'compose' && <HandOut />}
+          <Segmented label={words.title} segments={segments} chosen={view} onChoose={show} />
+        </>
+      ),
+    };
   }
-  return (
-    <div className={styles.head}>
-      <h1>{assignment === undefined ? words.title : assignment.title || words.untitled}</h1>
-      {assignment !== undefined && <strong className={styles.badge}>{isPreview ? words.solve.preview : words.solve.graded}</strong>}
-      {isPreview && <Button onClick={() => show('compose')}>{words.solve.edit}</Button>}
-    </div>
-  );
+  if (assignment === undefined) return { title: words.title };
+  return {
+    title: assignment.title || words.untitled,
+    above: [isPreview ? words.solve.preview : words.solve.graded, dueText(language, assignment)].filter(Boolean).join(' · '),
+    lead: assignment.instructions && <span className={styles.instructions}>{assignment.instructions}</span>,
+    actions: isPreview && <Button onClick={() => show('compose')}>{words.solve.edit}</Button>,
+  };
 }

@@ -5,27 +5,29 @@ import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { leaveLesson, openLessonSource } from '#ui/kit/lesson.ts';
+import { Box, Field, Heading, Note, Row, Section } from '#ui/kit/pages.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
-import type { Assignment, Mark, Result, Section, Task, Versions, Worksheet } from '../core/index.ts';
+import type { Assignment, Mark, Result, Section as SheetSection, Task, Versions, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, pointsOf, scoreOf, studentKey, tasksInOrder } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
 import { ChooseResult } from './continue-work.tsx';
 import { DecisionTask } from './decision-task.tsx';
-import { dueText } from './due-text.ts';
+import { HandIn, isAnswered } from './hand-in.tsx';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
 import { useView } from './route.ts';
-import { ShareDocument } from './share-document.tsx';
+import { ShareResult } from './share-result.tsx';
 import { useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useVersions } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
+import { WarmUp } from './warm-up.tsx';
 import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useCarriedAnswers, useWork } from './work.ts';
 
 export function Solve({ assignment }: { readonly assignment: Assignment }): ReactNode {
-  const { homework: words, language } = useWords(HOMEWORK_WORDS);
+  const { homework: words } = useWords(HOMEWORK_WORDS);
   const sheet = useWorksheet(assignment);
   const versions = useVersions(assignment, [...homework.taken(), ...homework.allHandedOut()]);
   const { notice } = useHomework();
@@ -35,8 +37,6 @@ export function Solve({ assignment }: { readonly assignment: Assignment }): Reac
   }, [assignment, isPreview]);
   return (
     <>
-      {assignment.due !== undefined && <strong>{dueText(language, assignment)}</strong>}
-      {assignment.instructions !== undefined && <p className={styles.instructions}>{assignment.instructions}</p>}
       {sheet === undefined || versions === undefined ? (
         notice === undefined && <p>{words.loading}</p>
       ) : (
@@ -76,54 +76,44 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
   const markOf = (key: string): Mark | undefined => marked?.marks[sheet.tasks.findIndex((task) => task.key === key)];
   // Replaying takes time, and the result must never lag behind the answers. It may lack the score, which grading does not need.
   const withScore = (result: Result): Result => (marked?.work === result ? marked.result : result);
-  const open = sheet.tasks.filter(({ key }) => !(key in work.answers || key in work.solutions)).length;
+  const firstDecision = sheet.tasks.find((task) => task.type === 'decision');
   return (
     <>
-      <div className={styles.row}>
-        <p className={styles.grow}>{words.workingAs(work.student, work.name)}</p>
-        <Button kind="plain" onClick={() => changeStudent(sheet)}>
+      <Row>
+        <p>{words.workingAs(work.student, work.name)}</p>
+        <Button kind="link" onClick={() => changeStudent(sheet)}>
           {words.change}
         </Button>
-      </div>
+      </Row>
       {carried + changed > 0 && (
         <p>
           {carried > 0 && words.carried} {changed > 0 && words.changed(changed)}
         </p>
       )}
       {sheet.sections.map((section, at) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
-        <section key={at} className={styles.card} aria-label={sectionTitle(all, section)}>
-          <div className={styles.row}>
-            <h2 className={styles.grow}>
-              {at + 1}. {sectionTitle(all, section)}
-            </h2>
-            <p>{all.points(pointsOf(section.tasks))}</p>
-          </div>
+        <Section
+          // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
+          key={at}
+          className={styles.item}
+          title={`${at + 1}. ${sectionTitle(all, section)}`}
+          aria-label={sectionTitle(all, section)}
+          note={all.points(pointsOf(section.tasks))}
+        >
+          {firstDecision !== undefined && section.tasks[0] === firstDecision && (
+            <WarmUp key={work.student} sheet={sheet} work={work} options={firstDecision.options} />
+          )}
           <LessonRow number={at + 1} sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} />
-          {tasksInOrder(section, work.student).map((task, position) => (
-            <TaskForm
-              place={[position + 1, section.tasks.length]}
-              key={`${work.student} ${task.key}`}
-              sheet={sheet}
-              task={task}
-              work={work}
-              mark={markOf(task.key)}
-            />
-          ))}
-        </section>
+          {section.item.type !== 'lesson' &&
+            tasksInOrder(section, work.student).map((task, position) => (
+              <div key={`${work.student} ${task.key}`} className={styles.task} data-answered={isAnswered(work, task)} tabIndex={-1}>
+                <TaskForm place={[position + 1, section.tasks.length]} sheet={sheet} task={task} work={work} mark={markOf(task.key)} />
+              </div>
+            ))}
+        </Section>
       ))}
-      {marked !== undefined && (
-        <section className={styles.card} aria-label={words.handIn}>
-          <h2>{words.handIn}</h2>
-          <p>
-            <strong>{words.score(scoreOf(marked.marks, sheet.tasks), pointsOf(sheet.tasks))}</strong> {open > 0 && words.open(open)}
-          </p>
-          <p>
-            {words.handInAbout} {words.moveOn}
-          </p>
-          <ShareDocument document={withScore(work)} readLatest={() => withScore(homework.latestResult(work))} />
-        </section>
-      )}
+      <HandIn sheet={sheet} work={work} score={marked && scoreOf(marked.marks, sheet.tasks)}>
+        <ShareResult document={withScore(work)} readLatest={() => withScore(homework.latestResult(work))} />
+      </HandIn>
     </>
   );
 }
@@ -161,35 +151,37 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
   const former = homework.lastResult(sheet.fingerprint);
   return (
     <form
-      className={styles.card}
+      className={`${styles.stack} ${styles.section}`}
       onSubmit={(event) => {
         event.preventDefault();
         beginWork(sheet, student.trim(), name.trim());
       }}
     >
-      <p>{words.about}</p>
-      {former !== undefined && Object.keys({ ...former.answers, ...former.solutions }).length > 0 && (
-        <p>{words.staysWith(former.student)}</p>
-      )}
-      <div className={styles.row}>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.student}
-          <input
-            value={student}
-            maxLength={HOMEWORK_LIMITS.text}
-            autoCapitalize="none"
-            spellCheck={false}
-            onChange={({ target }) => setStudent(target.value)}
-          />
-        </label>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.name}
-          <input value={name} maxLength={HOMEWORK_LIMITS.text} autoComplete="name" onChange={({ target }) => setName(target.value)} />
-        </label>
-        <Button type="submit" kind="strong" disabled={studentKey(student) === ''}>
-          {words.begin}
-        </Button>
-      </div>
+      <Box className={styles.stack}>
+        <Heading>{words.size(sheet.tasks.length, pointsOf(sheet.tasks))}</Heading>
+        <p>{words.about}</p>
+        {former !== undefined && Object.keys({ ...former.answers, ...former.solutions }).length > 0 && (
+          <p>{words.staysWith(former.student)}</p>
+        )}
+        <Row className={styles.fields}>
+          <Field className={styles.grow} label={words.student}>
+            <input
+              value={student}
+              maxLength={HOMEWORK_LIMITS.text}
+              autoCapitalize="none"
+              spellCheck={false}
+              onChange={({ target }) => setStudent(target.value)}
+            />
+          </Field>
+          <Field className={styles.grow} label={words.name}>
+            <input value={name} maxLength={HOMEWORK_LIMITS.text} autoComplete="name" onChange={({ target }) => setName(target.value)} />
+          </Field>
+          <Button type="submit" kind="strong" disabled={studentKey(student) === ''}>
+            {words.begin}
+          </Button>
+        </Row>
+        <Note>{words.atTheEnd}</Note>
+      </Box>
       <ChooseResult />
     </form>
   );
@@ -197,7 +189,7 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
 
 interface LessonRowProps {
   readonly sheet: Worksheet;
-  readonly section: Section;
+  readonly section: SheetSection;
   readonly work: Result;
   /** The mark of the section's first task, which for a challenge is its only one. */
   readonly mark: Mark | undefined;
@@ -208,7 +200,7 @@ interface LessonRowProps {
 function LessonRow({ sheet, section: { item, tasks }, work, mark, number }: LessonRowProps): ReactNode {
   const { solve: words, untitled } = useWords(HOMEWORK_WORDS).homework;
   const { isPreview } = useView();
-  const done = tasks.filter(({ key }) => key in work.answers || key in work.solutions).length;
+  const done = tasks.filter((task) => isAnswered(work, task)).length;
   const ofChallenge = mark?.commands === undefined ? words.unsolved : words.solved(mark.commands);
   const ofLesson = tasks.length === 0 ? words.noQuestions : words.answered(done, tasks.length);
   const open = (): void => {
@@ -236,11 +228,16 @@ function LessonRow({ sheet, section: { item, tasks }, work, mark, number }: Less
   });
   if (item.type !== 'lesson') return null;
   return (
-    <div className={styles.row}>
-      <p className={styles.grow}>{tasks[0]?.type === 'challenge' ? ofChallenge : ofLesson}</p>
-      <Button kind={done > 0 && done === tasks.length ? 'quiet' : 'strong'} onClick={open}>
-        {done === 0 ? words.start : words.again}
-      </Button>
-    </div>
+    <Box className={styles.task} data-answered={done === tasks.length} tabIndex={-1}>
+      <Row>
+        <p className={styles.grow}>
+          {tasks.length > 0 && (tasks[0]?.type === 'challenge' ? words.challengeAbout : words.lessonAbout)}{' '}
+          <strong>{tasks[0]?.type === 'challenge' ? ofChallenge : ofLesson}</strong>
+        </p>
+        <Button kind={done > 0 && done === tasks.length ? 'quiet' : 'strong'} onClick={open}>
+          {done === 0 ? words.start : words.again}
+        </Button>
+      </Row>
+    </Box>
   );
 }

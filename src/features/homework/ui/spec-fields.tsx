@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
+import { Field } from '#ui/kit/pages.ts';
 import { QUESTION_KINDS, QUESTION_SIZES, type QuestionKind, type QuestionSpec } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import styles from './homework.module.css';
 
 export const FIRST_SPEC: QuestionSpec = { question: 'electable', nodes: 5 };
 
@@ -17,8 +17,7 @@ export function SpecFields({ spec, onChange }: SpecFieldsProps): ReactNode {
   const words = useWords(HOMEWORK_WORDS).homework;
   return (
     <>
-      <label className={styles.field}>
-        {words.spec.question}
+      <Field label={words.spec.question}>
         <select value={spec.question} onChange={({ target }) => onChange({ ...spec, question: target.value as QuestionKind })}>
           {QUESTION_KINDS.map((kind) => (
             <option key={kind} value={kind}>
@@ -26,15 +25,14 @@ export function SpecFields({ spec, onChange }: SpecFieldsProps): ReactNode {
             </option>
           ))}
         </select>
-      </label>
-      <label className={styles.field}>
-        {words.spec.nodes}
+      </Field>
+      <Field label={words.spec.nodes}>
         <select value={spec.nodes} onChange={({ target }) => onChange({ ...spec, nodes: Number(target.value) as QuestionSpec['nodes'] })}>
           {QUESTION_SIZES.map((nodes) => (
             <option key={nodes}>{nodes}</option>
           ))}
         </select>
-      </label>
+      </Field>
     </>
   );
 }

@@ -18,6 +18,9 @@ export interface HomeworkState {
 
 export const useHomework = create<HomeworkState>(() => ({ notice: undefined, isError: true, offersUpdate: false }));
 
+/** The id of the assignment whose Share dialog is open. */
+export const useSharedDraft = create<string | null>(() => null);
+
 export function notify(notice: HomeworkState['notice'], isError = true): void {
   useHomework.setState({ notice, isError, offersUpdate: false });
 }

@@ -6,7 +6,7 @@ import { ownLessonId, placeAt } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useLectureRun } from '#ui/kit/lesson.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
-import { type DeckPart, type Drawn, lessonStill, RunPicture, StillStage, TextSlide, useDrawing } from '#ui/kit/slides.ts';
+import { type DeckPart, type Drawn, lessonStill, RunPicture, StillStage, TextSlide, useDrawing, useExperiments } from '#ui/kit/slides.ts';
 import { ICONS } from '../icons.ts';
 import paper from './handout.module.css';
 import { imageAddress } from './handout-figure.tsx';
@@ -36,8 +36,9 @@ function useIsNear(box: RefObject<HTMLElement | null>): boolean {
 }
 
 function Preview({ part }: { readonly part: DeckPart }): ReactNode {
+  const experiments = useExperiments(part.type === 'experiment');
   if (part.type === 'lesson') return <LessonPicture source={part.source} />;
-  if (part.type === 'experiment') return <Icon path={ICONS.plot} size={48} />;
+  if (part.type === 'experiment') return experiments?.smallPlot(part.experiment) ?? <Icon path={ICONS.plot} size={48} />;
   const preview = slidePreview(part.text);
   if ('picture' in preview) return <RunPicture name={preview.picture} caption="" />;
   // The card has the title already.

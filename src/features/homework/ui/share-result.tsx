@@ -1,4 +1,4 @@
-/** An assignment or a result as a link and as a file. */
+/** A student's result as a file and as a link. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
@@ -6,22 +6,21 @@ import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DownloadHint, save } from '#ui/kit/files.ts';
-import { copyText, LONG_LINK, LocalAddress } from '#ui/kit/links.ts';
-import { documentFragment, fileName, type HomeworkDocument, isResult, resultFileName, writeDocument } from '../core/index.ts';
+import { copyText, LONG_LINK } from '#ui/kit/links.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
+import { documentFragment, type Result, resultFileName, writeDocument } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
 
-interface ShareDocumentProps {
-  readonly document: HomeworkDocument;
+interface ShareResultProps {
+  readonly document: Result;
   /** Returns the document to hand over, which another tab may have changed a moment ago. */
-  readonly readLatest?: () => HomeworkDocument;
-  /** Called when the link or the file is taken. */
-  readonly onShare?: () => void;
+  readonly readLatest: () => Result;
 }
 
-export function ShareDocument({ document, readLatest = () => document, onShare }: ShareDocumentProps): ReactNode {
+export function ShareResult({ document, readLatest }: ShareResultProps): ReactNode {
   const { link: words, longLink } = useWords(HOMEWORK_WORDS).homework;
-  const [made, setMade] = useState<{ readonly of: HomeworkDocument; readonly link: string; readonly isCopied?: boolean }>();
+  const [made, setMade] = useState<{ readonly of: Result; readonly link: string; readonly isCopied?: boolean }>();
   useEffect(() => {
     let isCurrent = true;
     void documentFragment(document).then((fragment) => isCurrent && setMade({ of: document, link: pageAddress() + fragment }));
@@ -32,39 +31,37 @@ export function ShareDocument({ document, readLatest = () => document, onShare }
   const { link: own = '', isCopied = undefined } = made?.of === document ? made : {};
   const link = linkForStudents(own, studentAddress.use());
   const copy = async (): Promise<void> => {
-    onShare?.();
     const latest = readLatest();
     const latestLink = latest === document ? own : pageAddress() + (await documentFragment(latest));
     setMade({ of: latest, link: latestLink, isCopied: await copyText(linkForStudents(latestLink)) });
   };
   const download = (): void => {
-    onShare?.();
-    const name = isResult(document) ? resultFileName(document.student, document.title) : fileName([document.title, 'assignment'], 'json');
-    save(name, writeDocument(readLatest()), 'application/json');
+    save(resultFileName(document.student, document.title), writeDocument(readLatest()), 'application/json');
   };
   return (
     <>
-      <div className={styles.row}>
+      <Row>
+        <Button kind="strong" onClick={download}>
+          {words.download}
+        </Button>
         <input
           className={styles.grow}
           readOnly
           aria-label={words.label}
           value={link}
           onFocus={({ target }) => {
-            onShare?.();
             readLatest();
             target.select();
           }}
         />
-        <Button kind="strong" disabled={link === ''} onClick={() => void copy()}>
+        <Button disabled={link === ''} onClick={() => void copy()}>
           {words.copy}
         </Button>
-        <Button onClick={download}>{words.download}</Button>
-      </div>
-      <p role="status" className={styles.hint}>
-        {isCopied !== undefined && (isCopied ? words.copied : words.byHand)} {link.length > LONG_LINK && longLink}
-      </p>
-      {!isResult(document) && <LocalAddress />}
+      </Row>
+      <Note role="status">
+        {isCopied !== undefined && (isCopied ? words.copied : words.byHand)}
+        {link.length > LONG_LINK && ` ${longLink}`}
+      </Note>
       <DownloadHint />
     </>
   );
