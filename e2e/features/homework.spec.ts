@@ -62,7 +62,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await phone.getByRole('textbox', { name: 'Name' }).fill('=张伟');
   await button(phone, 'Begin').tap();
   const [first, second] = ELECTION_LESSON.questions;
-  await button(region(phone, 'Who leads?'), 'Start').tap();
+  await button(region(phone, '1. Who leads?'), 'Start').tap();
   await answerQuestion(phone, first.text, first.wrong);
   await phone.reload();
   await expect(lessonArea(phone)).toContainText('Not quite. You chose node 1');

@@ -131,6 +131,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
     atTheEnd: '你的答案保存在此浏览器中。完成后，请下载结果文件并交给老师。',
     lessonAbout: '观看一次运行，并回答其中的问题。',
     challengeAbout: '自己下达命令来达成目标。',
+    inItem: (question, item) => `${question}，第 ${item} 项`,
     nextOpen: '下一题',
     handIn: '提交作业',
     handInAbout: '本页不会发送任何内容。请把文件或链接交给老师。',

@@ -1,5 +1,6 @@
 /** One decision for a student. The first answer is final; its rule is shown after it. */
-import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { pageAddress } from '#page/address.ts';
 import { ACTION_PARTS, actionOf, correctionsOf, decisionWords, readAction, ruleOf, writeAction } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
@@ -22,7 +23,6 @@ interface DecisionTaskProps {
 export function DecisionTask({ task, place, work: { student, questions }, answer, mark, onAnswer }: DecisionTaskProps): ReactNode {
   const { homework, language } = useWords(HOMEWORK_WORDS);
   const words = decisionWords(language);
-  const id = useId();
   const feedback = useRef<HTMLDivElement>(null);
   const { decision } = useMemo(() => decisionOf({ questions }, task, student), [questions, task, student]);
   const [draft, setDraft] = useState(() => actionOf(decision));
@@ -30,8 +30,8 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
   const corrections = submitted === undefined ? [] : correctionsOf(words, decision, submitted);
   const isRight = submitted !== undefined && corrections.length === 0;
   return (
-    <section className={styles.task} aria-labelledby={id}>
-      <h3 id={id}>
+    <section className={styles.task} aria-label={homework.solve.inItem(words.place(...place), Number.parseInt(task.key, 10))}>
+      <h3>
         {words.place(...place)} {answer !== undefined && <span>{homework.question.number(task.key)}</span>}
       </h3>
       <p>{words.questionAbout(decision.node)}</p>
@@ -43,7 +43,8 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
         onChange={setDraft}
         onSubmit={(action) => {
           feedback.current?.focus({ preventScroll: true });
-          onAnswer(writeAction(action));
+          flushSync(() => onAnswer(writeAction(action)));
+          feedback.current?.scrollIntoView({ block: 'nearest' });
         }}
       />
       {answer === undefined && (

@@ -44,6 +44,9 @@ export function ShareResult({ document, readLatest }: ShareResultProps): ReactNo
         <Button kind="strong" onClick={download}>
           {words.download}
         </Button>
+        <Button disabled={link === ''} onClick={() => void copy()}>
+          {words.copy}
+        </Button>
         <input
           className={styles.grow}
           readOnly
@@ -54,9 +57,6 @@ export function ShareResult({ document, readLatest }: ShareResultProps): ReactNo
             target.select();
           }}
         />
-        <Button disabled={link === ''} onClick={() => void copy()}>
-          {words.copy}
-        </Button>
       </Row>
       <Note role="status">
         {isCopied !== undefined && (isCopied ? words.copied : words.byHand)}

@@ -96,7 +96,6 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
           key={at}
           className={styles.item}
           title={`${at + 1}. ${sectionTitle(all, section)}`}
-          aria-label={sectionTitle(all, section)}
           note={all.points(pointsOf(section.tasks))}
         >
           {firstDecision !== undefined && section.tasks[0] === firstDecision && (

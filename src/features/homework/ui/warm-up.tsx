@@ -49,7 +49,8 @@ function Attempts({ sheet, work, options }: WarmUpProps): ReactNode {
   const isRight = corrections.length === 0;
   const submit = (submitted: NodeAction): void => {
     flushSync(() => setAnswer({ action: submitted, isJudged: true }));
-    feedback.current?.focus();
+    feedback.current?.focus({ preventScroll: true });
+    feedback.current?.scrollIntoView({ block: 'nearest' });
   };
   const retry = (): void => {
     setAnswer(undefined);

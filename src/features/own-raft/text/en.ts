@@ -68,7 +68,7 @@ export const OWN_EN = {
     editor: 'Code of your Raft',
     run: 'Run',
     check: 'Check',
-    withSnapshots: 'Add snapshots',
+    withSnapshots: 'With snapshots',
     cancel: 'Cancel',
     handler: 'This call',
     cluster: 'The run',

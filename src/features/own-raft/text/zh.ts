@@ -68,7 +68,7 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     editor: '你的 Raft 的代码',
     run: '运行',
     check: '检查',
-    withSnapshots: '加入快照',
+    withSnapshots: '包含快照',
     cancel: '取消',
     handler: '本次调用',
     cluster: '运行画面',

@@ -4,10 +4,11 @@ import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 're
 import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
-import { Button } from '#ui/controls/button.tsx';
+import { Button, TextButton } from '#ui/controls/button.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
 import { Segmented } from '#ui/controls/segmented.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { save } from '#ui/kit/files.ts';
 import { Alert, Box, Note, Row } from '#ui/kit/pages.ts';
 import { AboveStage, OverStage, ScreenAside, UpdateOffer } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
@@ -83,7 +84,10 @@ export function CodeScreen(): ReactNode {
         <div className={styles.code}>
           <Editor faultyLine={syntaxLine ?? (origin === 'editor' ? problem?.line : undefined)} />
         </div>
-        <StoredWork />
+        <div className={styles.foot}>
+          <StoredWork />
+          <TextButton onClick={() => save('raft.ts', source)}>{words.download}</TextButton>
+        </div>
       </ScreenAside>
       <AboveStage className={styles.results} aria-label={words.results}>
         {!isPaperVariant(selected) && <Checklist />}

@@ -1,4 +1,4 @@
-/** Copies a link to the open run, with or without the source that made it, makes a lesson of it, and saves the editor's code as a file. */
+/** Copies a link to the open run, with or without the source that made it, or makes a lesson of it. */
 
 import { useState } from 'react';
 import { navigate } from '#page/route.ts';
@@ -8,7 +8,6 @@ import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { save } from '#ui/kit/files.ts';
 import { addressOf, copyText, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
 import { nameOfChange, withoutName } from '../core/paper/diff.ts';
@@ -54,7 +53,6 @@ export function Share() {
         {setup.code && <MenuItem title={words.copyLink} onClick={() => void copy(undefined)} />}
         {source !== undefined && <MenuItem title={words.copyWithCode} onClick={() => void copy(source)} />}
         {setup.code && setup.algorithm === 'paper' && <MenuItem title={paper.makeLesson} onClick={() => void makeLesson()} />}
-        <MenuItem title={words.download} onClick={() => save('raft.ts', selected)} />
         <ManualLink page="own-raft">{words.manual}</ManualLink>
       </Menu>
       <p role="status" className={styles.status}>

@@ -6,6 +6,7 @@ import { useText } from '../../session-context.tsx';
 import { copyText } from './copy.ts';
 import { QrCode } from './lazy-qr.ts';
 import { LocalAddress } from './local-address.tsx';
+import { LONG_LINK } from './moment.ts';
 import styles from './share.module.css';
 
 export type CopyOutcome = 'copied' | 'by-hand';
@@ -58,7 +59,8 @@ export function LinkDialog({ title, text, link, outcome, onCopy, onClose, notes,
         {outcome === 'by-hand' && share.copyByHand}
       </p>
       {notes}
-      <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>
+      {/* A long link has no QR code, and the notes already say that it is long. */}
+      {link.length <= LONG_LINK && <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>}
       <LocalAddress />
       {children}
     </Dialog>
