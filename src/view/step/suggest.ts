@@ -21,8 +21,7 @@ export function invitation({ story }: Catalogue, frame: Frame, done: readonly Co
   const write: Invitation | undefined = has('request', 'write-every') ? undefined : { act: 'write', text: words.write };
   if (frame.links.some(({ cut }) => cut)) return write ?? { act: 'heal', text: words.heal };
   if (down !== undefined) return { act: 'restart', text: words.restart(down.id) };
-  if (!has('crash'))
-    return { act: 'crash', text: words.crash(leaderOf(frame)?.conf.voters.length ?? frame.nodes.length), offersCourse: done.length === 0 };
+  if (!has('crash')) return { act: 'crash', text: words.crash, offersCourse: done.length === 0 };
   if (frame.nodes.length > 1 && !has('partition', 'topology', 'cut')) return { act: 'isolate', text: words.isolate };
   return write ?? { act: undefined, text: words.more, offersCourse: true };
 }

@@ -16,8 +16,6 @@ const nodes = (ids: readonly NodeId[], one: string, many: string): string =>
 /** `isEveryone`: the cluster has no nodes other than its voters. */
 const quorum = (needed: number, of: number, isEveryone: boolean): string => `${needed} of the ${of} ${isEveryone ? 'nodes' : 'voters'}`;
 
-const NUMBERS = ['', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
-
 const BROKEN: Partial<Record<PropertyName, string>> = {
   'election-safety': 'Two leaders in one term',
   'leader-completeness': 'A leader lacks a committed entry',
@@ -122,8 +120,7 @@ export const STORY_EN = {
     heartbeats: 'The small tokens are heartbeats, which show that the leader is alive. Try crashing it.',
   },
   try: {
-    crash: (voters: number) =>
-      `${NUMBERS[voters] ?? voters} ${voters === 1 ? 'node has' : 'nodes have'} elected a leader. Try crashing it.`,
+    crash: 'The cluster has elected a leader. Try crashing it.',
     isolate: 'The cluster survived the crash. Now cut the leader off from the others.',
     write: 'Now write a value and watch it replicate.',
     heal: 'Some links are cut. Heal the network.',

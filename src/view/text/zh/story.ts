@@ -110,7 +110,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     heartbeats: '这些移动的小图标是心跳，表明领导者仍在运行。试着让它宕机。',
   },
   try: {
-    crash: (voters) => `${voters} 个节点已选出领导者。试着让它宕机。`,
+    crash: '集群已选出领导者。试着让它宕机。',
     isolate: '宕机后集群仍可用。接下来切断领导者与其他节点的联系。',
     write: '现在写入一个值，观察日志复制。',
     heal: '部分链路已切断。请恢复网络。',
