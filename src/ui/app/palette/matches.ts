@@ -2,7 +2,7 @@
 import { isChinese, normalizeQuery } from '../../controls/search/terms.ts';
 import type { Match, TextSearch } from '../../controls/search/text-search.ts';
 import type { Answer } from '../../course/search/answer-list.ts';
-import { isNamedBy, isQuestion } from '../../course/search/answers.ts';
+import { isAboutPage, isNamedBy, isQuestion } from '../../course/search/answers.ts';
 
 export interface CommandRow {
   readonly name: string;
@@ -35,16 +35,22 @@ export function mergedResults<Row extends CommandRow>(
   commandSearch: TextSearch<Row>,
   answers: readonly Match<Answer>[],
 ): readonly (Row | Answer)[] {
-  const commands = commandSearch.search(query).filter(({ isComplete }) => isComplete);
+  const matches = commandSearch.search(query);
+  const commands = matches.filter(({ isComplete }) => isComplete);
   const distinct = commands.filter((match) => commands.find(({ item }) => item.action === match.item.action) === match);
   const wantsAnswer = isQuestion(query);
   const inTitle = wantsAnswer ? [] : distinct.filter(({ isLiteral, isInTitle }) => isLiteral && isInTitle);
   const askedFor = inTitle.filter(({ item }) => !isUnasked(item, query));
-  const leadingAnswers = answers.slice(0, LEADING_ANSWERS).filter(({ isLiteral, isPartial }) => wantsAnswer || (isLiteral && !isPartial));
+  const leadingAnswers = answers
+    .slice(0, isAboutPage(query) && !wantsAnswer ? 1 : LEADING_ANSWERS)
+    .filter(({ isLiteral, isPartial }) => wantsAnswer || (isLiteral && !isPartial));
+  // A whole phrase, such as "send the link to a friend", has words that no command has.
+  const nearest = wantsAnswer || commands.length > 0 || answers.length === 0 ? undefined : matches.find(({ hasMostWords }) => hasMostWords);
   const ordered = [
     ...answers.filter(({ item }) => isNamedBy(item, query)),
     ...askedFor,
     ...(askedFor.some(({ item }) => item.imperative !== undefined) ? inTitle : []),
+    ...(nearest === undefined ? [] : [...answers.slice(0, LEADING_ANSWERS - 1), nearest]),
     ...leadingAnswers,
     ...(distinct[0]?.item.imperative === undefined ? [] : answers.slice(0, 1)),
     ...distinct,

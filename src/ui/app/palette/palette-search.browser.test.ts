@@ -44,6 +44,9 @@ const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['election', /election timeout/],
   ['snapshot', /snapshot/i],
   ['turn on prevote', /^Option of a new cluster: PreVote/],
+  ['how do i kill a node', /Crash/],
+  ['send link to a friend', /^Share: /],
+  ['terminal', /etcd terminal/],
   ['random faults', /^Turn on or off: Random faults/],
 ];
 

@@ -7,7 +7,11 @@ const MAX_LENGTH = 170;
 const LEAD = 50;
 
 function withoutMarkup(text: string): string {
-  return text.replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1').replace(/[*`]|^(?:[->]|\d+\.) /gm, '');
+  return text
+    .replace(/^\s*\| | \|$/gm, '')
+    .replaceAll(' | ', ' · ')
+    .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/[*`]|^\s*(?:[->]|\d+\.) /gm, '');
 }
 
 /** Returns the first of the sentences with the most words of the query; undefined if no sentence has any. */

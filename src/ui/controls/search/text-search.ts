@@ -17,6 +17,8 @@ export interface Match<Item> {
   readonly isPartial: boolean;
   /** The item contains every word of the query, or a synonym of it. */
   readonly isComplete: boolean;
+  /** The item contains more than half of the query's words, however rare they are. */
+  readonly hasMostWords: boolean;
   /** At least one word was found without the help of a synonym. */
   readonly isLiteral: boolean;
   /** Every word that was found is in the item's title. */
@@ -91,6 +93,7 @@ export class TextSearch<Item> {
         score: (sum(hits.map(({ score }) => score)) + phraseScore) * Math.sqrt(coverage),
         isPartial: coverage < MIN_COVERAGE,
         isComplete: coverage === 1,
+        hasMostWords: hits.length > words.length / 2,
         isLiteral: hits.some(({ isLiteral }) => isLiteral),
         isInTitle: hits.every(({ isInTitle }) => isInTitle),
       };

@@ -2,7 +2,7 @@
 
 import type { Catalogue } from '#view/text';
 import { matchingSentence } from '../../controls/search/matching-sentence.ts';
-import { normalizeQuery } from '../../controls/search/terms.ts';
+import { normalizeQuery, withoutStopWords } from '../../controls/search/terms.ts';
 import { type Match, TextSearch } from '../../controls/search/text-search.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { type Answer, allAnswers } from './answer-list.ts';
@@ -56,9 +56,15 @@ function indexFor(text: Catalogue, entries: readonly SearchEntry[], manual: read
 }
 
 function intentBoost({ item, isComplete, isInTitle }: Match<Answer>, query: string): number {
-  if (item.kind === 'manual') return ABOUT_PAGE.test(query) ? INTENT_BOOSTS.manual : 1;
+  if (item.kind === 'manual') return isAboutPage(query) ? INTENT_BOOSTS.manual : 1;
+  // A question without a subject of its own, such as "What is Raft?", is answered by the course.
+  if (item.kind !== 'section' && isQuestion(query) && !/\p{L}/u.test(withoutStopWords(query))) return 0;
   const isAskedFor = ABOUT_ETCD.test(query) || (isComplete && isInTitle && !isQuestion(query));
   return item.isAdvanced && !isAskedFor ? INTENT_BOOSTS.advanced : 1;
+}
+
+export function isAboutPage(query: string): boolean {
+  return ABOUT_PAGE.test(query);
 }
 
 /** True if the query asks for an explanation. */

@@ -23,7 +23,7 @@ export const EVERYDAY_EN = [
   'link, url, share, send, copy',
   'embed, iframe, html, blog, website, page',
   'qr, code, phone',
-  'present, presenter, presentation, lecture, talk, slides, projector, teach, class, full screen',
+  'present, presenter, presentation, lecture, talk, slides, projector, teach, class, full screen, fullscreen',
   'help, tutorial, lesson, guide, course, introduction, scenarios, example, demo, keyboard',
   'slower, faster, speed, slow motion, quick',
   'language, translate',
