@@ -44,12 +44,22 @@ test('Inside etcd plays a scenario in its view, and an exercise returns to its c
   await expect(page.getByRole('heading', { name: 'Inside etcd' })).toBeVisible();
 });
 
-test('a scene in the Inside view shows the outcome of its event, because a chapter has no substeps', async ({ page }) => {
+test('a figure stops at the substeps that its chapter names', async ({ page }) => {
   await page.goto('./#learn?chapter=library');
   const figure = page.locator('[data-figure="inside-write"]');
   await learn(figure).start.click();
-  await expect(figure.locator('[data-live] [data-field="Entries"]')).toHaveAttribute('data-tone', 'busy');
+  for (const channel of ['propc', 'readyc', 'advancec']) {
+    if (channel !== 'propc') await figure.getByRole('button', { name: 'Next' }).click();
+    await expect(figure.locator(`[data-live] [data-channel="${channel}"]`)).toHaveAttribute('data-lit', 'true', { timeout: 15_000 });
+  }
   await expect(figure.locator('[data-live]')).not.toContainText(/step \d/i);
+});
+
+test('a scenario that a section links to leads back to that section', async ({ page }) => {
+  await page.goto('./#learn?chapter=server&section=bootstrap');
+  await page.getByRole('link', { name: 'static bootstrap' }).click();
+  await page.getByRole('button', { name: /^Back to/ }).click();
+  await expect(page.getByRole('heading', { name: 'Bootstrapping and sizing a cluster' })).toBeInViewport();
 });
 
 test('on a phone, the figure of raftexample fits the window, and its curl line is plain text', async ({ page }) => {
@@ -60,11 +70,11 @@ test('on a phone, the figure of raftexample fits the window, and its curl line i
   await figure.getByRole('button', { name: 'Next' }).click();
   await expect(figure.locator('[data-live] code')).toContainText('curl');
   await expect(figure.locator('[data-live] textarea')).toHaveCount(0);
-  await expect(figure.locator('[data-live] svg').getByText('On disk')).toBeInViewport({ ratio: 0.99 });
+  await expect(figure.locator('[data-live] svg').getByText('WAL', { exact: true })).toBeInViewport({ ratio: 0.99 });
   expect((await figure.boundingBox()).height).toBeLessThanOrEqual((await page.getByRole('main').boundingBox()).height);
 });
 
-test('on a phone, an etcd figure shows its cluster and both watches', async ({ page }) => {
+test('on a phone, an etcd figure shows its logs and both watches', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#learn?chapter=server');
@@ -73,7 +83,7 @@ test('on a phone, an etcd figure shows its cluster and both watches', async ({ p
     await figure.getByRole('button', { name: scene === 1 ? 'Start' : 'Next' }).click();
     await expect(figure).toContainText(`${scene} of 5`);
   }
-  await expect(figure.locator('[data-live] [data-node="3"]')).toBeInViewport({ ratio: 0.99 });
+  await expect(figure.locator('[data-live] [role="row"][data-of="3"] [role="rowheader"]')).toBeInViewport({ ratio: 0.99 });
   await expect(figure.getByText('n3 watches from revision 4: too old', { exact: true })).toBeInViewport({ ratio: 0.99 });
 });
 

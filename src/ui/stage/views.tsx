@@ -11,6 +11,7 @@ import { useIsPhone } from '../state/layout.ts';
 import { useSides } from '../state/sides.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { Board } from './board/board.tsx';
+import { Inset } from './board/inset.tsx';
 import styles from './stage.module.css';
 import { mainView } from './views/view-list.ts';
 
@@ -70,7 +71,7 @@ export function Views({ isEditingLogs, ...props }: ViewsProps & { readonly isEdi
         )}
       </div>
       <div className={styles.inset}>
-        <Board place="side" hasNodes={!drawsNodes} hasLogs={hasLogs} />
+        <Inset hasNodes={!drawsNodes} hasLogs={hasLogs} />
       </div>
       {diagram && (
         <div className={styles.diagram} data-part="below" data-paper="no">

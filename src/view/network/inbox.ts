@@ -41,7 +41,7 @@ export function messageSentence(message: Message, { network: { says }, handlers 
       return appendSentence(message, says);
     case 'MsgAppResp':
       if (!reject) return says.matches(index);
-      return isFigure2Message(message) ? says.rejectsRequest(index) : says.rejects(index, message.rejectHint);
+      return isFigure2Message(message) ? says.rejectsRequest(index) : says.rejects(index, message.rejectHint, message.logTerm);
     case 'MsgHeartbeat':
       return says.heartbeat(term, commit);
     case 'MsgHeartbeatResp':

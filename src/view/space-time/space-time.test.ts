@@ -264,3 +264,19 @@ test('at each scene of write-cost, the diagram has the messages and fsyncs that 
   });
   expect(counted).toEqual(['3 nodes: 8 messages, 3 fsyncs', '5 nodes: 16 messages, 5 fsyncs', '7 nodes: 24 messages, 7 fsyncs']);
 });
+
+test('a snapshot is named, and the heartbeats behind it are not folded', () => {
+  const { run } = presetRun('one-connection');
+  const flying = diagramOf(run, 0, 83, EN).arrows.filter(({ to }) => to === 'flying');
+  expect(flying.map(({ flights }) => flights[0].message.type)).toEqual(['MsgSnap', ...Array(4).fill('MsgHeartbeat')]);
+  expect(wordsOf(spaceTimeDrawing(run, 0, 83, EN))).toContain('InstallSnapshot');
+});
+
+test('a band names the nodes that its heartbeats do not reach', () => {
+  const { run, last } = presetRun('minority-partition');
+  expect(bandsOf(diagramOf(run, 0, last, EN)).map(({ wordings }) => wordings.at(-1))).toEqual(['heartbeats (none reach 1 4 5)']);
+});
+
+test('three lanes use the height of a laptop’s stage', () => {
+  expect(gridOf({ isDown: false, room: 500, lanes: 3, hasClient: true, heading: 'scenes' }).size).toBeGreaterThan(490);
+});

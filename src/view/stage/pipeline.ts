@@ -8,8 +8,8 @@ export interface Pipeline {
   readonly labels: Readonly<Record<'stream' | 'pipeline', Point>>;
 }
 
-/** Pixels: the shortest link that has room for both lines, and their largest distance. */
-const MIN_LENGTH = 110;
+/** The distance between the two lines, in pixels. Even on a short link, a heartbeat must be able to pass the snapshot. */
+const MIN_GAP = 22;
 const MAX_GAP = 56;
 
 /** Returns undefined unless the message is a snapshot and bandwidth is limited: only then does a second connection matter. */
@@ -25,13 +25,13 @@ export function pipelineOf(
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy);
-  if (length < MIN_LENGTH) return undefined;
+  if (length === 0) return undefined;
   const side = Math.sign((centre.y - from.y) * dx - (centre.x - from.x) * dy) || 1;
   const at = (part: number, inwards: number): Point => ({
     x: from.x + dx * part - (dy / length) * side * inwards,
     y: from.y + dy * part + (dx / length) * side * inwards,
   });
-  const gap = Math.min(MAX_GAP, length / 5);
+  const gap = Math.max(MIN_GAP, Math.min(MAX_GAP, length / 5));
   // Labels and messages are wider than high, so they need more room beside a steep link.
   const steepness = Math.abs(dy) / length;
   return {

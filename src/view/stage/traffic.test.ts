@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
 import { messageKind } from '../frame/looks.ts';
+import { presetRun } from '../step/presets.testkit.ts';
 import { EN } from '../text/index.ts';
 import type { StageLayout } from './layout.ts';
 import { messageContent } from './message-content.ts';
@@ -257,4 +258,12 @@ test('a waiting message stays where it is when those of other links are delivere
     traffic.glide(1);
     expect(trips.map(({ key }) => traffic.poseOf(key))).toEqual(before);
   }
+});
+
+test('a paused lane shows two of nine equal rejections, and its snapshot', () => {
+  const frame = presetRun('snapshot-loop').run.frame(144);
+  const shown = show(new Traffic(), layoutFor([[1, 2, 3]], 600, 490), frame, frame.time, 'paused');
+  const drawn = frame.flights.filter((_, position) => !shown[position].pose.isCrowded).map(({ message }) => message);
+  expect(drawn.filter(({ reject }) => reject)).toHaveLength(2);
+  expect(drawn.map(({ type }) => type)).toContain('MsgSnap');
 });

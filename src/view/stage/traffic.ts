@@ -47,6 +47,9 @@ const MOST_LANE_NAMES = 2;
 /** During playback, a name stands at the first of these parts of its lanes that has room. */
 const NAME_PARTS = [0.5, 0.7, 0.3];
 
+/** A lane with more equal messages than `most` shows only the first few, and the others are counted. */
+const REPEATS = { most: 5, shown: 2 };
+
 /** A glide ends within this many pixels of its spot. */
 const SETTLED = 0.3;
 
@@ -122,7 +125,9 @@ export class Traffic {
         const least = staysAhead && track ? Math.min(each.most, track.spot.part) : each.least;
         return { ...each, least, willTravelOn: pace !== 'paused' };
       });
-    const spots = placeMessages(space, unplaced, [...this.#tracks.values()]);
+    const repeats = pace === 'paused' ? repeatsAmong(unplaced) : [];
+    const wanted = unplaced.filter((each) => !repeats.includes(each));
+    const spots = placeMessages(space, wanted, [...this.#tracks.values()]);
     for (const traveller of unplaced) {
       const found = spots.get(traveller.key);
       if (found === undefined && isWaitingTraveller(traveller)) continue;
@@ -201,6 +206,14 @@ export class Traffic {
     const track = this.#tracks.get(key);
     return track && { ...spotPoint(track.traveller.line, track.shown), look: track.spot.look, isCrowded: track.isCrowded };
   }
+}
+
+/** Returns the messages that only repeat others in their lane, and would bury the rest. A selected message outranks its repeats. */
+function repeatsAmong(travellers: readonly Traveller[]): readonly Traveller[] {
+  const named = travellers.filter((each) => each.name !== undefined && travels(each, 'running'));
+  return groups(named, ({ lane, name }) => `${lane} ${name?.key}`)
+    .filter(([, equal]) => equal.length > REPEATS.most)
+    .flatMap(([, equal]) => equal.toSorted((a, b) => b.priority - a.priority).slice(REPEATS.shown));
 }
 
 /** Returns the track of a message that stays where it is, or undefined if it must be placed again. */

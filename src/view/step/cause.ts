@@ -7,6 +7,7 @@ import { commandText, shorten } from '../log/cell-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
+import { heldBackFollowers } from './replication/progress.ts';
 import { pointsAt, type Scene } from './run.ts';
 import type { MarkContext } from './topic.ts';
 
@@ -40,7 +41,10 @@ function isSubjectOf(scene: Scene, { id, message, frame }: RunEvent, kind: Event
 }
 
 /** `kind` is that of the step's key event. */
-export function causeMarks({ event, scene, setup }: MarkContext, kind: EventKind | undefined): readonly Mark[] {
+export function causeMarks(context: MarkContext, kind: EventKind | undefined): readonly Mark[] {
+  const { event, scene, setup } = context;
+  // Such a scene is about the full window, not about the write that finds it full.
+  if (pointsAt(scene, 'progress') && heldBackFollowers(context).length > 0) return [];
   if (event === undefined || (scene !== undefined && !isSubjectOf(scene, event, kind))) return [];
   const cause = event.frame.event;
   if (cause.type === 'deliver') return [deliveryMark(cause.flight)];

@@ -121,7 +121,7 @@ export function note(node: NodeId, words: MarkOf<'note'>['words'], options?: Par
   return { shape: 'note', node, words, describe: (text) => text.marks.at(node, words(text)), ...options };
 }
 
-export function tag(node: NodeId, column: MarkOf<'tag'>['column'], lines: Lines, options?: Partial<MarkOf<'tag'>>): Mark {
+export function tag(node: NodeId, column: MarkOf<'tag'>['column'], lines: Lines, options?: Partial<MarkOf<'tag'>>): MarkOf<'tag'> {
   return {
     shape: 'tag',
     node,

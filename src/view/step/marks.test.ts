@@ -199,3 +199,13 @@ test('a row says how far its slow disk has synced', () => {
       .lines(EN),
   ).toEqual(['slow disk', 'synced to 4']);
 });
+
+test.each([
+  ['log-repair', 171, 1, ['hint: index 4, term 1', 'next 5 → 3']],
+  ['flow-control', 47, 3, ['replicate', 'window full']],
+])('a scene about progress in %s at step %i marks only the tag of node %i', (id, frame, node, lines) => {
+  const { marks } = stepAt({ ...presetRun(id).run, scenes: [{ frame, name: '', points: ['progress'] }] }, frame);
+  const marked = marksOf(marks, 'tag').filter(({ tone }) => tone === 'subject');
+  expect(marked.map((tag) => [tag.node, tag.lines(EN)])).toEqual([[node, lines]]);
+  expect([...marksOf(marks, 'trigger'), ...marksOf(marks, 'check')]).toEqual([]);
+});

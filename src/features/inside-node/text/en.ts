@@ -45,7 +45,7 @@ export const INSIDE_EN = {
       applying: 'applying…',
       sent: 'sent',
       synced: 'synced',
-      needsNoSync: 'written',
+      needsNoSync: 'written, no fsync',
       applied: 'applied',
       passed: 'dispatched',
       called: 'called',

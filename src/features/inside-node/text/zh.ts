@@ -41,7 +41,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
       applying: '应用中…',
       sent: '已发送',
       synced: '已落盘',
-      needsNoSync: '已写入',
+      needsNoSync: '已写入，无需 fsync',
       applied: '已应用',
       passed: '已转交',
       called: '已调用',

@@ -6,6 +6,11 @@ import { type ChannelArrow, type Contents, labelWidth, type Places, placeChips, 
 import parts from './parts.module.css';
 import { Chips } from './ready-list.tsx';
 
+type ChannelName = ChannelArrow['name'];
+
+/** The neighbour at which proposals can wait. */
+const PREVIOUS: Partial<Record<ChannelName, ChannelName>> = { recvc: 'propc', proposeC: 'confChangeC', commitC: 'proposeC' };
+
 interface ChannelLineProps {
   readonly arrow: ChannelArrow;
   readonly contents: Contents;
@@ -19,9 +24,10 @@ export function ChannelLine({ arrow, contents, places }: ChannelLineProps): Reac
   const isClosed = isLit && contents.channels.includes('errorC');
   const waiting = contents.waiting[name];
   const head = isLit ? 'url(#inside-lit)' : 'url(#inside-quiet)';
-  // A phone has room for either the name or the proposal. Where the arrows are close, a proposal at propc covers the next name.
-  const isCovered = name === 'recvc' && contents.waiting.propc !== undefined && !places.roomy && !isLit;
-  const hasName = places.isStacked ? waiting === undefined : !isCovered;
+  // Where the arrows are close, a waiting proposal covers the next channel.
+  const previous = places.isStacked || name === 'recvc' ? PREVIOUS[name] : undefined;
+  const isCovered = previous !== undefined && contents.waiting[previous] !== undefined && !places.roomy && !isLit && waiting === undefined;
+  if (isCovered && places.isStacked) return null;
   const lift = waiting !== undefined && anchor === 'middle' ? chipHeight(places) / 2 - 1 : 0;
   return (
     <>
@@ -29,7 +35,7 @@ export function ChannelLine({ arrow, contents, places }: ChannelLineProps): Reac
         <title>{source.channels[name]}</title>
         <path d={rounded([from, to])} markerEnd={waiting === undefined && !isClosed ? head : undefined} />
         {waiting !== undefined && <path d={barAtEnd(arrow)} />}
-        {hasName && (
+        {!isCovered && (
           <text x={label.x + (isClosed ? 4 : 0)} y={label.y - lift} dy="0.32em" textAnchor={anchor}>
             {name}
           </text>
@@ -61,7 +67,7 @@ interface WaitingProps {
 
 /** Returns the horizontal span for the proposals at a channel, and whether they stand at its right end. */
 function spanOf({ name, from, to, label, anchor }: ChannelArrow, places: Places): { x: number; room: number; isAtEnd: boolean } {
-  if (places.isStacked) return { x: label.x, room: ROOM.stacked, isAtEnd: false };
+  if (places.isStacked) return { x: label.x + labelWidth(name) + 6, room: ROOM.stacked, isAtEnd: false };
   if (anchor === 'middle') return { x: to.x + 7, room: from.x - to.x - 12, isAtEnd: false };
   if (anchor === 'end') return { x: label.x - labelWidth(name, places.fontSize) * 1.2 - 6 - ROOM.beside, room: ROOM.beside, isAtEnd: true };
   const { x } = places.stations.store;

@@ -1,6 +1,7 @@
 /** The log three times over one line of indexes, what a power failure would take, and how far it is committed and applied. */
 
 import { useWords } from '#ui/feature-text.ts';
+import { useIsWatched } from '#ui/kit/ring.ts';
 import { useStep } from '#ui/kit/run.ts';
 import { Shapes } from '#ui/kit/shapes.ts';
 import { letterWidth } from '#view/drawing';
@@ -27,6 +28,8 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
   const free = top.x + top.width - Math.max(lostFrom, filledTo);
   const hasHardState = indexes.length === 0 || (scene.flipped === undefined && free > HARD_STATE_WIDTH);
   const hasSecondName = columns.x - top.x >= 190;
+  // A chapter's text uses the names from the source, so its figure keeps those where only one name fits.
+  const names = useIsWatched() && !hasSecondName ? { ...words.second, memory: 'Storage' } : words.stations;
   return (
     <g className={styles.logs} data-up={isUp}>
       <rect className={styles.table} x={top.x} y={top.y} width={top.width} height={bottom - top.y} rx="8" />
@@ -40,7 +43,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
           <g key={row} className={styles.row} data-lit={lit.includes(row)}>
             <rect x={x} y={y} width={width} height={height} />
             <text x={x + 12} y={y + height / 2} dy="0.35em">
-              {words.stations[row]}
+              {names[row]}
             </text>
             {hasSecondName && (
               <text className={styles.second} x={x + (roomy ? 108 : 86)} y={y + height / 2} dy="0.35em">
@@ -181,10 +184,12 @@ function Entry({ cell, scene }: { readonly cell: Cell; readonly scene: InsideSce
   const width = columns.width - (roomy ? 5 : 4);
   const box = { x: cell.x + (columns.width - width) / 2, y: row.y + (row.height - height) / 2, width, height };
   const uncommitted = cell.onDisk ? 'stored' : 'in-memory';
+  // With asynchronous writes, an entry can be committed before it is synced. The disk's row must not show it as safe.
+  const isCommitted = cell.committed && (cell.row !== 'disk' || cell.onDisk);
   const label = cellLabel(cell.entry, box, text, history);
   return (
     <g className={styles.cell} data-kept={cell.onDisk} data-committed={cell.committed} data-fresh={cell.fresh}>
-      <Shapes shapes={cellShapes({ term: cell.entry.term, label, state: cell.committed ? 'committed' : uncommitted }, box)} />
+      <Shapes shapes={cellShapes({ term: cell.entry.term, label, state: isCommitted ? 'committed' : uncommitted }, box)} />
     </g>
   );
 }

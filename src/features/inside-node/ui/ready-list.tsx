@@ -69,7 +69,7 @@ interface ChipsProps {
 }
 
 export function Chips({ chips, x: left, height }: ChipsProps): ReactNode {
-  return chips.map(({ label, x, width, message, entry }) =>
+  return chips.map(({ label, x, width, message, entry, state }) =>
     entry === undefined ? (
       <g
         key={x}
@@ -82,16 +82,25 @@ export function Chips({ chips, x: left, height }: ChipsProps): ReactNode {
         </text>
       </g>
     ) : (
-      <EntryWithIndex key={x} entry={entry} x={left + x} height={height} />
+      <EntryWithIndex key={x} entry={entry} state={state} x={left + x} height={height} />
     ),
   );
 }
 
-function EntryWithIndex({ entry, x, height }: { readonly entry: Entry; readonly x: number; readonly height: number }): ReactNode {
+interface EntryWithIndexProps extends Pick<PlacedChip, 'state' | 'x'> {
+  readonly entry: Entry;
+  readonly height: number;
+}
+
+function EntryWithIndex({ entry, state = 'stored', x, height }: EntryWithIndexProps): ReactNode {
   const label = entryLabel(useText(), entry, useStep().history);
-  const cell = { term: entry.term, label, state: 'stored' } as const;
+  const cell = { term: entry.term, label, state };
   const box = { x: x + indexWidth(entry), y: -height / 2, width: cellWidth(cell, height), height };
-  return <Shapes shapes={[word(box.x - 3, 4.5, `${entry.index}`, 'ink-muted', { anchor: 'end' }), ...cellShapes(cell, box)]} />;
+  return (
+    <g>
+      <Shapes shapes={[word(box.x - 3, 4.5, `${entry.index}`, 'ink-muted', { anchor: 'end' }), ...cellShapes(cell, box)]} />
+    </g>
+  );
 }
 
 function indexWidth({ index }: Entry): number {

@@ -1,6 +1,7 @@
 /** A Ready as a checklist, in the order in which this node handles it. */
 
 import type { Entry, Index, Message, MessageType } from '#raft';
+import type { EntryCell } from '#view/log';
 import type { Loop, ReadyProgress, TracedReady } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { entryLabel } from './entry-label.ts';
@@ -12,6 +13,7 @@ export interface Chip {
   readonly message?: Message | undefined;
   /** An entry is drawn as its index and its cell. Its label is then only for the Text view. */
   readonly entry?: Entry;
+  readonly state?: EntryCell['state'] | undefined;
   /** Pixels. The default is the width of the label. */
   readonly width?: number;
 }
@@ -78,10 +80,10 @@ function fieldRows(current: ReadyProgress, isAsync: boolean, text: InsideText): 
   const saved = save === 'waits' ? save : isAsync ? 'passed' : current.flush === 0 ? 'needsNoSync' : save;
   const isApplied = current.applied >= (committedEntries.at(-1)?.index ?? 0);
   const hasEarlyRow = early.length > 0 || (late.length === 0 && current.sendsFirst);
-  const entryRow = (name: string, entries: readonly Entry[], status: RowStatus): ReadyRow => ({
+  const entryRow = (name: string, entries: readonly Entry[], status: RowStatus, state: EntryCell['state']): ReadyRow => ({
     ...row(
       name,
-      entries.map((entry) => ({ label: text.marks.copies.about(text.marks.entry(entry.index), entryLabel(entry, text)), entry })),
+      entries.map((entry) => ({ label: text.marks.copies.about(text.marks.entry(entry.index), entryLabel(entry, text)), entry, state })),
       status,
     ),
     summary: rangeOf(entries),
@@ -90,13 +92,13 @@ function fieldRows(current: ReadyProgress, isAsync: boolean, text: InsideText): 
   return [
     ...(hasEarlyRow ? [messageRow(early, sent >= early.length)] : []),
     row('Snapshot', snapshot ? [{ label: words.upTo(snapshot.metadata.index) }] : [], saved),
-    entryRow('Entries', ready.entries, saved),
+    entryRow('Entries', ready.entries, saved, save === 'synced' ? 'stored' : 'in-memory'),
     {
       ...row('HardState', hardState ? [{ label: words.hardState(hardState) }] : [], saved),
       summary: hardState ? words.briefHardState(hardState) : '',
     },
     ...(late.length > 0 || !hasEarlyRow ? [messageRow(late, sent >= early.length + late.length)] : []),
-    entryRow('CommittedEntries', committedEntries, !isApplied ? 'waits' : isAsync ? 'passed' : 'applied'),
+    entryRow('CommittedEntries', committedEntries, !isApplied ? 'waits' : isAsync ? 'passed' : 'applied', 'committed'),
     ...(reads.length > 0 ? [row('ReadStates', reads, current.hasPassedReads ? 'passed' : 'waits')] : []),
   ];
 }
@@ -105,6 +107,7 @@ function messageRow(messages: readonly Message[], isSent: boolean): ReadyRow {
   const chips = messages.map((message) => ({ label: `${message.type} → ${message.to}`, message }));
   const all = row('Messages', chips, isSent ? 'sent' : 'waits');
   const type = messages[0]?.type;
+  if (type !== undefined && messages.length === 1) return { ...all, summary: type.replace('Msg', '') };
   return messages.length > 1 && messages.every((each) => each.type === type) ? { ...all, summary: `${messages.length} × ${type}` } : all;
 }
 

@@ -30,7 +30,7 @@ export function Bar() {
         ))}
       </div>
       <FollowButton />
-      <Button kind="icon" label={words.all} onClick={() => chooseView(session, { name: 'regions' })}>
+      <Button kind="icon" data-needs-page="" label={words.all} onClick={() => chooseView(session, { name: 'regions' })}>
         <Icon path={REGIONS.icon} />
       </Button>
     </section>

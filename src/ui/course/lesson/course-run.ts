@@ -105,7 +105,8 @@ const SLOWEST_WITH_DECISIONS = 8_000;
 export async function playTo(session: Session, { frames, steps }: CourseRun, frame: FrameNumber): Promise<void> {
   // An author may put a scene before one that happens earlier.
   if (frame <= session.store.getState().cursor) return session.runTo(frame);
-  const speed = ((frames[frame]?.time ?? 0) - session.now()) / PLAYED_IN;
+  // A chapter's figure may stop just after the file's last step.
+  const speed = (((frames[frame] ?? frames.at(-1))?.time ?? 0) - session.now()) / PLAYED_IN;
   session.setSpeed(steps.some(({ question }) => question?.decision) ? Math.max(speed, SLOWEST_WITH_DECISIONS) : speed);
   // Playing also starts the nodes' workers and databases.
   session.play(frame);

@@ -25,6 +25,8 @@ export interface BoardProps {
   readonly place: LogPlace;
   readonly hasNodes?: boolean;
   readonly hasLogs: boolean;
+  /** If an inset has no room for both the nodes and the logs, it keeps the logs. */
+  readonly prefersLogs?: boolean;
   /** A sheet has taken the room of the logs. Rows keep them, because a ring would take their place. */
   readonly hasSheet?: boolean | undefined;
   readonly hasDivider?: boolean | undefined;
@@ -50,6 +52,7 @@ export function Board(props: BoardProps): ReactNode {
       className={styles.board}
       data-part="board"
       data-form={hasRows ? 'rows' : 'ring'}
+      data-has-nodes={props.hasNodes}
       data-glides={transition === 'glide'}
       data-scrolls={plan !== undefined && plan.height > size.height}
     >

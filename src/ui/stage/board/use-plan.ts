@@ -23,6 +23,8 @@ import { useChosenShare, useRingShare } from './proportion.ts';
 const LEAST_LOGS_WIDTH = { usual: 250, compared: 460 };
 /** The least size of an inset with logs, and its least height or width in a large cluster. */
 const INSET_LOGS = { width: 250, height: 150, large: { width: 440, height: 290 } };
+/** In a narrower inset, the nodes leave the logs room for only one or two entries. */
+const ROOMY_INSET = 340;
 
 interface PlannedStage {
   /** Undefined while the board is hidden. */
@@ -35,9 +37,11 @@ interface PlannedStage {
 }
 
 export function usePlan(props: BoardProps, { width, height }: Size): PlannedStage {
-  const { place, hasNodes = true, keepsPanelRoom = false } = props;
+  const { place, keepsPanelRoom = false } = props;
   const sides = useSides();
   const mostNodes = useMostNodes();
+  const fitsBoth = width >= ROOMY_INSET && hasRoomForLogs({ width, height }, mostNodes, sides);
+  const hasNodes = (props.hasNodes ?? true) && (fitsBoth || !props.prefersLogs || !props.hasLogs);
   const isCompared = useContext(SideContext) !== undefined;
   const story = useStoryPicture();
   const hadRows = useRef(false);

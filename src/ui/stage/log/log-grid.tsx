@@ -204,7 +204,9 @@ function sizesOf(geometry: LogGeometry): CSSProperties {
 function useLogMarks(all: readonly Mark[], frame: Frame): { readonly marks: readonly Mark[]; readonly pointed: Index | undefined } {
   const { slide } = useStageScene();
   const { name, target } = useView();
-  const marks = slide?.showsProgress === false ? all.filter(({ isProgress }) => !isProgress) : all;
+  // The Regions view shows each region's members itself.
+  const wanted = name === 'regions' ? all.filter((mark) => mark.shape !== 'tag' || mark.column !== 'members') : all;
+  const marks = slide?.showsProgress === false ? wanted.filter(({ isProgress }) => !isProgress) : wanted;
   if (name !== 'logs' || target === undefined) return { marks, pointed: undefined };
   const entries = frame.nodes.filter(({ log }) => entryAt(log, target) !== undefined).map(({ id }) => ({ node: id, index: target }));
   return { marks: [...entryMarks(entries, frame), ...marks], pointed: target };

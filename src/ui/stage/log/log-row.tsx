@@ -163,6 +163,7 @@ function Name({ row, role, stale, hasHead, grid }: Pick<LogRowViewProps, 'grid' 
       role="rowheader"
       tabIndex={-1}
       data-many={members.length > 1}
+      data-names-leaders={grid.geometry.namesLeaders}
       aria-label={`${name}: ${flags}`}
       title={`${name}: ${flags}`}
       onClick={() => session.select({ type: 'node', node: node.id })}

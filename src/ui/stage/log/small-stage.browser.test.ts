@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readScenarioFile, runScenarioFile } from '#scenario';
 import { mountStage } from '../fit/mount.testkit.ts';
-import { PHONE } from '../fit/screens.testkit.ts';
+import { PHONE, PROJECTOR } from '../fit/screens.testkit.ts';
 
 const waitingWrite = (voters: number): string => `scenario: test
 cluster:
@@ -34,4 +34,15 @@ test('entries that scroll do not show through the columns at the end of the rows
   );
   expect(backgrounds).toHaveLength(3);
   expect(backgrounds).not.toContain('rgba(0, 0, 0, 0)');
+});
+
+test('a slide shows the logs beside Regions, instead of the nodes', async () => {
+  const { visible } = await mountStage(PROJECTOR, 'region-split', { frame: 67 });
+  expect(visible('[data-part="side-logs"] [data-state][data-index="4"]')[0].textContent).toContain('split');
+  expect(visible('[data-part="ring"]')).toEqual([]);
+});
+
+test('a slide about a message keeps the nodes beside the etcd view', async () => {
+  const { visible } = await mountStage(PROJECTOR, 'etcd-put', { frame: 186 });
+  expect(visible('[data-part="ring"]')).toHaveLength(1);
 });

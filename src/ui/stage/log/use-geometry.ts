@@ -1,6 +1,7 @@
 /** Collects what the sizes of the log grid depend on. */
 
 import { useContext } from 'react';
+import { isFigureView } from '#scenario';
 import { type ClusterSetup, lastIdOf, lastIndexOf, type NodeView } from '#sim';
 import { lettersOf, letterWidth } from '#view/drawing';
 import {
@@ -63,12 +64,14 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   // A narrow grid makes room for values together with the index of the first write.
   const expectsValues = box.width >= RESERVES_VALUES_FROM && !isCompared && !setup.etcd && setup.logs === undefined;
   const view = useView().name;
-  // The etcd view shows the store itself, and its inset is too narrow for the keys.
+  // The etcd view shows the store itself, and its inset is too narrow for the keys, or for the entries of the cluster's start.
   const isBesideStore = view === 'etcd' && place === 'side';
+  // A slide's inset needs all its width for the entries.
+  const isSlideInset = slide !== undefined && place === 'side' && !isFigureView(view);
   // A comparison on a slide has no room for a column that is still empty.
   const awaitsValues = longestWrite > 0 && !(isCompared && slide !== undefined);
   const hasWrites = awaitsValues || tags.some(({ column }) => column === 'values');
-  const hasValues = !isBesideStore && !hidden.includes('values') && (story?.hasValues ?? (expectsValues || hasWrites));
+  const hasValues = !isBesideStore && !isSlideInset && !hidden.includes('values') && (story?.hasValues ?? (expectsValues || hasWrites));
   const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
   // From three keys on, the tag needs room for a line such as "+2 more".
   const hasNarrowValues =
@@ -77,7 +80,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
   const isAboutMembers = scenes.some((scene) => pointsAt(scene, 'members')) || steps.some(showsMembers);
-  const hasMembers = isAboutMembers && story === undefined;
+  const hasMembers = isAboutMembers && story === undefined && view !== 'regions';
   const wantsNumbers = !showsViolation && (story === undefined ? slide?.showsProgress : story.topics.includes('numbers'));
   const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
@@ -108,7 +111,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     commandLetters,
     labelLetters: labelLetters(step),
     namesLeaders: hidden.includes('ring') && !hidden.includes('roles') && !hasHeads && place === 'main',
-    prefersWhole: slide !== undefined || hasHeads || (isCompared && box.width < NARROW),
+    prefersWhole: (slide !== undefined && !isBesideStore) || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
     prefersProgress: !isCompared && isAboutProgress(step, isLaboratory),
     isSlide: slide !== undefined,

@@ -1,5 +1,6 @@
 /** Folds routine rounds, steady writes and repeated elections into bands. */
-import { type FrameNumber, paceOf } from '#sim';
+import { type FrameNumber, nodeOf, paceOf, sentBy } from '#sim';
+import { idRanges } from '../../text/id-ranges.ts';
 import { type Context, stateOf } from './context.ts';
 import { type Arrow, type AtStep, atStep, type Band, type DiagramEvent, type Item } from './diagram.ts';
 import { positionOf } from './selection.ts';
@@ -38,12 +39,24 @@ function writesBetween({ run }: Context, after: FrameNumber, last: FrameNumber):
   return (run.frame(last).steady?.acknowledged ?? 0) - (run.frame(after).steady?.acknowledged ?? 0);
 }
 
+/** A band crosses every lane, so it names the running nodes that none of its heartbeats reach. Server logs do not record that. */
+function heartbeatWords({ run, traffic, text }: Context, after: FrameNumber, last: FrameNumber): string {
+  const firstRound = run.frame(traffic.rounds[positionOf(traffic.rounds, after) + 1] ?? last);
+  const receivers = new Set(sentBy(firstRound).map(({ message }) => message.to));
+  const missed = [...receivers].filter((id) => {
+    const contacts = traffic.contactsOf(id);
+    return nodeOf(firstRound.nodes, id)?.health === 'up' && positionOf(contacts, last) === positionOf(contacts, after);
+  });
+  const words = text.spaceTime.band;
+  return missed.length === 0 || run.setup().logs !== undefined ? words.heartbeats : words.missing(idRanges(missed, 4).join(' '));
+}
+
 function band(context: Context, kind: Band['kind'], after: FrameNumber, last: FrameNumber, subject: string): Band {
   const { run, text } = context;
   const words = text.spaceTime.band;
   const writes = writesBetween(context, after, last);
   const subjects = [subject, writes > 0 ? words.writes(writes) : ''].filter((each) => each !== '');
-  const [main = words.heartbeats] = subjects;
+  const [main = heartbeatWords(context, after, last)] = subjects;
   const duration = text.spaceTime.tick(run.frame(Math.min(last + 1, context.to)).time - run.frame(after).time);
   const wordings = [words.list([main, ...subjects.slice(1), ...(run.setup().logs === undefined ? [duration] : [])]), main];
   return { type: 'band', kind, after, ...atStep(run.frame(last)), wordings };

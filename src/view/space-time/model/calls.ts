@@ -66,6 +66,9 @@ function resultOf(context: Context, fate: RequestFate): Result | undefined {
   return refused && !fate.isAwaited ? { step: refused.frame, type: 'silence', word: text.spaceTime.refused, tone: 'bad' } : undefined;
 }
 
+/** The first line of a table that etcdctl prints. */
+const TABLE_BORDER = /^\+-[-+]*\+$/m;
+
 /** Returns what the summary does not list: retries, etcd's terminals, and in a detailed step the steady client. */
 export function otherCalls(context: Context, frame: Frame, detail: Detail): readonly CallAtNode[] {
   const { run, text } = context;
@@ -83,7 +86,11 @@ export function otherCalls(context: Context, frame: Frame, detail: Detail): read
   const retried = event.type === 'retry' ? calls.find(({ call }) => call === event.call) : undefined;
   if (retried !== undefined) request(text.marks.request.retry('').trim(), commandText(text, retried.op, letters));
   if (output !== undefined)
-    found.push({ type: 'response', lines: [shorten(output.text.trim(), lineLetters)], tone: output.isError ? 'bad' : 'good' });
+    found.push({
+      type: 'response',
+      lines: [TABLE_BORDER.test(output.text) ? text.spaceTime.table : shorten(output.text.trim(), lineLetters)],
+      tone: output.isError ? 'bad' : 'good',
+    });
   const earlier = run.frame(number - 1).calls;
   if (detail !== 'story' && frame.steady !== undefined && calls !== earlier) {
     const answered = new Set(earlier.filter(({ result }) => result?.ok).map(({ call }) => call));

@@ -8,6 +8,8 @@ import { isRoutine, type MessageRecord, type Traffic } from './traffic.ts';
 export const SCREEN_LIMIT = { base: 300, perNode: 40 } as const;
 /** The steps that an opened band shows in full, and the steps of the last round. */
 const MAX_OPENED = 200;
+/** The messages that are drawn behind one snapshot. */
+const MAX_QUEUED = 6;
 
 export interface Selection {
   /** The first step that is drawn. It is later than the range's if that exceeds the limit. */
@@ -49,7 +51,24 @@ export function select(run: NarratedRun, traffic: Traffic, range: Range, options
     }
   }
   for (const record of waitingIn(run.frame(range.to), traffic)) add(record);
+  if (run.setup().oneConnection)
+    for (const record of [...messages].flatMap((each) => queuedBehind(each, run, traffic, range.to))) add(record);
   return { first, steps, messages };
+}
+
+/** Returns the first messages that wait behind a snapshot on a shared connection. Their delay is the story, so they are not folded. */
+function queuedBehind(
+  { flight: snapshot, end }: MessageRecord,
+  run: NarratedRun,
+  traffic: Traffic,
+  to: FrameNumber,
+): readonly MessageRecord[] {
+  if (snapshot.message.type !== 'MsgSnap') return [];
+  const { flights } = run.frame(end === undefined ? to : Math.min(to, end.step - 1));
+  const queue = flights.filter(
+    ({ id, message }) => id > snapshot.id && message.from === snapshot.message.from && message.to === snapshot.message.to,
+  );
+  return queue.slice(0, MAX_QUEUED).flatMap((flight) => traffic.recordOf(flight) ?? []);
 }
 
 /** Heartbeats and steady writes pile up at a paused node, so the oldest message of a link stands for them. */

@@ -46,6 +46,7 @@ export class Traffic {
   /** The steps of the commands. */
   readonly commands: FrameNumber[] = [];
   readonly #writes = new Map<NodeId, FrameNumber[]>();
+  readonly #contacts = new Map<NodeId, FrameNumber[]>();
   readonly #records = new Map<MessageId, MessageRecord>();
   readonly #unanswered = new Map<string, MessageRecord[]>();
   #read: FrameNumber = -1;
@@ -57,6 +58,11 @@ export class Traffic {
   /** Returns the steps in which a node completes a disk write. */
   writesOf(node: NodeId): readonly FrameNumber[] {
     return this.#writes.get(node) ?? [];
+  }
+
+  /** Returns the steps in which a heartbeat or an AppendEntries reaches a node. */
+  contactsOf(node: NodeId): readonly FrameNumber[] {
+    return this.#contacts.get(node) ?? [];
   }
 
   readUpTo(run: NarratedRun, to: FrameNumber): void {
@@ -85,6 +91,7 @@ export class Traffic {
     if (record === undefined) return;
     record.end = { fate: 'arrived', step: number, time };
     const { type, from, to } = flight.message;
+    if (type === 'MsgHeartbeat' || type === 'MsgApp') listIn(this.#contacts, to).push(number);
     if (!REQUESTS.has(type)) return;
     const unanswered = listIn(this.#unanswered, `${from} ${to}`);
     if (unanswered.push(record) > MAX_UNANSWERED) unanswered.shift();

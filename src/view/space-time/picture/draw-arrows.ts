@@ -103,7 +103,7 @@ function placeLoss(canvas: Canvas, arrow: Arrow, loss: Loss): Point {
 /** The least distance between two arrows that get the same name. */
 const NAME_DISTANCE = 160;
 
-/** Names requests beside their arrows, where the name crosses nothing. */
+/** Names requests beside their arrows, where the name crosses nothing. A snapshot is rare, so its name may cross other arrows. */
 export function nameArrows({ space, labels, text, grid }: Canvas, sprites: readonly ArrowSprite[]): void {
   const named = new Map<string, number>();
   for (const { subject, line } of sprites) {
@@ -113,11 +113,25 @@ export function nameArrows({ space, labels, text, grid }: Canvas, sprites: reado
     const along = grid.isDown ? line[0].y : line[0].x;
     const isRepeated = Math.abs(along - (named.get(words) ?? Number.NEGATIVE_INFINITY)) < NAME_DISTANCE;
     if (isReply || isRepeated || subject.to === 'waiting' || (subject.isRoutine && typeof subject.to !== 'string')) continue;
-    const place = space.claim(placesBeside(line, widthOf(words), grid.pitch, grid.isDown));
+    const beside = space.claim(placesBeside(line, widthOf(words), grid.pitch, grid.isDown));
+    const place =
+      beside ?? (message.type === 'MsgSnap' ? space.claim(placesAlong(line, widthOf(words)), Number.POSITIVE_INFINITY) : undefined);
     if (place === undefined) continue;
     named.set(words, along);
     labels.push(label(centreOf(place), words, ink, { rim: 'surface' }));
   }
+}
+
+/** Returns places that touch a line of any slope with one corner, and then places on the line. */
+function placesAlong([from, to]: readonly [Point, Point], width: number): readonly Box[] {
+  const slope = Math.sign((to.x - from.x) * (to.y - from.y));
+  return [-1, 1, 0].flatMap((side) =>
+    [0.5, 0.7, 0.3, 0.9].map((part) => {
+      const x = from.x + (to.x - from.x) * part + side * (width / 2 + 2);
+      const y = from.y + (to.y - from.y) * part - side * slope * (LINE / 2 + 1);
+      return boxAround({ x, y }, width, LINE - 1);
+    }),
+  );
 }
 
 /** There is a place on either side of the line in each gap between two lanes that it passes. */

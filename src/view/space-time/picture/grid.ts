@@ -46,7 +46,7 @@ export const LOW_CELL = BAND + 1;
 /** The height of a footer with one line. */
 const FOOTER = 18;
 
-const PITCH = { min: 25, roomy: 42, comfortable: 48, generous: 60, max: 80, minDown: 54, maxDown: 130 } as const;
+const PITCH = { min: 25, roomy: 42, comfortable: 48, generous: 60, max: 140, minDown: 54, maxDown: 130 } as const;
 
 export function gridOf({ isDown, room, lanes, hasClient, heading }: GridOptions): Grid {
   if (isDown) {

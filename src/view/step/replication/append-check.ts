@@ -8,6 +8,7 @@ import type { Mark } from '../mark.ts';
 import { tag } from '../mark.ts';
 import { pointsAt, pointsAtOtherEntries } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
+import { heldBackFollowers, hintTag } from './progress.ts';
 
 export interface AppendCheck {
   /** The follower. */
@@ -85,7 +86,10 @@ function pendingCheck({ nodes }: Frame, flight: Flight): AppendCheck | undefined
 }
 
 /** Marks the check that the step is about. A scene about the leader's progress also gets the failed checks, or else the next one. */
-export function checkMarks({ frame, previous, event, scene, setup }: MarkContext): readonly Mark[] {
+export function checkMarks(context: MarkContext): readonly Mark[] {
+  const { frame, previous, event, scene, setup } = context;
+  // A hint or a full window is the scene's subject, which a request in flight would outweigh.
+  if (hintTag(context) !== undefined || heldBackFollowers(context).length > 0) return [];
   const own = event?.message && deliveredCheck(event.frame, event.previous);
   const isIncidental =
     own !== undefined && pointsAtOtherEntries(scene, [own.prevLogIndex, ...(own.entries ?? []).map(({ index }) => index)]);

@@ -1,13 +1,16 @@
 /** Marks what the leader knows of each follower: matchIndex, the entries in flight, nextIndex, and in etcd the progress state. */
 
 import type { ProgressView } from '#node';
+import type { NodeId } from '#raft';
 import { type Frame, lastIndexOf, leaderOf, type NodeView, nodeOf } from '#sim';
 import { type ProgressEdge, progressEdges } from '../../inspector/progress.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { type IndexRange, type Mark, type MarkOf, tag } from '../mark.ts';
+import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
 
-export function progressMarks({ frame, previous, event, setup }: MarkContext): readonly Mark[] {
+export function progressMarks(context: MarkContext): readonly Mark[] {
+  const { frame, previous, event, setup } = context;
   const leader = leaderOf(frame);
   if (leader === undefined) return [];
   const last = lastIndexOf(leader.log);
@@ -18,6 +21,8 @@ export function progressMarks({ frame, previous, event, setup }: MarkContext): r
     ...progressEdges(frame, leader, previous),
     ...(event && atEvent ? progressEdges(event.frame, atEvent, event.previous) : []),
   ];
+  const hint = hintTag(context);
+  const heldBack = heldBackFollowers(context);
   return leader.progress.flatMap((peer): readonly Mark[] => {
     const { id, match, next } = peer;
     if (id === leader.id || nodeOf(frame.nodes, id) === undefined) return [];
@@ -38,8 +43,32 @@ export function progressMarks({ frame, previous, event, setup }: MarkContext): r
       ...(lags && { legend: ({ marks: { legend } }) => [legend.progress, legend.progressMeans] }),
     };
     const change = edges.find(({ to, peers }) => to === peer.state && peers.includes(id));
-    return hasStates ? [rail, stateTag(peer, change, setup.maxInflightMsgs)] : [rail];
+    if (!hasStates) return [rail];
+    const state = stateTag(peer, change, setup.maxInflightMsgs);
+    if (heldBack.includes(id)) return [rail, { ...state, tone: 'subject', whileRunning: state }];
+    return hint?.node === id ? [rail, state, hint] : [rail, state];
   });
+}
+
+/** Returns the followers that do not get the leader's new entry, because their windows are full. */
+export function heldBackFollowers({ event }: MarkContext): readonly NodeId[] {
+  if (event?.before === undefined || event.after === undefined) return [];
+  const last = lastIndexOf(event.after.log);
+  if (last <= lastIndexOf(event.before.log)) return [];
+  return event.after.progress.filter(({ inflightFull, next }) => inflightFull && next <= last).map(({ id }) => id);
+}
+
+/** In a scene about progress, shows the hint that etcd's leader has just received, and how far it has moved nextIndex. */
+export function hintTag({ event, scene, setup }: MarkContext): MarkOf<'tag'> | undefined {
+  if (event === undefined || setup.algorithm !== undefined || !pointsAt(scene, 'progress')) return undefined;
+  const rejection = event.frame.facts.find((fact) => fact.type === 'AppendRejectionReceived');
+  if (rejection === undefined) return undefined;
+  const { from, hint } = rejection;
+  const [before, after] = [event.before, event.after].map((leader) => leader?.progress.find(({ id }) => id === from));
+  // A follower that was in replicate returns to its matchIndex, whatever the hint says.
+  if (before?.state !== 'StateProbe' || after?.state !== 'StateProbe' || after.next >= before.next) return undefined;
+  const lines = ({ marks }: Catalogue): readonly string[] => [marks.hint(hint.index, hint.term), marks.nextMoves(before.next, after.next)];
+  return tag(from, 'status', lines, { tone: 'subject', isTransient: true, revealsAnswer: true, concepts: ['logs', 'progress'] });
 }
 
 /** etcd's leader tracks the unacknowledged entries of a replicating follower. Otherwise the requests on the network tell. */
@@ -53,7 +82,7 @@ function entriesInFlight({ flights }: Frame, leader: NodeView, { id, match, next
   return request && end > match ? [Math.max(match, request.index) + 1, end] : undefined;
 }
 
-function stateTag(peer: ProgressView, change: ProgressEdge | undefined, windowSize: number): Mark {
+function stateTag(peer: ProgressView, change: ProgressEdge | undefined, windowSize: number): MarkOf<'tag'> {
   const { id, state, paused, inflight } = peer;
   const nameOf = ({ views }: Catalogue): string => views.logs.states[state];
   const pause = ({ marks }: Catalogue): readonly string[] => (paused ? [marks.paused[state]] : []);

@@ -80,6 +80,8 @@ export const MARKS_EN = {
   previous: 'previous:',
   requestFrom: (name: string, node: NodeId) => `${name} from ${node}`,
   noEntry: (index: Index) => `no entry ${index}`,
+  hint: (index: Index, term: number) => `hint: index ${index}, term ${term}`,
+  nextMoves: (from: Index, to: Index) => `next ${from} → ${to}`,
   paused: { StateProbe: 'awaits reply', StateReplicate: 'window full', StateSnapshot: 'awaits result' },
   pausedState: (node: NodeId, name: string, because: string) => `The leader’s state for node ${node} is ${name}, paused: ${because}.`,
   inFlight: 'in flight',

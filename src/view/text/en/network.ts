@@ -174,7 +174,8 @@ export const NETWORK_EN = {
       `No entries; consistency check with prevLogIndex ${index}, prevLogTerm ${logTerm}; commit index ${commit}.`,
     matches: (index: Index) => `Acknowledges entries up to ${index}.`,
     rejectsRequest: (index: Index) => `Rejects the request with prevLogIndex ${index}.`,
-    rejects: (index: Index, hint: Index) => `Consistency check failed at index ${index}; the logs may match at index ${hint}.`,
+    rejects: (index: Index, hint: Index, term: number) =>
+      `Consistency check failed at index ${index}. The hint is index ${hint}${term > 0 ? `, where the follower has term ${term}` : ''}.`,
     heartbeat: (term: Term, commit: Index) => `Heartbeat from the leader of term ${term}; commit index ${commit}.`,
     heartbeatAnswer: () => 'Reply to a heartbeat.',
     snapshot: (index: Index, term: Term) => `Installs a snapshot up to entry ${index} of term ${term}.`,

@@ -10,6 +10,7 @@ export const SPACE_TIME_EN = {
   events: 'Events by time and node. Arrow keys move between them, and Enter goes to a step.',
   lanes: 'Lanes',
   show: 'Show as a diagram',
+  table: 'table',
   trueTime: 'True time',
   trueTimeHint: 'Space the events by their time, and draw the heartbeats',
   foldAgain: 'Fold',
@@ -52,6 +53,7 @@ export const SPACE_TIME_EN = {
   band: {
     list: (parts: readonly string[]) => parts.join(', '),
     heartbeats: 'heartbeats',
+    missing: (nodes: string) => `heartbeats (none reach ${nodes})`,
     writes: (count: number) => (count === 1 ? '1 steady write' : `${count} steady writes`),
     elections: (count: number) => (count === 1 ? '1 failed election' : `${count} failed elections`),
     preVotes: (count: number) => `${count} failed pre-votes`,

@@ -37,6 +37,8 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   previous: '前一条：',
   requestFrom: (name, node) => `${name}，来自 ${node}`,
   noEntry: (index) => `没有条目 ${index}`,
+  hint: (index, term) => `提示：索引 ${index}，任期 ${term}`,
+  nextMoves: (from, to) => `next 从 ${from} 到 ${to}`,
   paused: { StateProbe: '等待响应', StateReplicate: '窗口已满', StateSnapshot: '等待结果' },
   pausedState: (node, name, because) => `领导者对节点 ${node} 的状态：${name}，已暂停：${because}。`,
   entry: (index) => `条目 ${index}`,

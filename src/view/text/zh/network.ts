@@ -46,7 +46,8 @@ const SAYS: Words<typeof NETWORK_EN>['says'] = {
     `不含条目，仅做一致性检查：prevLogIndex 为 ${index}，prevLogTerm 为 ${logTerm}；提交索引为 ${commit}。`,
   matches: (index) => `确认截至索引 ${index} 的日志条目。`,
   rejectsRequest: (index) => `拒绝 prevLogIndex 为 ${index} 的请求。`,
-  rejects: (index, hint) => `索引 ${index} 处的一致性检查失败；日志可能在索引 ${hint} 处匹配。`,
+  rejects: (index, hint, term) =>
+    `索引 ${index} 处的一致性检查失败。提示为索引 ${hint}${term > 0 ? `，跟随者在该处的任期是 ${term}` : ''}。`,
   heartbeat: (term, commit) => `任期 ${term} 的领导者发出的心跳；提交索引为 ${commit}。`,
   heartbeatAnswer: () => '心跳响应。',
   snapshot: (index, term) => `安装截至任期 ${term} 的条目 ${index} 的快照。`,

@@ -11,6 +11,7 @@ export const SPACE_TIME_ZH: Words<typeof SPACE_TIME_EN> = {
   events: '按时间和节点排列的事件。方向键在事件之间移动，回车转到该步。',
   lanes: '泳道',
   show: '显示为时空图',
+  table: '表格',
   trueTime: '真实时间',
   trueTimeHint: '按发生的时间排列事件，并画出心跳',
   foldAgain: '折叠',
@@ -53,6 +54,7 @@ export const SPACE_TIME_ZH: Words<typeof SPACE_TIME_EN> = {
   band: {
     list: (parts) => parts.join('，'),
     heartbeats: '心跳',
+    missing: (nodes) => `心跳（均未到达 ${nodes}）`,
     writes: (count) => `${count} 次持续写入`,
     elections: (count) => `${count} 次失败的选举`,
     preVotes: (count) => `${count} 次失败的预投票`,

@@ -2,6 +2,7 @@
  * The text of the chapters of Learn. Each chapter has a file `NAME.LANGUAGE.md`, in reading order.
  * There, `# ID | TITLE` starts a section with its problem, `@ rule` starts its rule, and `@ reason` the discussion of the rule.
  * `# before ID` starts the paragraph that introduces a run, a round or a challenge.
+ * `# caption ID | NAME` starts the words of a stop in `../etcd/stops.ts`.
  */
 import type { Language } from '#view/text';
 
@@ -24,6 +25,11 @@ function textAfter(head: string, language: Language): string {
 
 export function activityIntroduction(id: string, language: Language): string {
   return textAfter(`# before ${id}\n`, language).trim();
+}
+
+export function stopCaption(id: string, language: Language): { readonly name: string; readonly note: string } {
+  const [name = '', note = ''] = textAfter(`# caption ${id} | `, language).split('\n');
+  return { name, note };
 }
 
 export function courseSection(id: string, language: Language): CourseSection {

@@ -12,7 +12,7 @@ const exercise = (id: string): Activity => ({ kind: 'lessons', id, isExercise: t
 export const DISK_CHAPTER: Chapter = {
   id: 'disk',
   picture: { run: 'unit-disk', scene: 'The power fails' },
-  parts: [section('fsync'), { kind: 'lessons', id: 'unit-disk' }],
+  parts: [section('fsync'), scenario('unit-disk')],
   misconceptions: [],
 };
 

@@ -4,6 +4,7 @@
  */
 import { type CatalogueRule, topicsOfRule } from '#scenario';
 import type { Point, PropertyName, Side } from '#sim';
+import type { Staging } from '../etcd/stops.ts';
 
 export interface RunPictureSpec {
   /** The id of a file in this folder, a run of the lectures, a preset, a harm run or a rule's scenario. */
@@ -20,6 +21,8 @@ export interface RunPictureSpec {
   readonly height: number;
   /** Replaces `PICTURE_WIDTH`. */
   readonly width?: number;
+  /** Shows the scene as a chapter's figure does. */
+  readonly staging?: Staging;
   /** Replaces what the scene points at. */
   readonly points?: readonly Point[];
   /** The picture is this side of a comparison, at the time of the scene. A rule has its own `versus`. */

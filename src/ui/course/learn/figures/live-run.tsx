@@ -8,10 +8,11 @@ import { WithScene } from '../../../state/stage-scene.ts';
 import { playTo, useLessonPace } from '../../lesson/course-run.ts';
 import { lessonStill, useOwnSession, usePictureText, useStillScene } from '../../slides/still-stage.tsx';
 import styles from './figure.module.css';
+import type { FigureStop } from './figure-stops.ts';
 
 interface LiveRunProps {
   readonly run: CourseRun;
-  readonly stop: Place;
+  readonly stop: FigureStop;
   /** Goes to the stop without playing. */
   readonly jumps: boolean;
   readonly onArrive: (stop: Place) => void;
@@ -31,7 +32,7 @@ export function LiveRun(props: LiveRunProps): ReactNode {
 
 function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
   const session = useSession();
-  const target = useMemo(() => lessonStill(run, stop), [run, stop]);
+  const target = useMemo(() => ({ ...lessonStill(run, stop), hidden: stop.hidden }), [run, stop]);
   const isHere = useSessionState(({ cursor }) => cursor === target.frame);
   // On the way, the stage keeps the view of the previous stop.
   const [previous, setPrevious] = useState(target);
@@ -42,7 +43,10 @@ function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
     if (notice !== null) session.store.setState({ notice: null });
   }, [session, notice]);
   useLessonPace();
-  const scene = useStillScene(shown, isHere);
+  const still = useStillScene(shown, isHere);
+  // A stop's substep belongs to one event, so the events on the way play their own.
+  const hasLeft = useSessionState(({ cursor }) => cursor !== shown.frame);
+  const scene = hasLeft ? { ...still, inside: undefined } : still;
   useEffect(() => {
     session.pause();
     void (jumps ? session.runTo(target.frame) : playTo(session, run, target.frame));

@@ -1,7 +1,7 @@
 /** A run that is only watched, played in its chapter with its predictions. It shares its progress with the lesson's own screen. */
 
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
-import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn, stopsOf } from '#scenario';
+import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { reveal } from '../../../controls/offer-focus.ts';
@@ -9,9 +9,11 @@ import { PageLink } from '../../../controls/screens/page-link.tsx';
 import { useBox } from '../../../controls/use-box.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
 import { useText } from '../../../session-context.tsx';
-import { useHasRoomForLargeFigure } from '../../../state/layout.ts';
+import { useHasRoomForLargeFigure, useIsPhone } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
 import type { Activity } from '../../content/chapters/chapters.ts';
+import { stopCaption } from '../../content/chapters/sections.ts';
+import { CHAPTER_STOPS } from '../../content/etcd/stops.ts';
 import { PICTURE_WIDTH } from '../../content/pictures/pictures.ts';
 import { plainQuestion } from '../../content/runs/plain-questions.ts';
 import { firstAnswers, statusOf } from '../../lesson/chapter-progress.ts';
@@ -23,6 +25,7 @@ import { Poster } from '../../slides/pictures/run-picture.tsx';
 import { useHasBeenNear, useLive } from '../../slides/pictures/visibility.ts';
 import { describeActivity, StatusMark } from '../activity-card.tsx';
 import { FigureFrame } from './figure-frame.tsx';
+import { type FigureStop, pictureOfStop, stagedRun, stopToResume } from './figure-stops.ts';
 
 const LiveRun = lazy(async () => (await import('./live-run.tsx')).LiveRun);
 
@@ -40,17 +43,16 @@ interface Target {
   readonly by: 'play' | 'answer' | 'jump';
 }
 
-/** A scene and its question are separate stops. */
-function figureStops({ steps }: CourseRun): readonly Place[] {
-  return stopsOf(steps).filter(({ step, hasActed }) => step < steps.length && (hasActed || steps[step]?.name || steps[step]?.note));
-}
-
-function sceneTexts({ course: words, language }: Catalogue, file: ScenarioFile): readonly string[] {
-  return file.steps.flatMap(({ action }) => {
+function sceneTexts({ course: words, language }: Catalogue, id: string, file: ScenarioFile): readonly string[] {
+  const scenes = file.steps.flatMap(({ action }) => {
     if (action.type !== 'beat') return [];
     const note = (language === 'zh' && file.zh.get(action.name)?.[1]) || action.note;
-    return `${words.right} ${words.named(saidIn(action.name, file, language))} ${note}`;
+    return { scene: action.name, name: saidIn(action.name, file, language), note };
   });
+  const captions = CHAPTER_STOPS[id]?.flatMap(({ scene, caption }) =>
+    caption === undefined ? scenes.filter((each) => each.scene === scene) : stopCaption(caption, language),
+  );
+  return (captions ?? scenes).map(({ name, note }) => `${words.right} ${words.named(name)} ${note}`);
 }
 
 /** Returns each question together with each reply to a wrong answer. */
@@ -75,8 +77,8 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
   const element = useRef<HTMLElement>(null);
   const isNear = useHasBeenNear(element);
   const { isLive, start } = useLive(element);
-  const { run, failure } = useCourseRun(isLive ? of : null);
-  const { stops, target, stop, isHere, setArrived, goTo } = useStops(of, run);
+  const { run: played, failure } = useCourseRun(isLive ? of : null);
+  const { run, stops, target, stop, isHere, setArrived, goTo } = useStops(of, played);
   const step = stop && run?.steps[stop.step];
   const question = step?.question?.decision ? plainQuestion(id, text.language) : step?.question;
   const choose = ({ isRight }: Choice): void => {
@@ -110,7 +112,7 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
         link={<LessonLink of={of} />}
         place={stop && { at: target.at, count: stops.length }}
         text={scene ?? failure ?? about}
-        texts={[...sceneTexts(text, file), ...questionTexts(text, id, file)]}
+        texts={[...sceneTexts(text, id, file), ...questionTexts(text, id, file)]}
         question={isHere && stop?.hasActed ? question : undefined}
         onChoose={choose}
         onBack={() => goTo({ at: target.at - 1, by: 'jump' })}
@@ -125,10 +127,11 @@ export function RunFigure({ activity }: { readonly activity: Activity }): ReactN
 }
 
 interface Stops {
-  readonly stops: readonly Place[];
+  readonly run: CourseRun | undefined;
+  readonly stops: readonly FigureStop[];
   readonly target: Target;
   /** Undefined while the run is not open. */
-  readonly stop: Place | undefined;
+  readonly stop: FigureStop | undefined;
   readonly isHere: boolean;
   readonly setArrived: (stop: Place) => void;
   readonly goTo: (target: Target) => void;
@@ -136,27 +139,31 @@ interface Stops {
 
 /** Each time the run opens, it continues at the stored step. */
 function useStops(of: CourseId, run: CourseRun | undefined): Stops {
-  const stops = useMemo(() => (run === undefined ? [] : figureStops(run)), [run]);
-  const first = useMemo((): Target => {
-    const at = stops.findIndex(({ step }) => step >= stepReached(of));
-    // The lesson's own screen can be left at the last scene, which here finishes the run.
-    return { at: Math.max(0, Math.min(at, stops.length - 2)), by: 'jump' };
-  }, [of, stops]);
+  const { language } = useText();
+  const isPhone = useIsPhone();
+  const staged = useMemo(() => run && stagedRun(of.id, run, language, isPhone), [of, run, language, isPhone]);
+  const stops = staged?.stops ?? [];
+  const first = useMemo((): Target => ({ at: stopToResume(staged?.stops ?? [], stepReached(of)), by: 'jump' }), [of, staged]);
   const [chosen, setChosen] = useState<Target & { readonly run: CourseRun | undefined }>();
   const [arrived, setArrived] = useState<Place>();
   const target = chosen !== undefined && chosen.run === run ? chosen : first;
   const stop = stops[target.at];
   const goTo = (to: Target): void => {
     setChosen({ ...to, run });
-    reach(of, stops[to.at]?.step ?? 0, to.at === stops.length - 1);
+    reach(of, stops[to.at]?.storedStep ?? 0, to.at === stops.length - 1);
   };
-  return { stops, target, stop, isHere: stop !== undefined && arrived === stop, setArrived, goTo };
+  return { run: staged?.run, stops, target, stop, isHere: stop !== undefined && arrived === stop, setArrived, goTo };
 }
 
 function FirstScene({ id, file, height }: { readonly id: string; readonly file: ScenarioFile; readonly height: number }): ReactNode {
   const [box, size] = useBox();
   const width = Math.max(PICTURE_WIDTH, size.width - (size.width % POSTER_STEP));
-  const spec = useMemo(() => ({ run: id, hide: file.course.hide ?? [], width, height }), [id, file, width, height]);
+  const isPhone = useIsPhone();
+  const spec = useMemo(() => {
+    const first = CHAPTER_STOPS[id]?.[0];
+    const picture = first === undefined ? { hide: file.course.hide ?? [] } : { scene: first.scene, ...pictureOfStop(first, isPhone) };
+    return { run: id, ...picture, width, height };
+  }, [id, file, width, height, isPhone]);
   return <div ref={box}>{size.width > 0 && <Poster spec={spec} />}</div>;
 }
 

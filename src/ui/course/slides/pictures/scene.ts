@@ -47,7 +47,7 @@ export function pictureStill(run: CourseRun, spec: RunPictureSpec): Still {
       layout: slideLayoutOf([], undefined),
     };
   }
-  const step = pictureStep(run, spec);
+  const step = { ...pictureStep(run, spec), ...spec.staging };
   const comparison = { versus: spec.compared?.versus, secondPoints: spec.points };
   return { scenario, ...comparison, frame: step.frame, step, scenes: steps, hidden: spec.hide, layout: slideLayoutOf(steps, step) };
 }

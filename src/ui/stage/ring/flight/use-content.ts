@@ -6,6 +6,7 @@ import { type Flight, type Frame, nodeOf } from '#sim';
 import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
 import { historyAt, marksOf, pointsAt, pointsAtOtherEntries } from '#view/step';
+import { useView } from '../../../current-view.ts';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { useHeartbeats } from '../../../state/heartbeats.ts';
 import { useFocus, useIsAsking, useStageScene } from '../../../state/stage-scene.ts';
@@ -32,6 +33,8 @@ export function useContents({ flights, number }: Frame): Contents {
   const isAsking = useIsAsking();
   const { isAboutState, askedMessage, showsMessage } = useFocus() ?? {};
   const asked = flights.find(({ id }) => id === askedMessage);
+  // A heartbeat carries nothing to save, so a scene in the Disk view is about another message.
+  const isDiskScene = useView().name === 'disk' && scene !== undefined;
   const contentOf = useContentOf();
   const isRoutine = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
   const hasHeartbeats = !playing && scene === undefined && flights.some(isRoutine);
@@ -67,7 +70,7 @@ export function useContents({ flights, number }: Frame): Contents {
     if (playing) return !isRoutine(flight) && isOfHeadline(flight);
     if (asked !== undefined) return flight === asked;
     if (isAboutState && (isRoutine(flight) || !pointsAt(scene, 'messages'))) return false;
-    if (isRoutine(flight) && isSummary) return false;
+    if (isRoutine(flight) && (isSummary || isDiskScene)) return false;
     // The name of a reply is its verdict, which may be the answer to an open question.
     const mayRevealAnswer = isAsking && messageShape(flight.message.type) === 'reply';
     return pointsAt(scene, 'messages') || (!mayRevealAnswer && isOwn(weigh(flight)));
