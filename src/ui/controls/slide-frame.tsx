@@ -11,7 +11,7 @@ interface SlideTitleProps {
   readonly children?: ReactNode;
 }
 
-/** A title that is too long for one line shrinks by up to a fifth before it wraps. */
+/** A title that is too long for one line shrinks before it wraps. */
 export function SlideTitle({ text, as: Element = 'h2', isViolation, children = text }: SlideTitleProps): ReactNode {
   const style = { '--ems': Math.max(1, textWidth(text, 1)) } as CSSProperties;
   return (

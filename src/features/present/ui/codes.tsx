@@ -97,7 +97,7 @@ export function CardOffer({ offer }: { readonly offer: Offer }): ReactNode {
           <QrCode text={cardAddress().href} />
         </>
       )}
-      <p>{screen.sentences([offer === 'code' ? card.offer : card.ownMachine, card.notCollected])}</p>
+      <p>{offer === 'code' ? screen.sentences([card.offer, card.notCollected]) : card.byHands}</p>
     </section>
   );
 }

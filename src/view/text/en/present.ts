@@ -40,6 +40,7 @@ export const PRESENT_EN = {
     offer: 'Scan the code, tap your answer and hold up your phone.',
     notCollected: 'No answers are collected.',
     localLink: 'This address works only on this computer. Set an address for students in Share.',
+    byHands: 'Vote by show of hands.',
     ownMachine: 'Vote by show of hands: phones cannot open this address.',
   },
 

@@ -43,6 +43,7 @@ export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
     offer: '扫码后点选答案，再举起手机。',
     notCollected: '不会收集任何答案。',
     localLink: '该地址只能在本机打开。请在“分享”中设置供学生访问的地址。',
+    byHands: '请举手表决。',
     ownMachine: '手机无法打开本机上的页面。请改用举手表决。',
   },
 

@@ -90,7 +90,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     event: 'Node 1 is cut off just before a client sends it x=1.',
     question: 'When should node 1 answer the client?',
     whatIf: 'What if the leader committed without a majority?',
-    reactions: ['Node 1 stores x=1, and waits for a second copy.', 'Node 1 commits x=1, and answers “ok” at once.'],
+    reactions: ['Node 1’s messages are lost, so it waits for a second copy of x=1.', 'Node 1 commits x=1, and answers “ok” at once.'],
   },
   'match-index': {
     situation: 'Node 1 leads term 1, and all logs are empty.',

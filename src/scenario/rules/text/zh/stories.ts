@@ -90,7 +90,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     event: '就在客户端发来 x=1 之前，节点 1 被隔离了。',
     question: '节点 1 应该何时响应客户端？',
     whatIf: '如果领导者不等多数派就提交，会怎样？',
-    reactions: ['节点 1 存储 x=1，等待第二个副本。', '节点 1 提交 x=1，立即响应成功。'],
+    reactions: ['节点 1 的消息丢失了，它继续等待 x=1 的第二个副本。', '节点 1 提交 x=1，立即响应成功。'],
   },
   'match-index': {
     situation: '节点 1 是任期 1 的领导者，所有日志都是空的。',
