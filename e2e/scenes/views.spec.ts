@@ -105,7 +105,11 @@ for (const viewport of [
       ['Multi-Raft', 'regions'],
     ]) {
       await header(page).scenario.click();
-      await click(cluster.button(chapter));
+      const contents = page.getByRole('combobox', { name: 'Contents' });
+      if (viewport.width < 900) {
+        await expect(contents).toBeInViewport({ ratio: 1 });
+        await contents.selectOption({ label: chapter });
+      } else await click(cluster.button(chapter));
       await click(page.getByRole('region', { name: chapter }).getByRole('button').first());
       await showsView(page, view);
     }

@@ -155,8 +155,10 @@ export const presenter = group({
 });
 
 /** Chooses a job in the open Export dialog. */
-export function chooseExport(page: Page, job: keyof typeof EN.exports.tabs): Promise<void> {
-  return dialogs(page).export.getByRole('button', { name: EN.exports.tabs[job], exact: true }).click();
+export async function chooseExport(page: Page, job: keyof typeof EN.exports.tabs): Promise<void> {
+  const isNarrow = await page.evaluate(() => innerWidth < 900);
+  if (isNarrow) await dialogs(page).export.getByRole('combobox', { name: EN.screen.contents }).selectOption(job);
+  else await dialogs(page).export.getByRole('button', { name: EN.exports.tabs[job], exact: true }).click();
 }
 
 /** Unfolds the further options of the open New cluster dialog. */

@@ -1,7 +1,8 @@
-/** Large dialogs with their contents at the side. On a phone the contents are a row above the rest. */
+/** Large dialogs with their contents at the side. On a phone the contents are a drop-down list above the rest. */
 
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { useText } from '../../session-context.tsx';
 import { Dialog } from '../dialog.tsx';
 import { LongQueryNotice } from '../notices/long-query-notice.tsx';
 import { Contents, ContentsGroup, ContentsItem } from './contents.tsx';
@@ -41,12 +42,31 @@ export function SplitDialog<Id extends string>(props: SplitDialogProps<Id>): Rea
             </ContentsGroup>
           ))}
         </Contents>
+        <OutlineSelect outline={outline} current={current} onChoose={onChoose} />
         <div className={styles.pane} {...pane}>
           <HeadingLevel value={3}>{children}</HeadingLevel>
         </div>
         {footer && <div className={styles.footer}>{footer}</div>}
       </div>
     </Dialog>
+  );
+}
+
+type OutlineSelectProps<Id extends string> = Pick<SplitDialogProps<Id>, 'outline' | 'current' | 'onChoose'>;
+
+function OutlineSelect<Id extends string>({ outline, current, onChoose }: OutlineSelectProps<Id>): ReactNode {
+  const label = useText().screen.contents;
+  return (
+    <select className={styles.select} aria-label={label} value={current ?? ''} onChange={({ target }) => onChoose(target.value as Id)}>
+      {current === undefined && <option value="" label={label} />}
+      {outline.map(({ title, items }) => (
+        <optgroup key={title} label={title}>
+          {items.map((item) => (
+            <option key={item.id} value={item.id} label={item.title} />
+          ))}
+        </optgroup>
+      ))}
+    </select>
   );
 }
 
@@ -74,7 +94,9 @@ export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialog
     flushSync(() => onQuery(''));
     const group = list.current?.querySelector(`[data-group="${id}"]`);
     group?.scrollIntoView({ block: 'start' });
-    group?.querySelector<HTMLElement>('button, input')?.focus({ preventScroll: true });
+    // The drop-down list keeps the focus, because each arrow key in it chooses a group.
+    const isSelecting = document.activeElement instanceof HTMLSelectElement;
+    if (!isSelecting) group?.querySelector<HTMLElement>('button, input')?.focus({ preventScroll: true });
     setCurrent(id);
   };
   const search = (typed: string): void => {
