@@ -41,9 +41,22 @@ export function isChinese(text: string): boolean {
   return HAN.test(text);
 }
 
-/** The stem of "settings" would be "set", which is a synonym of "write". */
+/** Words for which the stemmer's rules fail. For example, it would turn "settings" into "set", which is a synonym of "write". */
+const IRREGULAR_STEMS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    settings: ['settings'],
+    die: ['dies', 'died', 'dying'],
+    tie: ['ties', 'tied'],
+    choos: ['chose', 'chosen'],
+    lose: ['lost', 'loss'],
+    recov: ['recovery'],
+    win: ['won'],
+    overwrit: ['overwritten'],
+  }).flatMap(([stem, words]) => words.map((word) => [word, stem] as const)),
+);
+
 function stemOf(word: string): string {
-  return word.toLowerCase() === 'settings' ? 'settings' : stemmer(word);
+  return IRREGULAR_STEMS.get(word.toLowerCase()) ?? stemmer(word);
 }
 
 /** Chinese has no spaces between words, so every two adjacent characters count as a word. */
