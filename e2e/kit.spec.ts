@@ -101,19 +101,24 @@ test('Code shows the failing handler, its call and its state together, and no gr
   await expect(page.getByText('No violation')).toHaveCount(0);
 });
 
-test('an etcd terminal is at least 80 characters wide', async ({ page }) => {
-  await new ClusterPage(page).open('#etcd-put?step=300', 'learn');
-  const columns = await page
-    .locator('[data-command]')
-    .first()
-    .evaluate((line) => {
-      const context = document.createElement('canvas').getContext('2d');
-      const { fontSize, fontFamily } = getComputedStyle(line);
-      context.font = `${fontSize} ${fontFamily}`;
-      return line.closest('pre').clientWidth / context.measureText('0').width;
-    });
-  expect(columns).toBeGreaterThanOrEqual(80);
-});
+for (const [where, address, least] of [
+  ['beside the store', '#etcd-put?step=300', 60],
+  ['in a scenario with tables', '#etcd-move-leader?step=300', 80],
+]) {
+  test(`an etcd terminal ${where} is at least ${least} characters wide`, async ({ page }) => {
+    await new ClusterPage(page).open(address, 'learn');
+    const columns = await page
+      .locator('[data-command]')
+      .first()
+      .evaluate((line) => {
+        const context = document.createElement('canvas').getContext('2d');
+        const { fontSize, fontFamily } = getComputedStyle(line);
+        context.font = `${fontSize} ${fontFamily}`;
+        return line.closest('pre').clientWidth / context.measureText('0').width;
+      });
+    expect(columns).toBeGreaterThanOrEqual(least);
+  });
+}
 
 test('New cluster accepts 25 voters, and refuses more nodes than a scenario may have', async ({ page }) => {
   const cluster = new ClusterPage(page);

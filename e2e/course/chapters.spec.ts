@@ -34,7 +34,7 @@ test('Inside etcd plays a scenario in its view, and an exercise returns to its c
   await page.getByRole('link', { name: /The etcd server/ }).click();
   const figure = page.locator('[data-figure="etcd-put"]');
   await learn(figure).start.click();
-  await expect(figure.locator('[data-live] [data-part="stage"]')).toHaveAttribute('data-view', 'etcd');
+  await expect(figure.locator('[data-live] [data-part="stage"]')).toHaveAttribute('data-view', 'inside');
   expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   const exercise = page.getByRole('link', { name: /Lease-based reads/ });
   await exercise.click();
