@@ -55,9 +55,12 @@ async function play(page: Page, take: TakeFrame): Promise<void> {
   };
   const button = (name: RegExp): Locator => page.getByRole('button', { name }).first();
 
+  // The first frame is also the still picture, so it already shows the write on its way.
   await page.keyboard.press('.');
-  await show(500);
-  await click(button(/^Write/), 1_200);
+  await settled(page);
+  await button(/^Write/).click();
+  await page.mouse.move(0, 0);
+  await show(1_800);
   await click(
     page
       .locator('[data-message]')

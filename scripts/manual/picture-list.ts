@@ -4,8 +4,10 @@ import type { Page } from 'playwright';
 
 interface Picture {
   readonly address: string;
-  /** The `data-part` that the picture is cropped to. */
-  readonly part?: 'ring' | 'logs' | 'board';
+  /** The selector of the element that the picture is cropped to. */
+  readonly crop?: string;
+  /** A small window makes the subject of a thumbnail larger. */
+  readonly window?: readonly [width: number, height: number];
   readonly prepare?: (page: Page) => Promise<void>;
 }
 
@@ -45,6 +47,13 @@ async function numberParts(page: Page): Promise<void> {
       Object.assign(badge.style, place, look);
     }
   }, PARTS);
+}
+
+const FIGURE = '[data-figure="unit-write"]';
+
+async function playFigure(page: Page): Promise<void> {
+  await page.locator(`${FIGURE} [data-next]`).click();
+  await page.locator(`${FIGURE} [data-live] [data-part="stage"]`).waitFor();
 }
 
 async function answerQuestion(page: Page): Promise<void> {
@@ -91,10 +100,14 @@ const MARKS = {
   members: ['#joint-consensus?step=84', 'logs'],
 } as const;
 
+const markIn = (part: string): Partial<Picture> => ({ crop: `[data-part="${part}"]`, window: [1366, 680] });
+
 const MARK_PICTURES = Object.entries(MARKS).flatMap(([name, [link, part]]): [string, Picture][] => [
-  [`marks-${name}`, { address: link, part }],
-  [`marks-${name}-zh`, { address: `?lang=zh${link}`, part }],
+  [`marks-${name}`, { address: link, ...markIn(part) }],
+  [`marks-${name}-zh`, { address: `?lang=zh${link}`, ...markIn(part) }],
 ]);
+
+const MAIN_VIEW = '[data-part="main-view"]';
 
 const COMPARISON = '#rule-election-restriction';
 
@@ -102,8 +115,8 @@ const waitForHarm: Picture['prepare'] = (page) => page.locator('[data-harm="true
 
 export const PICTURES: Readonly<Record<string, Picture>> = {
   ...Object.fromEntries(MARK_PICTURES),
-  course: { address: '#learn' },
-  inside: { address: '#inside-write?step=30' },
+  course: { address: '#learn?chapter=replication', crop: FIGURE, window: [980, 768], prepare: playFigure },
+  inside: { address: '#inside-write?step=30', crop: MAIN_VIEW, window: [1024, 840] },
   'be-the-node': { address: '#?lesson=decide/2', prepare: (page) => click(page, 'Step 9 of 10') },
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
@@ -126,9 +139,9 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   'figure-8': { address: '?embed=1#paper-figure-8?step=37' },
   'figure-8-zh': { address: '?embed=1&lang=zh#paper-figure-8?step=37' },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
-  compare: { address: COMPARISON, prepare: waitForHarm },
-  'compare-zh': { address: `?lang=zh${COMPARISON}`, prepare: waitForHarm },
-  'space-time': { address: '#paper-figure-8?step=98&view=space-time' },
+  compare: { address: COMPARISON, crop: '[data-part="stage"]', window: [1280, 800], prepare: waitForHarm },
+  'compare-zh': { address: `?lang=zh${COMPARISON}`, crop: '[data-part="stage"]', window: [1280, 800], prepare: waitForHarm },
+  'space-time': { address: '#paper-figure-8?step=98&view=space-time', crop: MAIN_VIEW, window: [1280, 680] },
   present: { address: '#lecture?unit=safety&item=3', prepare: (page) => click(page, 'Present') },
   create: {
     address: '#teach',

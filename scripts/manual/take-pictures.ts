@@ -36,14 +36,15 @@ function save(file: string, bytes: Uint8Array): void {
 
 try {
   mkdirSync(FOLDER, { recursive: true });
-  for (const [name, { address, part, prepare }] of Object.entries(PICTURES).filter(([name]) => isWanted(name))) {
-    const page = await (address.startsWith('?embed') ? open(address, 760, 520) : open(address, 1366, part ? 680 : 768));
+  for (const [name, { address, crop, window, prepare }] of Object.entries(PICTURES).filter(([name]) => isWanted(name))) {
+    const [width, height] = window ?? (address.startsWith('?embed') ? [760, 520] : [1366, 768]);
+    const page = await open(address, width, height);
     await prepare?.(page);
     await page.mouse.move(0, 0);
     await settled(page);
     // Panels load after the click that opens them.
     await page.waitForTimeout(2_000);
-    const subject = part === undefined ? page : page.locator(`[data-part="${part}"]`);
+    const subject = crop === undefined ? page : page.locator(crop).first();
     save(`${name}.png`, palettePng(await subject.screenshot()));
     await page.close();
   }
