@@ -44,6 +44,15 @@ test('Inside etcd plays a scenario in its view, and an exercise returns to its c
   await expect(page.getByRole('heading', { name: 'Inside etcd' })).toBeVisible();
 });
 
+test('on a phone, the button for the contents returns when the reader scrolls up', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#learn?chapter=progress&section=inflights');
+  await expect(page.getByRole('heading', { name: 'Flow control', exact: true })).toBeInViewport();
+  await page.mouse.move(200, 300);
+  await page.mouse.wheel(0, -60);
+  await expect(page.getByRole('button', { name: 'Contents' })).toBeInViewport();
+});
+
 test('a figure stops at the substeps that its chapter names', async ({ page }) => {
   await page.goto('./#learn?chapter=library');
   const figure = page.locator('[data-figure="inside-write"]');

@@ -212,6 +212,10 @@ test('a table keeps one line per row and scrolls sideways, and the prompt and th
   const parts = [page.getByRole('textbox', { name: /^Command on n/ }), page.getByRole('region', { name: /^Store of n/ })];
   const places = () => Promise.all(parts.map((part) => part.boundingBox()));
   const before = await places();
+  await workbenchOf(page)
+    .getByText(/^Type a command/)
+    .click();
+  await expect(parts[0]).toBeFocused();
   const terminals = new Terminals(page);
   await terminals.type('etcdctl endpoint status --cluster -w table', 'DOWNGRADE ENABLED');
   const table = await terminals.log.getByText('IS LEADER').evaluate((box) => ({

@@ -1,5 +1,5 @@
 /** The terminal of a member: what was typed and printed up to the frame shown. Tables scroll sideways; other lines wrap. */
-import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
@@ -18,14 +18,22 @@ interface TerminalProps {
   readonly status: TerminalStatus;
   readonly isChosen: boolean;
   readonly onRun: (node: NodeId, line: string) => void;
+  /** Called when the user clicks the terminal in order to type. */
+  readonly onActivate: (node: NodeId) => void;
 }
 
-export function Terminal({ node, told, until, status, isChosen, onRun }: TerminalProps) {
+export function Terminal({ node, told, until, status, isChosen, onRun, onActivate }: TerminalProps) {
   const { etcd: words, screen } = useWords(ETCD_WORDS);
   const isPlaying = useSessionState(({ playing }) => playing);
   const { parts, running } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
+  const activate = ({ target }: MouseEvent): void => {
+    const isOnButton = (target as Element).closest('button') !== null;
+    const isSelectingText = getSelection()?.isCollapsed === false;
+    if (!isOnButton && !isSelectingText) onActivate(node);
+  };
   return (
-    <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen}>
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard reaches the prompt with Tab.
+    <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen} onClick={activate}>
       <p className={styles.title}>
         <b>n{node}</b> {status !== undefined && screen.role[status]}
         {running.length > 0 && <span className={styles.waiting}> · {isPlaying ? words.running(running.length) : words.waitsForPlay}</span>}

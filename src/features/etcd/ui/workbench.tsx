@@ -1,6 +1,6 @@
 /** The etcd view: the terminals of the active members with a prompt, and the store of the chosen member. */
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
@@ -50,6 +50,11 @@ export function Workbench(): ReactNode {
     await skipStart(session);
     return giveAndPlay(session, { type: 'run', node, line });
   };
+  const controls = useRef<HTMLDivElement>(null);
+  const focusPrompt = (node: NodeId): void => {
+    if (node !== id) onChoose(node);
+    controls.current?.querySelector('textarea')?.focus();
+  };
   return (
     <section className={styles.container} aria-label={words.workbench}>
       <div className={styles.workbench} data-content={hasScenes && !showsLog ? content : undefined}>
@@ -64,10 +69,11 @@ export function Workbench(): ReactNode {
                 status={statusOf(frame, node)}
                 isChosen={node === id}
                 onRun={run}
+                onActivate={focusPrompt}
               />
             ))}
           </div>
-          <div className={styles.controls}>
+          <div ref={controls} className={styles.controls}>
             <div className={styles.choices}>
               <MemberChoice frame={frame} chosen={id} onChoose={onChoose} />
               <button

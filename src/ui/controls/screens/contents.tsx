@@ -1,11 +1,13 @@
 /** The contents at the side of a page or a dialog. */
-import { type ReactNode, useId, useState } from 'react';
+
+import { type ReactNode, useId, useRef, useState } from 'react';
 import { type Route, useRoute } from '#page/route.ts';
 import { useText } from '../../session-context.tsx';
 import { Dialog } from '../dialog.tsx';
 import { Icon } from '../icon.tsx';
 import styles from './contents.module.css';
 import { type LinkTarget, PageLink } from './page-link.tsx';
+import { useIsScrollingUp } from './use-scrolling-up.ts';
 
 export function Contents({
   className = '',
@@ -26,9 +28,19 @@ export function ContentsButton({ children }: { readonly children: ReactNode }): 
   const { contents: title } = useText().screen;
   const route = useRoute();
   const [openedAt, setOpenedAt] = useState<Route>();
+  const button = useRef<HTMLButtonElement>(null);
+  const isScrollingUp = useIsScrollingUp(button);
   return (
     <>
-      <button type="button" className={styles.opener} aria-haspopup="dialog" data-paper="no" onClick={() => setOpenedAt(route)}>
+      <button
+        ref={button}
+        type="button"
+        className={styles.opener}
+        data-sticky={isScrollingUp}
+        aria-haspopup="dialog"
+        data-paper="no"
+        onClick={() => setOpenedAt(route)}
+      >
         <Icon name="menu" />
         {title}
       </button>

@@ -5,8 +5,7 @@ import { useRoute } from '#page/route.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Card, Cards } from '../../controls/screens/card.tsx';
 import { Page } from '../../controls/screens/page.tsx';
-import { PageLink } from '../../controls/screens/page-link.tsx';
-import { Alert, Note, Row, Section } from '../../controls/screens/section.tsx';
+import { Alert, Row, Section } from '../../controls/screens/section.tsx';
 import { StoredWork } from '../../files/stored-work.tsx';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
@@ -98,10 +97,11 @@ function LastRead(): ReactNode {
   const section = chapter && listedSections(text, chapter).find(({ id }) => id === position?.section);
   if (chapter === undefined || section === undefined) return null;
   return (
-    <Note data-paper="no">
-      {text.course.book.lastRead} {text.course.chapters[chapter.id].title} ›{' '}
-      <PageLink to={toChapter(chapter.id, section.id)}>{section.title}</PageLink>
-    </Note>
+    <Section title={text.course.book.lastRead} data-paper="no">
+      <Cards>
+        <Card to={toChapter(chapter.id, section.id)} title={section.title} text={text.course.chapters[chapter.id].title} />
+      </Cards>
+    </Section>
   );
 }
 

@@ -25,7 +25,7 @@ export const COURSE_EN = {
     chapterNumber: (number: number) => `Chapter ${number}`,
     previous: 'Previous chapter',
     next: 'Next chapter',
-    lastRead: 'You were last reading:',
+    lastRead: 'Continue reading',
     progress: 'Your progress',
     decisions: 'Be the node',
     questions: 'Questions about logs',

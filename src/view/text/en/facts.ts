@@ -69,7 +69,8 @@ const ELECTIONS: Pick<
   ElectionStarted: ({ term }) => `It starts a new election from term ${term}.`,
   VoteRequested: ({ voteType, to, term, last }) =>
     `It requests a ${pre(voteType)} for term ${term} from node ${to}; its log ${last.index === 0 ? 'is empty' : `ends at ${place(last)}`}.`,
-  VoteReceived: ({ voteType, from, term }) => `It received a ${pre(voteType)} from node ${from} for term ${term}.`,
+  // The fact has the receiver's own term, whereas a pre-vote is for the next one.
+  VoteReceived: ({ voteType, from, term }) => `In term ${term}, it received a ${pre(voteType)} from node ${from}.`,
   VoteRejectionReceived: ({ voteType, from }) => `It received a ${pre(voteType)} rejection from node ${from}.`,
   VotesCounted: ({ voteType, granted, rejected }) =>
     `It has received ${granted} ${pre(voteType)}${granted === 1 ? '' : 's'} and ${rejected} ${rejected === 1 ? 'rejection' : 'rejections'}.`,

@@ -27,7 +27,7 @@ export const COURSE_ZH: Catalogue['course'] = {
     chapterNumber: (number) => `第 ${number} 章`,
     previous: '上一章',
     next: '下一章',
-    lastRead: '上次读到：',
+    lastRead: '继续阅读',
     progress: '你的进度',
     decisions: '扮演节点',
     questions: '关于日志的问题',

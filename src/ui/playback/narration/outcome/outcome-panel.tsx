@@ -1,7 +1,7 @@
 /** The whole outcome of the step shown. At a step that states none, it is the summary so far. */
 
 import type { ReactNode } from 'react';
-import { describeOutcome, outcomeAt, outcomeStart } from '#view/step';
+import { describeOutcome, hasOutcomes, outcomeAt, outcomeStart } from '#view/step';
 import { canSkipToOutcome } from '../../../actions/time/skip.ts';
 import { useFrame, useSession, useText } from '../../../session-context.tsx';
 import { useScenes } from '../../../state/scene.ts';
@@ -18,6 +18,7 @@ export function OutcomePanel(): ReactNode {
   const { number } = useFrame();
   useScenes();
   useStageScene();
+  if (!hasOutcomes(session.setup())) return <p className={styles.panel}>{text.summary.unsupported}</p>;
   if (!canSkipToOutcome(session)) return <p className={styles.panel}>{text.summary.unavailable}</p>;
   const run = narratedRun(session);
   const stated = outcomeAt(run, number);

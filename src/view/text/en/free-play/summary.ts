@@ -239,4 +239,5 @@ export const SUMMARY_EN = {
     doneHint: 'It is listed under Teach, and under Add a part in a lecture',
   },
   unavailable: 'This run has no outcome here.',
+  unsupported: 'Flotilla does not summarise runs of etcd servers, regions or real logs. The Events panel lists what happened.',
 };

@@ -212,4 +212,5 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     doneHint: '它列在“教学”中，也可在讲座的“添加部分”中找到',
   },
   unavailable: '此运行在这里没有结果。',
+  unsupported: 'Flotilla 不为 etcd 服务器、Region 或真实日志的运行生成总结。事件面板列出了发生的事。',
 };
