@@ -5,9 +5,10 @@ import { pauseAtHeadline } from '../../actions/time/step.ts';
 import { Button } from '../../controls/button.tsx';
 import { useEscape } from '../../controls/escape-stack.ts';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useIsUprightPhone } from '../../state/layout.ts';
 import { useScene } from '../../state/scene.ts';
 import { onSidePanelChange } from '../../tabs.ts';
-import { explanationOf } from './explanation.ts';
+import { eventOf, explanationOf } from './explanation.ts';
 import styles from './folded-strip.module.css';
 import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
@@ -44,6 +45,8 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, idea);
   const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
+  // A phone has room for a scene's note, but not for its event too.
+  const event = !useIsUprightPhone() && hasNotes && isAtScene ? eventOf(narration) : undefined;
   // The second invitation of a first visit takes the place of Why?.
   const hasTwoInvitations = hasNotes && idea?.act !== undefined && idea.offersCourse && !outcome?.lines.length;
   const isOnTheWay = useSessionState((state) => isHolding(state) && state.telling.comingScene !== null);
@@ -64,6 +67,13 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
         </h2>
         {hasNotes && !isAtScene && !playing && manualHint && <p className={styles.hint}>{manualHint}</p>}
         {explanation && <p>{explanation}</p>}
+        {event && (
+          <div className={styles.event} data-whole="false">
+            <p>
+              <Sentence>{event}</Sentence>
+            </p>
+          </div>
+        )}
       </div>
       <div className={styles.buttons}>
         {hasNotes && scene && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
