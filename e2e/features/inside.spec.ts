@@ -82,7 +82,7 @@ test('a lesson leads into nodes, and out again where one of them is the answer',
   await learn(lesson).start.press('Enter');
   await expect(inside(page, 3)).toBeVisible();
   for (const step of [1, 2, 3, 4, 5]) {
-    await expect(lesson.getByRole('status')).toContainText(`Step ${step} of 13.`);
+    await expect(lesson.getByRole('status')).toContainText(`Step ${step} of 13 `);
     await page.keyboard.press('ArrowRight');
   }
   await lesson.getByRole('button', { name: 'The leader' }).click();
