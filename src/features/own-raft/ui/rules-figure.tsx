@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { useStageScene } from '#ui/kit/slides.ts';
-import { useFrame } from '#ui/session-context.tsx';
+import { useFrame, useText } from '#ui/session-context.tsx';
 import { OWN_WORDS } from '../text/index.ts';
 import { RULE_GROUPS } from '../view/figure-2.ts';
 import styles from './rules-figure.module.css';
@@ -12,11 +12,15 @@ const COLUMNS = [['all', 'elections'], ['followers'], ['leaders']] as const;
 
 export function RulesFigure(): ReactNode {
   const { paper: words } = useWords(OWN_WORDS).own;
+  const { views } = useText();
   const { number } = useFrame();
   const { node, ran } = useRulesRun();
   const active = COLUMNS.flat().filter((group) => RULE_GROUPS[group].some((rule) => ran.has(rule)));
+  const isSlide = useStageScene().slide !== undefined;
   // Beside the logs, a slide's large type leaves space only for the groups in which a rule ran.
-  const columns = useStageScene().slide !== undefined && active.length > 0 ? [active] : COLUMNS;
+  const columns = isSlide && active.length > 0 ? [active] : COLUMNS;
+  // A slide does not count steps.
+  const ranText = isSlide ? views.rulesRan(node) : words.ran(node, number);
   const list = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: on a small stage, each step brings its own rules into view.
   useEffect(() => {
@@ -25,7 +29,7 @@ export function RulesFigure(): ReactNode {
   }, [number]);
   return (
     <div className={styles.figure}>
-      <p data-figure-node={node}>{ran.size === 0 ? words.none(number) : words.ran(node, number)}</p>
+      <p data-figure-node={node}>{ran.size === 0 ? words.none(number) : ranText}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it. */}
       <section ref={list} tabIndex={0} aria-label={words.title}>
         {columns.map((groups) => (

@@ -34,6 +34,7 @@ export const VIEWS_EN = {
   },
   chooseNode: 'Node shown',
   nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role})`,
+  rulesRan: (node: NodeId): string => `The marked rules ran on node ${node}.`,
   insideNode: (node: NodeId): string => `Inside node ${node}`,
   showDisk: 'Show the disk',
   lookInside: 'Look inside',

@@ -33,6 +33,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   },
   chooseNode: '显示的节点',
   nodeWithRole: (node, role) => `节点 ${node}（${role}）`,
+  rulesRan: (node) => `节点 ${node} 执行了标出的规则。`,
   insideNode: (node) => `节点 ${node} 内部`,
   showDisk: '查看磁盘',
   lookInside: '查看内部',

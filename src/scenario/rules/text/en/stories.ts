@@ -24,7 +24,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     event: 'Nodes 1 and 3 campaign, and each gets the two votes of its half.',
     question: 'May node 1 lead with two votes of four?',
     whatIf: 'What if half of the votes were enough?',
-    reactions: ['Node 1 remains a candidate.', 'Node 1 becomes the leader.'],
+    reactions: ['Node 1 remains a candidate. Node 4’s vote is still on the way.', 'Node 1 becomes the leader.'],
   },
   'majority-suffices': {
     situation: 'Node 3 has crashed, and there is no leader yet.',
@@ -76,7 +76,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     event: 'Node 1 crashes. Node 3 is back, and requests votes in term 2.',
     question: 'Should node 2 vote for node 3?',
     whatIf: 'What if voters did not compare logs?',
-    reactions: ['Node 2 denies its vote, because node 3 lacks x=1.', 'Node 2 votes for node 3.'],
+    reactions: ['Node 2 compares the logs, and denies its vote: node 3 lacks x=1.', 'Node 2 votes for node 3.'],
   },
   'last-term': {
     situation: 'Nodes 2 and 3 have committed x=3 in term 2.',
@@ -163,14 +163,14 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   fsync: {
     situation: 'A client writes x=1 while node 3 is cut off.',
-    event: 'Node 1 sends x=1 to node 2, whose disk is slow.',
+    event: 'Node 1 sends x=1 to node 2, whose disk is slow. A narrow cell is an older entry.',
     question: 'When should node 2 confirm x=1?',
     whatIf: 'What if a follower replied before fsync?',
     reactions: ['Node 2 does not reply until x=1 is on its disk.', 'Node 2 confirms x=1 at once, while it is only in memory.'],
   },
   'snapshot-suffix': {
     situation: 'Node 2 has confirmed x=1 and x=2, but its replies are delayed.',
-    event: 'Node 1 has no confirmation from node 2, and sends it a snapshot up to entry 1.',
+    event: 'Node 2’s reply is still delayed (dashed), so node 1 sends it a snapshot up to entry 1.',
     question: 'What should node 2 do with x=2?',
     whatIf: 'What if a snapshot replaced the whole log?',
     reactions: ['Node 2 installs the snapshot, and keeps x=2.', 'Node 2 discards its whole log, including x=2.'],
@@ -186,7 +186,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     ],
   },
   'join-as-learner': {
-    situation: 'Node 1 leads a cluster of three nodes with identical logs.',
+    situation: 'All three logs are identical. The narrow cells are older entries.',
     event: 'Node 4 is about to join with an empty log. Copying is slow, and another node may crash meanwhile.',
     question: 'When should node 4 begin to count in the majority?',
     whatIf: 'What if a new node voted from the start?',

@@ -24,7 +24,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     event: '节点 1 和 3 同时参选，各得到本方的两票。',
     question: '节点 1 得到四票中的两票，可以当选吗？',
     whatIf: '如果半数选票就能当选，会怎样？',
-    reactions: ['节点 1 仍是候选人。', '节点 1 成为领导者。'],
+    reactions: ['节点 1 仍是候选人。节点 4 的选票还在途中。', '节点 1 成为领导者。'],
   },
   'majority-suffices': {
     situation: '节点 3 已崩溃，集群还没有领导者。',
@@ -76,7 +76,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     event: '节点 1 崩溃。节点 3 回来了，在任期 2 请求投票。',
     question: '节点 2 应该投票给节点 3 吗？',
     whatIf: '如果投票者不比较日志，会怎样？',
-    reactions: ['节点 3 缺少 x=1，所以节点 2 拒绝投票。', '节点 2 投票给节点 3。'],
+    reactions: ['节点 2 比较日志后拒绝投票：节点 3 缺少 x=1。', '节点 2 投票给节点 3。'],
   },
   'last-term': {
     situation: '节点 2 和 3 已在任期 2 提交 x=3。',
@@ -163,14 +163,14 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   fsync: {
     situation: '节点 3 被隔离时，客户端写入 x=1。',
-    event: '节点 1 把 x=1 发给磁盘很慢的节点 2。',
+    event: '节点 1 把 x=1 发给磁盘很慢的节点 2。窄格子是较早的条目。',
     question: '节点 2 应该何时确认 x=1？',
     whatIf: '如果跟随者在 fsync 之前就回复，会怎样？',
     reactions: ['节点 2 要等 x=1 写入磁盘后才回复。', '节点 2 立即确认 x=1，而它还只在内存中。'],
   },
   'snapshot-suffix': {
     situation: '节点 2 已确认 x=1 和 x=2，但它的回复被延迟了。',
-    event: '节点 1 没有收到节点 2 的确认，于是发去截至条目 1 的快照。',
+    event: '节点 2 的回复仍被延迟（虚线框），于是节点 1 发去截至条目 1 的快照。',
     question: '节点 2 该如何处理 x=2？',
     whatIf: '如果快照取代整份日志，会怎样？',
     reactions: ['节点 2 安装快照，并保留 x=2。', '节点 2 丢弃整份日志，包括 x=2。'],
@@ -183,7 +183,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['节点 3 先要求新旧成员各自达到多数。', '节点 3 立即切换，五个节点中任意三个就是多数。'],
   },
   'join-as-learner': {
-    situation: '节点 1 领导着三个节点的集群，它们的日志都相同。',
+    situation: '三份日志完全相同。窄格子是较早的条目。',
     event: '节点 4 即将加入，日志还是空的。复制很慢，而其间可能有别的节点崩溃。',
     question: '节点 4 应该从何时起计入多数派？',
     whatIf: '如果新节点一加入就参与投票，会怎样？',

@@ -25,7 +25,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-partition': {
-    text: 'Once the network heals, node 4 sends x = 9 to node 2. What does node 2 do?',
+    text: 'When the network heals, what will node 2 do with node 4’s x = 9?',
     choices: [
       { text: 'Appends it after x = 7', reply: 'Both entries have index 2, so they conflict.' },
       { text: 'Replaces x = 7 with it' },
