@@ -1,6 +1,6 @@
 /** Chooses the messages that one side draws in a scene of a rule's story. */
 import type { Message } from '#raft';
-import type { Flight, MessageId } from '#sim';
+import { type Flight, type MessageId, nodeOf } from '#sim';
 import { messageShape } from '../frame/looks.ts';
 import type { StoryPicture, StorySide } from './story-picture.ts';
 
@@ -24,7 +24,7 @@ export function isMessageOfScene(shown: StorySide, flight: Flight): boolean {
   switch (scene.kind) {
     case 'situation':
     case 'question':
-      return isNews || id === askedMessage(shown);
+      return (isNews && !isInVain(shown, flight)) || id === askedMessage(shown);
     case 'decision': {
       const askedAt = story[story.indexOf(scene) - 1]?.frames[side] ?? 0;
       const isOfDecider = scene.node === 0 || message.from === scene.node;
@@ -35,6 +35,12 @@ export function isMessageOfScene(shown: StorySide, flight: Flight): boolean {
     case 'harm':
       return isOfSubject;
   }
+}
+
+/** True for a message on its way to a crashed node, whose badge already says that nothing will come of it. */
+function isInVain({ frames, scene, side, picture }: StorySide, { message, status }: Flight): boolean {
+  const receiver = nodeOf(frames[scene.frames[side]]?.nodes ?? [], message.to);
+  return status !== 'held' && receiver?.health !== 'up' && !picture.topics.includes('messages');
 }
 
 /** True for a message that a filter has dropped to arrange the story, and for all but the latest that wait or were lost on one link. */

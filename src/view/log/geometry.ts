@@ -169,8 +169,8 @@ const MEMBERS_LINE = 124;
 const HIGHEST_CELL = 50;
 /** The height under a cell for the labels of match and next, the lowest row that has it, and the lane that such a row keeps. */
 const FOOT = { height: 16, fromRow: 70, leastLane: 18 };
-/** The height of the key's line, and the least width and row height of logs that have one. */
-export const KEY = { height: 22, fromWidth: 400, fromRow: 54 };
+/** The height of the key's line, and the least width and row height of logs that have one. Bands have no spare line that it could borrow. */
+export const KEY = { height: 22, fromWidth: 400, fromBandWidth: 340, fromRow: 54 };
 /** Logs of this height keep some distance from the top and the bottom of their ground. */
 const PADDED = { from: 420, padding: 12 };
 /** The width of "term " and of a digit, in ems. */
@@ -299,8 +299,8 @@ function sharedRowSizes(place: LogPlace, { width, height }: Size, { rows, isSlid
 }
 
 /** `sizes`: those that the rows would have above the key. */
-export function hasRoomForKey(place: LogPlace, width: number, sizes: RowSizes): boolean {
-  return place === 'main' && width >= KEY.fromWidth && sizes.row >= KEY.fromRow;
+export function hasRoomForKey(place: LogPlace, width: number, sizes: RowSizes, leastWidth: number = KEY.fromWidth): boolean {
+  return place === 'main' && width >= leastWidth && sizes.row >= KEY.fromRow;
 }
 
 /** Gives the height that a cell does not need to the room above and below it. A cell beside a head stays level with that head. */

@@ -192,13 +192,23 @@ test('a text that Mermaid would refuse gets a warning with the limit', () => {
   expect(mermaidWarning('a'.repeat(50_001), EN)).toMatch(/50,001 characters.*at most 50,000/);
 });
 
-function pictureIn(id, isDown, across, along) {
+function pictureIn(id, isDown, across, along, window = undefined) {
   const { run, last } = presetRun(id);
   const diagram = diagramOf(run, 0, last, EN);
   const shape = gridShape(diagram, 'order', isDown);
   const { zoom, spacing } = fitOf(diagram, EN, shape, 'order', { along, across, names: 58 }, true);
-  return pictureOf(layOut(diagram, gridOf({ ...shape, room: across / zoom }), EN, spacing));
+  return pictureOf(layOut(diagram, gridOf({ ...shape, room: across / zoom }), EN, spacing), window);
 }
+
+test('a request’s words move into a window that begins at their arrow, and leave with the arrow', () => {
+  const placesIn = (window) =>
+    pictureIn('log-replication', false, 470, 1_080, window)
+      .labels.filter(({ word }) => word?.startsWith('put'))
+      .map(({ x }) => x);
+  const [first] = placesIn();
+  expect(Math.min(...placesIn([first - 1, first + 500])) - first).toSatisfy((shift) => shift > 8 && shift < 40);
+  expect(placesIn([first + 2, first + 500]).filter((x) => x < first + 20)).toEqual([]);
+});
 
 test.each([
   ['above', false, 470, { x: 0, y: -1 }],

@@ -68,6 +68,12 @@ export function neededText({ voters, needed }: Half, { marks }: Catalogue): stri
   return marks.majority(needed);
 }
 
+/** Returns what a node needs if a broken rule makes that differ from a majority. */
+export function unusualGoal({ halves }: Majority, text: Catalogue): string | undefined {
+  const half = halves.find(({ voters, needed }) => needed !== (voters.length >> 1) + 1);
+  return half && neededText(half, text);
+}
+
 function isSavingVote({ of, pending }: Majority, { have }: Half): boolean {
   return of === 'votes' && have.length === 0 && pending !== undefined;
 }
@@ -107,13 +113,13 @@ export function halfRow({ against = [], pending, olderTerm }: Majority, { voters
   return tallyRow(words, { dots, goal: { slots: needed, state: olderTerm === undefined ? progress : 'older-term' } });
 }
 
-/** SVG would drop an ordinary space before a name. */
+/** SVG would drop an ordinary space before a name. The second name has several, which part it from the first one's slots. */
 const NO_BREAK_SPACE = '\u00a0';
 
 /** Returns the slots of all configurations on one line. In a joint configuration, each follows its name. */
 export function namedMeters(majority: Majority, text: Catalogue): TallyLine {
-  return namedHalves(majority, text).flatMap((half) => [
-    ...(half.name === '' ? [] : [tallyRow(`${NO_BREAK_SPACE}${half.name}`)]),
+  return namedHalves(majority, text).flatMap((half, position) => [
+    ...(half.name === '' ? [] : [tallyRow(`${NO_BREAK_SPACE.repeat(position === 0 ? 1 : 3)}${half.name}`)]),
     halfRow(majority, half, ''),
   ]);
 }

@@ -125,6 +125,9 @@ function commandWordings(command: Command, text: Catalogue): readonly string[] {
       return [words[command.type](command.to), words.other];
     case 'transfer-leader':
       return [words.transfer(command.to), words.other];
+    case 'conf-change':
+    case 'report-snapshot':
+      return [words.byType[command.type], words.brief[command.type]];
     default: {
       const byType: Partial<Record<Command['type'], string>> = words.byType;
       const own = byType[command.type];

@@ -26,6 +26,19 @@ test('without a ring, the row of each leader names its role and its term', async
   expect(textsOf(visible('[data-part="leader-label"]'))).toEqual(['leaderterm 1', 'leaderterm 2']);
 });
 
+test.each([PHONE, PROJECTOR])('$name: a leader’s label keeps clear of the first entry’s outline', async (screen) => {
+  const { visible } = await mountStage(screen, 'log-replication', { frame: 60, scene: { hidden: ['ring'] } });
+  const [label] = visible('[data-part="leader-label"]');
+  const cell = label.closest('[role="row"]').querySelector('[data-index="1"]');
+  expect(cell.getBoundingClientRect().left - label.getBoundingClientRect().right).toBeGreaterThanOrEqual(6);
+});
+
+test('a divided slide has the logs’ key, and names no heartbeat where it draws none', async () => {
+  const { visible } = await mountStage(PROJECTOR, 'ack-before-disk', { frame: 37 });
+  expect(textsOf(visible('[data-part="log-key"] li'))).toEqual(['≠conflict', 'in memory', 'on disk', 'committed']);
+  expect(textsOf(visible('[data-part="ring-key"] text'))).toEqual(['election timer']);
+});
+
 test('an arriving entry keeps its command in a narrow column', async () => {
   const lowPhone = { ...PHONE, stageHeight: { run: 372, lesson: 372 } };
   const { visible } = await mountStage(lowPhone, 'minority-partition', { frame: 88 });

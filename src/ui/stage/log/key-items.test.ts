@@ -10,6 +10,11 @@ test('the key names only the states that are drawn', () => {
   expect(keyItems({ ...SETTLED, nodes: nodes.map((node) => ({ ...node, stable: 0, commit: 0 })) })).toEqual(['unstable', 'stable']);
 });
 
+test('hidden commits keep their name where the logs are the whole picture', () => {
+  expect(keyItems({ ...SETTLED, hidden: ['commits'] })).not.toContain('committed');
+  expect(keyItems({ ...SETTLED, hidden: ['commits', 'ring'] })).toContain('committed');
+});
+
 test('a conflict comes first, so that a full line does not omit it', () => {
   expect(keyItems({ ...SETTLED, marks: [{ shape: 'cell', node: 1, index: 1, tone: 'rival' }] })[0]).toBe('rival');
 });

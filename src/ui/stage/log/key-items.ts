@@ -21,11 +21,13 @@ interface DrawnLogs {
 export function keyItems({ nodes, marks, railed, hasLabels, hidden, keepsUnsaved }: DrawnLogs): readonly KeyItem[] {
   const rails = marksOf(marks, 'progress').filter(({ node }) => railed.includes(node));
   const hasUnsaved = keepsUnsaved || nodes.some((node) => lastOnDisk(node) < lastIndexOf(node.log));
+  // Where the logs are the whole picture, a solid cell needs its name even if the tallies of commits are hidden.
+  const namesCommits = !hidden.includes('commits') || hidden.includes('ring');
   const uses: readonly (readonly [KeyItem, boolean])[] = [
     ['rival', marksOf(marks, 'cell').some(({ tone }) => tone === 'rival')],
     ['unstable', hasUnsaved],
     ['stable', hasUnsaved || !showsOnlyEntries(hidden)],
-    ['committed', !hidden.includes('commits') && nodes.some(({ commit }) => commit > 0)],
+    ['committed', namesCommits && nodes.some(({ commit }) => commit > 0)],
     ['lost', marksOf(marks, 'lost').length > 0],
     ['next', !hasLabels && rails.length > 0],
     ['match', !hasLabels && rails.some(({ match }) => match > 0)],

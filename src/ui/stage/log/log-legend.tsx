@@ -59,8 +59,8 @@ interface LogKeyProps {
 
 export function LogKey({ items, term, width }: LogKeyProps): ReactNode {
   const text = useText();
-  const short = { ...namesOf(text), ...text.marks.rail };
-  const long = { ...short, committed: text.marks.key.committed };
+  const short = { ...namesOf(text), ...text.marks.rail, rival: text.marks.key.rivalBrief };
+  const long = { ...short, committed: text.marks.key.committed, rival: text.marks.key.rival };
   const widthOf = (some: readonly KeyItem[], names: typeof short): number =>
     some.reduce((sum, item) => sum + SAMPLE_WIDTH + textWidth(names[item], 12), -GAP);
   const names = widthOf(items, long) <= width ? long : short;

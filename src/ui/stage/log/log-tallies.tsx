@@ -58,7 +58,7 @@ export function Tallies({ plan, ...props }: TalliesProps & { readonly plan: RowP
   ));
 }
 
-/** Pixels that a single large tally keeps from the last row's labels for match and next. */
+/** Pixels that a tally with room to spare keeps from the last row's marks for match and next. */
 const BELOW_FOOT = 6;
 
 function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; readonly isLast: boolean }): ReactNode {
@@ -88,7 +88,9 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const keyTop = isLast && grid.axis.columns > 0 ? keyTopOf(geometry, lines.length, width) : undefined;
   // A slide or a figure goes from scene to scene, and may never show the steps at which an entry is in memory.
   const keepsUnsaved = props.history.hasHadUnsavedEntry && (playing || (slide === undefined && !isWatched));
-  const gap = scale > 1 && tallyLines > 1 && lines.length < 2 ? BELOW_FOOT : 0;
+  const hasSpareLine = tallyLines > lines.length + Number(keyTop !== undefined);
+  const isLoose = scale > 1 ? tallyLines > 1 && lines.length < 2 : slide !== undefined && hasSpareLine;
+  const gap = isLoose ? BELOW_FOOT : 0;
   const style = { width: grid.view.width, height: height + keyHeight, '--aside': `${besideTally}px`, '--gap': `${gap}px` } as CSSProperties;
   return (
     <div className={styles.tallies} style={style}>

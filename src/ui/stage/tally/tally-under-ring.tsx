@@ -3,8 +3,10 @@ import type { ReactNode } from 'react';
 import { TALLY_LINE, TALLY_SCALE } from '#view/log';
 import { type Box, widthOf } from '#view/stage';
 import { useText } from '../../session-context.tsx';
+import { useStoryPicture } from '../../state/stage-scene.ts';
 import { useMarks, useStep } from '../../state/step.ts';
 import { useReportTallyLine } from '../../state/tally-line.ts';
+import { useStepCause } from '../ring/flight/step-cause.ts';
 import { LargeTallies, useRankedTallies, wordTallies } from './large-tallies.tsx';
 
 const MARGIN = 12;
@@ -15,7 +17,12 @@ const USUAL_WIDTH = 340;
 export function TallyUnderRing({ box }: { readonly box: Box }): ReactNode {
   const text = useText();
   const step = useStep();
-  const tallies = useRankedTallies(step, useMarks());
+  const isStory = useStoryPicture() !== undefined;
+  const sender = useStepCause().cause?.message.from;
+  // In a story's rows, votes stand beside their candidate, unless the name of its request has that place.
+  const tallies = useRankedTallies(step, useMarks()).filter(
+    ({ node, majority }) => !(isStory && majority.of === 'votes' && node !== sender),
+  );
   useReportTallyLine();
   const width = widthOf(box);
   const scale = width >= MAGNIFIED_FROM ? TALLY_SCALE : 1;

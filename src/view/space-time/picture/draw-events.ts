@@ -85,18 +85,40 @@ function withinLane({ grid }: Canvas, mark: Mark): Mark {
 export function drawCalls(canvas: Canvas, events: readonly Sprite<DiagramEvent>[]): readonly Shape[] {
   const { client } = canvas.grid;
   if (client === undefined) return [];
-  return events.flatMap(({ subject }) => (subject.call === undefined ? [] : drawCall(canvas, subject, subject.call, client)));
+  const calls = events.flatMap(({ subject }) => (subject.call === undefined ? [] : { event: subject, call: subject.call }));
+  // Words that must move into the window take the room that the others leave.
+  const ordered = calls.toSorted((a, b) => hiddenLength(canvas, a.event, a.call) - hiddenLength(canvas, b.event, b.call));
+  return ordered.flatMap(({ event, call }) => drawCall(canvas, event, call, client));
+}
+
+/** Returns how far a call's words reach back beyond the start of a scrolled window. */
+function hiddenLength(canvas: Canvas, event: DiagramEvent, call: Call): number {
+  const { grid, window } = canvas;
+  const start = positionOf(canvas, event) + callShift(call, grid) - alongOf(callSize(call, grid), grid) / 2;
+  return window[0] > 0 ? Math.max(0, Math.ceil(window[0] - start)) : 0;
+}
+
+/** Words that the window's start would cut move into it if their arrow is in sight, and are left out otherwise. */
+function placeOfCall(canvas: Canvas, event: DiagramEvent, call: Call, client: number): Box | undefined {
+  const { grid, space, spacing, window } = canvas;
+  const along = positionOf(canvas, event);
+  const size = callSize(call, grid);
+  const shifted = (shift: number): Box => boxAround(pointAt(grid, along + shift, client), size.width, size.height);
+  if (spacing.axis !== 'order') {
+    const places = [0, 0.45, -0.45].map((part) => shifted(part * alongOf(size, grid)));
+    return space.claim(places, Number.POSITIVE_INFINITY);
+  }
+  const hidden = hiddenLength(canvas, event, call);
+  const place = shifted(callShift(call, grid) + hidden);
+  if (hidden === 0) return place;
+  return along < window[0] ? undefined : space.claim([place], Number.POSITIVE_INFINITY);
 }
 
 function drawCall(canvas: Canvas, event: DiagramEvent, call: Call, client: number): readonly Shape[] {
   const { grid, space, labels, diagram } = canvas;
   const along = positionOf(canvas, event);
   const size = callSize(call, grid);
-  const centre = pointAt(grid, along + callShift(call, grid), client);
-  const places = [0, 0.45, -0.45].map((shift) =>
-    boxAround(pointAt(grid, along + shift * alongOf(size, grid), client), size.width, size.height),
-  );
-  const box = canvas.spacing.axis === 'order' ? boxAround(centre, size.width, size.height) : space.claim(places, Number.POSITIVE_INFINITY);
+  const box = placeOfCall(canvas, event, call, client);
   if (box !== undefined) {
     space.take(box);
     const ink = call.type === 'request' ? 'ink' : TONE_INKS[call.tone];

@@ -20,6 +20,9 @@ const LEAST_ROW = { twoLines: 31, level: 44 };
 const BADGE_WIDTH = 88;
 /** Pixels by which the column reaches into the padding of the head and of the logs. */
 const OVERHANG = { left: 2, right: 4 };
+/** Pixels between a badge and the logs, and the width of "stale leader". */
+const BADGE_GAP = 3;
+const LONGEST_ROLE = 72;
 /** The width that a label tries if something else stands in the lane. */
 const NARROW_LANE = 80;
 /** Pixels from the middle of a row within which a label plainly belongs to it. */
@@ -34,7 +37,10 @@ function columnOf(layout: StageLayout, { wordsStart, wordsEnd, height }: RowColu
     return { badge, note: line(badge.top, badge.right) };
   }
   const top = Math.min(y - (height < LEAST_ROW.level ? 0.75 : 0.5) * LINE, bandOf(layout, node).box.bottom - 2 * LINE);
-  return { badge: line(top), note: line(top + LINE) };
+  // A badge keeps clear of the first entry's outline, unless it needs that room for its words.
+  const holdsTerm = layout.detail === 'head' || layout.detail === 'tiny';
+  const badgeEnd = holdsTerm ? right : Math.max(wordsEnd - BADGE_GAP, wordsStart + LONGEST_ROLE);
+  return { badge: { ...line(top), right: Math.min(right, badgeEnd) }, note: line(top + LINE) };
 }
 
 export function rowPlaces(layout: StageLayout, rows: RowColumns, space: Space, hasWaiting: boolean): LabelPlaces {

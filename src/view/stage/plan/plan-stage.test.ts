@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rowPlaces } from '../places/row-places.ts';
 import { range } from '../stages.testkit.ts';
 import { contentAt, SIZES } from './plan.testkit.ts';
 import { planStage } from './plan-stage.ts';
@@ -66,6 +67,12 @@ test('on a laptop, a panel is a column of the whole height, and the logs keep th
 test('without logs, the tally has a line under the ring', () => {
   const { tally, nodes } = planStage({ ...contentAt(SIZES.laptop, [range(1, 5)]), hasLogs: false });
   expect(tally).toMatchObject({ top: nodes.bottom, bottom: SIZES.laptop[1] });
+});
+
+test('in a story, the place of a badge ends before the logs', () => {
+  const knownLogs = { entriesWidth: 63, logsWidth: 109 };
+  const { layout, logs } = planStage({ ...contentAt([370, 260], [range(1, 3)]), prefersRows: true, knownLogs });
+  expect(rowPlaces(layout, layout.rows, undefined, false).badge(1).right).toBeLessThan(logs.left);
 });
 
 test('rows that do not fit make the stage scroll, and keep their heads apart', () => {

@@ -18,7 +18,7 @@ const WIDEST_HEADS = 420;
 /** The widths left and right of a head: the usual minimum, and enough for a client's whole label and for any role. */
 const LANE = { least: 104, roomy: 140 };
 /** `withTerm`: the least width beside a head that is too small for its term, which then stands in the badge. */
-const WORDS = { least: 68, withTerm: 71, roomy: 100 };
+const WORDS = { least: 68, withTerm: 71, staleLeader: 77, roomy: 100 };
 /** The lowest row whose head shows its term, and whose cells have two lines. */
 const ROOMY_ROW = 47;
 /** The width that a roomy stage adds to the minimum of the lane and the words. */
@@ -152,7 +152,12 @@ function widthsBeside(logsWidth: number, width: number, detail: Detail, usualLan
   const spare = width - leastHeadsWidth(detail) - VIOLATION_RING - logsWidth;
   const first = clamp(spare, 0, TIGHT_EXTRA - VIOLATION_RING);
   const share = Math.max(0, Math.floor((spare - first) / 3));
-  return { lane: Math.min(LANE.least + first + share, Math.max(usualLane, LANE.roomy)), words: Math.min(WORDS.least + share, WORDS.roomy) };
+  // The words borrow from the other shares, the lane's first, until the longest badge fits.
+  const borrowed = clamp(WORDS.staleLeader - WORDS.least - share, 0, spare - first - share);
+  return {
+    lane: Math.min(LANE.least + first + Math.max(0, share - borrowed), Math.max(usualLane, LANE.roomy)),
+    words: Math.min(WORDS.least + share + borrowed, WORDS.roomy),
+  };
 }
 
 /** A head is level with the cells of its row. */

@@ -60,6 +60,6 @@ export function fitRows(strips: readonly Strip[], place: LogPlace, width: number
 export function fitRowsAboveKey(strips: readonly Strip[], place: LogPlace, width: number): RowPlan {
   const shortened = strips.map((strip) => (strip === strips.at(-1) ? { ...strip, bottom: strip.bottom - KEY.height } : strip));
   const plan = fitRows(shortened, place, width);
-  if (!hasRoomForKey(place, width, plan.sizes)) return fitRows(strips, place, width);
+  if (!hasRoomForKey(place, width, plan.sizes, KEY.fromBandWidth)) return fitRows(strips, place, width);
   return { ...plan, sizes: { ...plan.sizes, keyHeight: KEY.height } };
 }

@@ -95,6 +95,7 @@ export const MARKS_EN = {
     title: 'Key to the logs',
     committed: 'known to be committed',
     rival: 'conflicting entry',
+    rivalBrief: 'conflict',
     lost: 'lost',
     snapshotMeans: 'A snapshot holds the state machine’s state, and replaces the entries that it covers.',
   },

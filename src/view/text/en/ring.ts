@@ -59,6 +59,7 @@ export const RING_EN = {
       'report-unreachable': 'delivery failed',
       'report-snapshot': 'snapshot result',
     },
+    brief: { 'conf-change': 'reconfigure', 'report-snapshot': 'report' },
     other: 'command',
   },
   /** The names beside a token or an arrow. */

@@ -88,6 +88,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
     title: '日志图例',
     committed: '已知已提交',
     rival: '冲突的条目',
+    rivalBrief: '冲突',
     lost: '已丢失',
     snapshotMeans: '快照保存状态机的状态，取代它所覆盖的日志条目。',
   },

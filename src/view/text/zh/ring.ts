@@ -56,6 +56,7 @@ export const RING_ZH: Catalogue['ring'] = {
       'report-unreachable': '发送失败',
       'report-snapshot': '快照结果',
     },
+    brief: { 'conf-change': '变更', 'report-snapshot': '报告' },
     other: '命令',
   },
   names: {

@@ -45,7 +45,9 @@ const logs = (nodes: number, ...points: Point[]): Shape => ({
 const figure = (height: number): Shape => ({ hide: ['logs'], height });
 const withoutTerms = (shape: Shape): Shape => ({ ...shape, hide: [...shape.hide, 'terms', 'votes'] });
 const withoutTallies = (shape: Shape): Shape => ({ ...shape, hide: [...shape.hide, 'commits'], height: shape.height - 30 });
-const MEMBERS: Shape = withoutTallies(logs(5, 'members'));
+/** Five logs need this height to keep their tally apart from the last row and from the key. */
+const roomy = (shape: Shape): Shape => ({ ...shape, height: 320 });
+const MEMBERS: Shape = roomy(withoutTallies(logs(5, 'members')));
 const FIGURE_8: Shape = { hide: ['ring', 'values', 'commits'], height: 290 };
 /** The taller rows keep a struck-out entry apart from the log above it. */
 const FIGURE_8_OVERWRITTEN: Shape = { ...FIGURE_8, height: 360 };
@@ -105,10 +107,10 @@ export const COURSE_PICTURES: Pictures = {
   ...rulePair('read-index', RING, 'fresh-reads'),
   silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'values', 'commits', 'timers', 'majorities', 'roles'], height: 280 })),
   'state-machines': still('paper-figure-1', 'The same log, the same state', figure(300)),
-  majority: still('majorities', 'stored', withoutTerms(logs(5))),
+  majority: still('majorities', 'stored', roomy(withoutTerms(logs(5)))),
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),
   terms: still('paper-figure-5', 'A node can miss a whole term', figure(240)),
-  replication: { ...still('majorities', 'stored', logs(5, { entry: 2 }, 'progress')), answers: 'commit-majority' },
+  replication: { ...still('majorities', 'stored', roomy(logs(5, { entry: 2 }, 'progress'))), answers: 'commit-majority' },
   'consistency-check': { ...still('consistency-check', 'rejected', logs(3)), answers: 'consistency-check' },
   'old-leader': still('old-leader', 'rejected', RING),
   repair: still('repair', 'matched', logs(3)),

@@ -101,7 +101,12 @@ function ProofScreen({ proof, line, question, isNamed }: ProofStop & { readonly 
   const id = proof.name as ProofId;
   const { title, claim, lines } = proofText(id, language);
   return (
-    <div className={styles.proof} data-unfolds={!isNamed && question === undefined} data-answered={question !== undefined && line !== undefined} data-short={lines.length <= MOST_LINES_IN_LARGE_TYPE}>
+    <div
+      className={styles.proof}
+      data-unfolds={!isNamed && question === undefined}
+      data-answered={question !== undefined && line !== undefined}
+      data-short={lines.length <= MOST_LINES_IN_LARGE_TYPE}
+    >
       <header>
         {isNamed && <h3>{words.named(title)}</h3>} {proof.caption || claim}
       </header>

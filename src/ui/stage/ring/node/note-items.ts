@@ -3,7 +3,7 @@
 import { isThere } from '#sim';
 import type { Majority } from '#view/frame';
 import { troubleWord } from '#view/inspector';
-import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow } from '#view/stage';
+import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow, unusualGoal } from '#view/stage';
 import type { MarkOf } from '#view/step';
 import { isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
 
@@ -87,10 +87,12 @@ export function noteItems(context: NoteContext, model: NodeModel): readonly Note
   const lesser = notes.filter((note) => !isPointedAt(note)).map((note) => words('fact', note.words(text)));
   const faults = [node.paused ? text.screen.frozen : undefined, troubleWord(text, node, setup)].filter((fault) => fault !== undefined);
   const keepsTally = tally !== undefined && (cause === undefined || isAboutVotes || hasTwoPlaces);
+  const goal = hasTwoPlaces && majority ? unusualGoal(majority, text) : undefined;
   const important = [
     ...(cause === undefined ? [] : [cause]),
     ...pointedAt,
     ...(keepsTally ? [tally] : []),
+    ...(goal === undefined ? [] : [words('news', goal)]),
     ...faults.map((fault) => words('fault', fault)),
     ...(countdown === undefined ? [] : [countdownItem(countdown, context)]),
     ...(namesRole && model.role !== 'follower' ? [words('news', ...roleWordings(context, model))] : []),
