@@ -114,7 +114,7 @@ test('a sheet does not outlast its subject', async ({ page }) => {
     .getByRole('figure', { name: /One write/ })
     .getByRole('link', { name: 'Open in the laboratory' })
     .tap();
-  await expect(page.getByText(/Each row is a log/).first()).toBeVisible();
+  await expect(page.getByText(/Node 1 appends x\s=\s5 as entry 2/).first()).toBeVisible();
   await expect(sheet).toHaveCount(0);
 });
 

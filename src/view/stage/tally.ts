@@ -113,15 +113,16 @@ export function halfRow({ against = [], pending, olderTerm }: Majority, { voters
   return tallyRow(words, { dots, goal: { slots: needed, state: olderTerm === undefined ? progress : 'older-term' } });
 }
 
-/** SVG would drop an ordinary space before a name. The second name has several, which part it from the first one's slots. */
-const NO_BREAK_SPACE = '\u00a0';
+/** Pixels between the slots of the old configuration and the name of the new one. */
+const BETWEEN_HALVES = 12;
 
 /** Returns the slots of all configurations on one line. In a joint configuration, each follows its name. */
 export function namedMeters(majority: Majority, text: Catalogue): TallyLine {
-  return namedHalves(majority, text).flatMap((half, position) => [
-    ...(half.name === '' ? [] : [tallyRow(`${NO_BREAK_SPACE.repeat(position === 0 ? 1 : 3)}${half.name}`)]),
-    halfRow(majority, half, ''),
-  ]);
+  return namedHalves(majority, text).flatMap((half, position) => {
+    const meter = halfRow(majority, half, '');
+    if (half.name === '') return [meter];
+    return [tallyRow(half.name), { ...meter, width: meter.width + (position === 0 ? BETWEEN_HALVES : 0) }];
+  });
 }
 
 /** Returns a tally's wordings for one line of a node's note, from long to short. */

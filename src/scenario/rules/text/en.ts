@@ -341,7 +341,10 @@ export const RULE_WORDS_EN: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', 'A new leader reads at once'],
     situation: 'Node 1 acknowledged x=1 and crashed. Node 2 won, but does not yet know that x=1 is committed.',
     consequence: 'Without this rule, a read misses the acknowledged x=1.',
-    results: ['Node 2 holds the read until its no-op is committed.', 'Node 2 read at its old commit index, and returned “not found”.'],
+    results: [
+      'Node 2 holds the read until its no-op is committed.',
+      'Node 2 read at its old commit index, and returned a stale “not found”.',
+    ],
   },
   'pre-vote': {
     title: 'PreVote: ask before starting a term',

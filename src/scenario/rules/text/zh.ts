@@ -265,7 +265,7 @@ export const RULE_WORDS_ZH: Readonly<Record<RuleId, RuleWords>> = {
     sides: ['Raft', '新领导者立即读取'],
     situation: '节点 1 确认 x=1 后崩溃。节点 2 当选，但还不知道 x=1 已提交。',
     consequence: '没有这条规则，读取会漏掉已确认的 x=1。',
-    results: ['节点 2 让读取等待，直到它的空操作提交。', '节点 2 按旧的提交索引读取，返回了“未找到”。'],
+    results: ['节点 2 让读取等待，直到它的空操作提交。', '节点 2 按旧的提交索引读取，返回了过期的“未找到”。'],
   },
   'pre-vote': {
     title: 'PreVote：先询问，再开始新任期',

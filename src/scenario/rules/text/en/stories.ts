@@ -163,7 +163,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
   },
   fsync: {
     situation: 'A client writes x=1 while node 3 is cut off.',
-    event: 'Node 1 sends x=1 to node 2, whose disk is slow. A narrow cell is an older entry.',
+    event: 'Node 1 sends x=1 to node 2, whose disk is slow.',
     question: 'When should node 2 confirm x=1?',
     whatIf: 'What if a follower replied before fsync?',
     reactions: ['Node 2 does not reply until x=1 is on its disk.', 'Node 2 confirms x=1 at once, while it is only in memory.'],
@@ -186,7 +186,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     ],
   },
   'join-as-learner': {
-    situation: 'All three logs are identical. The narrow cells are older entries.',
+    situation: 'Node 1 leads a cluster of three nodes with identical logs.',
     event: 'Node 4 is about to join with an empty log. Copying is slow, and another node may crash meanwhile.',
     question: 'When should node 4 begin to count in the majority?',
     whatIf: 'What if a new node voted from the start?',

@@ -163,7 +163,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
   },
   fsync: {
     situation: '节点 3 被隔离时，客户端写入 x=1。',
-    event: '节点 1 把 x=1 发给磁盘很慢的节点 2。窄格子是较早的条目。',
+    event: '节点 1 把 x=1 发给磁盘很慢的节点 2。',
     question: '节点 2 应该何时确认 x=1？',
     whatIf: '如果跟随者在 fsync 之前就回复，会怎样？',
     reactions: ['节点 2 要等 x=1 写入磁盘后才回复。', '节点 2 立即确认 x=1，而它还只在内存中。'],
@@ -183,7 +183,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['节点 3 先要求新旧成员各自达到多数。', '节点 3 立即切换，五个节点中任意三个就是多数。'],
   },
   'join-as-learner': {
-    situation: '三份日志完全相同。窄格子是较早的条目。',
+    situation: '节点 1 领导着三个节点的集群，它们的日志都相同。',
     event: '节点 4 即将加入，日志还是空的。复制很慢，而其间可能有别的节点崩溃。',
     question: '节点 4 应该从何时起计入多数派？',
     whatIf: '如果新节点一加入就参与投票，会怎样？',
