@@ -142,6 +142,7 @@ function SlideReader({ deck, position }: { readonly deck: LectureDeck; readonly 
   if (part === undefined || part.type === 'lesson') return null;
   const actions = (
     <>
+      <PartRules deck={deck} position={position} />
       <Button disabled={position === 0} onClick={() => deck.open(position - 1)}>
         {words.previous}
       </Button>
@@ -151,7 +152,6 @@ function SlideReader({ deck, position }: { readonly deck: LectureDeck; readonly 
       <Button kind="strong" onClick={() => deck.present(position)}>
         {words.presentFrom}
       </Button>
-      <PartRules deck={deck} position={position} />
     </>
   );
   const crumbs = <LectureCrumbs deck={deck}>{position > 0 ? present.part(position, last) : words.titleSlide}</LectureCrumbs>;

@@ -1,5 +1,5 @@
 /** The picture on a part's card. Runs are drawn one at a time, and only near the window, so that the page stays responsive. */
-import { type ReactNode, type RefObject, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { memo, type ReactNode, type RefObject, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { create } from 'zustand';
 import { ownLessonId, placeAt } from '#scenario';
@@ -18,7 +18,7 @@ export function PartPicture({ part }: { readonly part: DeckPart }): ReactNode {
   const isNear = useIsNear(box);
   return (
     <div ref={box} className={styles.picture} aria-hidden="true" inert>
-      {isNear && <Preview part={part} />}
+      {isNear && <Preview {...part} />}
     </div>
   );
 }
@@ -35,7 +35,8 @@ function useIsNear(box: RefObject<HTMLElement | null>): boolean {
   return isNear;
 }
 
-function Preview({ part }: { readonly part: DeckPart }): ReactNode {
+/** Each edit of a lecture makes new parts, and only those with other fields are laid out again. */
+const Preview = memo(function Preview(part: DeckPart): ReactNode {
   const experiments = useExperiments(part.type === 'experiment');
   if (part.type === 'lesson') return <LessonPicture source={part.source} />;
   if (part.type === 'experiment') return experiments?.smallPlot(part.experiment) ?? <Icon path={ICONS.plot} size={48} />;
@@ -48,7 +49,7 @@ function Preview({ part }: { readonly part: DeckPart }): ReactNode {
       <TextSlide type={part.type} title={title} text={preview.text} />
     </div>
   );
-}
+});
 
 /** The ids of the pictures that wait to be drawn. The first is being drawn. */
 const useQueue = create<{ readonly ids: readonly string[] }>(() => ({ ids: [] }));
