@@ -66,7 +66,7 @@ const WAYS: Partial<Record<Screen, readonly [address: string, ...clicks: Control
   ownLesson: [LINKS.ownLesson],
   learn: ['', (page) => header(page).learn],
   teach: ['', toTeach],
-  create: ['', toTeach, MARKERS.teach],
+  create: ['', toTeach, MARKERS.teach, (page) => teach(page).etcdLesson],
   assignment: ['', toTeach, (page) => teach(page).newAssignment],
   homework: [LINKS.homework],
   code: ['?tab=own-raft'],

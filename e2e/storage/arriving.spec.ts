@@ -9,7 +9,7 @@ const SCENARIO = 'scenario: Cities\nsteps:\n  when established: put city = åŒ—äº
 const UTF16 = Buffer.from(`\ufeff${SCENARIO.replaceAll('\n', '\r\n')}`, 'utf16le');
 
 /** The dialog's other status counts the scenarios that a search has found. */
-const fileStatus = (page: Page) => page.getByRole('dialog').getByRole('status').first();
+const fileStatus = (page: Page) => page.getByRole('dialog').getByRole('status').last();
 
 async function pick(page: Page, file: string | readonly [name: string, bytes: Uint8Array]): Promise<void> {
   if (!(await page.getByRole('dialog').isVisible())) await header(page).scenario.click();

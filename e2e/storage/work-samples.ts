@@ -107,6 +107,6 @@ export const WORK_SAMPLES: readonly WorkSample[] = [
     stored: { 'flotilla/own-raft': '{"version":1,"sources":{"own":"// My Raft"},"solved":[],"selected":"own"}' },
     own: ['?tab=own-raft#calm-election', '// My Raft'],
     change: ['My Raft', 'My later Raft'],
-    link: [`?tab=own-raft${read('src/features/own-raft/programs/golden-link.txt').split('\n')[0]}`, /Copy (a )?link/],
+    link: [`?tab=own-raft${read('src/features/own-raft/programs/golden-link.txt').split('\n')[0]}`, 'This is a recorded run.'],
   },
 ];
