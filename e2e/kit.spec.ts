@@ -96,7 +96,7 @@ test('Code shows the failing handler, its call and its state together, and no gr
   const handler = lab(page).call;
   await expect(handler).toContainText('onRequestVote');
   await expect(handler.getByRole('table')).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('button', { name: 'Go to the mistake' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Step to the mistake' })).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.cm-line').filter({ hasText: /^\s*onRequestVote\(/ })).toBeInViewport();
   await expect(page.getByText('No violation')).toHaveCount(0);
 });

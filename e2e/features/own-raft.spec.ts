@@ -53,6 +53,8 @@ test.beforeEach(() => test.setTimeout(600_000));
 test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab' }, async ({ page, browser }) => {
   const cluster = await open(page);
   await expect(lab(page).results).toContainText('This run uses the built-in Raft');
+  await button(page, 'Election not checked').click();
+  await expect(page.getByRole('region', { name: 'The task' })).toContainText('Elect one leader');
   await editor(page).press('ControlOrMeta+End');
   const column = await page.locator('.cm-scroller').boundingBox();
   await button(page, 'Check').click();
@@ -71,13 +73,13 @@ test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab
   await lab(page).showCall.click();
   await expect(lab(page).call).toContainText(/onRequestVote.*candidateId.*voteGranted: true.*votedFor/s);
   const link = await cluster.share();
-  await button(page, 'Go to the mistake').click();
+  await button(page, 'Step to the mistake').click();
   await expect.poll(() => cluster.frame()).toBe(mistake);
 
   const fresh = new ClusterPage(await (await browser.newContext()).newPage());
   await fresh.page.goto(new URL(link, new URL('.', page.url())).href);
   await expect(verdict(fresh.page)).toContainText(`Step ${mistake} ·`, SLOW);
-  await button(fresh.page, 'Go to the mistake').click();
+  await button(fresh.page, 'Step to the mistake').click();
   await expect.poll(() => fresh.hash()).toBe(await cluster.hash());
   await expect(editor(fresh.page)).toContainText('Begin here');
   expect(fresh.page.workers()).toEqual([]);
@@ -85,6 +87,8 @@ test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab
   await button(page, 'Show in the code').click();
   await expect(page.locator('.cm-activeLine')).toHaveText(/onRequestVote\(args\)/);
   await write(page, REFERENCE);
+  await button(page, 'Repeat with my changes').click();
+  await expect(lab(page).results).toContainText(`Up to step ${mistake}, no mistake was found`, SLOW);
   const isWhole = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
   if (!isWhole) await limitRunsPerStage(page, 2);
   await button(page, 'Check').click();

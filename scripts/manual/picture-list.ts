@@ -167,7 +167,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     address: '#?screen=code&exercise=two-votes',
     prepare: async (page) => {
       await click(page, 'Check');
-      await page.getByRole('button', { name: 'Go to the mistake' }).waitFor({ timeout: 120_000 });
+      await page.getByRole('button', { name: 'Step to the mistake' }).waitFor({ timeout: 120_000 });
     },
   },
   recovery: {

@@ -12,6 +12,8 @@ const LANGUAGE = [
   javascript({ typescript: true }),
   EditorView.lineWrapping,
   EditorView.theme({
+    // The rest of a wrapped line is indented, so that it does not look like a new statement.
+    '.cm-content .cm-line': { paddingLeft: 'calc(6px + 6ch)', textIndent: '-6ch' },
     '.cm-line.cm-faulty.cm-faulty': { backgroundColor: 'var(--violation-soft)', boxShadow: 'inset 3px 0 var(--violation)' },
   }),
 ];

@@ -23,10 +23,11 @@ import { CallView } from './call-view.tsx';
 import { Change } from './change.tsx';
 import styles from './panel.module.css';
 import { type Problem, ProblemCard, RepeatButton } from './problem-card.tsx';
-import { Checklist, CheckStatus } from './report.tsx';
+import { Checklist, CheckStatus, RepeatStatus } from './report.tsx';
 import { Share } from './share.tsx';
 import { StartOver } from './start-over.tsx';
 import { copyOf } from './stored-programs.ts';
+import { TaskGuide } from './task-guide.tsx';
 import { useDifference, useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
 import {
@@ -57,14 +58,15 @@ export function CodeScreen(): ReactNode {
   const setup = useSetup();
   useEffect(() => followRun(setup, requested), [setup, requested]);
   useProgramInRoute(exercise);
-  const { attempt, selected } = useWorkbench();
+  const { attempt, lastCheck, selected } = useWorkbench();
   const source = useSelectedSource();
   const origin = originOfRun(setup, selected, source);
   const problem = useOpenProblem(origin, source);
-  const [shown, setShown] = useState<Shown>('cluster');
+  const { views, shown, setShown } = useViews();
   const syntaxLine = attempt?.problem?.kind === 'source' && attempt.source === source ? attempt.problem.line : undefined;
   const task = <Task hasProblem={problem !== undefined} />;
-  const hasCalls = setup.code !== undefined || setup.algorithm !== undefined;
+  const isRepeatOfEdit = attempt?.hasRepeated && origin === 'editor' && lastCheck?.source !== source;
+  const seemsFixed = isRepeatOfEdit && setup.algorithm === 'own' && problem === undefined;
   return (
     <>
       <ScreenAside label={words.name} className={styles.screen}>
@@ -90,10 +92,10 @@ export function CodeScreen(): ReactNode {
         </div>
       </ScreenAside>
       <AboveStage className={styles.results} aria-label={words.results}>
-        {!isPaperVariant(selected) && <Checklist />}
+        {!isPaperVariant(selected) && <Checklist onExplain={() => setShown('task')} />}
         <div className={styles.findings}>
           {!isPaperVariant(selected) && task}
-          <CheckStatus isRunEdited={problem !== undefined && origin === 'earlier'} />
+          {seemsFixed ? <RepeatStatus /> : <CheckStatus isRunEdited={problem !== undefined && origin === 'earlier'} />}
           {problem && <ProblemCard {...problem} isEdited={origin === 'earlier'} />}
         </div>
         <Row className={styles.spread}>
@@ -101,17 +103,18 @@ export function CodeScreen(): ReactNode {
             {words.origins[origin]}
           </p>
           {setup.code?.recording !== undefined && problem === undefined && origin !== 'other' && <RepeatButton />}
-          {hasCalls && (
+          {views.length > 1 && (
             <Segmented
               label={words.shown}
-              segments={SHOWN.map((value) => ({ value, content: words[value] }))}
+              segments={views.map((value) => ({ value, content: words[value] }))}
               chosen={shown}
               onChoose={setShown}
             />
           )}
         </Row>
       </AboveStage>
-      {hasCalls && shown === 'handler' && (
+      {shown === 'task' && <TaskGuide />}
+      {shown === 'handler' && (
         <Throttled>
           <Step mistake={problem?.blamed} />
         </Throttled>
@@ -120,8 +123,21 @@ export function CodeScreen(): ReactNode {
   );
 }
 
-const SHOWN = ['cluster', 'handler'] as const;
-type Shown = (typeof SHOWN)[number];
+type Shown = 'task' | 'cluster' | 'handler';
+
+/** What can stand beside the code. The task gives way to the run when Run or Check begins and ends. */
+function useViews(): { readonly views: readonly Shown[]; readonly shown: Shown; readonly setShown: (shown: Shown) => void } {
+  const { code, algorithm } = useSetup();
+  const { attempt, selected } = useWorkbench();
+  const [chosen, setShown] = useState<Shown>('cluster');
+  const isBusy = attempt?.isBusy;
+  useEffect(() => {
+    if (isBusy !== undefined) setShown((now) => (now === 'task' ? 'cluster' : now));
+  }, [isBusy]);
+  const views: Shown[] = isPaperVariant(selected) ? ['cluster'] : ['task', 'cluster'];
+  if (code !== undefined || algorithm !== undefined) views.push('handler');
+  return { views, shown: views.includes(chosen) ? chosen : 'cluster', setShown };
+}
 
 /** Returns the problem of the open run, unless it is another program's or a later result has replaced it. `blamed` is the call to fix. */
 function useOpenProblem(origin: RunOrigin, source: string): (Problem & { readonly blamed: Frame | undefined }) | undefined {
@@ -135,8 +151,10 @@ function useOpenProblem(origin: RunOrigin, source: string): (Problem & { readonl
   // The last step of a changed rule's run is a consequence, often in a handler that was not changed.
   const blamed = setup.algorithm === 'paper' ? difference?.frame : isStall(verdict) ? undefined : frame;
   const thrown = frame.handled?.at(-1)?.problem;
-  const thrownIn = origin === 'editor' && thrown !== undefined && 'line' in thrown ? thrown.line : undefined;
-  const line = origin === 'recorded' ? undefined : (thrownIn ?? handlerLine(source, blamed));
+  const thrownIn = thrown !== undefined && 'line' in thrown ? thrown.line : undefined;
+  // An edit may have moved the line of an exception, whereas a handler can be found by its name.
+  const isLineUnknown = origin === 'recorded' || (origin === 'earlier' && thrownIn !== undefined);
+  const line = isLineUnknown ? undefined : (thrownIn ?? handlerLine(source, blamed));
   return { verdict, frame, difference, line, blamed };
 }
 
@@ -212,7 +230,7 @@ function Toolbar(): ReactNode {
         <optgroup label={paper.questions}>{[PAPER, SNAPSHOT_PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
         {others.map(option)}
       </select>
-      <Button onClick={() => void run(session, undefined, start)}>{words.run}</Button>
+      <Button onClick={() => void run(session, { given: start })}>{words.run}</Button>
       <Button
         kind="strong"
         className={styles.check}

@@ -13,7 +13,7 @@ import { problemsOf, problemText } from '../view/checklist.ts';
 import { type Difference, differenceText } from '../view/difference.ts';
 import { isStall, type Verdict } from '../view/verdict-text.ts';
 import styles from './panel.module.css';
-import { openFinding, run, showLine, useWorkbench } from './workbench.ts';
+import { openFinding, run, showLine, sourceOfRun, useSelectedSource, useWorkbench } from './workbench.ts';
 
 export interface Problem {
   readonly verdict: Verdict;
@@ -29,12 +29,13 @@ export function ProblemCard({ verdict, frame, difference, line, isEdited }: Prob
   const text = useWords(OWN_WORDS);
   const isChangedRule = useSetup().algorithm === 'paper';
   const { panel, paper } = text.own;
+  const isChecking = useWorkbench(({ attempt }) => attempt?.progress !== undefined);
   // Folding the explanation gives its room to the stage.
   const [isUnfolded, setUnfolded] = useState(true);
   const toEndOrMistake = isChangedRule || isStall(verdict) ? panel.toEnd : panel.toMistake;
   const { title, rule, source, values } = problemText(text, verdict, frame, isChangedRule);
   return (
-    <section className={styles.problem} aria-label={panel.verdict} data-edited={isEdited}>
+    <section className={styles.problem} aria-label={panel.verdict} data-edited={isEdited} inert={isChecking}>
       <Row>
         <h2>{title}</h2>
         <div className={styles.pager}>
@@ -67,19 +68,20 @@ export function ProblemCard({ verdict, frame, difference, line, isEdited }: Prob
             {panel.showCode}
           </Button>
         )}
-        <RepeatButton />
+        <RepeatButton step={verdict.frame} />
       </Row>
     </section>
   );
 }
 
-/** Gives the commands of the open run to the editor's code. */
-export function RepeatButton(): ReactNode {
+/** Gives the commands of the open run to the editor's code, up to `step` or else the step that is shown. */
+export function RepeatButton({ step }: { readonly step?: number }): ReactNode {
   const session = useSession();
   const { panel } = useWords(OWN_WORDS).own;
+  const isUnchanged = sourceOfRun(useSetup()) === useSelectedSource();
   return (
-    <Button kind="link" onClick={() => void run(session, session.scenario())}>
-      {panel.repeat}
+    <Button kind="link" onClick={() => void run(session, { recorded: session.scenario(), step })}>
+      {isUnchanged ? panel.repeatUnchanged : panel.repeat}
     </Button>
   );
 }

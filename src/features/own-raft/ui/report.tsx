@@ -3,36 +3,41 @@ import { TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
+import { useSessionState } from '#ui/session-context.tsx';
 import type { CheckProgress, CheckReport } from '../core/check/check.ts';
 import { withoutName } from '../core/paper/diff.ts';
 import { isExercise } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { mistakeTitle, stageState, verdictsOf } from '../view/checklist.ts';
+import { mistakeTitle, reachedText, STAGES, stageState, verdictsOf } from '../view/checklist.ts';
 import { changeResultsText } from '../view/results.ts';
 import type { OwnCatalogue } from '../view/verdict-text.ts';
 import styles from './panel.module.css';
 import { useProblems } from './problem-card.tsx';
 import { type Attempt, isPaperVariant, showLine, useSelectedSource, useWorkbench } from './workbench.ts';
 
-const STAGES = [1, 2, 3, 4, 5, 6] as const;
 const MARKS = { passed: <Icon name="check" size={14} />, failed: <Icon name="close" size={14} />, departs: '!' } as const;
 
-export function Checklist(): ReactNode {
-  const { stages: names, panel: words } = useWords(OWN_WORDS).own;
+/** A click on a stage calls `onExplain`. */
+export function Checklist({ onExplain }: { readonly onExplain: () => void }): ReactNode {
+  const { stages: names, panel: words, guide } = useWords(OWN_WORDS).own;
   const { selected, attempt, lastCheck, wantsSnapshots } = useWorkbench();
   const progress = attempt?.progress;
   const results = (progress ?? lastCheck?.report)?.stages ?? [];
+  const source = useSelectedSource();
+  const isOutdated = progress === undefined && lastCheck !== undefined && lastCheck.source !== source;
   const offersSnapshots = !isExercise(selected);
   const hasSixth = (offersSnapshots && wantsSnapshots) || results.some(({ stage }) => stage === 6);
   return (
     <Row className={styles.spread}>
-      <ol className={styles.stages} aria-label={words.checklist}>
+      <ol className={styles.stages} aria-label={words.checklist} data-outdated={isOutdated}>
         {STAGES.slice(0, hasSixth ? 6 : 5).map((stage) => {
           const state = progress?.stage === stage ? 'running' : stageState(results.find((result) => result.stage === stage));
           return (
-            <li key={stage} data-state={state} title={words.stageStates[state]}>
-              <i aria-hidden="true">{state === 'waiting' || state === 'running' ? stage : MARKS[state]}</i>
-              {names[stage]} <span className="hidden-text">{words.stageStates[state]}</span>
+            <li key={stage} data-state={state}>
+              <button type="button" title={words.status(words.stageStates[state], guide.goals[stage])} onClick={onExplain}>
+                <i aria-hidden="true">{state === 'waiting' || state === 'running' ? stage : MARKS[state]}</i>
+                {names[stage]} <span className="hidden-text">{words.stageStates[state]}</span>
+              </button>
             </li>
           );
         })}
@@ -60,11 +65,14 @@ export function CheckStatus({ isRunEdited }: { readonly isRunEdited: boolean }):
   const hasError = shown?.problem !== undefined && shown.problem.kind !== 'cancelled';
   const tone = shown?.hasPassed ? 'good' : hasError ? 'bad' : undefined;
   const line = shown?.problem?.kind === 'source' ? shown.problem.line : undefined;
+  const reached = shown?.report === undefined || isEdited || isPaperVariant(shown.id) ? undefined : reachedText(text, shown.report);
+  const mayLackBracket = shown?.problem?.kind === 'source' && /unexpected token/i.test(shown.problem.text);
   return (
     <>
       {/* Progress changes ten times a second, so it stays out of the live region. */}
       {attempt?.progress && <Progress {...attempt.progress} />}
       <p className={styles.status} role="status" data-tone={isEdited ? undefined : tone}>
+        {reached !== undefined && <strong className={styles.reached}>{reached} </strong>}
         {shown && !attempt?.progress && <span>{statusText(text, shown)} </span>}
         {isEdited && <strong>{words.edited} </strong>}
         {line !== undefined && <TextButton onClick={() => showLine(line)}>{words.showCode}</TextButton>}
@@ -72,9 +80,17 @@ export function CheckStatus({ isRunEdited }: { readonly isRunEdited: boolean }):
           <TextButton onClick={() => problems.open(0)}>{words.showProblem}</TextButton>
         )}
       </p>
+      {mayLackBracket && <Note>{words.bracketHint}</Note>}
       {shown?.report !== undefined && !isPaperVariant(shown.id) && <LimitsOfPass {...shown.report} />}
     </>
   );
+}
+
+/** Stands in for the outdated verdicts while a run that was repeated with the edited code has no problem. */
+export function RepeatStatus(): ReactNode {
+  const { panel: words } = useWords(OWN_WORDS).own;
+  const head = useSessionState((state) => state.head);
+  return <p>{words.repeated(head)}</p>;
 }
 
 function Progress({ stage, steps, runs, of, found }: CheckProgress): ReactNode {

@@ -53,6 +53,8 @@ export interface Attempt {
   readonly progress?: CheckProgress | undefined;
   readonly problem?: SandboxFailure;
   readonly hasPassed?: boolean;
+  /** True once the commands of a recorded run have been repeated with this source. */
+  readonly hasRepeated?: boolean;
   /** Present if the check started from given logs: whether the unchanged rules can reach them. */
   readonly givenLogs?: 'possible' | 'impossible' | 'unknown';
 }
@@ -196,9 +198,17 @@ async function attempt(
   update({ isBusy: false, progress: undefined });
 }
 
-/** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. A changed rule may start from `given` logs. */
-export function run(session: Session, recorded?: Scenario, given?: GivenLogs): Promise<void> {
-  return attempt(session, async ({ id, source }, _update, signal) => {
+interface RunOptions {
+  /** A run whose commands are repeated up to `step`, which by default is the step that is shown. */
+  readonly recorded?: Scenario;
+  readonly step?: number | undefined;
+  /** The logs from which a changed rule starts. */
+  readonly given?: GivenLogs | undefined;
+}
+
+/** Puts the selected program on three nodes and plays, or repeats a recorded run with it. */
+export function run(session: Session, { recorded, step, given }: RunOptions): Promise<void> {
+  return attempt(session, async ({ id, source }, update, signal) => {
     const snapshots = usesSnapshots(id, source);
     const plain: ClusterSetup = isPaperVariant(id) ? paperCluster(given, snapshots) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
     const fresh = snapshots ? { ...plain, snapshots, snapshotEvery: SNAPSHOT_EVERY } : plain;
@@ -207,7 +217,7 @@ export function run(session: Session, recorded?: Scenario, given?: GivenLogs): P
     const scenario: Scenario = { version: 1, name: 'own-raft', seed: 1, acts: [], ...recorded, cluster };
     await session.openProgram(
       scenario,
-      recorded === undefined ? cluster.voters : session.store.getState().cursor,
+      recorded === undefined ? cluster.voters : (step ?? session.store.getState().cursor),
       program,
       digestOf(source),
     );
@@ -215,6 +225,7 @@ export function run(session: Session, recorded?: Scenario, given?: GivenLogs): P
     if (code?.digest !== digestOf(source)) return;
     programsOfRuns.set(code, { id, source });
     if (recorded === undefined) session.play();
+    else update({ hasRepeated: true });
   });
 }
 

@@ -3,10 +3,19 @@ import type { Frame } from '#sim';
 import type { CheckFailure, CheckReport, StageResult } from '../core/check/check.ts';
 import { isKeyOf, type OwnCatalogue, type Verdict, type VerdictText, verdictText } from './verdict-text.ts';
 
+export const STAGES = [1, 2, 3, 4, 5, 6] as const;
+
 export function stageState(result: StageResult | undefined): 'waiting' | 'passed' | 'departs' | 'failed' {
   if (result === undefined) return 'waiting';
   if (result.passed) return 'passed';
   return result.isSafeAndLive ? 'departs' : 'failed';
+}
+
+/** Says how far a failed check came. Returns undefined if it failed the first stage, or none. */
+export function reachedText({ own }: OwnCatalogue, { stages }: CheckReport): string | undefined {
+  const passed = STAGES.findIndex((stage) => !stages.some((result) => result.stage === stage && result.passed));
+  const hasNext = stages.some(({ stage }) => stage === passed + 1);
+  return passed > 0 && hasNext ? own.panel.reached(passed) : undefined;
 }
 
 /** Returns the findings of a check, beginning with the one to fix first. */
@@ -36,5 +45,7 @@ export function problemText(text: OwnCatalogue, { cause, ...verdict }: Verdict, 
   const { mistakes, panel } = text.own;
   const full = verdictText(text, verdict, frame, isChangedRule, true);
   const causes = cause !== undefined && isKeyOf(mistakes, cause.rule) ? [panel.cause(cause.node, mistakes[cause.rule])] : [];
-  return { ...full, title: mistakeTitle(text, verdict) ?? full.title, rule: text.screen.sentences([full.rule, ...causes]) };
+  // The rules also serve programs in other languages. In the editor, their example must work when it is copied.
+  const rule = verdict.rule === 'election-timer' ? full.rule.replace('setTimer(', 'this.env.setTimer(') : full.rule;
+  return { ...full, title: mistakeTitle(text, verdict) ?? full.title, rule: text.screen.sentences([rule, ...causes]) };
 }
