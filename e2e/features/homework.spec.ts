@@ -305,3 +305,14 @@ test('a score whose name fits a classmate waits for the lecturer’s choice', as
   await page.getByRole('combobox', { name: 'Give the score to' }).selectOption('s1235');
   expect(await download(page, 'Download with scores')).toMatch(/Ada Byron,\ns1235,Bo Chen,\d+\n/);
 });
+
+test('without an assignment, Grade names a wrong file, and keeps a single result waiting', async ({ page }) => {
+  await page.goto('./#grade');
+  const add = (name: string, text: string) =>
+    page.locator('main input[type="file"]').setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
+  await add('essay.pdf', '%PDF-1.7');
+  await expect(region(page, 'Not counted')).toContainText('essay.pdf It is a PDF file');
+  await expect(region(page, 'Grade')).toContainText('No result has been found yet.');
+  await add('result.json', golden('result-v1.json'));
+  await expect(region(page, 'Grade')).toContainText('1 file waiting. Add the file or the link of your assignment too.');
+});

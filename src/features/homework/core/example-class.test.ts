@@ -26,3 +26,8 @@ test('the questions are ranked by the points that the class lost on them', async
   expect(missed).toEqual(missed.toSorted((a, b) => b - a));
   expect(missed.reduce((a, b) => a + b)).toBe(book.results.reduce((lost, { score }) => lost + book.maximum - score, 0));
 });
+
+test('a wrong answer ranks before a question that was left out', () => {
+  const marks = sheet.tasks.map((_, at) => ({ verdict: at === 2 ? 'wrong' : 'unanswered' }));
+  expect(mostMissed({ sheet, results: [{ marks }] })[0].task).toBe(sheet.tasks[2]);
+});

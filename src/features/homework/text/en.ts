@@ -16,6 +16,7 @@ export const HOMEWORK_EN = {
   notSaved: 'This browser could not save your latest changes, so a reload loses them. Download or copy your work before you leave.',
   broken: (item: number, line: number) => `Item ${item} of the assignment has an error in line ${line}.`,
   link: { label: 'Link', copy: 'Copy link', copied: 'Link copied.', byHand: 'Select the link and copy it.', download: 'Download file' },
+  downloaded: (file: string) => `Now give the file ${file} to your lecturer. If you answer more, download it again.`,
   longLink: 'This link is long, and some mail and chat programs will cut it. The file is safer.',
   problems: {
     'not-homework': 'It contains no assignment and no result.',
@@ -112,7 +113,7 @@ export const HOMEWORK_EN = {
     keep: 'Give this link to your students. Keep it or the file, because their results are graded against it.',
     preview: 'Try it as a student',
     itemCount: (count: number) => plural(count, 'item'),
-    due: 'Due date (only shown)',
+    due: 'Due date (not enforced)',
     instructions: (most: number) => `Instructions (at most ${most} characters)`,
     points: 'Points',
     pointsAbout: (most: number) =>
@@ -172,6 +173,7 @@ export const HOMEWORK_EN = {
   },
   question: {
     number: (key: string) => `Question ${key}`,
+    gradedAs: (key: string) => `Graded as question ${key}`,
     logs: 'The logs. Each cell shows the term of an entry.',
     index: 'Index',
     down: 'down',
@@ -227,6 +229,7 @@ export const HOMEWORK_EN = {
     against: (title: string, points: number) => `Grading against “${title}”, ${plural(points, 'point')}.`,
     noAssignment: 'Add the file or the link of your assignment too.',
     waiting: (count: number) => `${plural(count, 'file')} waiting.`,
+    noResult: 'No result has been found yet. Add the files or the links that your students handed in.',
     choose: 'Choose files',
     paste: 'or paste links here',
     undoClear: 'Restore the cleared files',

@@ -16,6 +16,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
   notSaved: '此浏览器未能保存你最近的修改，刷新后这些修改会丢失。离开前请先下载或复制。',
   broken: (item, line) => `作业的第 ${item} 项在第 ${line} 行有错误。`,
   link: { label: '链接', copy: '复制链接', copied: '链接已复制。', byHand: '请选中链接后复制。', download: '下载文件' },
+  downloaded: (file) => `请把文件 ${file} 交给老师。如果继续作答，请重新下载。`,
   longLink: '链接较长，部分邮件和聊天软件会将其截断。使用文件更可靠。',
   problems: {
     'not-homework': '其中既没有作业，也没有作答结果。',
@@ -147,6 +148,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
   },
   question: {
     number: (key) => `第 ${key} 题`,
+    gradedAs: (key) => `评分时记为第 ${key} 题`,
     logs: '各节点的日志。每格是一个条目的任期。',
     index: '索引',
     down: '宕机',
@@ -190,6 +192,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
     against: (title, points) => `评分依据：“${title}”，满分 ${points} 分。`,
     noAssignment: '请同时添加作业的文件或链接。',
     waiting: (count) => `${count} 个文件等待评分。`,
+    noResult: '还没有找到作答结果。请添加学生提交的文件或链接。',
     choose: '选择文件',
     paste: '或在此粘贴链接',
     undoClear: '恢复已清除的文件',

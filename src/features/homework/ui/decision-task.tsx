@@ -32,7 +32,7 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
   return (
     <section className={styles.task} aria-label={homework.solve.inItem(words.place(...place), Number.parseInt(task.key, 10))}>
       <h3>
-        {words.place(...place)} {answer !== undefined && <span>{homework.question.number(task.key)}</span>}
+        {words.place(...place)} {answer !== undefined && <span className={styles.gradedAs}>{homework.question.gradedAs(task.key)}</span>}
       </h3>
       <p>{words.questionAbout(decision.node)}</p>
       <DecisionForm

@@ -8,9 +8,10 @@ import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker } from '#ui/kit/files.ts';
 import { Alert, Card, Cards, DropZone, Note, PasteField, Row, Section } from '#ui/kit/pages.ts';
-import { fingerprintOf, HOMEWORK_LIMITS, pointsOf } from '../core/index.ts';
+import { fingerprintOf, HOMEWORK_LIMITS, pointsOf, rejectionOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { ClearGrading } from './clear-grading.tsx';
+import { Rejections } from './grades.tsx';
 import { Grading } from './grading.tsx';
 import { cancelReading, useReading } from './grading-host.ts';
 import styles from './homework.module.css';
@@ -31,6 +32,8 @@ export function Grade(): ReactNode {
   const sheet = useWorksheet(assignment);
   const { versions, takeOver } = useGradedVersions(sheet, received);
   const hasFiles = received.length > 0;
+  // A table may be the class list, which can only be judged together with the results.
+  const unusable = received.flatMap((each) => (each.ok || each.table !== undefined ? [] : [rejectionOf(each)]));
   const clear = <ClearGrading fingerprint={fingerprint} hasFiles={hasFiles} />;
   return (
     <>
@@ -58,7 +61,7 @@ export function Grade(): ReactNode {
         >
           {assignment === undefined && (
             <strong role="status">
-              {words.waiting(received.length)} {words.noAssignment}
+              {received.some(({ ok }) => ok) ? `${words.waiting(received.length - unusable.length)} ${words.noAssignment}` : words.noResult}
             </strong>
           )}
           <Row>
@@ -70,6 +73,7 @@ export function Grade(): ReactNode {
           {gradings.isTooLarge(fingerprint) && <Alert>{words.notKept(HOMEWORK_LIMITS.keptGrading)}</Alert>}
         </Grading>
       )}
+      {assignment === undefined && unusable.length > 0 && <Rejections rejected={unusable} />}
       <OtherGradings except={fingerprint} versions={versions} takeOver={takeOver} />
       {!hasFiles && <NoResults />}
     </>

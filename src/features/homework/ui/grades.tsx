@@ -21,6 +21,7 @@ interface DecisionProps extends BookProps {
   readonly onChoose: (decisions: GradingChoices) => void;
 }
 
+const VERDICTS = ['right', 'wrong', 'unanswered'] as const;
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
 
 export function ResultsTable({ book, actions }: BookProps & { readonly actions: ReactNode }): ReactNode {
@@ -65,7 +66,14 @@ export function ResultsTable({ book, actions }: BookProps & { readonly actions: 
           </tbody>
         </table>
       </div>
-      {results.some(({ marks }) => marks.some(({ fragment }) => fragment !== undefined)) && <Note>{words.linkHint}</Note>}
+      <Row className={styles.key}>
+        {VERDICTS.map((verdict) => (
+          <Note key={verdict}>
+            {SYMBOLS[verdict]} {words.verdicts[verdict]}
+          </Note>
+        ))}
+        {results.some(({ marks }) => marks.some(({ fragment }) => fragment !== undefined)) && <Note>{words.linkHint}</Note>}
+      </Row>
     </Section>
   );
 }
@@ -242,13 +250,13 @@ export function Findings({ children }: { readonly children: ReactNode }): ReactN
   );
 }
 
-export function Rejections({ book }: BookProps): ReactNode {
+export function Rejections({ rejected }: Pick<Gradebook, 'rejected'>): ReactNode {
   const { grade: words } = useWords(HOMEWORK_WORDS).homework;
   const language = useText().language;
   return (
     <Section title={words.rejected} className={shared.section}>
       <Findings>
-        {book.rejected.map((rejection, at) => (
+        {rejected.map((rejection, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the same file can be added twice.
           <li key={at}>
             <strong>{rejection.source}</strong> {rejectionText(language, rejection)}

@@ -65,10 +65,12 @@ function Grades({ outcome, choices, onChoose }: { readonly outcome: Outcome } & 
     save(fileName([book.sheet.assignment.title || words.untitled, 'grades'], 'csv'), gradesCsv(book, pageAddress(), words), 'text/csv');
   return (
     <>
-      {book.notes.length + differences.length > 0 && (
-        <Notes book={book} differences={differences} decisions={choices} onChoose={onChoose} />
-      )}
-      {book.rejected.length > 0 && <Rejections book={book} />}
+      <div className={styles.attention}>
+        {book.notes.length + differences.length > 0 && (
+          <Notes book={book} differences={differences} decisions={choices} onChoose={onChoose} />
+        )}
+        {book.rejected.length > 0 && <Rejections rejected={book.rejected} />}
+      </div>
       {tables.length > 0 && <ClassListCard outcome={outcome} choices={choices} onChoose={onChoose} />}
       {book.results.length > 0 && (
         <>

@@ -1,5 +1,5 @@
 /** The end of a student's page, and the bar that always shows the progress and leads there. */
-import { type ReactNode, useRef } from 'react';
+import type { ReactNode, RefObject } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Box, Note, Section } from '#ui/kit/pages.ts';
@@ -15,6 +15,7 @@ function goTo(element: HTMLElement | null): void {
 }
 
 interface HandInProps {
+  readonly ref: RefObject<HTMLElement | null>;
   readonly sheet: Worksheet;
   readonly work: Result;
   /** Undefined until the answers have been replayed. */
@@ -23,39 +24,46 @@ interface HandInProps {
   readonly children: ReactNode;
 }
 
-export function HandIn({ sheet: { tasks }, work, score, children }: HandInProps): ReactNode {
+export function HandIn({ ref, sheet: { tasks }, work, score, children }: HandInProps): ReactNode {
   const { solve: words } = useWords(HOMEWORK_WORDS).homework;
-  const section = useRef<HTMLElement>(null);
+  const open = tasks.filter((task) => !isAnswered(work, task)).length;
+  return (
+    <Section ref={ref} title={words.handIn} className={styles.section} tabIndex={-1}>
+      <Box className={styles.stack}>
+        <p>
+          {score !== undefined && <strong>{words.score(score, pointsOf(tasks))}</strong>} {open > 0 && words.open(open)}
+        </p>
+        <p>{words.handInAbout}</p>
+        {children}
+        <Note>{words.moveOn}</Note>
+      </Box>
+    </Section>
+  );
+}
+
+interface ProgressBarProps extends Pick<HandInProps, 'sheet' | 'work'> {
+  readonly handIn: HandInProps['ref'];
+}
+
+export function ProgressBar({ sheet: { tasks }, work, handIn }: ProgressBarProps): ReactNode {
+  const { solve: words } = useWords(HOMEWORK_WORDS).homework;
   const done = tasks.filter((task) => isAnswered(work, task)).length;
   const open = tasks.length - done;
-  const progress = words.answered(done, tasks.length);
   return (
-    <>
-      <Section ref={section} title={words.handIn} className={styles.section} tabIndex={-1}>
-        <Box className={styles.stack}>
-          <p>
-            {score !== undefined && <strong>{words.score(score, pointsOf(tasks))}</strong>} {open > 0 && words.open(open)}
-          </p>
-          <p>{words.handInAbout}</p>
-          {children}
-          <Note>{words.moveOn}</Note>
-        </Box>
-      </Section>
-      <div className={styles.progress} data-paper="no">
-        <label>
-          {progress}
-          <progress value={done} max={tasks.length} />
-        </label>
-        {open > 0 && (
-          <Button kind="link" onClick={() => goTo(nextUnanswered())}>
-            {words.nextOpen}
-          </Button>
-        )}
-        <Button kind={open === 0 ? 'strong' : 'quiet'} onClick={() => goTo(section.current)}>
-          {words.handIn}
+    <div className={styles.progress} data-paper="no">
+      <label>
+        {words.answered(done, tasks.length)}
+        <progress value={done} max={tasks.length} />
+      </label>
+      {open > 0 && (
+        <Button kind="link" onClick={() => goTo(nextUnanswered())}>
+          {words.nextOpen}
         </Button>
-      </div>
-    </>
+      )}
+      <Button kind={open === 0 ? 'strong' : 'quiet'} onClick={() => goTo(handIn.current)}>
+        {words.handIn}
+      </Button>
+    </div>
   );
 }
 

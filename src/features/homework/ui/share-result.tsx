@@ -19,8 +19,9 @@ interface ShareResultProps {
 }
 
 export function ShareResult({ document, readLatest }: ShareResultProps): ReactNode {
-  const { link: words, longLink } = useWords(HOMEWORK_WORDS).homework;
+  const { link: words, longLink, downloaded } = useWords(HOMEWORK_WORDS).homework;
   const [made, setMade] = useState<{ readonly of: Result; readonly link: string; readonly isCopied?: boolean }>();
+  const [savedAs, setSavedAs] = useState<string>();
   useEffect(() => {
     let isCurrent = true;
     void documentFragment(document).then((fragment) => isCurrent && setMade({ of: document, link: pageAddress() + fragment }));
@@ -36,7 +37,9 @@ export function ShareResult({ document, readLatest }: ShareResultProps): ReactNo
     setMade({ of: latest, link: latestLink, isCopied: await copyText(linkForStudents(latestLink)) });
   };
   const download = (): void => {
-    save(resultFileName(document.student, document.title), writeDocument(readLatest()), 'application/json');
+    const name = resultFileName(document.student, document.title);
+    save(name, writeDocument(readLatest()), 'application/json');
+    setSavedAs(name);
   };
   return (
     <>
@@ -59,6 +62,7 @@ export function ShareResult({ document, readLatest }: ShareResultProps): ReactNo
         />
       </Row>
       <Note role="status">
+        {savedAs !== undefined && <strong>{downloaded(savedAs)} </strong>}
         {isCopied !== undefined && (isCopied ? words.copied : words.byHand)}
         {link.length > LONG_LINK && ` ${longLink}`}
       </Note>

@@ -1,6 +1,6 @@
 /** The student's view of an assignment: the id, the items, and the result to hand in. */
 
-import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -14,7 +14,7 @@ import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
 import { ChooseResult } from './continue-work.tsx';
 import { DecisionTask } from './decision-task.tsx';
-import { HandIn, isAnswered } from './hand-in.tsx';
+import { HandIn, isAnswered, ProgressBar } from './hand-in.tsx';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
 import { useView } from './route.ts';
@@ -35,16 +35,8 @@ export function Solve({ assignment }: { readonly assignment: Assignment }): Reac
   useEffect(() => {
     if (!isPreview) homework.keepTaken(assignment);
   }, [assignment, isPreview]);
-  return (
-    <>
-      {sheet === undefined || versions === undefined ? (
-        notice === undefined && <p>{words.loading}</p>
-      ) : (
-        <Work sheet={sheet} versions={versions} />
-      )}
-      <StoredWork />
-    </>
-  );
+  if (sheet === undefined || versions === undefined) return notice === undefined ? <p>{words.loading}</p> : <StoredWork />;
+  return <Work sheet={sheet} versions={versions} />;
 }
 
 /** The work with its replayed score. */
@@ -58,6 +50,7 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
   const all = useWords(HOMEWORK_WORDS).homework;
   const { solve: words } = all;
   const work = useWork(sheet);
+  const handIn = useRef<HTMLElement>(null);
   const [latest, setMarked] = useState<Marked>();
   useLayoutEffect(() => resumeWork(sheet, versions), [sheet, versions]);
   const { carried, changed } = useCarriedAnswers(sheet, versions, work);
@@ -71,7 +64,16 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
       isCurrent = false;
     };
   }, [sheet, work]);
-  if (work === undefined) return <SignIn sheet={sheet} />;
+  // With its key, the note on backups keeps its message when restoring brings the student's work.
+  const backups = <StoredWork key="backups" />;
+  if (work === undefined) {
+    return (
+      <>
+        <SignIn sheet={sheet} />
+        {backups}
+      </>
+    );
+  }
   const marked = latest?.result.student === work.student && latest.result.assignment === work.assignment ? latest : undefined;
   const markOf = (key: string): Mark | undefined => marked?.marks[sheet.tasks.findIndex((task) => task.key === key)];
   // Replaying takes time, and the result must never lag behind the answers. It may lack the score, which grading does not need.
@@ -110,9 +112,11 @@ function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly version
             ))}
         </Section>
       ))}
-      <HandIn sheet={sheet} work={work} score={marked && scoreOf(marked.marks, sheet.tasks)}>
+      <HandIn ref={handIn} sheet={sheet} work={work} score={marked && scoreOf(marked.marks, sheet.tasks)}>
         <ShareResult document={withScore(work)} readLatest={() => withScore(homework.latestResult(work))} />
       </HandIn>
+      {backups}
+      <ProgressBar sheet={sheet} work={work} handIn={handIn} />
     </>
   );
 }
@@ -163,7 +167,7 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
           <p>{words.staysWith(former.student)}</p>
         )}
         <Row className={styles.fields}>
-          <Field className={styles.grow} label={words.student}>
+          <Field className={styles.identity} label={words.student}>
             <input
               value={student}
               maxLength={HOMEWORK_LIMITS.text}
@@ -172,7 +176,7 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
               onChange={({ target }) => setStudent(target.value)}
             />
           </Field>
-          <Field className={styles.grow} label={words.name}>
+          <Field className={styles.identity} label={words.name}>
             <input value={name} maxLength={HOMEWORK_LIMITS.text} autoComplete="name" onChange={({ target }) => setName(target.value)} />
           </Field>
           <Button type="submit" kind="strong" disabled={studentKey(student) === ''}>
