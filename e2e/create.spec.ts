@@ -189,3 +189,11 @@ test('a long question and long choices wrap on a phone', async ({ browser, baseU
   await answerQuestion(phone, question, /^A correct one/);
   await expect(lessonArea(phone)).toContainText('Correct.');
 });
+
+test('a phone shows the whole form of a new scene', async ({ browser, baseURL }) => {
+  const phone = await openOnPhone(browser, `${baseURL}#teach`);
+  await teach(phone).newLesson.tap();
+  await teach(phone).etcdLesson.tap();
+  await teach(phone).addScene.tap();
+  await expect(teach(phone).editor.locator('form')).toBeInViewport({ ratio: 0.99 });
+});

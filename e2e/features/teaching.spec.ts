@@ -205,6 +205,11 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   await button(page, 'Add a slide').click();
   await page.getByRole('textbox', { name: 'Text of the slide' }).fill('- **One** <b>leader</b>');
   await pick(page, /^Leader crash /);
+  const position = page.getByRole('combobox', { name: 'Position' });
+  await position.selectOption({ label: '1' });
+  await expect(button(page, /^1\. Leader crash/)).toBeVisible();
+  await expect(position).toBeFocused();
+  await position.selectOption({ label: '3' });
   await button(page, 'Delete part 2').click();
   await button(page, 'Undo the last edit').click();
   await page.reload();

@@ -31,6 +31,7 @@ export const CREATE_EN = {
     unsaved: 'Not saved',
     copy: 'Copy',
   },
+  askTitle: 'Give the lesson a title',
   templates: {
     lesson: 'Untitled lesson',
     logs: { title: 'Questions about logs', rows: 'One row of terms per node. Add “; down” for a crashed node.' },
@@ -85,6 +86,7 @@ export const CREATE_EN = {
     types: { run: 'Live run', questions: 'Live run with questions', slide: 'Slide', experiment: 'Experiment' },
     minutes: (minutes: number) => `${minutes} min`,
     choosePart: 'Open one to read it, or to present from there.',
+    position: 'Position',
     earlier: (part: number) => `Move part ${part} earlier`,
     later: (part: number) => `Move part ${part} later`,
     remove: (part: number) => `Delete part ${part}`,

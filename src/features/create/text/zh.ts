@@ -29,6 +29,7 @@ export const CREATE_ZH: CreateWords = {
     unsaved: '未保存',
     copy: '副本',
   },
+  askTitle: '给课程起个标题',
   templates: {
     lesson: '未命名课程',
     logs: { title: '关于日志的问题', rows: '每个节点一行任期。宕机的节点在行末加“; down”。' },
@@ -81,6 +82,7 @@ export const CREATE_ZH: CreateWords = {
     types: { run: '实时运行', questions: '带问题的实时运行', slide: '幻灯片', experiment: '实验' },
     minutes: (minutes) => `${minutes} 分钟`,
     choosePart: '打开任一部分即可阅读，或从那里开始演示。',
+    position: '位置',
     earlier: (part) => `前移第 ${part} 部分`,
     later: (part) => `后移第 ${part} 部分`,
     remove: (part) => `删除第 ${part} 部分`,

@@ -141,11 +141,13 @@ function TitleField({ draft: { source, change } }: { readonly draft: DraftState 
     const read = readScenarioFile(source);
     return read.ok ? read.file.title : last.current;
   }, [source]);
+  const title = last.current === words.templates.lesson ? '' : last.current;
   return (
     <input
       className={styles.title}
       aria-label={words.title}
-      value={typed?.source === source ? typed.text : last.current}
+      placeholder={words.askTitle}
+      value={typed?.source === source ? typed.text : title}
       maxLength={80}
       onBlur={() => setTyped(undefined)}
       onChange={({ target: { value } }) => {

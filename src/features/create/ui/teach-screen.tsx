@@ -35,8 +35,8 @@ export function TeachScreen(): ReactNode {
     <>
       <Button onClick={() => navigate({ screen: 'grade' })}>{start.grade}</Button>
       <Menu face={start.menu} title={start.title} align="end" hasArrow>
-        <MenuItem title={start.lecture.action} onClick={newLecture} />
-        <MenuItem title={start.assignment.action} onClick={newAssignment} />
+        <MenuItem title={start.lecture.action} about={start.lecture.about} onClick={newLecture} />
+        <MenuItem title={start.assignment.action} about={start.assignment.about} onClick={newAssignment} />
         <hr />
         <LessonChoices />
       </Menu>

@@ -102,6 +102,7 @@ export function PartCard({ editing, at, isBroken }: PartCardProps): ReactNode {
         >
           {source !== undefined && <Button onClick={() => editLesson(source)}>{words.lecture.editLesson}</Button>}
           <ClosingStory part={shown} onRemove={() => update({ story: undefined })} />
+          <Position editing={editing} at={at} />
         </PartForm>
       )}
     </>
@@ -115,7 +116,7 @@ function Arrange({ editing: { lecture, expand, change }, at }: Omit<PartCardProp
   const move = (button: HTMLElement, to: number): void => {
     // The focus moves to the neighbouring card, and an open form would stand between the two.
     flushSync(() => expand(undefined));
-    void moveItem(button, () => change({ parts: others.toSpliced(to, 0, lecture.parts[at] as Part) }));
+    void moveItem(button, () => change({ parts: withPartMoved(lecture, at, to) }));
   };
   const remove = (): void => {
     expand(undefined);
@@ -130,7 +131,7 @@ function Arrange({ editing: { lecture, expand, change }, at }: Omit<PartCardProp
         data-move="up"
         onClick={({ currentTarget }) => move(currentTarget, at - 1)}
       >
-        <Icon name="left" size={16} />
+        <Icon path={ICONS.earlier} size={16} />
       </Button>
       <Button
         kind="icon"
@@ -139,13 +140,41 @@ function Arrange({ editing: { lecture, expand, change }, at }: Omit<PartCardProp
         data-move="down"
         onClick={({ currentTarget }) => move(currentTarget, at + 1)}
       >
-        <Icon name="right" size={16} />
+        <Icon path={ICONS.later} size={16} />
       </Button>
       <Button kind="icon" label={words.remove(at + 1)} onClick={({ detail }) => detail < 2 && remove()}>
         <Icon path={ICONS.remove} size={16} />
       </Button>
     </>
   );
+}
+
+/** Moves the open part to any position. Its form and the focus follow it. */
+function Position({ editing: { lecture, expand, change }, at }: Omit<PartCardProps, 'isBroken'>): ReactNode {
+  const { lecture: words } = useWords(CREATE_WORDS).create;
+  const move = (to: number): void => {
+    flushSync(() => {
+      change({ parts: withPartMoved(lecture, at, to) });
+      expand(to + 1);
+    });
+    document.querySelector<HTMLElement>(`.${styles.position} select`)?.focus();
+  };
+  return (
+    <label className={styles.position}>
+      {words.position}
+      <select value={at} onChange={({ target }) => move(Number(target.value))}>
+        {[...lecture.parts.keys()].map((index) => (
+          <option key={index} value={index}>
+            {index + 1}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function withPartMoved({ parts }: Lecture, from: number, to: number): readonly Part[] {
+  return parts.toSpliced(from, 1).toSpliced(to, 0, parts[from] as Part);
 }
 
 function ClosingStory({ part, onRemove }: { readonly part: DeckPart | undefined; readonly onRemove: () => void }): ReactNode {

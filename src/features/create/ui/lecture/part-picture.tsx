@@ -41,7 +41,14 @@ const Preview = memo(function Preview(part: DeckPart): ReactNode {
   if (part.type === 'lesson') return <LessonPicture source={part.source} />;
   if (part.type === 'experiment') return experiments?.smallPlot(part.experiment) ?? <Icon path={ICONS.plot} size={48} />;
   const preview = slidePreview(part.text);
-  if ('picture' in preview) return <RunPicture name={preview.picture} caption="" />;
+  if ('picture' in preview) {
+    return (
+      <>
+        <Icon name="cluster" size={32} />
+        <RunPicture name={preview.picture} caption="" />
+      </>
+    );
+  }
   // The card has the title already.
   const title = part.type === 'title' || preview.text === '' ? part.title : '';
   return (
