@@ -36,6 +36,7 @@ export function pipelineOf(
   const steepness = Math.abs(dy) / length;
   return {
     points: [at(0, 8), at(0.14, gap), at(0.86, gap), at(1, 8)],
-    labels: { stream: at(0.5, -26 - 24 * steepness), pipeline: at(0.5, gap + 36 + 50 * steepness) },
+    // The stream's name is near the sender, which leaves room for the name of a heartbeat's reply.
+    labels: { stream: at(0.3, -26 - 24 * steepness), pipeline: at(0.5, gap + 36 + 50 * steepness) },
   };
 }

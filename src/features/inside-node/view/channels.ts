@@ -11,7 +11,7 @@ export const CHANNELS = ['proposeC', 'confChangeC', 'commitC', 'errorC', 'stopc'
 export type Channel = (typeof CHANNELS)[number] | 'Propose' | 'ConfChange' | 'apply';
 
 /** In a stacked layout, the distances of the core's channels from the left edge. They leave room for the names. */
-const STACKED_AT = [5, 51, 97, 143, 185, 235];
+const STACKED_AT = [4, 48, 90, 132, 170, 218];
 
 export interface ChannelArrow {
   readonly name: Channel;

@@ -1,6 +1,6 @@
 /** Checks the order of the figures' stops, and that stored progress still names the scenarios' scenes. */
 import { describe, expect, test } from 'vitest';
-import { runLesson, runScenario } from '#scenario';
+import { readExpression, runLesson, runScenario } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { stagedRun, stopToResume } from '../../learn/figures/figure-stops.ts';
 import { builtInSource } from '../../lesson/course-content.ts';
@@ -24,6 +24,19 @@ test.each(['unreachable', 'flow-control'])('%s ends at the change from probe to 
   const states = frames.map(({ nodes }) => nodes.flatMap(({ progress }) => progress).find((peer) => peer.id === 3)?.state);
   expect(steps.at(-1).frame).toBe(states.lastIndexOf('StateProbe') + 1);
   expect(states.at(-1)).toBe('StateReplicate');
+});
+
+test.each([
+  ['one-connection', 'The follower times out', 'inflight(2, 3, "MsgHeartbeat") == 4'],
+  ['two-connections', 'A heartbeat overtakes the snapshot', 'inflight(3, 2, "MsgHeartbeatResp") == 1 and inflight(2, 3, "MsgSnap") == 1'],
+  ['flow-control', 'Two requests in the window', 'nodes[1].last == 3 and nodes[3].last == 1 and nodes[2].last == 2'],
+  ['etcd-put', 'The request waits', 'nodes[1].last == 9 and nodes[3].last == 9 and nodes[3].commit == 8'],
+  ['region-epochs', 'Entry 9 is refused', 'nodes[1].commit == 9'],
+  ['region-asleep', 'Idle heartbeats', 'inflight(1, 0, "MsgHeartbeat") == 2'],
+])('%s stops where the caption "%s" is true', (id, caption, claim) => {
+  const { frames, steps } = staged(id).run;
+  const { frame } = steps.find(({ name }) => name === caption);
+  expect(readExpression(claim).holds(frames[frame])).toBe(true);
 });
 
 describe('progress that was stored as a scene of the scenario', () => {
