@@ -13,7 +13,7 @@ const FILES = PRESETS.map(({ id, text }) => [id, readScenarioFile(text).file]);
 // Larger clusters draw their messages as dots or bands.
 test.each(FILES.filter(([, { cluster }]) => cluster.voters <= FOCUS_ABOVE))(
   '%s: no message touches a node or another message',
-  async (_id, file) => {
+  async (id, file) => {
     const run = runScenarioFile(file, { program: await loadPrograms() });
     for (const scene of run.steps) {
       const { flights, nodes, time } = regionFrame(run.frames[scene.frame], scene.region ?? 1);
@@ -28,8 +28,10 @@ test.each(FILES.filter(([, { cluster }]) => cluster.voters <= FOCUS_ABOVE))(
           trips.map((trip) => travellerOf(trip, trip.poseAt(time, false).part)),
           'paused',
         );
+        // Only this scenario has so many equal messages in a lane that some are counted instead of drawn.
+        const isCounted = (key) => id === 'snapshot-loop' && traffic.poseOf(key).isCrowded;
         const areas = trips
-          .filter(({ key }) => traffic.poseOf(key))
+          .filter(({ key }) => traffic.poseOf(key) && !isCounted(key))
           .map((trip) => ({ ...traffic.poseOf(trip.key), ...lookSize(trip, traffic.poseOf(trip.key).look) }));
         expect(areas.length + (overflow?.count ?? 0)).toBe(flights.length);
         expect(collisions(layout, areas), `${scene.name} on ${width} by ${height}`).toEqual([]);

@@ -25,6 +25,9 @@ function comesTrue({ key, numbers }: Sentence, future: Future): boolean {
       const hasBacklog = run.setup.asyncStorageWrites && view(run.head, id).flushDue > 0;
       return hasBacklog || !future.never((frame) => view(frame, id).applied >= view(now, id).commit || stops(frame));
     }
+    case 'events.callTimeoutSo':
+      // The sentence leaves the result open, which is right only for a request that got no response.
+      return now.event.type === 'call-timeout';
     case 'events.snapshotNeeded':
       return !future.never((frame) => sends(id, ({ type, to }) => type === 'MsgSnap' && to === numbers[1])(frame) || stops(frame));
     case 'events.failFlush':

@@ -9,12 +9,13 @@ import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../../actions/node-actions.ts';
 import { ACTION_IDS, type ActionId, SHORTCUTS } from '../../actions/shortcuts.ts';
 import { FAULT_ACTIONS, STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { setTheme, THEMES } from '../../controls/theme.ts';
+import { features } from '../../installed-features.ts';
 import { openExampleLogs } from '../../stage/given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../../stage/given/text/index.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../../state/language/language.ts';
 import { setMessageNaming } from '../../state/language/message-naming.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
-import { featureOf, openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
+import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
 import { SCREENS } from '../screens/screen-list.ts';
 import { MENU_ACTIONS, OPTION_ACTIONS } from './menu-actions.ts';
 
@@ -124,7 +125,9 @@ const SHARING: readonly Action[] = [
 
 /** Only etcd servers have an export of their own. */
 function featureExports({ nodes }: Frame): readonly Action[] {
-  const job = featureOf('etcd')?.exportJob;
-  if (job === undefined || nodes.every(({ server }) => server === undefined)) return [];
-  return [{ label: ({ top, language }) => top.command.export(job.title[language]), run: () => openDialog('export', 'etcd') }];
+  if (nodes.every(({ server }) => server === undefined)) return [];
+  return features().list.flatMap(({ id, exportJob }): Action | [] => {
+    if (exportJob === undefined) return [];
+    return { label: ({ top, language }) => top.command.export(exportJob.title[language]), run: () => openDialog('export', id) };
+  });
 }
