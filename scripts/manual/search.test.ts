@@ -18,7 +18,7 @@ test.each([
   ['NOSPACE', /quota/],
   ['force new clustr', /force-new-cluster/],
   ['gradebook xylophone', /gradebook/],
-  ['how do I', /See why something happened/],
+  ['how do I', /See why something has not happened/],
   ['选举', /选举/],
 ])('one of the first three results for "%s" has the answer', (query, answer) => {
   expect(

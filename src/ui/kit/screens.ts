@@ -7,5 +7,5 @@ export { UpdateOffer } from '../controls/notices/update-offer.tsx';
 export { focusContent } from '../controls/offer-focus.ts';
 export { ScreenPage } from '../controls/screens/screen-page.tsx';
 export { useIsDesktop } from '../state/layout.ts';
-export { closeDialog, openDialog } from '../state/page-dialogs.ts';
+export { closeDialog } from '../state/page-dialogs.ts';
 export { present, stopPresenting, toggleFullScreen, useFullScreenRefused } from '../state/presenting.ts';

@@ -69,7 +69,12 @@ export function HomeworkScreen(): ReactNode {
       </Alert>
       {restored !== '' && <p role="status">{restored}</p>}
       <Reading />
-      {view === 'compose' && (isElsewhere ? <WorkElsewhere {...words.elsewhere} /> : <Compose key={draftId(route)} />)}
+      {view === 'compose' &&
+        (isElsewhere ? (
+          <WorkElsewhere message={words.elsewhere.message} startNew={words.elsewhere.startNew} />
+        ) : (
+          <Compose key={draftId(route)} />
+        ))}
       {view === 'grade' && (isExample(route) ? <ExampleGrading /> : <Grade />)}
       {view === 'print' && <Print />}
       {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}

@@ -4,6 +4,9 @@ import type { Flight } from '#sim';
 /** Selects a message's group, and the shapes in it that can cover a text. */
 export const MESSAGE = { group: '[data-message], [data-kind]', body: '[data-kind] > g > path, [data-message] > g > path:first-of-type' };
 
+/** Selects a small stage that shows the logs in place of the nodes. */
+export const INSET_OF_LOGS = '[data-part="board"]:has([data-part="side-logs"]):not(:has([data-mark="node"]))';
+
 /**
  * Returns a line for each message that is too faint, lies on a node, or is not what a click on its middle would hit. A shared label
  * stands for its messages. The count of those without room must be exact.
@@ -18,6 +21,8 @@ export function unpaintedMessages(flights: readonly Flight[]): string[] {
   if (document.querySelector('[data-hide~="ring"]:not(:has([data-mark="node"]))')) return [];
   // Nor does Space-time where it takes the whole stage.
   if (document.querySelector('[data-view="space-time"] [data-part="main-view"] + div')?.clientWidth === 0) return [];
+  // Nor does a small stage that shows only the logs.
+  if (document.querySelector(INSET_OF_LOGS)) return [];
   const opacityOf = (element) => (element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement));
   const isFilled = (shape) => /^(rgb|color)\([^/]+$/.test(getComputedStyle(shape).fill);
   const faultIn = (part: string, id) => {

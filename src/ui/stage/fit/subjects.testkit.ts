@@ -1,7 +1,9 @@
 /** Finds the subjects of a scene, and checks that they are visible. */
+
 import type { FileRun, LessonStep } from '#scenario';
 import { entryAt, regionFrame } from '#sim';
-import { marksOf, type Step } from '#view/step';
+import { marksOf, pointsAt, type Step } from '#view/step';
+import { INSET_OF_LOGS } from './messages.testkit.ts';
 
 export interface Subject {
   readonly name: string;
@@ -32,7 +34,10 @@ export function subjectsOf(run: FileRun, scene: LessonStep, at: number, hidden: 
     if (view?.startsWith('figure')) return `[data-figure-node="${id}"]`;
     const onRing = `[data-mark="node"][data-node="${id}"]`;
     if (view === 'space-time') return `${onRing}, [data-mark="lane"][data-node="${id}"] > rect`;
-    return hidden.includes('ring') ? `${onRing}, [data-of="${id}"] [role="rowheader"]` : onRing;
+    const rowHeader = `[data-of="${id}"] [role="rowheader"]`;
+    if (hidden.includes('ring')) return `${onRing}, ${rowHeader}`;
+    if (view === 'regions') return `${onRing}, [data-node-column="${id}"], ${rowHeader}`;
+    return `${onRing}, ${INSET_OF_LOGS} ${rowHeader}`;
   };
   return [
     ...nodes.map((id) => ({ name: `node ${id}`, selector: nodeSelector(id) })),
@@ -46,6 +51,9 @@ export function subjectsOf(run: FileRun, scene: LessonStep, at: number, hidden: 
     })),
     ...(view === 'etcd' && typed
       ? [{ name: 'the last command', selector: '[data-command]', text: typed.event.command.line.split('\n')[0] }]
+      : []),
+    ...((view === 'etcd' || view === 'disk') && pointsAt(scene, 'messages')
+      ? [{ name: 'the cluster', selector: '[data-mark="node"]' }]
       : []),
     ...(view ? [{ name: `the ${view} view`, selector: `[data-part="stage"][data-view="${view}"]` }] : []),
   ];

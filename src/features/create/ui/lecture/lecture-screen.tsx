@@ -51,7 +51,11 @@ export function LectureScreen(): ReactNode {
   if (isLecture(lecture) && !isElsewhere) return <OpenLecture key={payload ?? unit ?? id} lecture={lecture} parameters={parameters} />;
   return (
     <Page title={create.lecture.label} above={<LectureCrumbs />}>
-      {isLecture(lecture) ? <WorkElsewhere {...create.lecture.elsewhere} /> : <Refusal problem={lecture} />}
+      {isLecture(lecture) ? (
+        <WorkElsewhere message={create.lecture.elsewhere.message} startNew={create.lecture.elsewhere.startNew} />
+      ) : (
+        <Refusal problem={lecture} />
+      )}
     </Page>
   );
 }
