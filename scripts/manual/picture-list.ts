@@ -1,5 +1,4 @@
 /** What each picture of the manual shows, and how a user gets there. */
-import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 
 interface Picture {
@@ -23,7 +22,7 @@ async function click(page: Page, name: string | RegExp): Promise<void> {
 
 /** The parts that docs/screen.md explains, in the order of their numbers, each with the place of its number as fractions of its box. */
 const PARTS: readonly (readonly [selector: string, x: number, y: number])[] = [
-  ['main > header', 0.66, 0.5],
+  ['main > header', 0.61, 0.5],
   ['[data-part="sentence"]', 0.4, 0.25],
   ['[data-part="stage-bar"]', -0.03, 0.55],
   ['[data-part="ring"]', 0.5, 0.5],
@@ -64,29 +63,10 @@ async function answerQuestion(page: Page): Promise<void> {
   const link = page.getByRole('textbox', { name: 'Link', exact: true }).and(page.locator('[value*="homework="]'));
   await page.goto(await link.inputValue());
   await page.getByRole('textbox', { name: 'Student id' }).fill('s1234');
-  await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
+  await page.getByRole('textbox', { name: 'Name' }).fill('Student 1');
   await click(page, 'Begin');
   await page.getByRole('checkbox', { name: 'Node 2' }).first().check();
   await click(page, 'Submit answer');
-}
-
-async function gradeResults(page: Page): Promise<void> {
-  const [assignment, result] = ['assignment', 'result'].map((name) =>
-    JSON.parse(readFileSync(`src/features/homework/core/golden/${name}-v1.json`, 'utf8')),
-  );
-  // Generated questions differ by student, so these two have answered only the others.
-  const files = [
-    assignment,
-    result,
-    { ...result, student: 's1235', name: 'Ben', answers: { '1.1': '1' }, score: 2 },
-    { ...result, student: 's1236', name: 'Chen', answers: { '1.1': '2' }, score: 1 },
-  ].map((content) => ({
-    name: `${content.student ?? 'week-3'}.json`,
-    mimeType: 'application/json',
-    buffer: Buffer.from(JSON.stringify(content)),
-  }));
-  await page.locator('main input[type="file"]').first().setInputFiles(files);
-  await page.getByRole('region', { name: 'Results', exact: true }).getByText('Chen').waitFor();
 }
 
 /** One example for each group of marks in docs/screen.md. */
@@ -161,8 +141,8 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
         .waitFor();
     },
   },
-  answering: { address: '#assignment', prepare: answerQuestion },
-  grading: { address: '#grade', prepare: gradeResults },
+  answering: { address: '#assignment', window: [1366, 960], prepare: answerQuestion },
+  grading: { address: '#grade?show=example', window: [1366, 900], prepare: (page) => page.getByText('Student 12').first().waitFor() },
   code: {
     address: '#?screen=code&exercise=two-votes',
     prepare: async (page) => {
