@@ -24,7 +24,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     event: 'Nodes 1 and 3 campaign, and each gets the two votes of its half.',
     question: 'May node 1 lead with two votes of four?',
     whatIf: 'What if half of the votes were enough?',
-    reactions: ['Node 1 remains a candidate. Node 4’s vote is still in flight.', 'Node 1 becomes the leader.'],
+    reactions: ['Node 1 remains a candidate, because it needs three votes.', 'Node 1 becomes the leader.'],
   },
   'majority-suffices': {
     situation: 'Node 3 has crashed, and there is no leader yet.',

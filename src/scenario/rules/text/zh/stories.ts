@@ -24,7 +24,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     event: '节点 1 和 3 同时参选，各得到本方的两票。',
     question: '节点 1 得到四票中的两票，可以当选吗？',
     whatIf: '如果半数选票就能当选，会怎样？',
-    reactions: ['节点 1 仍是候选人。节点 4 的选票还在途中。', '节点 1 成为领导者。'],
+    reactions: ['节点 1 仍是候选人，因为它需要三票。', '节点 1 成为领导者。'],
   },
   'majority-suffices': {
     situation: '节点 3 已崩溃，集群还没有领导者。',
