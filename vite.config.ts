@@ -17,6 +17,7 @@ import { manual } from './scripts/manual/plugin.ts';
 import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
+import { OMITTED_TESTS } from './scripts/testing/omitted-in-ci.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
 import { SLOW_TESTS } from './scripts/testing/slow-tests.mjs';
 
@@ -121,7 +122,7 @@ export default defineConfig({
           environment: 'node',
           include: process.env.FLOTILLA_SLOW ? [...SLOW_TESTS] : ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
           // Vitest does not pass its --exclude option on to projects, so the quick tier sets a variable.
-          exclude: ['**/*.browser.test.ts', ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : [])],
+          exclude: ['**/*.browser.test.ts', ...OMITTED_TESTS, ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : [])],
           setupFiles: ['scripts/testing/default-seed.ts', 'scripts/testing/own-imports.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.

@@ -1,6 +1,7 @@
 /** Journeys in a real browser, on the built product. `npm test` builds it first; `npx playwright test -c e2e` alone needs dist/. */
 import { defineConfig } from 'playwright/test';
 import { launchOptions, shortLived, windowlessOptions } from '../scripts/testing/find-browser.mjs';
+import { OMITTED_TESTS } from '../scripts/testing/omitted-in-ci.ts';
 import './support/scenario-text.mjs';
 
 /** The server takes the first free port from this one on. */
@@ -11,6 +12,7 @@ const WINDOWS = /@windows/;
 
 export default defineConfig({
   testDir: '.',
+  testIgnore: [...OMITTED_TESTS],
   // Reference pictures; see visual.spec.ts.
   snapshotPathTemplate: '{testDir}/screens/{arg}{ext}',
   outputDir: '../test-results/journeys',

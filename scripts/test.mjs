@@ -30,7 +30,7 @@ If no browser is found, runs the other stages and then installs Chromium; on a t
 
 Options:
   --all              run every test with all its inputs, as before a release
-  --ci               run every test, with a fixed sample where a check repeats over many inputs, as .ci/run does
+  --ci               run all but a few long test files, with a fixed sample of repeated inputs, as .ci/run does
   --folder PATH      run every test in a folder of src, scripts or e2e
   --only STAGE       run every test of one stage (unit includes slow; e2e builds first)
   --shard I/N        run the I-th of N parts of every test; N is at most ${MAX_SHARDS}
@@ -203,7 +203,7 @@ async function runStages(options) {
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');
   }
-  if (!options.isUnfiltered && !options.ci) console.log('This was a selection. `npm test -- --ci` runs every test.');
+  if (!options.isUnfiltered && !options.ci) console.log('This was a selection. `npm test -- --all` runs every test.');
   process.exitCode = summary(outcomes) > 0 ? 1 : 0;
 }
 

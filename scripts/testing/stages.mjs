@@ -55,7 +55,7 @@ function stagesOfFolder(folder) {
 
 /** Returns the stages to run, each with its whole command. */
 export function selectStages({ quick, only, shard, ci, folder, isUnfiltered }) {
-  if (ci) return STAGES;
+  if (ci) return STAGES.map((stage) => ({ ...stage, env: { ...stage.env, FLOTILLA_OMIT_LONG_TESTS: 'yes' } }));
   if (folder !== undefined) return stagesOfFolder(folder);
   if (quick) return STAGES.filter(({ name }) => name === 'check' || name === 'unit');
   if (!isUnfiltered) return STAGES.filter(({ byDefault }) => byDefault).map((stage) => withArguments(stage, stage.byDefault));

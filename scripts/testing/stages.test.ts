@@ -25,8 +25,13 @@ test.each([
   expect(selected(options)).toEqual(stages);
 });
 
-test('--ci runs the same commands as --all', () => {
-  expect(selectStages({ ci: true })).toEqual(selectStages({ all: true, isUnfiltered: true }));
+test('--ci runs the same commands as --all, but only --ci omits the long tests', () => {
+  const ci = selectStages({ ci: true });
+  const all = selectStages({ all: true, isUnfiltered: true });
+  const omits = ({ env }) => env?.FLOTILLA_OMIT_LONG_TESTS;
+  expect(ci.map(({ command }) => command)).toEqual(all.map(({ command }) => command));
+  expect(ci.every(omits)).toBe(true);
+  expect(all.some(omits)).toBe(false);
 });
 
 test('the GitHub workflow runs every shard', () => {

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
+import { REASONS_TO_OMIT } from './omitted-in-ci.ts';
 import { SLOW_TESTS } from './slow-tests.mjs';
 
 const TESTS = ['src', 'scripts'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
@@ -11,6 +12,11 @@ const matching = (pattern) => TESTS.filter((path) => !path.endsWith('tiers.test.
 test('the default tier leaves out only files that exist, and every test of a real etcd', () => {
   expect(SLOW_TESTS.filter((path) => !existsSync(path))).toEqual([]);
   expect(matching(/skipsRealEtcd/).filter((path) => !SLOW_TESTS.some((slow) => path.endsWith(slow)))).toEqual([]);
+});
+
+test('CI omits only files that exist, and none about stored work, released formats or the WAL', () => {
+  const isEssential = (path) => /\/(storage|work|released|wal)\//.test(path);
+  expect(Object.keys(REASONS_TO_OMIT).filter((path) => !existsSync(path) || isEssential(path))).toEqual([]);
 });
 
 test('only the launcher runs a real etcd or etcdctl', () => {
