@@ -11,6 +11,8 @@ export interface Pipeline {
 /** The distance between the two lines, in pixels. Even on a short link, a heartbeat must be able to pass the snapshot. */
 const MIN_GAP = 22;
 const MAX_GAP = 56;
+/** On a shorter link, the nodes' badges leave no room for a name between them. */
+const LONG_LINK = 110;
 
 /** Returns undefined unless the message is a snapshot and bandwidth is limited: only then does a second connection matter. */
 export function pipelineOf(
@@ -34,9 +36,10 @@ export function pipelineOf(
   const gap = Math.max(MIN_GAP, Math.min(MAX_GAP, length / 5));
   // Labels and messages are wider than high, so they need more room beside a steep link.
   const steepness = Math.abs(dy) / length;
+  // On a long link, the stream's name is near the sender, which leaves room for the name of a heartbeat's reply.
+  const stream = length < LONG_LINK ? at(0.5, -42 - 8 * steepness) : at(0.3, -26 - 24 * steepness);
   return {
     points: [at(0, 8), at(0.14, gap), at(0.86, gap), at(1, 8)],
-    // The stream's name is near the sender, which leaves room for the name of a heartbeat's reply.
-    labels: { stream: at(0.3, -26 - 24 * steepness), pipeline: at(0.5, gap + 36 + 50 * steepness) },
+    labels: { stream, pipeline: at(0.5, gap + 36 + 50 * steepness) },
   };
 }

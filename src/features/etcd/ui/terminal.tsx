@@ -26,6 +26,7 @@ export function Terminal({ node, told, until, status, isChosen, onRun, onActivat
   const { etcd: words, screen } = useWords(ETCD_WORDS);
   const isPlaying = useSessionState(({ playing }) => playing);
   const { parts, running } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
+  const isUp = status === undefined || status === 'leader';
   const activate = ({ target }: MouseEvent): void => {
     const isOnButton = (target as Element).closest('button') !== null;
     const isSelectingText = getSelection()?.isCollapsed === false;
@@ -36,14 +37,16 @@ export function Terminal({ node, told, until, status, isChosen, onRun, onActivat
     <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen} onClick={activate}>
       <p className={styles.title}>
         <b>n{node}</b> {status !== undefined && screen.role[status]}
-        {running.length > 0 && <span className={styles.waiting}> · {isPlaying ? words.running(running.length) : words.waitsForPlay}</span>}
+        {isUp && running.length > 0 && (
+          <span className={styles.waiting}> · {isPlaying ? words.running(running.length) : words.waitsForPlay}</span>
+        )}
       </p>
       {parts.length > 0 ? (
         <Transcript node={node} parts={parts} isWhole={isChosen} />
       ) : (
         <div className={styles.examples} data-moves-run="">
           <p>{words.first}</p>
-          {(status === undefined || status === 'leader' ? words.examples : words.examplesWhileDown).map((line) => (
+          {(isUp ? words.examples : words.examplesWhileDown).map((line) => (
             <button key={line} type="button" data-low="" onClick={() => onRun(node, line)}>
               $ {line}
             </button>

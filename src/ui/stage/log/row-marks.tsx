@@ -94,7 +94,7 @@ export function ProgressRail({ mark, grid }: { readonly mark: MarkOf<'progress'>
 }
 
 /** In a narrower cell, the sign in the corner would cover the term of the request above it. */
-const NARROW_CELL = 16;
+const NARROW_CELL = 24;
 
 const SIGNS = { pending: '?', passed: '=', failed: '≠' } as const;
 

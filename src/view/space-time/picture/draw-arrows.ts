@@ -19,7 +19,10 @@ export interface ArrowSprite extends Sprite<Arrow> {
 
 export function drawArrows(canvas: Canvas): readonly ArrowSprite[] {
   const flying = canvas.diagram.arrows.filter(({ to }) => to === 'flying');
-  return canvas.diagram.arrows.flatMap((arrow) => {
+  // A queue is drawn last, so that an arrow which crosses it does not cover its heads.
+  const queued = flying.filter((arrow) => queueShift(arrow, flying) > 0);
+  const others = canvas.diagram.arrows.filter((arrow) => !queued.includes(arrow));
+  return [...others, ...queued].flatMap((arrow) => {
     const start = positionOf(canvas, arrow.from);
     const end = typeof arrow.to === 'string' ? canvas.length : positionOf(canvas, arrow.to);
     return isNear(canvas, start, end) ? drawArrow(canvas, arrow, flying) : [];
@@ -39,6 +42,18 @@ function openEnd({ diagram: { lanes } }: Canvas, arrow: Arrow, flying: readonly 
   const nearer = [...spans].filter((each) => Math.abs(each) < Math.abs(span)).length;
   const step = Math.min(OPEN_END.step, (OPEN_END.most - OPEN_END.least) / Math.max(1, spans.size - 1));
   return target - Math.sign(span) * (OPEN_END.least + nearer * step);
+}
+
+/** The length, in lanes, over which the heads of a snapshot's queue may spread. */
+const QUEUE_SPREAD = 0.45;
+
+/** Returns how many lanes sooner an arrow ends because it follows a snapshot on its link. */
+function queueShift(arrow: Arrow, flying: readonly Arrow[]): number {
+  const { id, message } = arrow.flights[0];
+  const queue = flying.map(({ flights }) => flights[0]).filter(({ message: { from, to } }) => from === message.from && to === message.to);
+  const ahead = queue.filter((flight) => flight.id < id);
+  if (!ahead.some((flight) => flight.message.type === 'MsgSnap')) return 0;
+  return ahead.length * Math.min(OPEN_END.step, QUEUE_SPREAD / (queue.length - 1));
 }
 
 function drawArrow(canvas: Canvas, arrow: Arrow, flying: readonly Arrow[]): ArrowSprite {
@@ -70,8 +85,13 @@ function drawArrow(canvas: Canvas, arrow: Arrow, flying: readonly Arrow[]): Arro
       box,
     );
   }
-  if (typeof arrow.to === 'string')
-    return sprite(pointAt(grid, canvas.end + IN_FLIGHT, laneCentre(grid, openEnd(canvas, arrow, flying))), false);
+  if (typeof arrow.to === 'string') {
+    const shift = queueShift(arrow, flying);
+    const lane = openEnd(canvas, arrow, flying) - direction * shift;
+    // A queue's heads stand in a column of their own, clear of other senders' arrows.
+    const along = canvas.end + (shift > 0 ? IN_FLIGHT / 3 : IN_FLIGHT);
+    return sprite(pointAt(grid, along, laneCentre(grid, lane)), false);
+  }
   return arrow.to.type === 'event' ? sprite(edgeOf(arrow.to, -direction), false) : sprite(placeLoss(canvas, arrow, arrow.to), true);
 }
 
@@ -90,7 +110,8 @@ function placeLoss(canvas: Canvas, arrow: Arrow, loss: Loss): Point {
   const width = widthOf(words);
   const centre = grid.isDown ? { x: point.x, y: point.y + LINE - 1 } : { x: point.x + 6 + width / 2, y: point.y };
   const box = boxAround(centre, width, LINE - 3);
-  if (spacing.axis === 'order' || space.claim([box], Number.POSITIVE_INFINITY) !== undefined) {
+  const isCut = (grid.isDown ? box.y : box.x) < canvas.window[0];
+  if (!isCut && (spacing.axis === 'order' || space.claim([box], Number.POSITIVE_INFINITY) !== undefined)) {
     space.take(box);
     canvas.labels.push(filled(roundedRectangle(boxAround(centre, width + 3, LINE - 2), 3), 'surface'), label(centre, words, 'violation'));
   }
