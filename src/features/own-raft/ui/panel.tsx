@@ -125,7 +125,7 @@ export function CodeScreen(): ReactNode {
 
 type Shown = 'task' | 'cluster' | 'handler';
 
-/** What can stand beside the code. The task gives way to the run when Run or Check begins and ends. */
+/** The views beside the code. The task gives way to the run when Run or Check begins and ends. */
 function useViews(): { readonly views: readonly Shown[]; readonly shown: Shown; readonly setShown: (shown: Shown) => void } {
   const { code, algorithm } = useSetup();
   const { attempt, selected } = useWorkbench();

@@ -1,4 +1,4 @@
-/** What each stage requires, and the rules to implement. It takes the place of the run, so that it can be read beside the code. */
+/** Explains the stages, and the rules to implement. It takes the place of the run, so that it can be read beside the code. */
 import type { ReactNode } from 'react';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';

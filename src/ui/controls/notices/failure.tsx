@@ -133,7 +133,7 @@ function FailedPage({ message, retry }: Failure): ReactNode {
   );
 }
 
-/** What a bug report needs. */
+/** The details for a bug report. */
 function ErrorDetails({ message }: { readonly message: string }): ReactNode {
   return (
     <p className={styles.details} lang="en" translate="no">

@@ -1,4 +1,4 @@
-/** What stands out on the stage, and what its marks say. */
+/** Tests the emphasis on the stage, and the words of its marks. */
 import { expect, test } from 'vitest';
 import { convertElement } from '../../pictures/dom/convert.ts';
 import { mountStage } from './mount.testkit.ts';

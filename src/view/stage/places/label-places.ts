@@ -1,4 +1,4 @@
-/** What a layout contributes to the labels of its nodes: their places. What the labels say, and how they look, is the same everywhere. */
+/** The places that a layout offers for the labels of its nodes. What the labels say, and how they look, is the same everywhere. */
 import type { NodeId } from '#raft';
 import type { NoteItem } from './note.ts';
 import type { Slot } from './slot.ts';

@@ -7,7 +7,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 
-/** Of both shards; a twentieth where campaigns are not asked for as a whole (scripts/campaign.testkit.ts). */
+/** The size of both shards together. Without `--all`, only a twentieth runs. */
 const EVENTS = process.env.FLOTILLA_WHOLE_CAMPAIGNS === undefined ? 150_000 : 3_000_000;
 /** Clusters of the second shard are counted from there on. */
 const APART = 1_000_000;

@@ -129,7 +129,7 @@ export const OUTCOMES_EN: OutcomeTexts = {
   'not-linearizable': () => 'The answers that clients received are not linearizable.',
 };
 
-/** What a node does wrong when it breaks a rule. Each follows the node's name in the title of a problem. */
+/** The mistake by which a node breaks each rule. Each follows the node's name in the title of a problem. */
 export const MISTAKES_EN: Readonly<Record<RuleId, string>> = {
   'start-state': 'starts in the wrong state',
   restore: 'does not restore its saved state',

@@ -1,4 +1,4 @@
-/** What the picture knows of a node, and the name of its role. */
+/** The data from which a node is drawn, and the name of its role. */
 
 import type { ClusterSetup, NodeView } from '#sim';
 import { isThere } from '#sim';
