@@ -18,6 +18,8 @@ const FIRST_TOP = 1;
 const IDLE = 2;
 /** Seconds that a stretch takes in which nothing happens at all, however long it is. */
 const QUIET = 1.5;
+/** Before a moment, that applies only to a stretch of more than this many minimum election timeouts. */
+const LONG_SILENCE = 20;
 /** On the way to a scene, playback shows this many idle `heartbeats`. It then plays `growth` times the further idle time each second. */
 const TO_SCENE = { heartbeats: 2, growth: 4 };
 /** Playback above LEAP times the slowest speed counts as fast-forward; its label stays for LEAP_STANDS seconds afterwards. */
@@ -151,13 +153,20 @@ export class Pacer {
     const isReadingReason = unread > 0 && Boolean(shownText.sentenceLetters) && wait > LONG_WAIT * pace.election;
     const natural = isReadingOutcome || isReadingReason ? speedAt(pace, 0, 0) : speedAt(pace, back, ahead, top);
     const speed = unread === 0 ? natural : natural * Math.min(1, crossing(pace, back + ahead, back, top) / unread);
-    const time = now + speed * seconds;
+    const time = Math.max(now + speed * seconds, unread === 0 ? this.#throughSilence(cursor, now, seconds) : now);
     const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
     const end = (unread > 0 ? next : after)?.frame ?? Number.MAX_SAFE_INTEGER;
     const most = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome));
     const reach = this.#upToHold({ time, most }, [moment, next]);
     // The lookahead may lag for a few animation frames, which must not make the text blink.
     return { ...reach, ...shown, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
+  }
+
+  /** Returns the time that playback reaches in a stretch without any event, if that stretch is too long even for the top speed. */
+  #throughSilence(cursor: FrameNumber, now: VirtualTime, seconds: number): VirtualTime {
+    const quiet = this.#lookahead.quietAfter(cursor);
+    if (quiet <= LONG_SILENCE * this.#lookahead.pace().election) return now;
+    return Math.min(now + (quiet / QUIET) * seconds, this.#lookahead.timeOf(cursor) + quiet);
   }
 
   #throughScenes(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText): Reach & Narration {
