@@ -48,6 +48,10 @@ export function evidenceAt(frames, number) {
 
 const hasCampaigned = ({ past }, id, term) =>
   past.some(({ nodes }) => nodes[id - 1].state === 'StateCandidate' && nodes[id - 1].term > term);
+const hasCampaignedUnder = ({ past }, id, leader) =>
+  past
+    .filter(({ nodes }) => leads(nodes[leader.id - 1]) && nodes[leader.id - 1].term === leader.term)
+    .some(({ facts }) => facts.some(({ type, node }) => type === 'BecameCandidate' && node === id));
 const stepsDown = (at, id) => leads(at.before(id)) && !leads(at.node(id));
 
 const ELECTIONS = [
@@ -82,7 +86,9 @@ const ELECTIONS = [
   [`${NODE} steps down`, stepsDown],
   [
     `${NODES} keeps? campaigning, but ${NODE} still leads`,
-    (at, nodes, leader) => leads(at.node(leader)) && at.each(nodes, ({ id }) => hasCampaigned(at, id, at.node(leader).term)),
+    (at, nodes, leader) =>
+      leads(at.node(leader)) &&
+      at.each(nodes, ({ id }) => hasCampaigned(at, id, at.node(leader).term) || hasCampaignedUnder(at, id, at.node(leader))),
   ],
   [
     'elections have failed repeatedly',
@@ -132,6 +138,7 @@ const REQUESTS = [
     `${NODE} aborts the leadership transfer`,
     (at, id) => leads(at.node(id)) && at.before(id).leadTransferee > 0 && at.node(id).leadTransferee === 0,
   ],
+  [`${NODE} sends TimeoutNow to ${NODE}`, (at, id, to) => at.sends('MsgTimeoutNow', to)?.from === +id],
   [`${NODE} is asked to change several members`, ({ command }) => command.changes.length > 1],
   [`${NODE} is asked to leave joint consensus`, ({ command }) => command.changes.length === 0],
 ];

@@ -48,9 +48,13 @@ function headlinesOf(seed) {
   return run.moments().map((moment) => ({ seed, moment, headline: momentHeadline(run, moment, EN), frames: world.frames }));
 }
 
+/** Candidates with different configurations, and a cut-off candidate whose term is below the leader's. */
+const RARE_SEEDS = [1_095, 1_141];
+
 test('every headline of a random run is of a known kind, and true', () => {
   const first = 1_000 * Number(process.env.FLOTILLA_SEED);
-  const all = Array.from({ length: sampleSize(400, 40) }, (_, run) => headlinesOf(first + run)).flat();
+  const seeds = Array.from({ length: sampleSize(400, 40) }, (_, run) => first + run);
+  const all = [...new Set([...seeds, ...RARE_SEEDS])].flatMap((seed) => headlinesOf(seed));
   const problems = all.flatMap(({ seed, moment, headline, frames }) => {
     const problem = problemOfHeadline(evidenceAt(frames, moment.frame), headline);
     return problem === undefined ? [] : `${problem} (${moment.type}, seed ${seed}, step ${moment.frame})`;

@@ -8,7 +8,6 @@ export function isSplitVote({ nodes }: Frame): boolean {
   const term = nodes.reduce((highest, node) => Math.max(highest, node.term), 0);
   const candidate = nodes.find((node) => node.term === term && roleOf(node) === 'candidate');
   if (candidate === undefined) return false;
-  const { voters, votersOutgoing } = candidate.conf;
   const voteOf = (id: NodeId) => {
     const node = nodeOf(nodes, id);
     return node?.term === term ? node.vote : 0;
@@ -17,5 +16,9 @@ export function isSplitVote({ nodes }: Frame): boolean {
     const lost = among.filter((voter) => voteOf(voter) !== 0 && voteOf(voter) !== id).length;
     return among.length - lost > among.length / 2;
   };
-  return !nodes.some(({ id }) => canWin(id, voters) && (votersOutgoing.length === 0 || canWin(id, votersOutgoing)));
+  return !nodes.some(({ id, conf }) => {
+    // During a membership change, each node that has campaigned counts by its own configuration.
+    const { voters, votersOutgoing } = voteOf(id) === id ? conf : candidate.conf;
+    return canWin(id, voters) && (votersOutgoing.length === 0 || canWin(id, votersOutgoing));
+  });
 }

@@ -53,7 +53,9 @@ function failedElectionsSummary({ run, headline, first }: StepGroup): string {
   const frame = run.frame(first.frame);
   const leader = followedLeader(frame);
   if (leader === undefined) return headline.noMajority;
-  const isRival = ({ type, term, frame }: Happening): boolean => type === 'candidate' && term > leader.term && frame <= first.frame;
+  // A node that is cut off can also campaign in terms that the others have long passed.
+  const isRival = ({ type, term, frame }: Happening): boolean =>
+    type === 'candidate' && frame <= first.frame && (term > leader.term || leaderOf(run.frame(frame))?.term === leader.term);
   const rivals = new Set(run.moments().flatMap(({ parts }) => parts.filter(isRival).map(({ node }) => node)));
   const running = frame.nodes.filter(({ id, health }) => rivals.has(id) && health === 'up').map(({ id }) => id);
   return running.length === 0 ? headline.noMajority : headline.keepsCampaigning(running, leader.id);
