@@ -338,7 +338,7 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   await expect(speaker.getByText('This cluster has four nodes.')).toBeVisible();
   await next();
   await expect(wall).toContainText(/Which node wins term 1\?\s*A\s*Node 1\s*B\s*Node 2\s*C\s*Neither/);
-  await expect(page.getByRole('region', { name: 'Voting card' })).toContainText('No answers are collected.');
+  await expect(page.getByRole('region', { name: 'Voting card' })).toContainText('Vote by show of hands.');
   await expect(speaker.locator('[data-part="next-slide"] [data-mark="node"]')).toHaveCount(4);
   await expect(speaker.getByRole('listitem').filter({ hasText: 'A Node 1' })).toContainText('reaches only one of the two followers');
   await next();

@@ -96,7 +96,7 @@ const VIEWS = [
 test('the dialog names the current view, and a video keeps that view from its first frame to its last', async ({ page }) => {
   const cluster = await openExport(page, '#figure-7?step=352&view=space-time');
   const region = dialogs(page).export;
-  await expect(region.locator('option:checked')).toHaveText('Current view: Space-time');
+  await expect(dialogs(region).imageOf.locator('option:checked')).toHaveText('Current view: Space-time');
   expect((await take(cluster, 'Download SVG')).name).toBe('figure-7-space-time-view-352.svg');
   const stage = page.locator('[data-part="stage"]');
   await stage.evaluate((element: HTMLElement) => {

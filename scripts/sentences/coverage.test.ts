@@ -7,7 +7,7 @@ import { CHECKS, problemsOfText } from './verify.testkit.ts';
 
 /** Labels, names, buttons and the glue between clauses claim nothing. */
 const NO_CLAIM =
-  /^summary\.(since|label|name|allLines|goToStep|keep|unavailable|headline\.(sentence|withWrites))|^outcome\.(lastEvent|\w+Button)|\.label$/;
+  /^summary\.(since|label|name|allLines|goToStep|keep|unavailable|unsupported|headline\.(sentence|withWrites))|^outcome\.(lastEvent|\w+Button)|\.label$/;
 
 test('every kind of sentence in outcomes and comparisons has a check', () => {
   const { summary, outcome, compare, harm } = EN;
