@@ -77,6 +77,14 @@ test('before its scripts arrive, a link shows the header’s frame in the chosen
   }
 });
 
+test('a link requests no font before its scripts have arrived', async ({ page }) => {
+  await page.route('**/assets/*.js', (route) => route.abort());
+  await page.goto('./#leader-crash');
+  await expect(page.locator('#first-frame svg')).toBeVisible();
+  const statuses = await page.evaluate(() => [...document.fonts].map(({ status }) => status));
+  expect(new Set(statuses)).toEqual(new Set(['unloaded']));
+});
+
 /** All sentences that the story has told. */
 async function listen(page: Page): Promise<() => Promise<string>> {
   const told = await page.locator('[data-part="sentence"]').evaluateHandle((story) => {
