@@ -55,7 +55,8 @@ function firstUnseen(text: string): string | undefined {
 
 /** The same text without what cannot be seen. */
 export function plainOf(text: string, instead = ''): string {
+  if (isPlain(text)) return text;
   const plain = text.replace(NOT_PLAIN, (_all, allowed: string | undefined) => allowed ?? instead).replace(TOWER, '$1');
   // Removing an accent can take away the character that made a joiner acceptable.
-  return plain === text || isPlain(plain) ? plain : plainOf(plain);
+  return plain === text ? plain : plainOf(plain);
 }
