@@ -215,13 +215,18 @@ function withOldestFirst(lane: readonly Traveller[]): readonly Traveller[] {
   return lane.map((place) => (isWaitingTraveller(place) ? { ...(waiting.shift() ?? place), wanted: place.wanted } : place));
 }
 
+/** Returns the fraction of its lane that a message takes. A token also needs room for its arrowhead. */
+function spanInQueue({ line, cards, token }: Traveller): number {
+  return spanOn(line, cards.label ?? cards.short ?? { width: token.width + ARROWHEAD / 2, height: token.height + ARROWHEAD / 2 });
+}
+
 /** Orders each lane from its head to its tail. Each message leaves room behind itself for those that follow. */
 function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller[])[] {
   const lanes = new Map<string, Traveller[]>();
   for (const traveller of travellers) lanes.set(traveller.lane, [...(lanes.get(traveller.lane) ?? []), traveller]);
   return [...lanes.values()].map((lane) => {
     const ordered = withOldestFirst(lane.sort((a, b) => b.progress - a.progress));
-    const spans = ordered.map(({ line, cards, token }) => spanOn(line, cards.label ?? cards.short ?? token));
+    const spans = ordered.map(spanInQueue);
     return ordered.map((each, i) => {
       // Waiting tokens spread over their lane, because all lanes of a node crowd together at its rim.
       if (isWaitingTraveller(each) && !isLabelled(each))

@@ -1,6 +1,9 @@
 /** The separate connection on which a snapshot travels. The ring draws it beside the link, towards the centre. */
-import type { ClusterSetup, Flight } from '#sim';
+import type { ClusterSetup, Flight, Frame } from '#sim';
+import { codeWidth } from '../drawing/text-width.ts';
+import { near } from './candidates.ts';
 import { bandOf, linkLine, type Point, type StageLayout } from './layout.ts';
+import type { Area, Space } from './space.ts';
 
 export interface Pipeline {
   /** From the sender to the receiver. The snapshot moves between the two inner points. */
@@ -42,4 +45,23 @@ export function pipelineOf(
     points: [at(0, 8), at(0.14, gap), at(0.86, gap), at(1, 8)],
     labels: { stream, pipeline: at(0.5, gap + 36 + 50 * steepness) },
   };
+}
+
+export interface PlacedPipelines {
+  readonly lines: readonly Pipeline['points'][];
+  readonly names: readonly (Area & { readonly text: string })[];
+}
+
+/** How far a connection's name may move to find room, in pixels. */
+const NAME_REACH = 24;
+
+/** Returns the frame's pipelines. The first one's two connections are named, and the names take their room in `space`. */
+export function placePipelines(layout: StageLayout, { event, flights }: Frame, setup: ClusterSetup, space: Space): PlacedPipelines {
+  const shown = event.type === 'deliver' ? [event.flight, ...flights] : flights;
+  const pipelines = shown.flatMap((flight) => pipelineOf(layout, flight, setup) ?? []);
+  const names = Object.entries(pipelines[0]?.labels ?? {}).flatMap(([text, point]) => {
+    const area = space.place(near(layout.bounds, point, NAME_REACH, { width: codeWidth(text, 12), height: 14 }));
+    return area === undefined ? [] : { ...area, text };
+  });
+  return { lines: pipelines.map(({ points }) => points), names };
 }

@@ -267,3 +267,12 @@ test('a paused lane shows two of nine equal rejections, and its snapshot', () =>
   expect(drawn.filter(({ reject }) => reject)).toHaveLength(2);
   expect(drawn.map(({ type }) => type)).toContain('MsgSnap');
 });
+
+test('heartbeats that wait behind a snapshot all stand on its lane', () => {
+  const { run, scenes } = presetRun('one-connection');
+  const frame = run.frame(scenes.find(({ name }) => name === 'The follower times out').frame);
+  const queue = show(new Traffic(), layoutFor([range(1, 3)], 440, 440), frame, frame.time, 'paused', true).filter(
+    ({ trip }) => trip.lane === '2-3',
+  );
+  expect(queue.map(({ trip, pose }) => Math.round(Math.abs(pose.y - trip.line.from.y)))).toEqual([0, 0, 0, 0, 0]);
+});

@@ -187,7 +187,7 @@ function Layers({ layout, models, annotated, labels, inside, withMessages, onSel
         />
       )}
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
-      {withMessages && <Pipelines frame={frame} layout={layout} />}
+      {withMessages && <Pipelines {...labels.pipelines} />}
       {labels.key && <RingKey {...labels.key} namesHeartbeat={namesHeartbeat} />}
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout, arrow }} space={labels.space} counter={places.counter} onSelect={onSelectMessage}>

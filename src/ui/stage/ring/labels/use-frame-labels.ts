@@ -4,8 +4,8 @@ import { useRef, useSyncExternalStore } from 'react';
 import type { Frame } from '#sim';
 import type { VoteLine } from '#view/frame';
 import { timeoutMillis, votesShown } from '#view/frame';
-import type { Area, Space, StageLayout } from '#view/stage';
-import { along, bandOf, codeWidth, crossesWall, detailOf, isTimerDecisive, isWaiting, laneOf } from '#view/stage';
+import type { Area, PlacedPipelines, Space, StageLayout } from '#view/stage';
+import { along, bandOf, codeWidth, crossesWall, detailOf, isTimerDecisive, isWaiting, laneOf, placePipelines } from '#view/stage';
 import { pointsAt } from '#view/step';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
 import { useFocus, useStageScene, useStoryPicture } from '../../../state/stage-scene.ts';
@@ -23,6 +23,7 @@ export interface FrameLabels extends FilledPlaces {
   readonly space: Space;
   /** The place of the ring's key, unless a label needs it. */
   readonly key: Area | undefined;
+  readonly pipelines: PlacedPipelines;
   /** The votes that are drawn, each with the place of its disk mark. */
   readonly votes: readonly { readonly line: VoteLine; readonly mark: Area | undefined }[];
 }
@@ -47,7 +48,8 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const hasWaiting = layout.rows !== undefined && frame.flights.some((flight) => isWaiting(flight) && (showsMessage?.(flight) ?? true));
   const { nodes, clients } = fillPlaces(layout, { space, arrow: annotated.arrow?.line, hasWaiting }, content);
   const key = annotated.places.key && space.place([annotated.places.key]);
-  return { nodes: useSameItems(nodes), clients, key, votes: useVoteLines(frame, layout, space), space };
+  const pipelines = placePipelines(layout, frame, wording.setup, space);
+  return { nodes: useSameItems(nodes), clients, key, pipelines, votes: useVoteLines(frame, layout, space), space };
 }
 
 /** A message is named at its sender, and any other cause at its own node. So is a message whose arrow would cross a wall. */
