@@ -239,3 +239,13 @@ test('the presenter’s keys go through the proof before they leave its slide', 
   await expect(page.locator('[data-slide]')).toContainText('Which is the first line');
   await expect(selected).toHaveCount(0);
 });
+
+test('while its entry is applied, a put still waits in the API, and the Ready names it in full', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=server&after=etcd-put');
+  const run = page.locator('[data-figure="etcd-put"]');
+  for (const name of ['Start', 'Next', 'Next']) await button(run, name).click();
+  await expect(run.locator('[data-field="CommittedEntries"]')).toContainText('city=Berlin');
+  await expect(run.locator('[data-live] svg text', { hasText: 'put city Berlin' })).toBeVisible();
+});

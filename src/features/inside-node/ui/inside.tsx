@@ -54,7 +54,7 @@ export function Inside() {
   const { frame, steps } = shown;
   const at = isShort ? Math.max(0, steps.length - 1) : shown.at;
   const now = nodeOf(frame.nodes, node);
-  const typed = useTypedAt(node) ?? '';
+  const typed = useTypedAt(node, at < steps.length - 1) ?? '';
   const held = now && contentsOf({ ...shown, at }, setup, text);
   const contents = held && { ...held, request: held.request || typed };
   const scene =

@@ -62,11 +62,13 @@ export function useShown(node: NodeId): Shown {
   return { ...event, at, isScene: scene >= 0 && at === initial };
 }
 
-/** What somebody typed last at this node and has no whole answer yet; undefined: nothing. */
-export function useTypedAt(node: NodeId): string | undefined {
+/** Returns the node's newest unfinished command. A command that this event finishes stays until the event's last substep. */
+export function useTypedAt(node: NodeId, isDuringEvent: boolean): string | undefined {
   const session = useSession();
   const setup = useSetup();
-  const line = typedAt(insidesOf(session, setup), node, useFrame().number).at(-1);
+  const { number } = useFrame();
+  const newestAfter = (frame: number): string | undefined => typedAt(insidesOf(session, setup), node, frame).at(-1);
+  const line = newestAfter(number) ?? (isDuringEvent && number > 0 ? newestAfter(number - 1) : undefined);
   return line?.replace(/^etcdctl /, '');
 }
 

@@ -5,12 +5,11 @@ import { useWords } from '#ui/feature-text.ts';
 import { termStyle } from '#ui/kit/ring.ts';
 import { useStep } from '#ui/kit/run.ts';
 import { Shapes } from '#ui/kit/shapes.ts';
-import { useText } from '#ui/session-context.tsx';
 import { word } from '#view/drawing';
 import { cellShapes, cellWidth, entryLabel } from '#view/log';
 import { codeWidth } from '#view/stage';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type Contents, labelWidth, type PlacedChip, type Places, placeChips, STATUS_TONES } from '../view/index.ts';
+import { type Contents, cellLabel, labelWidth, type PlacedChip, type Places, placeChips, STATUS_TONES } from '../view/index.ts';
 import styles from './inside.module.css';
 import parts from './parts.module.css';
 
@@ -19,6 +18,8 @@ const SIGNS = { empty: '–', open: '○', busy: '…', done: '✓', lost: '✗'
 /** In pixels: the least height of a row, and the width from which a status is written out. */
 const MIN_ROW = 14;
 const WITH_WORDS = 310;
+/** The pixels that an entry's cell leaves free in its share of a row. */
+const CELL_MARGIN = 8;
 
 export function ReadyList({ contents, places }: { readonly contents: Contents; readonly places: Places }): ReactNode {
   const text = useWords(INSIDE_WORDS);
@@ -31,8 +32,11 @@ export function ReadyList({ contents, places }: { readonly contents: Contents; r
   const rows = contents.rows.filter(({ status }) => status !== 'none' || contents.rows.length * MIN_ROW <= height);
   const pitch = height / Math.max(6, rows.length);
   const chipHeight = Math.min(24, pitch - 2);
-  const widthOf = (entry: Entry): number =>
-    indexWidth(entry) + cellWidth({ term: entry.term, label: entryLabel(text, entry, history) }, chipHeight);
+  const asCell = (entry: Entry, room: number): { readonly label: string; readonly width: number } => {
+    const fitting = cellLabel(entry, { width: room - indexWidth(entry) - CELL_MARGIN, height: chipHeight }, text, history);
+    const label = fitting || entryLabel(text, entry, history);
+    return { label, width: indexWidth(entry) + cellWidth({ term: entry.term, label }, chipHeight) };
+  };
   return (
     <g transform={`translate(${stations.loop.x + margin} ${stations.loop.y + heading})`} fontSize={fontSize} data-past={contents.isPast}>
       <rect className={styles.table} width={width} height={height} rx="5" />
@@ -42,7 +46,7 @@ export function ReadyList({ contents, places }: { readonly contents: Contents; r
         const state = width < WITH_WORDS ? SIGNS[tone] : sign + words.status[status];
         const left = roomy ? 156 : Math.max(66, labelWidth(name) + 8);
         const room = width - left - labelWidth(state, fontSize) - margin - 3;
-        const sized = chips.map((chip) => (chip.entry === undefined ? chip : { ...chip, width: widthOf(chip.entry) }));
+        const sized = chips.map((chip) => (chip.entry === undefined ? chip : { ...chip, ...asCell(chip.entry, room / chips.length) }));
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: Messages can stand both before and after the save.
           <g key={i} className={parts.field} transform={`translate(0 ${(i + 0.5) * pitch})`} data-field={name} data-tone={tone}>
@@ -82,18 +86,17 @@ export function Chips({ chips, x: left, height }: ChipsProps): ReactNode {
         </text>
       </g>
     ) : (
-      <EntryWithIndex key={x} entry={entry} state={state} x={left + x} height={height} />
+      <EntryWithIndex key={x} entry={entry} label={label} state={state} x={left + x} height={height} />
     ),
   );
 }
 
-interface EntryWithIndexProps extends Pick<PlacedChip, 'state' | 'x'> {
+interface EntryWithIndexProps extends Pick<PlacedChip, 'label' | 'state' | 'x'> {
   readonly entry: Entry;
   readonly height: number;
 }
 
-function EntryWithIndex({ entry, state = 'stored', x, height }: EntryWithIndexProps): ReactNode {
-  const label = entryLabel(useText(), entry, useStep().history);
+function EntryWithIndex({ entry, label, state = 'stored', x, height }: EntryWithIndexProps): ReactNode {
   const cell = { term: entry.term, label, state };
   const box = { x: x + indexWidth(entry), y: -height / 2, width: cellWidth(cell, height), height };
   return (
