@@ -63,7 +63,7 @@ export type LogShape =
       readonly brief?: Lines;
       /** The leader holds entries back from this follower. */
       readonly isPaused?: boolean;
-      /** The follower's window of messages in flight, if it is full. */
+      /** The follower's window of messages in flight, if it is shown. */
       readonly window?: { readonly used: number; readonly size: number };
     }
   /** An AppendEntries request above the row, with its consistency check. */

@@ -186,6 +186,16 @@ test('a full window has its slots', () => {
   expect(state.window).toEqual({ used: 2, size: 2 });
 });
 
+test('only a scene about progress shows a window that is not full', () => {
+  const { run, scenes } = presetRun('flow-control');
+  const scene = scenes.find(({ name }) => name === 'Replicate');
+  const windowWith = (points) => {
+    const { marks } = stepAt({ ...run, scenes: [{ ...scene, points }] }, scene.frame);
+    return marksOf(marks, 'tag', 3).find(({ column }) => column === 'state')?.window;
+  };
+  expect([windowWith(['progress']), windowWith([])]).toEqual([{ used: 1, size: 2 }, undefined]);
+});
+
 test('the cell of a direct switch lists only the new members', () => {
   const { frame, history } = sceneStep('figure-10', 'Two configurations');
   expect(entryLabel(EN, entryAt(nodeOf(frame.nodes, 3).log, 2), history, 20)).toBe('1 2 3 4 5');

@@ -44,7 +44,7 @@ export function progressMarks(context: MarkContext): readonly Mark[] {
     };
     const change = edges.find(({ to, peers }) => to === peer.state && peers.includes(id));
     if (!hasStates) return [rail];
-    const state = stateTag(peer, change, setup.maxInflightMsgs);
+    const state = stateTag(peer, change, windowOf(peer, context));
     if (heldBack.includes(id)) return [rail, { ...state, tone: 'subject', whileRunning: state }];
     return hint?.node === id ? [rail, state, hint] : [rail, state];
   });
@@ -82,8 +82,18 @@ function entriesInFlight({ flights }: Frame, leader: NodeView, { id, match, next
   return request && end > match ? [Math.max(match, request.index) + 1, end] : undefined;
 }
 
-function stateTag(peer: ProgressView, change: ProgressEdge | undefined, windowSize: number): MarkOf<'tag'> {
-  const { id, state, paused, inflight } = peer;
+/** The largest window whose slots can be counted beside a log. */
+const SMALL_WINDOW = 4;
+
+/** Returns the window if it is full. A scene about progress also shows a small window while it fills. */
+function windowOf({ state, paused, inflight }: ProgressView, { scene, setup }: MarkContext): MarkOf<'tag'>['window'] {
+  const size = setup.maxInflightMsgs;
+  const isShown = paused || (size <= SMALL_WINDOW && pointsAt(scene, 'progress'));
+  return state === 'StateReplicate' && isShown ? { used: inflight, size } : undefined;
+}
+
+function stateTag(peer: ProgressView, change: ProgressEdge | undefined, window: MarkOf<'tag'>['window']): MarkOf<'tag'> {
+  const { id, state, paused } = peer;
   const nameOf = ({ views }: Catalogue): string => views.logs.states[state];
   const pause = ({ marks }: Catalogue): readonly string[] => (paused ? [marks.paused[state]] : []);
   const common: Partial<MarkOf<'tag'>> = {
@@ -98,13 +108,13 @@ function stateTag(peer: ProgressView, change: ProgressEdge | undefined, windowSi
     return tag(id, 'state', (text) => [transition(text), text.stage.progress.reason[change.reason], ...pause(text)], {
       ...common,
       tone: 'subject',
-      whileRunning: stateTag(peer, undefined, windowSize),
+      whileRunning: stateTag(peer, undefined, window),
       brief: (text) => [`→ ${nameOf(text)}`, nameOf(text)],
     });
   }
   return tag(id, 'state', (text) => [nameOf(text), ...pause(text)], {
     ...common,
     ...(paused && { tone: 'paused', describe: (text) => text.marks.pausedState(id, nameOf(text), text.marks.paused[state]) }),
-    ...(paused && state === 'StateReplicate' && { window: { used: inflight, size: windowSize } }),
+    ...(window && { window }),
   });
 }

@@ -31,7 +31,7 @@ test.each([
   ['two-connections', 'A heartbeat overtakes the snapshot', 'inflight(3, 2, "MsgHeartbeatResp") == 1 and inflight(2, 3, "MsgSnap") == 1'],
   ['flow-control', 'Two requests in the window', 'nodes[1].last == 3 and nodes[3].last == 1 and nodes[2].last == 2'],
   ['etcd-put', 'The request waits', 'nodes[1].last == 9 and nodes[3].last == 9 and nodes[3].commit == 8'],
-  ['region-epochs', 'Entry 9 is refused', 'nodes[1].commit == 9'],
+  ['region-epochs', 'The write is refused', 'nodes[1].commit == 9'],
   ['region-asleep', 'Idle heartbeats', 'inflight(1, 0, "MsgHeartbeat") == 2'],
 ])('%s stops where the caption "%s" is true', (id, caption, claim) => {
   const { frames, steps } = staged(id).run;

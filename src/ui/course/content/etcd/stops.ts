@@ -126,7 +126,7 @@ export const CHAPTER_STOPS: Readonly<Record<string, readonly ChapterStop[]>> = {
   'inside-read': [
     { scene: 'The follower asks the leader', ...inside(1, 'send') },
     { scene: 'The leader confirms its leadership', ...inside(3, 'send') },
-    { scene: 'A majority responds', ...inside(3, 'send') },
+    { scene: 'A majority responds', view: { name: 'cluster' } },
     { scene: 'The read is served', ...inside(1, 'answer') },
   ],
   'inside-membership': [
