@@ -79,3 +79,19 @@ test.each([
 ])('the client of “%s” is named %s', (line, name) => {
   expect(commandName(line)).toBe(name);
 });
+
+test.each([
+  ['etcdctl put b 2', []],
+  ['etcdctl --endpoints=n1:2379,n2:2379 put b 2', [{ type: 'EndpointTried', node: 1, call: 'put', outcome: 'asked' }]],
+])('the end of an earlier command does not answer %s', (line, tries) => {
+  const told = [
+    { type: 'JobStarted', job: 1, line: 'etcdctl put a 1' },
+    { type: 'JobStarted', job: 2, line },
+    ...tries,
+    { type: 'JobEnded', job: 1, exit: 0 },
+    { type: 'JobEnded', job: 2, exit: 0 },
+  ].map((fact, frame) => ({ fact, frame, node: 1 }));
+  const frameAt = (number) => ({ number, time: number, nodes: [{}, {}] });
+  const states = told.slice(-2).map(({ frame }) => clientWay(told, frameAt(frame), frameAt)[0].state);
+  expect(states).toEqual(['asked', 'answered']);
+});

@@ -45,13 +45,18 @@ export function commandName(line: string): string {
   return /\b(?:etcdctl|curl)\b/.exec(line)?.[0] ?? line.trim().split(/\s/)[0] ?? '';
 }
 
+/** A record without a fact is a crash, which ends all of its member's commands. */
+function endsJob({ fact }: Told, job: number): boolean {
+  return fact === undefined || (fact.type === 'JobEnded' && fact.job === job);
+}
+
 /** The command that was typed last, as long as its way can be seen. */
 export function typedLast(told: readonly Told[], frame: Frame, frameAt: (number: FrameNumber) => Frame) {
   const until = told.findLastIndex((each) => each.frame <= frame.number);
   const from = told.findLastIndex(({ fact }, i) => i <= until && fact?.type === 'JobStarted');
   const { node = 0, fact } = told[from] ?? {};
   if (fact?.type !== 'JobStarted') return undefined;
-  const end = told.slice(from + 1, until + 1).find((each) => each.node === node && (each.fact?.type ?? 'JobEnded') === 'JobEnded');
+  const end = told.slice(from + 1, until + 1).find((each) => each.node === node && endsJob(each, fact.job));
   const isGone = end !== undefined && (end.fact === undefined || frame.time - frameAt(end.frame).time > AFTERWARDS);
   const address = isGone ? undefined : addressOf(fact.line, node);
   const isTold = told.slice(from, until + 1).some((each) => each.node === node && each.fact?.type === 'EndpointTried');
@@ -76,6 +81,8 @@ export function clientWay(told: readonly Told[], frame: Frame, frameAt: (number:
   const last = told.findLastIndex(({ fact }, i) => i <= until && fact?.type === 'EndpointTried');
   const client = told[last]?.node;
   const from = told.findLastIndex(({ fact, node }, i) => i < last && node === client && fact?.type === 'JobStarted');
+  const started = told[from]?.fact;
+  if (started?.type !== 'JobStarted') return [];
   const tries = new Map<NodeId, Try>();
   let number = 0;
   for (const { fact, node, frame: at } of told.slice(from, until + 1)) {
@@ -88,7 +95,7 @@ export function clientWay(told: readonly Told[], frame: Frame, frameAt: (number:
       const state = fact.outcome === 'asked' ? 'asked' : isNew ? 'unreachable' : 'silent';
       tries.delete(fact.node);
       tries.set(fact.node, { node: fact.node, number, state });
-    } else if (fact.type === 'JobEnded') {
+    } else if (fact.type === 'JobEnded' && fact.job === started.job) {
       if (frame.time - frameAt(at).time > AFTERWARDS) return [];
       for (const each of tries.values()) if (each.state === 'asked') tries.set(each.node, { ...each, state: 'answered' });
     }
