@@ -1,7 +1,7 @@
 /** What there is can be found: scenarios in chapters and by everyday words, commands, panels, and a cluster of one's own. */
 import { decodeLink, presetScenario } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, learn, presenter, scenarioNamed, unfoldOptions } from './support/controls.ts';
+import { dialogs, header, learn, presenter, scenarioNamed, transport, unfoldOptions } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const gallery = (page: Page) => dialogs(page).scenarios;
@@ -183,4 +183,16 @@ test('the search opens from a terminal, finds the manual, and states its limit',
   await expect(page.getByRole('dialog').getByRole('option').first()).toHaveText(/^Manual: .*dotted/);
   await field.fill('x'.repeat(201));
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('200 characters');
+});
+
+test('after Esc, Space plays if Search was clicked, and the keyboard returns to its button', async ({ page }) => {
+  await page.goto('./#calm-election?step=60');
+  await header(page).search.press('Enter');
+  await dialogs(page).searchField.press('Escape');
+  await expect(header(page).search).toBeFocused();
+  await page.locator('[data-part="sentence"] h2').click();
+  await header(page).search.click();
+  await dialogs(page).searchField.press('Escape');
+  await page.keyboard.press('Space');
+  await expect(transport(page).pause).toBeVisible();
 });

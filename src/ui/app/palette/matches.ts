@@ -15,6 +15,10 @@ export interface CommandRow {
 /** This many answers may come before the commands that the query does not name. */
 const LEADING_ANSWERS = 3;
 
+export function replacesRun({ kind }: Answer): boolean {
+  return kind === 'scenario' || kind === 'identifier';
+}
+
 function verbOf(sentence: string): string {
   const text = normalizeQuery(sentence).toLowerCase();
   return isChinese(text.slice(0, 1)) ? text.slice(0, 2) : (text.split(/[\s:,]/)[0] ?? '');
@@ -41,6 +45,9 @@ export function mergedResults<Row extends CommandRow>(
   const wantsAnswer = isQuestion(query);
   const inTitle = wantsAnswer ? [] : distinct.filter(({ isLiteral, isInTitle }) => isLiteral && isInTitle);
   const askedFor = inTitle.filter(({ item }) => !isUnasked(item, query));
+  // Someone who asks how to use a command wants to keep the open run.
+  const asksForCommand = isAboutPage(query) && !wantsAnswer && commands.length > 0;
+  const mayLead = ({ item }: Match<Answer>): boolean => !(asksForCommand && replacesRun(item));
   const leadingAnswers = answers
     .slice(0, isAboutPage(query) && !wantsAnswer ? 1 : LEADING_ANSWERS)
     .filter(({ isLiteral, isPartial }) => wantsAnswer || (isLiteral && !isPartial));
@@ -51,8 +58,8 @@ export function mergedResults<Row extends CommandRow>(
     ...askedFor,
     ...(askedFor.some(({ item }) => item.imperative !== undefined) ? inTitle : []),
     ...(nearest === undefined ? [] : [...answers.slice(0, LEADING_ANSWERS - 1), nearest]),
-    ...leadingAnswers,
-    ...(distinct[0]?.item.imperative === undefined ? [] : answers.slice(0, 1)),
+    ...leadingAnswers.filter(mayLead),
+    ...(distinct[0]?.item.imperative === undefined ? [] : answers.slice(0, 1).filter(mayLead)),
     ...distinct,
     ...answers,
     ...commands,

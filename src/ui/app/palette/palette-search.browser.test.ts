@@ -84,3 +84,11 @@ test.each([
     rows: expect.objectContaining({ 0: expect.objectContaining({ name: expect.stringMatching(name) }) }),
   });
 });
+
+test.each([
+  ['how do I slow down', 'Slower'],
+  ['how do I add a node', 'Add a node'],
+])('%j shows its command first, and Enter changes nothing', (typed, name) => {
+  const { rows, needsChoice } = search(typed);
+  expect([rows[0].name, needsChoice]).toEqual([name, true]);
+});

@@ -16,7 +16,7 @@ import type { SearchEntry } from '../../feature.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { screenNamed } from '../screens/screen-list.ts';
 import { allActions, pageActions } from './all-actions.ts';
-import { isUnasked, mergedResults } from './matches.ts';
+import { isUnasked, mergedResults, replacesRun } from './matches.ts';
 import { MENU_ACTIONS } from './menu-actions.ts';
 
 /** The menus have many variants of one command, such as the shapes of a partition, which would crowd out other rows. */
@@ -107,13 +107,12 @@ function commandRows(session: Session, text: Catalogue): readonly CommandRow[] {
 function answerRow(session: Session, text: Catalogue, answer: Answer, query: string): Row {
   const { kind, id, entry } = answer;
   const name = answerLabel(answer, query, text);
-  const replacesRun = kind === 'scenario' || kind === 'identifier';
   const action: Action = {
     label: () => name,
-    ...((replacesRun || kind === 'rule') && { changesRun: true }),
+    ...((replacesRun(answer) || kind === 'rule') && { changesRun: true }),
     ...((kind !== 'identifier' || entry?.fragment !== undefined) && { worksWithoutRun: true }),
     run: () => {
-      if (replacesRun && !showsRun()) navigate(LAB);
+      if (replacesRun(answer) && !showsRun()) navigate(LAB);
       return openAnswer(session, text, answer);
     },
   };

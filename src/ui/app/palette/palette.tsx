@@ -20,7 +20,16 @@ export interface PaletteQuery {
 
 export function Palette({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { palette } = useText();
-  const modal = useModal(onClose);
+  // Only someone who reached the Search button by keyboard expects Esc to return there.
+  const [wasClicked] = useState(() => document.activeElement?.matches('header :not(:focus-visible)') === true);
+  const close = (leavesHeader: boolean): void => {
+    modal.ref.current?.close();
+    // The close event comes later, and an action may open another dialog before that.
+    onClose();
+    // On the button that opened the search, Space would open it again.
+    if (leavesHeader && document.activeElement?.closest('header')) focusScreen();
+  };
+  const modal = useModal(() => close(wasClicked));
   const [query, setQuery] = useState<PaletteQuery>({ text: '', moves: 0, isSubmitted: false });
   const [activeId, setActiveId] = useState<string>();
   // There is no list to refer to until its code has loaded.
@@ -35,11 +44,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
   const choose = (run: (() => void) | undefined) => {
     setQuery({ ...query, isSubmitted: false });
     if (run === undefined) return;
-    modal.ref.current?.close();
-    // The close event comes later, and the action may open another dialog before that.
-    onClose();
-    // On the button that opened the search, Space would open it again.
-    if (document.activeElement?.closest('header')) focusScreen();
+    close(true);
     run();
   };
   return (
