@@ -226,6 +226,28 @@ test('a table keeps one line per row and scrolls sideways, and the prompt and th
   await expect.poll(places).toEqual(before);
 });
 
+test('on a phone, a command takes the whole row, and one without etcdctl gets a hint', async ({ page }) => {
+  await openCluster(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  const field = page.getByRole('textbox', { name: /^Command on n/ });
+  await field.fill('put city Berlin');
+  await expect.poll(async () => (await field.boundingBox()).width).toBeGreaterThan(260);
+  await new Terminals(page).type('put city Berlin', 'begin the line with “etcdctl”');
+  await expect(workbenchOf(page).getByRole('group', { name: 'Members' })).toBeVisible();
+});
+
+test('a new node says that it must become a member, and then starts', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./?view=cluster&tab=cluster#etcd-put?step=400');
+  await cluster.settled();
+  await cluster.button('Add a node').click();
+  await transport(page).play.click();
+  const hint = page.getByText('Node 4 cannot start until you add it as a member.');
+  await hint.getByRole('button').click();
+  await expect(page.getByRole('row', { name: /4.*follower/ })).toBeVisible({ timeout: 60_000 });
+  await expect(hint).toBeHidden();
+});
+
 test('tab=etcd leads to the terminal, and Export has the members’ data directories', async ({ page }) => {
   await page.goto('./?tab=etcd#calm-election');
   await panelOf(page).getByRole('button', { name: 'Open an etcd cluster' }).click();

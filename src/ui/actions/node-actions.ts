@@ -80,6 +80,8 @@ export const WRITE: Action = {
 };
 export const READ: Action = { label: ({ story }) => story.acts.read, command: request(readCommand) };
 
+export const ADD_VOTER: Action = { label: ({ top }) => top.command.addVoter, command: confChange('ConfChangeAddNode') };
+
 export const ISOLATE: Action = {
   label: ({ network }) => network.menu.isolate,
   barLabel: ({ network }) => network.menu.isolate,
@@ -125,7 +127,7 @@ export const NODE_MENU: readonly (readonly Action[])[] = [
 ];
 
 export const MEMBERSHIP_ACTIONS: readonly Action[] = [
-  { label: ({ top }) => top.command.addVoter, command: confChange('ConfChangeAddNode') },
+  ADD_VOTER,
   { label: ({ top }) => top.command.addLearner, command: confChange('ConfChangeAddLearnerNode') },
   { label: ({ top }) => top.command.removeMember, command: confChange('ConfChangeRemoveNode') },
 ];

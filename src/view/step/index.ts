@@ -6,7 +6,7 @@ export { requestMarks } from './clients/marks.ts';
 export { commandLabel } from './command-label.ts';
 export { type Clauses, type Context, factOf, type RunEvent, say } from './context.ts';
 export { factSentences } from './fact-sentences.ts';
-export { failureText, handlerName, problemText } from './faults/failure-text.ts';
+export { failureText, handlerName, lacksMembership, problemText } from './faults/failure-text.ts';
 export { recoverySteps } from './faults/recovery-text.ts';
 export { isHarm, mainViolation, propertyLabel, violatesSafety } from './harm.ts';
 export type { RequestState, Tone } from './mark.ts';

@@ -87,7 +87,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   };
   return (
     <>
-      <div className={styles.prompt} data-moves-run="">
+      <div className={styles.prompt} data-has-text={line !== ''} data-moves-run="">
         <span aria-hidden="true">{isReading ? '>' : '$'}</span>
         <textarea
           value={line}

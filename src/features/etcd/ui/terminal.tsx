@@ -6,7 +6,16 @@ import { useWords } from '#ui/feature-text.ts';
 import { useScenes } from '#ui/kit/run.ts';
 import { useSessionState } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
-import { type CommandBlock, commandBlocks, foldTable, outputRuns, type TerminalPart, type Told, terminalAt } from '../view/index.ts';
+import {
+  type CommandBlock,
+  commandBlocks,
+  foldTable,
+  lacksEtcdctl,
+  outputRuns,
+  type TerminalPart,
+  type Told,
+  terminalAt,
+} from '../view/index.ts';
 import styles from './workbench.module.css';
 
 export type TerminalStatus = 'leader' | 'off' | 'down' | 'stopped' | undefined;
@@ -92,6 +101,7 @@ interface BlockProps {
 
 /** Output that is taller than the terminal scrolls under its command, which stays visible. */
 function Block({ node, block: { command, output }, isNewest }: BlockProps) {
+  const { etcd: words } = useWords(ETCD_WORDS);
   return (
     <div className={styles.block}>
       {command !== undefined && (
@@ -118,6 +128,7 @@ function Block({ node, block: { command, output }, isNewest }: BlockProps) {
               // biome-ignore lint/suspicious/noArrayIndexKey: parts are only appended.
               <Part key={i} {...part} />
             ))}
+            {lacksEtcdctl({ command, output }) && <pre data-kind="note">{words.beginWithEtcdctl}</pre>}
           </div>
         </div>
       )}

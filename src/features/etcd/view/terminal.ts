@@ -2,7 +2,7 @@
 
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
-import { NOTE_PREFIX } from '../core/index.ts';
+import { completionsOf, NOTE_PREFIX } from '../core/index.ts';
 import type { Told } from './history.ts';
 
 export interface TerminalPart {
@@ -79,4 +79,11 @@ export function commandBlocks(parts: readonly TerminalPart[]): readonly CommandB
     else last.output.push(part);
   }
   return blocks;
+}
+
+/** True if the shell has not found a command that is one of etcdctl's subcommands, as in `put a 1`. */
+export function lacksEtcdctl({ command = '', output }: Pick<CommandBlock, 'command' | 'output'>): boolean {
+  const [name = ''] = command.split(/\s/);
+  const isNotFound = output.some(({ kind, text }) => kind === 'error' && text.includes(`: ${name}: not found`));
+  return isNotFound && completionsOf('etcdctl ').includes(name);
 }

@@ -6,7 +6,9 @@ import type { Frame, NodeView } from '#sim';
 import { isThere, lastIndexOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { groupsAfterLasso, groupsOf } from '#view/network';
-import { CommandButton } from '../../actions/buttons.tsx';
+import { lacksMembership } from '#view/step';
+import { ActionButton, CommandButton } from '../../actions/buttons.tsx';
+import { ADD_VOTER } from '../../actions/node-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { EtcdOnly } from '../../controls/etcd-only.tsx';
 import { TermChip } from '../../controls/notices/term-chip.tsx';
@@ -20,10 +22,11 @@ import { Membership } from './membership.tsx';
 import styles from './panels.module.css';
 
 export function ClusterPanel() {
-  const { screen, members, layout } = useText();
+  const { screen, members, layout, faults, top } = useText();
   const storage = useSessionState((state) => state.storage);
   const frame = useFrame();
   const { columns } = screen.cluster;
+  const newcomer = frame.nodes.find(({ failure }) => lacksMembership(failure));
   return (
     <div data-section="cluster">
       <div className={styles.heading}>
@@ -32,6 +35,14 @@ export function ClusterPanel() {
           <CommandButton command={{ type: 'add-machine' }}>{members.addMachine}</CommandButton>
         </EtcdOnly>
       </div>
+      {newcomer && (
+        <p className={styles.hint}>
+          {faults.failure.awaitsMembership(newcomer.id)}{' '}
+          <ActionButton action={ADD_VOTER} node={newcomer.id}>
+            {top.command.addVoter}
+          </ActionButton>
+        </p>
+      )}
       <SetupList />
       <table className={styles.table} data-long={useIsLargeCluster()}>
         <caption className="hidden-text">{screen.cluster.title}</caption>

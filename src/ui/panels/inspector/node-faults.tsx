@@ -30,6 +30,7 @@ export function NodeFaults({ node, frame, offers }: NodeFaultsProps & { readonly
       .map((offer) => <Offer key={offer} offer={offer} node={node} frame={frame} />);
   return (
     <section ref={offers ? undefined : revealList} className={styles.faults} aria-label={menu.title}>
+      {!offers && <h4 className={styles.owner}>{menu.ofNode(node.id)}</h4>}
       <ul>
         {listOf(false)}
         {!offers && node.state === 'StateLeader' && node.health === 'up' && <Reports leader={node} frame={frame} />}

@@ -31,12 +31,17 @@ export function failureText(text: Catalogue, failure: NodeFailure): string {
     case 'member-removed':
       return failure.isRaftexample ? words.raftexampleRemoved() : words.memberRemoved();
     case 'cannot-join':
-      return words.cannotJoin(failure.etcd);
+      return text.screen.sentences([words.cannotJoin(failure.etcd), ...(lacksMembership(failure) ? [words.notAMember()] : [])]);
     case 'assumption-broken':
       return words.assumptionBroken(failure.detail);
     default:
       return assertNever(failure);
   }
+}
+
+/** True if etcd has refused to start because the cluster does not list the node. */
+export function lacksMembership(failure: NodeFailure | undefined): boolean {
+  return failure?.code === 'cannot-join' && failure.etcd.includes('the cluster has no member at');
 }
 
 /** Says why a call of a Raft program has no usable output. */

@@ -51,6 +51,8 @@ const FAILURES_EN = {
     `The log on this disk ${owner === undefined ? 'has no member ID' : `belongs to another member or cluster (member ID ${owner.toString(16)})`}. A member must not start with another member’s log.`,
   raftexampleRemoved: () => 'It has applied its own removal, so raftexample closes commitC and errorC, and its process ends.',
   memberRemoved: () => 'This member was removed from the cluster, so etcd has exited. Its machine can rejoin only as a new member.',
+  awaitsMembership: (node: NodeId) => `${ref.Node(node)} cannot start until you add it as a member.`,
+  notAMember: () => 'It can start once you add it to the cluster as a voter or a learner.',
   cannotJoin: (error: string) => `etcd cannot start this member: “${error}”.`,
   diskLost: () => 'The disk is lost, and with it the votes and acknowledged entries of this member. It can rejoin only as a new member.',
   assumptionBroken: (detail: string) => `Raft core panic: ${detail}`,
@@ -101,6 +103,7 @@ const CRASH_EN = {
 /** Faults: which can be injected, which are active, and how they end. */
 const MENU_EN = {
   title: 'Clock, disk and transport',
+  ofNode: (node: NodeId) => `Faults for node ${node}`,
   show: 'Faults',
   inForce: 'Active',
   beyond: 'outside the fault model',

@@ -44,6 +44,8 @@ const FAILURES: Faults['failure'] = {
     `这块磁盘上的日志${owner === undefined ? '没有成员 ID' : `属于另一个成员或集群（成员 ID 为 ${owner.toString(16)}）`}。成员不能使用其他成员的日志启动。`,
   raftexampleRemoved: () => '它已应用了移除自己的条目，于是 raftexample 关闭 commitC 和 errorC，进程随之结束。',
   memberRemoved: () => '该成员已从集群中移除，因此 etcd 已退出。这台机器只能作为新成员重新加入。',
+  awaitsMembership: (node) => `${ref.node(node)} 被添加为成员后才能启动。`,
+  notAMember: () => '把它作为投票成员或学习者加入集群后，它才能启动。',
   cannotJoin: (error) => `etcd 无法启动该成员：“${error}”。`,
   diskLost: () => '磁盘已丢失，该成员的投票记录和已确认的条目也随之丢失。它只能作为新成员重新加入。',
   assumptionBroken: (detail) => `Raft 核心 panic：${detail}`,
@@ -90,6 +92,7 @@ const CRASH: Faults['crash'] = {
 
 const MENU: Faults['menu'] = {
   title: '时钟、磁盘与传输',
+  ofNode: (node) => `节点 ${node} 的故障`,
   show: '故障',
   inForce: '生效中',
   beyond: '超出故障模型',
