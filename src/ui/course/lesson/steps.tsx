@@ -55,6 +55,7 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
   // A narrow caption has no room for the buttons beside a question's choices.
   const hasButtonsInHead = useIsNarrow() || isDeciding;
   const nextLabel = shown === 0 && isHere && canGoOn ? text.views.start : text.course.figure.next;
+  const isOnlyWatched = of.host?.label === undefined && steps.every((each) => each.question === undefined && each.you === undefined);
   const buttons = (
     <StepButtons
       nextRef={nextButton}
@@ -70,6 +71,7 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
       aria-label={text.course.label}
       data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}
       data-exercise={isDeciding}
+      data-only-watched={isOnlyWatched}
     >
       <HostBar of={of} isAtEnd={step === undefined} />
       <Head run={run} shown={shown} onGo={(number) => goTo(placeAt(number))}>
