@@ -1,14 +1,11 @@
 /**
- * Vite plugin: marks the files whose functions mostly run before the first picture. Chromium then compiles them in the background
- * while they download, instead of on the main thread when they run (https://v8.dev/blog/explicit-compile-hints).
+ * Vite plugin: the first file says that all of its functions are called at once, as most are. So the browser compiles it beside the page while it
+ * comes, and not on the page's own thread when it runs (https://v8.dev/blog/explicit-compile-hints); on a slow computer that takes half as long.
  */
 import type { Plugin } from 'vite';
 
 /** Counts only as the very first line. */
 const HINT = '//# allFunctionsCalledOnLoad\n';
-
-/** The marked chunks besides the entry. `first-view` arrives last and holds many unused sentences, so marking it delays the page. */
-const MARKED_CHUNKS: readonly string[] = ['first-engine', 'links'];
 
 export function compiledAhead(): Plugin {
   return {
@@ -18,7 +15,7 @@ export function compiledAhead(): Plugin {
       order: 'post',
       handler(_options, files) {
         for (const file of Object.values(files)) {
-          if (file.type !== 'chunk' || !(file.isEntry || MARKED_CHUNKS.includes(file.name))) continue;
+          if (file.type !== 'chunk' || !file.isEntry) continue;
           file.code = HINT + file.code;
           const map = files[`${file.fileName}.map`];
           if (map?.type === 'asset') map.source = String(map.source).replace('"mappings":"', '"mappings":";');

@@ -26,7 +26,12 @@ export function preloadLinks(): Plugin {
         // A policy in a meta element stops the preload scanner, so files named after the blocking script would wait for it.
         const [first = ''] = /<script type="module".*?<\/script>(?:\s*<link rel="modulepreload".*?>)*/.exec(html) ?? [];
         const [, styles = ''] = /<link rel="stylesheet" crossorigin href="(.*?)"/.exec(html) ?? [];
-        const early = `${first}\n    <link rel="preload" as="style" crossorigin href="${styles}">`;
+        const early = [
+          // Requested after the large scripts, the blocking script would wait for a free thread to parse it.
+          `<link rel="preload" as="script" href="./${fileName}">`,
+          first,
+          `<link rel="preload" as="style" crossorigin href="${styles}">`,
+        ].join('\n    ');
         return html
           .replace(first, '')
           .replace('<script src="./first-visit.js"', `${early}\n    <script src="./${fileName}" ${attributes.join(' ')}`);
