@@ -244,7 +244,7 @@ test('a new node says that it must become a member, and then starts', async ({ p
   await transport(page).play.click();
   const hint = page.getByText('Node 4 cannot start until you add it as a member.');
   await hint.getByRole('button').click();
-  await expect(page.getByRole('row', { name: /4.*follower/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('row', { name: /^Node 4, follower/ })).toBeVisible({ timeout: 60_000 });
   await expect(hint).toBeHidden();
 });
 
