@@ -104,7 +104,8 @@ async function walkLesson(page: Page, { id, kind }, place: string, inspect: Insp
     const question = wantedAct(run, at) === undefined ? steps[at.step].question : undefined;
     // A wrong answer gets the longest feedback. The keyboard is used because after a click a lesson goes on by itself.
     const wrong = question?.choices.findIndex(({ isRight }) => !isRight);
-    const button = question ? caption.locator('fieldset > button').nth(wrong) : caption.locator('button[data-kind="strong"]');
+    const mainButton = caption.locator('button[data-kind="strong"]:not([aria-disabled="true"])');
+    const button = question ? caption.locator('fieldset > button').nth(wrong) : mainButton;
     await button.press('Enter');
   }
 }
