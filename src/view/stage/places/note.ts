@@ -89,6 +89,20 @@ function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: Label
   return placeIn(first, wordsForm(tone, [cut], sizes));
 }
 
+/** A tally that fits no line, such as a joint one, breaks after its first meter. Returns nothing unless both parts fit. */
+function stacked(lines: readonly Slot[], item: NoteItem, sizes: LabelSizes): readonly PlacedNoteItem[] {
+  if (item.type !== 'tally') return [];
+  const fromTop = lines.toSorted((a, b) => a.top - b.top);
+  for (const rows of item.wordings) {
+    const end = rows.findIndex(({ dots, bar }) => dots.length > 0 || bar !== undefined) + 1;
+    if (end === 0 || end === rows.length) continue;
+    const forms = formsOf({ ...item, wordings: [rows.slice(0, end), rows.slice(end)] }, sizes);
+    const placed = forms.flatMap((form, i) => firstFitting(fromTop.slice(i, i + 1), [form]) ?? []);
+    if (placed.length === forms.length) return placed;
+  }
+  return [];
+}
+
 function joined(first: Slot, second: Slot): Slot {
   return {
     x: first.x,
@@ -129,10 +143,11 @@ export function placeNote(lines: readonly Slot[], items: readonly NoteItem[], si
     const empty = lines.filter((line) => itemsOn(line).length === 0);
     const shared = lines.filter((line) => !empty.includes(line)).flatMap((line) => restOf(line, itemsOn(line)));
     const slots = placed.length === 0 ? empty.slice(0, 1) : [...empty, ...shared];
-    const next = firstFitting(slots, forms) ?? squeezed(empty, item, sizes);
+    const whole = firstFitting(slots, forms) ?? squeezed(empty, item, sizes);
+    const next = whole === undefined ? stacked(empty, item, sizes) : [whole];
     const [line] = lines;
     const [only] = placed;
-    if (next !== undefined) placed = [...placed, next];
+    if (next.length > 0) placed = [...placed, ...next];
     else if (isImportant(item) && line !== undefined && only !== undefined && placed.length === 1) {
       const moved = pushedAside(only, line);
       const rest = restOf(line, [moved]).toSorted((a, b) => slotWidth(b) - slotWidth(a));
