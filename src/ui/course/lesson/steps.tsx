@@ -55,7 +55,6 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
   // A narrow caption has no room for the buttons beside a question's choices.
   const hasButtonsInHead = useIsNarrow() || isDeciding;
   const nextLabel = shown === 0 && isHere && canGoOn ? text.views.start : text.course.figure.next;
-  const isOnlyWatched = of.host?.label === undefined && steps.every((each) => each.question === undefined && each.you === undefined);
   const buttons = (
     <StepButtons
       nextRef={nextButton}
@@ -71,7 +70,7 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
       aria-label={text.course.label}
       data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}
       data-exercise={isDeciding}
-      data-only-watched={isOnlyWatched}
+      data-only-watched={isOnlyWatched(run)}
     >
       <HostBar of={of} isAtEnd={step === undefined} />
       <Head run={run} shown={shown} onGo={(number) => goTo(placeAt(number))}>
@@ -123,6 +122,11 @@ function Step({ run, taking }: { readonly run: OpenRun; readonly taking: Taking 
       {!hasButtonsInHead && buttons}
     </section>
   );
+}
+
+/** True if the caption never holds a question, a task or a host's bar. */
+function isOnlyWatched({ of, steps }: OpenRun): boolean {
+  return of.host?.label === undefined && steps.every(({ question, you }) => question === undefined && you === undefined);
 }
 
 /** A command that the learner is asked to give. */
