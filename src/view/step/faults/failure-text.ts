@@ -39,7 +39,7 @@ export function failureText(text: Catalogue, failure: NodeFailure): string {
   }
 }
 
-/** True if etcd has refused to start because the cluster does not list the node. */
+/** True if etcd has refused to start because no member has the node's address. */
 export function lacksMembership(failure: NodeFailure | undefined): boolean {
   return failure?.code === 'cannot-join' && failure.etcd.includes('the cluster has no member at');
 }
