@@ -4,11 +4,11 @@ import type { NodeId } from '#raft';
 import type { VirtualTime } from './command.ts';
 import type { LinkView } from './frame.ts';
 import type { Machine } from './machine.ts';
-import type { Network } from './network/network.ts';
 import type { RefusedLink } from './network/refusals.ts';
+import type { EtcdNetwork } from './variants/etcd-network.ts';
 
 export class EtcdHosts {
-  private readonly network: Network;
+  private readonly network: EtcdNetwork;
   private readonly machines: readonly Machine[];
   private readonly listeners: (Listener | undefined)[] = [];
   /** The machines that have been told the current listeners. */
@@ -17,7 +17,7 @@ export class EtcdHosts {
   private links: readonly LinkView[] | undefined;
   private haveListenersChanged = false;
 
-  constructor(network: Network, machines: readonly Machine[]) {
+  constructor(network: EtcdNetwork, machines: readonly Machine[]) {
     this.network = network;
     this.machines = machines;
   }

@@ -65,7 +65,7 @@ export {
 } from './moments/index.ts';
 export { isLivenessProperty } from './monitors/liveness-properties.ts';
 export { Monitors } from './monitors/monitors.ts';
-export { partAt } from './network/network.ts';
+export { partAt } from './network/flights.ts';
 export { lastAtMost } from './ordered.ts';
 export { pairKey } from './pair-key.ts';
 export { Alignment, type Anchor, type GrowingRun, mapPair, otherSide, type Pair, SIDES, type Side } from './paired/alignment.ts';

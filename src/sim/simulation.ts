@@ -23,13 +23,15 @@ import { ManualMode } from './manual-mode.ts';
 import { Clusters } from './monitors/clusters.ts';
 import type { Finding } from './monitors/monitor.ts';
 import { Monitors } from './monitors/monitors.ts';
+import { applyToMessage } from './network/message-commands.ts';
 import { Network } from './network/network.ts';
-import { applyToNetwork, joinNetwork } from './network/network-commands.ts';
 import { latestExchange } from './raftexample.ts';
 import type { ClusterSetup } from './setup.ts';
 import { foundingIds, isMember, LIMITS, nodeConfig } from './setup.ts';
 import { hasSteadyClient, SteadyClient } from './steady-client.ts';
 import { STREAM, streamSeed } from './streams.ts';
+import { EtcdNetwork } from './variants/etcd-network.ts';
+import { RegionNetwork } from './variants/region-network.ts';
 import type { Shared, SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';
 
 const NO_FACTS: readonly AnyFact[] = [];
@@ -69,11 +71,15 @@ export class Simulation implements World {
     this.seed = seed;
     this.eager = options.eagerTicks ?? false;
     this.calls = new Calls(setup.clientRetries);
-    this.network = new Network(setup, seed, this.queue, shared?.pipes);
+    this.network = shared?.pipes
+      ? new RegionNetwork(setup, seed, this.queue, shared.pipes)
+      : new (setup.etcd ? EtcdNetwork : Network)(setup, seed, this.queue);
     this.agenda = new Agenda(this.queue, this.network, this.calls, this.machines, setup.etcd ? isForShell : shared?.begins);
     this.manual = new ManualMode(setup, this.queue, this.agenda, this.network, this.machines);
     const viewOf = (node: NodeId) => this.machines[node - 1]?.view;
-    this.etcd = setup.etcd ? { hosts: new EtcdHosts(this.network, this.machines), clusters: new Clusters(setup, viewOf) } : undefined;
+    this.etcd = setup.etcd
+      ? { hosts: new EtcdHosts(this.network as EtcdNetwork, this.machines), clusters: new Clusters(setup, viewOf) }
+      : undefined;
     this.monitors = this.etcd?.clusters ?? (options.watched === false ? undefined : new Monitors(setup, viewOf));
     for (const id of foundingIds(setup)) this.addMachine(id, 0);
     if (setup.given !== undefined && this.monitors instanceof Monitors) this.monitors.startFrom(this.machines.map(withWholeLog));
@@ -429,7 +435,7 @@ export class Simulation implements World {
         return this.agenda.resume(this.machine(command.node), time);
       case 'add-machine':
         this.addMachine(this.machines.length + 1, time);
-        return joinNetwork(this.network, this.machines.length, time);
+        return this.network.changeLinks(command, this.machines.length, time);
       default:
         break;
     }
@@ -440,8 +446,8 @@ export class Simulation implements World {
       const machine = this.machine(command.node);
       applyToMachine(command, machine, time);
       if (command.type === 'tick-period') this.agenda.queueTimer(machine);
-    }
-    applyToNetwork(command, this.network, this.setup, this.machines.length, time, number);
+    } else if (hasScope(command, 'links')) this.network.changeLinks(command, this.machines.length, time);
+    else if (hasScope(command, 'message')) applyToMessage(command, this.network, time, number);
   }
 
   private addMachine(id: NodeId, time: VirtualTime): void {

@@ -7,7 +7,7 @@ import type { Cost } from './cost.ts';
 import type { Frame, FrameEvent, NodeView } from './frame.ts';
 import type { DiskClock } from './machine.ts';
 import type { Finding } from './monitors/monitor.ts';
-import type { Pipes } from './network/network.ts';
+import type { Pipes } from './variants/region-network.ts';
 
 /** One thing that is due. `input` is for the machine `node`; without one, nobody is asked. */
 export interface SimEvent {

@@ -4,11 +4,12 @@ import { type MessageType, message } from '#raft';
 import type { Command } from '../command.ts';
 import { BYTES, Cost } from '../cost.ts';
 import { EventQueue } from '../event-queue.ts';
+import { settledRun } from '../run.testkit.ts';
 import { type ClusterSetup, DEFAULT_SETUP, LIMITS } from '../setup.ts';
 import { STREAM, stream } from '../streams.ts';
-import { LinkWork } from './links.ts';
-import { Network, type Pipes } from './network.ts';
-import { applyToNetwork, joinNetwork } from './network-commands.ts';
+import { type Pipes, RegionNetwork } from '../variants/region-network.ts';
+import { applyToMessage } from './message-commands.ts';
+import { Network } from './network.ts';
 
 const LATENCY = 8_000;
 
@@ -16,12 +17,13 @@ const LATENCY = 8_000;
 function network(options: Partial<ClusterSetup> = {}, pipes?: Pipes) {
   const setup = { ...DEFAULT_SETUP, voters: 3, latency: LATENCY, jitter: 0, ...options };
   const queue = new EventQueue();
-  const net = new Network(setup, 1, queue, pipes);
+  const net = pipes ? new RegionNetwork(setup, 1, queue, pipes) : new Network(setup, 1, queue);
   let machines = 3;
   return {
     net,
-    act: (command: Command, now = 0) => applyToNetwork(command, net, setup, machines, now, 7),
-    join: () => joinNetwork(net, ++machines, 0),
+    act: (command: Command, now = 0) =>
+      'message' in command ? applyToMessage(command, net, now, 7) : net.changeLinks(command, machines, now),
+    join: () => net.changeLinks({ type: 'add-machine' }, ++machines, 0),
     send(from: number, to: number, now = 0, type: MessageType = 'MsgApp', fields = {}) {
       net.send(message(type, { from, to, ...fields }), now, 5);
       return net.share().at(-1)?.id ?? 0;
@@ -112,9 +114,7 @@ describe('cutting', () => {
   });
 
   test('commands for machines leave the links alone', () => {
-    const { act, ways } = network();
-    act({ type: 'campaign', node: 1 });
-    expect(ways()).toEqual([]);
+    expect(settledRun().world.act({ type: 'campaign', node: 1 }).links).toEqual([]);
   });
 });
 
@@ -310,7 +310,7 @@ describe('snapshots and broken connections', () => {
 
   test('a bundle of another group delays appends on its connection, but not snapshots', () => {
     const bundle = (_link, { type }) => (type === 'MsgHeartbeat' ? { id: 1, lost: false, due: 50_000 } : undefined);
-    const { net, send } = network({ bandwidth: 1_000_000 }, { cost: new Cost(), linkWork: new LinkWork(), bundle });
+    const { net, send } = network({ bandwidth: 1_000_000 }, { cost: new Cost(), linkWork: {}, bundle });
     send(1, 2, 0, 'MsgHeartbeat');
     expect([send(1, 2), send(1, 2, 0, 'MsgSnap')].map((id) => net.find(id)?.due)).toEqual([50_000, LATENCY + 64]);
   });

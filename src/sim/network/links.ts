@@ -1,105 +1,92 @@
-/**
- * How links are set, as a value: apart from what travels on them. Many groups on the same machines are told the same of their links, so each change is
- * worked out once for all of them.
- */
+/** The table of every link's settings, such as its latency and whether it is cut. */
 import type { NodeId } from '#raft';
+import type { Filter } from '../command.ts';
 import { BYTES, type Cost } from '../cost.ts';
-import type { LinkView } from '../frame.ts';
+import type { Flight, LinkView } from '../frame.ts';
 import { pairKey } from '../pair-key.ts';
+import type { ClusterSetup } from '../setup.ts';
 
-export type LinkChange = Partial<Omit<LinkView, 'from' | 'to' | 'refusedBy'>>;
+export type LinkSettings = Omit<LinkView, 'from' | 'to' | 'refusedBy'>;
 
-/** One direction of a link: from, to. */
-export type Way = readonly [NodeId, NodeId];
+export type LinkEnds = readonly [from: NodeId, to: NodeId];
 
-/** The same change on all these ways. */
-export type WaysChanged = readonly [ways: readonly Way[], change: LinkChange];
+/** New values for some settings of the listed links. */
+export type LinkEdit = readonly [links: readonly LinkEnds[], settings: Partial<LinkSettings>];
 
+interface LinkChange {
+  /** The link's position in its edit. */
+  readonly order: number;
+  readonly before: LinkView;
+  readonly after: LinkView;
+}
+
+/** The result of one edit: the new table, and the change to each link by its `pairKey`. */
 export interface LinkStep {
-  readonly after: Links;
-  /** By pairKey, in the order in which they change. */
-  readonly changes: ReadonlyMap<number, { readonly place: number; readonly old: LinkView; readonly now: LinkView }>;
+  readonly links: Links;
+  readonly changes: ReadonlyMap<number, LinkChange>;
 }
 
+/** Settings are compared by identity, so every link without a filter must use these two arrays. */
+export const NO_FILTER: Filter = { drop: [], hold: [] };
+
+export function defaultSettings({ latency, jitter, loss, duplicate, reorder }: ClusterSetup): LinkSettings {
+  return { cut: false, hold: false, latency, jitter, loss, duplicate, reorder, drops: NO_FILTER.drop, holds: NO_FILTER.hold };
+}
+
+/** Invariants: a table is immutable, and it stores only the links whose settings differ from the defaults. */
 export class Links {
-  /** Those that differ from the cluster's default, ascending. */
+  /** The stored links, sorted by sender and then by receiver. */
   readonly changed: readonly LinkView[];
-  private readonly standard: Required<LinkChange>;
-  private readonly byWay: ReadonlyMap<number, LinkView>;
+  readonly defaults: LinkSettings;
+  private readonly byKey: ReadonlyMap<number, LinkView>;
 
-  constructor(standard: Required<LinkChange>, byWay: ReadonlyMap<number, LinkView> = new Map()) {
-    this.standard = standard;
-    this.byWay = byWay;
-    this.changed = [...byWay.values()].sort((a, b) => a.from - b.from || a.to - b.to);
+  constructor(defaults: LinkSettings, byKey: ReadonlyMap<number, LinkView> = new Map()) {
+    this.defaults = defaults;
+    this.byKey = byKey;
+    this.changed = [...byKey.values()].sort((a, b) => a.from - b.from || a.to - b.to);
   }
 
-  /** What is set on that way. */
-  on(from: NodeId, to: NodeId): Required<LinkChange> {
-    return this.byWay.get(pairKey(from, to)) ?? this.standard;
+  on(from: NodeId, to: NodeId): LinkSettings {
+    return this.byKey.get(pairKey(from, to)) ?? this.defaults;
   }
 
+  /** Returns the link's settings together with its two ends. */
   view(from: NodeId, to: NodeId): LinkView {
-    return this.byWay.get(pairKey(from, to)) ?? { from, to, ...this.standard };
+    return this.byKey.get(pairKey(from, to)) ?? { from, to, ...this.defaults };
   }
 
-  /** With what one link after another has there. */
+  /** Returns a table in which these links are replaced. */
   with(views: readonly LinkView[]): Links {
-    const byWay = new Map(this.byWay);
-    for (const view of views) this.put(byWay, view);
-    return new Links(this.standard, byWay);
-  }
-
-  step([ways, change]: WaysChanged, cost: Cost): LinkStep {
-    const byWay = new Map(this.byWay);
-    const changes = new Map<number, { place: number; old: LinkView; now: LinkView }>();
-    for (const [place, [from, to]] of ways.entries()) {
-      const old = this.view(from, to);
-      const now = { ...old, ...change };
-      this.put(byWay, now);
-      changes.set(pairKey(from, to), { place, old, now });
+    const byKey = new Map(this.byKey);
+    for (const view of views) {
+      const key = pairKey(view.from, view.to);
+      const isChanged = (Object.keys(this.defaults) as (keyof LinkSettings)[]).some((name) => view[name] !== this.defaults[name]);
+      if (isChanged) byKey.set(key, view);
+      else byKey.delete(key);
     }
-    const after = new Links(this.standard, byWay);
-    cost.touched += ways.length;
-    cost.kept += ways.length * BYTES.link + after.changed.length * BYTES.reference;
-    return { after, changes };
+    return new Links(this.defaults, byKey);
   }
 
-  private put(byWay: Map<number, LinkView>, view: LinkView): void {
-    const key = pairKey(view.from, view.to);
-    const isChanged = (Object.keys(this.standard) as (keyof LinkChange)[]).some((name) => view[name] !== this.standard[name]);
-    if (isChanged) byWay.set(key, view);
-    else byWay.delete(key);
+  /** Computes the result of an edit, and adds the work and the memory that it takes to `cost`. */
+  step([ends, settings]: LinkEdit, cost: Cost): LinkStep {
+    const changes = new Map<number, LinkChange>();
+    for (const [order, [from, to]] of ends.entries()) {
+      const before = this.view(from, to);
+      changes.set(pairKey(from, to), { order, before, after: { ...before, ...settings } });
+    }
+    const links = this.with(Array.from(changes.values(), ({ after }) => after));
+    cost.touched += ends.length;
+    cost.kept += ends.length * BYTES.link + links.changed.length * BYTES.reference;
+    return { links, changes };
   }
 }
 
-/** What was worked out last, for whoever asks the same again. */
-export class LinkWork {
-  private first: Links | undefined;
-  private newest: Links | undefined;
-  private asked: readonly unknown[] = [];
-  private steps: readonly LinkStep[] = [];
-
-  /** As the cluster was set up. */
-  begin(standard: Required<LinkChange>): Links {
-    this.first ??= new Links(standard);
-    return this.first;
+/** Pairs each flight on a changed link with that change. The pairs are sorted by the order of the links, and then by the order of sending. */
+export function affectedFlights({ changes }: LinkStep, flights: readonly Flight[]): readonly (readonly [Flight, LinkChange])[] {
+  const affected: [Flight, LinkChange][] = [];
+  for (const flight of flights) {
+    const change = changes.get(pairKey(flight.message.from, flight.message.to));
+    if (change !== undefined) affected.push([flight, change]);
   }
-
-  /** The links on which these differ from the default. */
-  known(views: readonly LinkView[], links: Links): Links {
-    if (views.length === 0) return links;
-    return this.newest?.changed === views ? this.newest : links.with(views);
-  }
-
-  /** `because`: what the change depends on beside the links. A change of no way is none. */
-  stepsFrom(links: Links, because: readonly unknown[], cost: Cost, changes: () => readonly WaysChanged[]): readonly LinkStep[] {
-    const asked = [links, ...because];
-    if (asked.length === this.asked.length && asked.every((each, at) => each === this.asked[at])) return this.steps;
-    const steps: LinkStep[] = [];
-    for (const change of changes()) if (change[0].length > 0) steps.push((steps.at(-1)?.after ?? links).step(change, cost));
-    this.asked = asked;
-    this.steps = steps;
-    this.newest = steps.at(-1)?.after ?? this.newest;
-    return steps;
-  }
+  return affected.sort(([, a], [, b]) => a.order - b.order);
 }

@@ -1,6 +1,6 @@
 /** The simulation of one group among many on the same machines: members come to be while it runs, and clients are sent here by other groups. */
 import type { ClientOp, Letter, NodeInput, NodeOutput } from '#node';
-import { message, type NodeId } from '#raft';
+import { assert, message, type NodeId } from '#raft';
 import type { FrameNumber, VirtualTime } from '../command.ts';
 import type { QueueItem } from '../event-queue.ts';
 import type { Frame, FrameEvent, NodeView, Refused } from '../frame.ts';
@@ -8,6 +8,7 @@ import type { Finding } from '../monitors/monitor.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import { isThere } from '../setup.ts';
 import { Simulation } from '../simulation.ts';
+import { RegionNetwork } from '../variants/region-network.ts';
 import type { SimEvent, Upcoming } from '../world-types.ts';
 import { checkFirstLeader } from './monitor-first-leader.ts';
 import { Removed } from './monitor-removed.ts';
@@ -99,6 +100,7 @@ export class GroupSimulation extends Simulation {
 
   /** The world that it comes into: what people have done to links and machines so far. */
   take({ nodes, links }: Pick<Frame, 'nodes' | 'links'>, time: VirtualTime): void {
+    assert(this.network instanceof RegionNetwork, 'a region shares its connections');
     this.network.takeLinks(links);
     for (const { id, faults } of nodes) {
       const machine = this.machine(id);

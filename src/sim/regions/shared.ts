@@ -4,10 +4,9 @@ import type { HeartbeatWay, VirtualTime } from '../command.ts';
 import { Cost } from '../cost.ts';
 import type { LinkView } from '../frame.ts';
 import type { DiskClock } from '../machine.ts';
-import { LinkWork } from '../network/links.ts';
-import type { Bundle, Pipes } from '../network/network.ts';
 import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';
+import type { Bundle, LinkCache, Pipes } from '../variants/region-network.ts';
 
 type Fate = Pick<Bundle, 'lost' | 'due'>;
 
@@ -37,7 +36,7 @@ interface Sent extends Bundle {
 /** What is ready for a machine at the same moment leaves as one, and nobody waits for company; but for what HeartbeatWay says of heartbeats. */
 export class SharedPipes implements Pipes {
   readonly cost = new Cost();
-  readonly linkWork = new LinkWork();
+  readonly linkWork: LinkCache = {};
   way: HeartbeatWay;
   private readonly newest = new Map<number, Sent>();
   /** Heartbeats that were put aside, and answers to them: each by the way they go. */
