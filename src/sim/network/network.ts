@@ -104,7 +104,7 @@ export class Network {
   // Changing a flight.
 
   lose(flight: Flight, reason: LossReason, now: VirtualTime): void {
-    // The message fades where it is now. If its receiver is down, the picture needs no waypoint.
+    // The message fades where it is now. If its receiver is down, it fades in front of that node instead.
     this.#markLost(reason === 'down' ? flight : withWaypoint(flight, now), reason, now, FADE_MICROS);
   }
 

@@ -1,0 +1,64 @@
+/** The protected members of `Simulation`. Only subclasses need them, such as the simulation of a region. */
+import type { ClientOp, NodeInput } from '#node';
+import type { NodeId } from '#raft';
+import type { Agenda } from './agenda.ts';
+import type { Calls } from './calls.ts';
+import type { VirtualTime } from './command.ts';
+import type { EventQueue } from './event-queue.ts';
+import type { Frame } from './frame.ts';
+import { ClusterState } from './loop/cluster-state.ts';
+import type { Machine } from './machine.ts';
+import type { Network } from './network/network.ts';
+import { type ClusterSetup, isMember } from './setup.ts';
+import type { Shared } from './world-types.ts';
+
+/** Owns nothing: its members lead to the `ClusterState`. They have been released, so they must stay, and overriding them must take effect. */
+export abstract class SimulationBase {
+  protected readonly setup: ClusterSetup;
+  protected readonly seed: number;
+  protected readonly queue: EventQueue;
+  protected readonly agenda: Agenda;
+  protected readonly network: Network;
+  protected readonly calls: Calls;
+  protected readonly shared: Shared | undefined;
+  readonly #cluster: ClusterState;
+
+  constructor(cluster: ClusterState) {
+    this.#cluster = cluster;
+    this.setup = cluster.setup;
+    this.seed = cluster.seed;
+    this.queue = cluster.queue;
+    this.agenda = cluster.agenda;
+    this.network = cluster.network;
+    this.calls = cluster.calls;
+    this.shared = cluster.shared;
+    // The loop's steps call these methods on the cluster, so an override has to be installed there.
+    for (const name of ['machine', 'ask', 'startInput'] as const) {
+      if (this[name] !== SimulationBase.prototype[name]) Object.assign(cluster, { [name]: this[name].bind(this) });
+    }
+  }
+
+  protected get frame(): Frame {
+    return this.#cluster.frame;
+  }
+
+  protected set frame(frame: Frame) {
+    this.#cluster.frame = frame;
+  }
+
+  protected isMember(node: NodeId): boolean {
+    return isMember(this.setup, node);
+  }
+
+  protected machine(id: NodeId): Machine {
+    return ClusterState.prototype.machine.call(this.#cluster, id);
+  }
+
+  protected ask(node: NodeId, op: ClientOp, time: VirtualTime, version: number | undefined): NodeInput & { type: 'request' } {
+    return ClusterState.prototype.ask.call(this.#cluster, node, op, time, version);
+  }
+
+  protected startInput(node: NodeId): NodeInput & { type: 'start' } {
+    return ClusterState.prototype.startInput.call(this.#cluster, node);
+  }
+}
