@@ -55,7 +55,7 @@ export class Node {
 
   /** Of the process, if there is one. */
   get core(): RawNode | undefined {
-    return this.process?.raw;
+    return this.process?.parts.raw;
   }
 
   get isUp(): boolean {
@@ -67,7 +67,7 @@ export class Node {
     if (input.type !== 'disk') this.host ??= this.program?.start?.({ config: this.config, disk: this.disk, out: this.out });
     if (input.host !== undefined) this.host?.pass(input.host);
     if (input.type === 'disk') return this.changeDisk(input.op);
-    if (this.process?.isRemoved) return this.exit({ code: 'member-removed', isRaftexample: true });
+    if (this.process?.applier.isRemoved) return this.exit({ code: 'member-removed', isRaftexample: true });
     let failure: NodeFailure | undefined;
     try {
       if (input.type === 'start') failure = this.start(input);
@@ -83,9 +83,10 @@ export class Node {
   }
 
   private running(process: Process): NodeOutput {
-    const { raw, journal, machine, applied } = process;
+    const { raw, journal, machine } = process.parts;
+    const { applied, reads } = process.applier;
     const host = this.host?.report();
-    const delta = this.viewer.delta(raw, journal, this.disk, machine, applied, process.reads.waiting());
+    const delta = this.viewer.delta(raw, journal, this.disk, machine, applied, reads.waiting());
     const heldProposals = process.heldProposals?.waiting;
     const output = this.out.take(process.wakeIn(), heldProposals === undefined ? delta : { ...delta, heldProposals });
     return host === undefined ? output : { ...output, host };
@@ -160,7 +161,7 @@ export class Node {
       conf: config.membership === 'paper' ? raw.appliedConfig : raw.config,
     });
     this.out.facts.push(recovered(recovery, raw));
-    this.process.goOn();
+    this.process.runUntilIdle();
     return undefined;
   }
 

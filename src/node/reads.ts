@@ -3,17 +3,11 @@
  * each sees all that was written before it was asked (thesis 6.4).
  */
 
-import type { ConfState, Index, MemoryStorage, Message, NodeId, RawNode, ReadState } from '#raft';
-import type { Outbox } from './outbox.ts';
+import type { ConfState, Index, Message, NodeId, ReadState } from '#raft';
 import type { ReadView } from './protocol.ts';
-import type { StateMachine } from './state-machine.ts';
+import type { ProcessParts } from './ready/parts.ts';
 
-interface Member {
-  readonly id: NodeId;
-  readonly raw: RawNode;
-  readonly storage: MemoryStorage;
-  readonly machine: StateMachine;
-  readonly out: Outbox;
+interface AppliedState {
   /** Last entry given to the state machine. */
   readonly applied: Index;
   readonly conf: ConfState;
@@ -27,7 +21,8 @@ interface PendingRead {
 }
 
 export class Reads {
-  private readonly member: Member;
+  private readonly member: ProcessParts;
+  private readonly state: AppliedState;
   /** Not confirmed yet, by call number. */
   private readonly asked = new Map<number, PendingRead>();
   /** Confirmed, and waiting for the state machine to catch up. */
@@ -35,8 +30,9 @@ export class Reads {
   /** What others have forwarded to the only voter before it could answer. */
   private readonly early: Message[] = [];
 
-  constructor(member: Member) {
+  constructor(member: ProcessParts, state: AppliedState) {
     this.member = member;
+    this.state = state;
   }
 
   /** False when there is nobody to ask. */
@@ -71,7 +67,8 @@ export class Reads {
    */
   serve(): void {
     if (this.isEarlyAlone()) return;
-    const { raw, machine, out, applied } = this.member;
+    const { raw, machine, out } = this.member;
+    const { applied } = this.state;
     for (const message of this.early.splice(0)) raw.step(message);
     if (this.confirmed.length === 0) return;
     const alone = this.isAlone();
@@ -104,18 +101,19 @@ export class Reads {
   }
 
   private isAlone(): boolean {
-    const { conf, raw } = this.member;
+    const { raw } = this.member;
+    const { conf } = this.state;
     return raw.state === 'StateLeader' && conf.voters.length === 1 && conf.votersOutgoing.length === 0;
   }
 
   /** A removed leader that stays (stepDownOnRemoval is off) takes the only voter's right to answer alone for its own: it gets no reads. */
   private isStranger(): boolean {
-    return this.isAlone() && this.member.conf.voters[0] !== this.member.id;
+    return this.isAlone() && this.state.conf.voters[0] !== this.member.config.id;
   }
 
   private isEarlyAlone(): boolean {
-    const { storage, applied, raw } = this.member;
-    return this.isAlone() && storage.term(applied) !== raw.term;
+    const { storage, raw } = this.member;
+    return this.isAlone() && storage.term(this.state.applied) !== raw.term;
   }
 }
 

@@ -35,6 +35,12 @@ export function emptyTrace(): Trace {
   return { inputs: [], readys: [], ticks: 0 };
 }
 
+/** Records the fsync that the latest Ready has started. */
+export function traceFlush(trace: Trace | undefined, id: number): void {
+  const latest = trace?.readys.at(-1);
+  if (latest !== undefined) latest.flush = id;
+}
+
 /** Records a message that the core steps or, with `role`, that the last one has reached the role's step function. */
 export function traceStep(trace: Trace | undefined, raw: RawNode, isAsync: boolean, { type, from, term }: Message, role?: RaftState): void {
   const last = trace?.inputs.at(-1);

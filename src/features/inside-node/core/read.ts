@@ -1,6 +1,6 @@
 /**
  * Splits one event of a node into small steps, from two frames and the node's remembered state. Facts and messages are each in order;
- * they are interleaved by following the fixed order of a round of the node loop (process.ts).
+ * they are interleaved by following the fixed order of a round of the node loop (node/ready).
  */
 import type { AnyFact } from '#node';
 import { brokenRules, type Index, type MessageType } from '#raft';

@@ -57,9 +57,9 @@ export const SOURCE: Readonly<Record<Project, Readonly<Record<SourceRow, string>
     reads: 'linearizableReadLoop',
   },
   flotilla: {
-    api: 'node/process.ts: request',
+    api: 'node/ready/requests.ts',
     store: 'node/key-value.ts',
-    loop: 'node/process.ts: drain',
+    loop: 'node/ready/sync-ready.ts',
     core: 'raft/step/step.ts, raft/rawnode.ts',
     unstable: 'raft/log/unstable.ts',
     memory: 'raft/log/storage.ts',
