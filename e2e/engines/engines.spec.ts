@@ -1,6 +1,6 @@
 /**
  * The core journey and 50 scenarios in the other engines that are found here; one that is not found is reported as skipped. In Chromium
- * phone.spec.ts and accessibility.spec.ts walk that journey, and session/machines/same-everywhere.browser.test.ts compares 200 scenarios.
+ * phone.spec.ts and accessibility.spec.ts walk that journey, and session/workers/same-everywhere.browser.test.ts compares 200 scenarios.
  */
 import { decodeLink, encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import type { RunOptions } from '#sim';

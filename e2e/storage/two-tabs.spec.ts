@@ -118,7 +118,7 @@ test('the same link in two ordinary tabs is two clusters', async ({ page, contex
   }
 });
 
-/** 500 races are run by session/machines/lease.browser.test.ts. */
+/** 500 races are run by session/workers/lease.browser.test.ts. */
 test('tabs that open, close and die in turn: never two that have machines on one name', async ({ page, context }) => {
   const first = await elected(page);
   const tabs = [first];

@@ -14,7 +14,7 @@ const importSource = async (path) => (await runnerImport(resolve(SOURCE, path), 
 
 async function tableSource() {
   const [{ RULE_EDITS }, { CHANGE_NEEDS_SNAPSHOTS }, { edited }] = await Promise.all(
-    ['scenario/course/rule-edits.ts', 'sim/rule-change.ts', 'features/own-raft/core/edit-source.ts'].map(importSource),
+    ['scenario/course/rule-edits.ts', 'sim/variants/rule-change.ts', 'features/own-raft/core/edit-source.ts'].map(importSource),
   );
   const tableOf = (file, hasSnapshots) => {
     const source = readFileSync(resolve(PAPER, file), 'utf8');

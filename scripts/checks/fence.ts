@@ -50,7 +50,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^proof\//, may: ['#raft', '#node', '#sim', '#scenario'] },
   { of: /^session\/beside\/search-server\.ts$/, may: ['#node', '#proof', '#scenario', 'comlink'] },
   { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof', '#page/start-task-worker.ts'] },
-  { of: /^session\/machines\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
+  { of: /^session\/workers\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
   { of: /^session\//, may: ['#input', '#page/', '#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
   { of: /^page\/kept-files\.ts$/, may: ['idb'] },
   { of: /^page\//, may: ['#scenario', 'react', 'valibot', 'zustand', 'zustand/vanilla'] },
@@ -258,6 +258,7 @@ export function complaints(path: string, source: string): readonly string[] {
   return [
     ...edges.flatMap((edge) => complaintAbout(path, edge) ?? []),
     ...uiImportProblems(path, edges),
+    ...extensionImports(path, edges),
     ...hiddenState(path, source, edges),
     ...addressUse(path, source),
     ...directStorage(path, source),
@@ -270,6 +271,18 @@ function uiImportProblems(path: string, edges: readonly Edge[]): readonly string
     const target = specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : specifier;
     return uiImportProblem(path, target, values.length === 0) ?? [];
   });
+}
+
+const PLAIN_STEPS = /^src\/sim\/(?:loop|network)\//;
+/** The extensions of the simulation, and the files that assemble or export them. */
+const EXTENSIONS = /^src\/sim\/(?:(?:variants|regions|analysis)\/|(?:index|simulation|world|local-run)\.ts$)/;
+
+/** The simulation's loop and message bus must be readable on their own, so they may not import even a type from an extension. */
+function extensionImports(path: string, edges: readonly Edge[]): readonly string[] {
+  if (!PLAIN_STEPS.test(path) || isTest(path)) return [];
+  return edges
+    .filter(({ specifier }) => EXTENSIONS.test(posix.join(posix.dirname(path), specifier)))
+    .map(({ specifier }) => `${path}: the plain steps may not import '${specifier}'. Let the extension call the step instead.`);
 }
 
 /** The files that may name the browser's storage objects. */

@@ -9,14 +9,14 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   node: ['src/node/**/*.test.ts', 'src/sim/stories/*.test.ts', OLD_RUNS],
   wal: ['src/wal/**/*.test.ts', 'src/node/node.test.ts', 'src/sim/stories/disks.test.ts', OLD_RUNS],
   // The moments of a run are told, and tested, as a story.
-  sim: ['src/sim/*.test.ts', 'src/sim/{monitors,stories}/*.test.ts', 'src/view/step/headlines.test.ts', OLD_RUNS],
+  sim: ['src/sim/*.test.ts', 'src/sim/{loop,monitors,network,stories,variants}/*.test.ts', 'src/view/step/headlines.test.ts', OLD_RUNS],
   scenario: ['src/scenario/{condition,file,link,sample}/*.test.ts', 'src/scenario/*.test.ts'],
   proof: ['src/proof/**/*.test.ts'],
   session: ['src/session/**/*.test.ts'],
 };
 
 /** For a scope: behaviour tests of `node` and `sim` alone. A changed hash of an old link does not count as noticing a fault. */
-const OWN_TESTS = ['src/node/*.test.ts', 'src/sim/{agenda,simulation}.test.ts', 'src/sim/{monitors,network,stories}/*.test.ts'];
+const OWN_TESTS = ['src/node/*.test.ts', 'src/sim/{loop/agenda,simulation}.test.ts', 'src/sim/{monitors,network,stories}/*.test.ts'];
 
 const floor = process.env.MUTANTS_FLOOR ?? 'raft';
 

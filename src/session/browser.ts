@@ -6,13 +6,13 @@ import { holdBackgroundWork } from './idle.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
 import { ruleSlot, saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
-import { sweepDatabases } from './machines/databases.ts';
-import { laterRoom } from './machines/later-room.ts';
-import { webLease } from './machines/lease.ts';
 import { onRefusal } from './refusals.ts';
 import { type AnySession, Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
 import { notify } from './state/store.ts';
+import { sweepDatabases } from './workers/databases.ts';
+import { laterRoom } from './workers/later-room.ts';
+import { webLease } from './workers/lease.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
 export function openBrowserSession(loadProgram?: ProgramLoader, address: AddressBar = browserAddress()): Session {
@@ -20,7 +20,7 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
   const session: Session = new Session({
-    room: laterRoom(async () => (await import('./machines/worker-room.ts')).workerRoom(() => lease.identity)),
+    room: laterRoom(async () => (await import('./workers/worker-room.ts')).workerRoom(() => lease.identity)),
     animate: animationFrames,
     onHide: pageHides,
     breath: {

@@ -3,9 +3,9 @@
 import type { ProgramLoader } from '#node';
 import type { AddressBar } from './keep/address.ts';
 import type { SaveSlot } from './keep/saved.ts';
-import type { Lease } from './machines/lease.ts';
-import type { MachineRoom } from './machines/machines.ts';
 import type { Animate, Scheduler } from './state/scheduler.ts';
+import type { Lease } from './workers/lease.ts';
+import type { MachineRoom } from './workers/machines.ts';
 
 /** What a session touches of the world outside; all of it handed in. */
 export interface SessionEdges {

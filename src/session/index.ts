@@ -14,7 +14,7 @@
  * opening/   opening presets and links, and restoring after a reload
  * compare/   a second run beside the open one
  * keep/      the address bar and the saved state
- * machines/  nodes in workers, and their databases
+ * workers/   nodes in workers, and their databases
  * beside/    searches and checks in background workers
  * offline/   the page's side of the service worker
  * disk/      import and export of data directories
@@ -57,7 +57,6 @@ export { openEmbeddedSession } from './embed.ts';
 export type { Branch } from './history/branches.ts';
 export { holdBackgroundWork, whenIdle } from './idle.ts';
 export { loadedPreset, loadPreset, providePresets } from './keep/presets.ts';
-export { randomName } from './machines/databases.ts';
 export { confirmStart, lookForUpdate, startOfflineCopy, storeOfflineCopyNow } from './offline/start.ts';
 export { type OfflineStatus, offlineStore, type UpdateSearch } from './offline/state.ts';
 export { browserUpdates, type Updates } from './offline/updates.ts';
@@ -76,3 +75,4 @@ export type { Mark, MarkType } from './run/marks.ts';
 export { trustOwnScripts } from './script-addresses.ts';
 export type { ListedBreakpoint, Notice, Opening, OriginalSlide, Selection, SessionState, SlidePlace } from './state/store.ts';
 export { isMoving, SPEED } from './state/store.ts';
+export { randomName } from './workers/databases.ts';

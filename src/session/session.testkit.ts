@@ -5,10 +5,10 @@ import type { NodeId } from '#raft';
 import { memoryAddress } from './keep/address.ts';
 import type { RunStore } from './keep/kept-runs.ts';
 import { saveSlot } from './keep/saved.ts';
-import type { DiskFiles, MachineRoom } from './machines/machines.ts';
 import type { SimulatedRun } from './run/simulated-run.ts';
 import { Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
+import type { DiskFiles, MachineRoom } from './workers/machines.ts';
 
 export interface Desk {
   readonly session: Session;

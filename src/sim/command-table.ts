@@ -1,7 +1,7 @@
 /** The properties of every command. Code that treats commands by kind reads them here, so that a new command cannot be left out of a list. */
 import type { NodeId } from '#raft';
+import type { MomentType } from './analysis/moments/moment.ts';
 import type { Command, CommandType, MessageId } from './command.ts';
-import type { MomentType } from './moments/moment.ts';
 
 /**
  * The part of the simulation that a command acts on. With several regions, `region` (a node's Raft replica) and `message` concern one

@@ -25,10 +25,10 @@ import type {
 } from '#node';
 import type { ConfState, Entry, EntryId, Index, Message, MessageType, NodeId, RaftState, Term } from '#raft';
 import type { Command, FrameNumber, MessageId, VirtualTime } from './command.ts';
-import type { HttpExchange } from './raftexample.ts';
 import type { SupportView } from './regions/liveness.ts';
 import type { PlacementView } from './regions/placement/view.ts';
 import type { Keys } from './setup.ts';
+import type { HttpExchange } from './variants/raftexample.ts';
 
 /**
  * A log as of one frame. `buffer` is shared by many frames and grows at its end; only the first `length` places belong to

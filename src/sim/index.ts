@@ -4,8 +4,41 @@
  * In goes a cluster and a seed, then commands and what machines answered; out come events (whom to ask what) and frames. Time is
  * a whole number of microseconds; chance comes from the seed alone; so the same scenario gives the same frames everywhere.
  */
-export { type CallRecord, CallRecords } from './call-records.ts';
-export { CALLS_SHOWN } from './calls.ts';
+export { type CallRecord, CallRecords } from './analysis/call-records.ts';
+export { sentBy, stillTrue } from './analysis/frames.ts';
+export { LeaderGaps } from './analysis/leader-gaps.ts';
+export type {
+  EventKind,
+  Happening,
+  KeyEvents,
+  Moment,
+  MomentType,
+  Pace,
+  RegionScene,
+  StopEvents,
+  StoreChange,
+} from './analysis/moments/index.ts';
+export {
+  abortedTarget,
+  crossing,
+  happeningIn,
+  hasUnsavedState,
+  isSplitVote,
+  MOMENTS,
+  Moments,
+  nodeIn,
+  paceOf,
+  RegionEvents,
+  refusesRequest,
+  Stops,
+  speedAt,
+  storeChanges,
+} from './analysis/moments/index.ts';
+export { Alignment, type Anchor, type GrowingRun, mapPair, otherSide, type Pair, SIDES, type Side } from './analysis/paired/alignment.ts';
+export { type Difference, firstDifference } from './analysis/paired/first-difference.ts';
+export { POINTED_PANELS, POINTED_PARTS, type Point, type PointedPanel, type PointedPart, type StoryTopic } from './analysis/point.ts';
+export { type History, RunHistory } from './analysis/run-history.ts';
+export { staleReadsIn } from './analysis/stale-reads.ts';
 export type {
   Command,
   CommandType,
@@ -37,44 +70,20 @@ export type {
   Refused,
   Violation,
 } from './frame.ts';
-export { sentBy, stillTrue } from './frames.ts';
 export type { GivenEntry, GivenLeader, GivenLogs, GivenRow } from './given.ts';
 export { GIVEN_LIMITS, GIVEN_TEXT } from './given.ts';
 export { finish, mixText } from './hash.ts';
-export { LeaderGaps } from './leader-gaps.ts';
 export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
 export { changesIn, emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, hasChangeAfter, lastIdOf, lastIndexOf } from './log-view.ts';
-export { foldNode, Machine, tickOf, unborn } from './machine.ts';
-export { deliverableFlights, hasManualMode } from './manual-mode.ts';
-export type { EventKind, Happening, KeyEvents, Moment, MomentType, Pace, RegionScene, StopEvents, StoreChange } from './moments/index.ts';
-export {
-  abortedTarget,
-  crossing,
-  happeningIn,
-  hasUnsavedState,
-  isSplitVote,
-  MOMENTS,
-  Moments,
-  nodeIn,
-  paceOf,
-  RegionEvents,
-  refusesRequest,
-  Stops,
-  speedAt,
-  storeChanges,
-} from './moments/index.ts';
+export { CALLS_SHOWN } from './loop/calls.ts';
+export { foldNode, Machine, tickOf, unborn } from './loop/machine.ts';
 export { isLivenessProperty } from './monitors/liveness-properties.ts';
 export { Monitors } from './monitors/monitors.ts';
 export { partAt } from './network/flights.ts';
 export { lastAtMost } from './ordered.ts';
 export { pairKey } from './pair-key.ts';
-export { Alignment, type Anchor, type GrowingRun, mapPair, otherSide, type Pair, SIDES, type Side } from './paired/alignment.ts';
-export { type Difference, firstDifference } from './paired/first-difference.ts';
-export { optionAgainstPaper } from './paper-options.ts';
-export { POINTED_PANELS, POINTED_PARTS, type Point, type PointedPanel, type PointedPart, type StoryTopic } from './point.ts';
 export type { Half } from './quorum.ts';
 export { decides, halvesOf, hasMajority, quorumIndex, quorumSizeWith, storedOn } from './quorum.ts';
-export { type HttpExchange, isRaftexampleCommand } from './raftexample.ts';
 export type { Ended, Operator, Reason, Refusal } from './regions/placement/operator.ts';
 export type { PlacementRules, Scheduler } from './regions/placement/rules.ts';
 export type { StepName } from './regions/placement/steps.ts';
@@ -82,9 +91,6 @@ export type { PlacementView } from './regions/placement/view.ts';
 export { regionFrame } from './regions/region-frame.ts';
 export type { Role } from './role.ts';
 export { leaderOf, nodeOf, ROLES, roleOf } from './role.ts';
-export type { ChangeId } from './rule-change.ts';
-export { CHANGE_IDS, CHANGE_NEEDS_SNAPSHOTS, followsRaft } from './rule-change.ts';
-export { type History, RunHistory } from './run-history.ts';
 export type { ClusterSetup, Keys, RegionSetup } from './setup.ts';
 export {
   DEFAULT_SETUP,
@@ -101,8 +107,12 @@ export {
   regionSetup,
 } from './setup.ts';
 export { Simulation } from './simulation.ts';
-export { staleReadsIn } from './stale-reads.ts';
-export { hasSteadyClient, isSteadyWrite } from './steady-client.ts';
 export { STREAM, stream } from './streams.ts';
+export { deliverableFlights, hasManualMode } from './variants/manual-mode.ts';
+export { optionAgainstPaper } from './variants/paper-options.ts';
+export { type HttpExchange, isRaftexampleCommand } from './variants/raftexample.ts';
+export type { ChangeId } from './variants/rule-change.ts';
+export { CHANGE_IDS, CHANGE_NEEDS_SNAPSHOTS, followsRaft } from './variants/rule-change.ts';
+export { hasSteadyClient, isSteadyWrite } from './variants/steady-client.ts';
 export { prepareWorld, worldOf } from './world.ts';
 export type { SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';

@@ -5,7 +5,7 @@ import type { HeartbeatWay } from './command.ts';
 import type { NodeView } from './frame.ts';
 import type { GivenLogs } from './given.ts';
 import { givenDiskOf } from './given-start.ts';
-import type { ChangeId } from './rule-change.ts';
+import type { ChangeId } from './variants/rule-change.ts';
 
 /** One of many Raft groups on the same machines: the keys from `from` up to those of the next region, and the machines that keep them. */
 export interface RegionSetup {

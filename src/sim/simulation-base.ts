@@ -1,13 +1,13 @@
 /** The protected members of `Simulation`. Only subclasses need them, such as the simulation of a region. */
 import type { ClientOp, NodeInput } from '#node';
 import type { NodeId } from '#raft';
-import type { Agenda } from './agenda.ts';
-import type { Calls } from './calls.ts';
 import type { VirtualTime } from './command.ts';
-import type { EventQueue } from './event-queue.ts';
 import type { Frame } from './frame.ts';
+import type { Agenda } from './loop/agenda.ts';
+import type { Calls } from './loop/calls.ts';
 import { ClusterState } from './loop/cluster-state.ts';
-import type { Machine } from './machine.ts';
+import type { EventQueue } from './loop/event-queue.ts';
+import type { Machine } from './loop/machine.ts';
 import type { Network } from './network/network.ts';
 import { type ClusterSetup, isMember } from './setup.ts';
 import type { Shared } from './world-types.ts';

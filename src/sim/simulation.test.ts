@@ -4,7 +4,7 @@ import { LocalHost } from '#node';
 import type { Command, CommandType } from './command.ts';
 import type { CommandNote, Frame } from './frame.ts';
 import { LocalRun } from './local-run.ts';
-import { Machine, OwnDisk } from './machine.ts';
+import { Machine, OwnDisk } from './loop/machine.ts';
 import { decides, quorumIndex, storedOn } from './quorum.ts';
 import { DEFAULT_SETUP, LIMITS, nodeConfig } from './setup.ts';
 import { Simulation } from './simulation.ts';

@@ -1,11 +1,11 @@
 /** The interface between a simulation and the loop that runs it. */
 import type { NodeConfig, NodeInput, NodeOutput } from '#node';
 import type { NodeId } from '#raft';
-import type { Begins } from './agenda.ts';
 import type { Command, FrameNumber, VirtualTime } from './command.ts';
 import type { Cost } from './cost.ts';
 import type { Frame, FrameEvent, NodeView } from './frame.ts';
-import type { DiskClock } from './machine.ts';
+import type { Begins } from './loop/agenda.ts';
+import type { DiskClock } from './loop/machine.ts';
 import type { Finding } from './monitors/monitor.ts';
 import type { Pipes } from './variants/region-network.ts';
 

@@ -6,7 +6,7 @@
  */
 import { type Decoded, decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, type LinkContent, type PresetLookup } from '#scenario';
 import { attemptNow } from '../attempt.ts';
-import { randomName } from '../machines/databases.ts';
+import { randomName } from '../workers/databases.ts';
 
 /** A tab's storage: synchronous, a few million characters, gone with the tab. It may refuse anything. */
 export type RunStore = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;

@@ -2,8 +2,8 @@
 import type { ProgramLoader } from '#node';
 import { type Decoded, type LinkContent, type PresetLookup, type RunOptions, repairFragment, type Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
-import type { Lease } from '../machines/lease.ts';
 import { Part } from '../part.ts';
+import type { Lease } from '../workers/lease.ts';
 import type { RunStore } from './kept-runs.ts';
 import type * as Codec from './link-codec.ts';
 import { loadedPreset, loadPreset } from './presets.ts';

@@ -1,8 +1,8 @@
 /** Two tabs show one run: the one that looks on keeps what the other one writes, long runs too. */
 import { expect, test } from 'vitest';
 import { presetScenario } from '#scenario';
-import type { Lease } from '../machines/lease.ts';
 import { memoryStorage } from '../session.testkit.ts';
+import type { Lease } from '../workers/lease.ts';
 import { decodePlace, keepRun } from './kept-runs.ts';
 import { saveLine } from './save-line.ts';
 import { type Saved, type SaveSlot, saveSlot } from './saved.ts';

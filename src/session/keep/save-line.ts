@@ -1,7 +1,7 @@
 /** Between the tabs that show one run: who writes it tells its saves, and its run where that is kept under a name. A chunk with the codec; see links.ts. */
 
 import { attemptNow } from '../attempt.ts';
-import type { Lease } from '../machines/lease.ts';
+import type { Lease } from '../workers/lease.ts';
 import { keepRun, keptRun } from './kept-runs.ts';
 import { isSaved, type Saved, type SaveSlot } from './saved.ts';
 

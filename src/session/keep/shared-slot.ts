@@ -1,5 +1,5 @@
 /** The save of a run that two tabs show: the tab that writes it tells, the tab that looks on keeps what it is told (save-line.ts). */
-import type { Lease } from '../machines/lease.ts';
+import type { Lease } from '../workers/lease.ts';
 import { openSaveLine } from './links.ts';
 import type { SaveSlot } from './saved.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { MachineRoom } from '../machines/machines.ts';
 import { openDesk, slowBreath, testBreath, testRoom } from '../session.testkit.ts';
+import type { MachineRoom } from '../workers/machines.ts';
 
 /** Plays at its fastest on machines that give one answer in each animation frame; `picture` lets one such frame pass. */
 async function playOnSlowMachines(byMeaning: boolean) {

@@ -1,8 +1,8 @@
 /** After a reload: do the disks hold what the frames say is durable? */
 import type { NodeId } from '#raft';
-import type { DiskFiles, MachineRoom } from '../machines/machines.ts';
-import { sameFiles } from '../machines/same-files.ts';
 import type { Scheduler } from '../state/scheduler.ts';
+import type { DiskFiles, MachineRoom } from '../workers/machines.ts';
+import { sameFiles } from '../workers/same-files.ts';
 import { SimulatedRun } from './simulated-run.ts';
 
 /**

@@ -6,14 +6,14 @@
 import type { ProgramLoader } from '#node';
 import type { PlayedRun, Scenario, Transfer } from '#scenario';
 import { type ClusterSetup, type Command, type Frame, type FrameNumber, LIMITS, type VirtualTime } from '#sim';
-import type { MachineRoom } from '../machines/machines.ts';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
 import { notify, type SessionStore, stop, stopAtQuietEnd, update } from '../state/store.ts';
+import { Handover } from '../workers/handover.ts';
+import type { MachineRoom } from '../workers/machines.ts';
 import { actsUpTo, lastCommonFrame } from './acts.ts';
 import { differingDisks } from './compare-disks.ts';
 import { loadEngine } from './engine.ts';
 import type { Frames } from './frames.ts';
-import { Handover } from './handover.ts';
 import { loadTransfer } from './load-transfer.ts';
 import type { Run, StepResult } from './run.ts';
 import { type ProgressCallback, SimulatedRun } from './simulated-run.ts';

@@ -4,9 +4,9 @@ import { assert, type NodeId } from '#raft';
 import { type Act, framesOfActs, type Scenario } from '#scenario';
 import { type Command, type Frame, type FrameNumber, LIMITS, type SimEvent, type Upcoming, type VirtualTime, type World } from '#sim';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
+import { NodeHosts } from '../workers/node-hosts.ts';
 import { type Engine, singleGroupEngine } from './engine.ts';
 import { Frames } from './frames.ts';
-import { NodeHosts } from './node-hosts.ts';
 import type { StepResult } from './run.ts';
 
 /** Called each time a build yields, with the frames made so far and the target. Returning false ends the build. */

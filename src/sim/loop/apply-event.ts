@@ -3,11 +3,11 @@ import type { NodeOutput } from '#node';
 import type { Command, VirtualTime } from '../command.ts';
 import { type CommandWith, hasScope } from '../command-table.ts';
 import { BYTES } from '../cost.ts';
-import type { Machine } from '../machine.ts';
-import { applyToMachine } from '../machine-commands.ts';
 import { applyToMessage } from '../network/message-commands.ts';
 import type { SimEvent } from '../world-types.ts';
 import type { ClusterState } from './cluster-state.ts';
+import type { Machine } from './machine.ts';
+import { applyToMachine } from './machine-commands.ts';
 
 /** Applies the effects that depend neither on a command nor on a node's output. */
 export function applyEvent({ network, calls }: ClusterState, { event, time }: SimEvent): void {

@@ -1,16 +1,16 @@
 /** The state of a simulated cluster, which the steps of the event loop read and change. */
 import type { ClientOp, NodeInput } from '#node';
 import { assert, type NodeId } from '#raft';
-import { Agenda } from '../agenda.ts';
-import { Calls } from '../calls.ts';
 import type { Command, FrameNumber, VirtualTime } from '../command.ts';
-import type { EventQueue } from '../event-queue.ts';
 import type { Frame } from '../frame.ts';
-import { Machine } from '../machine.ts';
 import type { Network } from '../network/network.ts';
 import { type ClusterSetup, foundingIds, isMember, LIMITS, nodeConfig } from '../setup.ts';
 import { STREAM, streamSeed } from '../streams.ts';
 import type { Shared, SimulationOptions } from '../world-types.ts';
+import { Agenda } from './agenda.ts';
+import { Calls } from './calls.ts';
+import type { EventQueue } from './event-queue.ts';
+import { Machine } from './machine.ts';
 import { originFrame } from './make-frame.ts';
 
 export interface WaitingCommand {

@@ -6,10 +6,10 @@
 import type { NodeOutput } from '#node';
 import type { NodeId } from '#raft';
 import type { Frame } from '../frame.ts';
-import { hashFrame } from '../frame-hash.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import type { SimEvent } from '../world-types.ts';
 import type { ClusterState } from './cluster-state.ts';
+import { hashFrame } from './frame-hash.ts';
 
 const NO_FACTS: Frame['facts'] = [];
 const NO_VIOLATIONS: Frame['violations'] = [];

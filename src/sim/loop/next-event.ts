@@ -7,10 +7,10 @@ import type { AdminOp, NodeInput, StorageThread } from '#node';
 import { assert, assertNever, NONE, type NodeId } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
 import type { Plan } from '../commands.ts';
-import type { QueueItem } from '../event-queue.ts';
-import type { Machine } from '../machine.ts';
 import type { SimEvent, Upcoming } from '../world-types.ts';
 import type { ClusterState, WaitingCommand } from './cluster-state.ts';
+import type { QueueItem } from './event-queue.ts';
+import type { Machine } from './machine.ts';
 
 /** Describes the next event without taking it. */
 export function upcomingEvent(cluster: ClusterState): Upcoming | undefined {

@@ -5,7 +5,7 @@
 import type { DataIdentity, NodeInput, NodeOutput } from '#node';
 import type { NodeId } from '#raft';
 import type { NodeView } from '../frame.ts';
-import { unborn } from '../machine.ts';
+import { unborn } from '../loop/machine.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { Finding, ViewOf } from './monitor.ts';
 import { Monitors } from './monitors.ts';

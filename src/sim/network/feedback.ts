@@ -1,8 +1,8 @@
 /** The reports that a transport gives to the sender of a message. In etcd, they are `ReportSnapshot` and `ReportUnreachable`. */
 import type { Message } from '#raft';
 import type { VirtualTime } from '../command.ts';
-import type { EventQueue } from '../event-queue.ts';
 import type { Flight } from '../frame.ts';
+import type { EventQueue } from '../loop/event-queue.ts';
 import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type MessageType, message } from '#raft';
 import type { Command } from '../command.ts';
 import { BYTES, Cost } from '../cost.ts';
-import { EventQueue } from '../event-queue.ts';
+import { EventQueue } from '../loop/event-queue.ts';
 import { settledRun } from '../run.testkit.ts';
 import { type ClusterSetup, DEFAULT_SETUP, LIMITS } from '../setup.ts';
 import { STREAM, stream } from '../streams.ts';

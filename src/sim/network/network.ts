@@ -14,8 +14,8 @@
 import type { Message, NodeId } from '#raft';
 import type { FrameNumber, MessageId, VirtualTime } from '../command.ts';
 import { Cost } from '../cost.ts';
-import type { EventQueue } from '../event-queue.ts';
 import type { Flight, LinkView, LossReason } from '../frame.ts';
+import type { EventQueue } from '../loop/event-queue.ts';
 import { pairKey } from '../pair-key.ts';
 import { type ClusterSetup, LIMITS } from '../setup.ts';
 import { Feedback } from './feedback.ts';

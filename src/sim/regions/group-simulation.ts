@@ -2,8 +2,8 @@
 import type { ClientOp, Letter, NodeInput, NodeOutput } from '#node';
 import { assert, message, type NodeId } from '#raft';
 import type { FrameNumber, VirtualTime } from '../command.ts';
-import type { QueueItem } from '../event-queue.ts';
 import type { Frame, FrameEvent, NodeView, Refused } from '../frame.ts';
+import type { QueueItem } from '../loop/event-queue.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import { isThere } from '../setup.ts';

@@ -2,7 +2,7 @@
 import type { NodeOutput } from '#node';
 import type { VirtualTime } from '../command.ts';
 import type { Frame } from '../frame.ts';
-import { hashTogether } from '../frame-hash.ts';
+import { hashTogether } from '../loop/frame-hash.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { Shared, SimEvent, SimulationOptions } from '../world-types.ts';
 import type { Component, ComponentClass, ComponentHost, ComponentViews } from './component.ts';

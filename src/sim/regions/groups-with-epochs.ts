@@ -4,7 +4,7 @@ import type { NodeId } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
 import type { Frame, NodeView } from '../frame.ts';
 import { lastIndexOf } from '../log-view.ts';
-import type { DiskClock } from '../machine.ts';
+import type { DiskClock } from '../loop/machine.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import { type ClusterSetup, isThere, type Keys, LIMITS } from '../setup.ts';
 import type { Shared, SimEvent, SimulationOptions, Upcoming } from '../world-types.ts';

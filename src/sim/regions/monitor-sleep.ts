@@ -4,7 +4,7 @@ import type { NodeId } from '#raft';
 import type { VirtualTime } from '../command.ts';
 import type { NodeView } from '../frame.ts';
 import { lastIndexOf } from '../log-view.ts';
-import { tickOf } from '../machine.ts';
+import { tickOf } from '../loop/machine.ts';
 import { type Finding, isQuorum } from '../monitors/monitor.ts';
 import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';

@@ -1,6 +1,6 @@
 /** A frame of many groups, as one of them sees it: then every view of one group is a view of that one. */
 import type { Frame, FrameEvent } from '../frame.ts';
-import { unborn } from '../machine.ts';
+import { unborn } from '../loop/machine.ts';
 
 const NO_FACTS: Frame['facts'] = [];
 

@@ -3,7 +3,7 @@ import type { Message, Term } from '#raft';
 import type { HeartbeatWay, VirtualTime } from '../command.ts';
 import { Cost } from '../cost.ts';
 import type { LinkView } from '../frame.ts';
-import type { DiskClock } from '../machine.ts';
+import type { DiskClock } from '../loop/machine.ts';
 import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { Bundle, LinkCache, Pipes } from '../variants/region-network.ts';

@@ -3,7 +3,7 @@ import type { RegionInfo } from '#node';
 import type { ConfChangeSingle } from '#raft';
 import type { Command } from '../command.ts';
 import type { NodeView } from '../frame.ts';
-import { unborn } from '../machine.ts';
+import { unborn } from '../loop/machine.ts';
 import { DEFAULT_SETUP } from '../setup.ts';
 import { Borders, isBare } from './monitor-borders.ts';
 import { placementFindings } from './monitor-placement.ts';

@@ -4,7 +4,7 @@ import type { VirtualTime } from '../command.ts';
 import type { LinkView } from '../frame.ts';
 import type { Link } from '../network/link.ts';
 import { type Departure, isOnLink, Network } from '../network/network.ts';
-import { Refusals, type RefusedLink } from '../network/refusals.ts';
+import { Refusals, type RefusedLink } from './refusals.ts';
 
 /**
  * Owns the list of links on which a certificate is refused.

@@ -1,14 +1,14 @@
 /** The additional steps for a cluster of etcd servers. Each machine is then a host, with a terminal that can start and stop its server. */
 import type { HostInput, NodeInput, NodeOutput, PeerMessage } from '#node';
 import { assert } from '#raft';
-import { EtcdHosts } from '../etcd-hosts.ts';
 import type { NodeView } from '../frame.ts';
 import { acknowledge, applyOutput } from '../loop/apply-event.ts';
 import type { ClusterState } from '../loop/cluster-state.ts';
-import type { Machine } from '../machine.ts';
+import type { Machine } from '../loop/machine.ts';
 import { Clusters } from '../monitors/clusters.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import type { SimEvent } from '../world-types.ts';
+import { EtcdHosts } from './etcd-hosts.ts';
 import { EtcdNetwork } from './etcd-network.ts';
 
 /**

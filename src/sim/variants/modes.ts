@@ -2,13 +2,13 @@
 import type { NodeOutput } from '#node';
 import { assert } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
-import type { QueueItem } from '../event-queue.ts';
 import type { CommandNote, Frame } from '../frame.ts';
 import type { ClusterState } from '../loop/cluster-state.ts';
+import type { QueueItem } from '../loop/event-queue.ts';
 import { requestInput, timeOfItem } from '../loop/next-event.ts';
-import { ManualMode } from '../manual-mode.ts';
-import { hasSteadyClient, SteadyClient } from '../steady-client.ts';
 import type { SimEvent } from '../world-types.ts';
+import { ManualMode } from './manual-mode.ts';
+import { hasSteadyClient, SteadyClient } from './steady-client.ts';
 
 /**
  * Owns manual mode and the steady client. While both are off, it changes nothing in the cluster.

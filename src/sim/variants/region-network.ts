@@ -2,8 +2,8 @@
 import type { Message, Term } from '#raft';
 import type { VirtualTime } from '../command.ts';
 import type { Cost } from '../cost.ts';
-import type { EventQueue } from '../event-queue.ts';
 import type { LinkView } from '../frame.ts';
+import type { EventQueue } from '../loop/event-queue.ts';
 import type { Link } from '../network/link.ts';
 import type { GlobalFaults, LinkCommand } from '../network/link-commands.ts';
 import type { LinkStep, Links } from '../network/links.ts';

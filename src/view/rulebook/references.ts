@@ -257,8 +257,8 @@ export const EVENT_REFERENCES: Readonly<Record<Exclude<Frame['event']['type'], '
   boot: at('node/node.ts:start', PERSISTED),
   timer: at('step/tick.ts:tick', ELECTION),
   stored: at('node/ready/log-writer.ts:finishFlush', PERSISTED, 'waitsForDisk'),
-  'call-timeout': at('sim/calls.ts:giveUp', CLIENTS),
-  retry: at('sim/calls.ts:askAgain', ONCE),
+  'call-timeout': at('sim/loop/calls.ts:giveUp', CLIENTS),
+  retry: at('sim/loop/calls.ts:askAgain', ONCE),
   feedback: at('step/leader.ts:snapshotReported', PROGRESS),
   command: at('sim/commands.ts:plan', {}),
 };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Command } from '../../command.ts';
 import type { Frame, NodeView } from '../../frame.ts';
 import { LocalRun } from '../../local-run.ts';
-import { unborn } from '../../machine.ts';
+import { unborn } from '../../loop/machine.ts';
 import { leaderOf } from '../../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../../setup.ts';
 import { placementFindings } from '../monitor-placement.ts';

@@ -1,0 +1,19 @@
+/** Reading frames of one run. */
+import type { FrameNumber } from '../command.ts';
+import type { Flight, Frame } from '../frame.ts';
+
+/** What was found in the frames up to `known.last`, if the run up to `end` has that frame still. Undefined: it was cut, and went another way. */
+export function stillTrue<T extends { readonly last: Frame }>(
+  known: T | undefined,
+  frameAt: (number: FrameNumber) => Frame,
+  end: Frame,
+): T | undefined {
+  return known !== undefined && known.last.number <= end.number && frameAt(known.last.number) === known.last ? known : undefined;
+}
+
+/** The flights that the event of this frame has sent: they stand last. */
+export function sentBy(frame: Frame): readonly Flight[] {
+  let first = frame.flights.length;
+  while (first > 0 && frame.flights[first - 1]?.sentIn === frame.number) first -= 1;
+  return first === frame.flights.length ? [] : frame.flights.slice(first);
+}

@@ -1,0 +1,54 @@
+/** The moments of a run that grows: what was told is not told again in other words. */
+import type { Frame } from '../../frame.ts';
+import type { ClusterSetup } from '../../setup.ts';
+import { KeyEvents } from './key-events.ts';
+import { type Happening, MOMENTS, type Moment } from './moment.ts';
+import { type Pace, paceOf } from './pace.ts';
+import { RequestHappenings } from './requests.ts';
+import { SentVotes } from './sent-votes.ts';
+import { tell } from './telling.ts';
+
+/** What a later happening can still be told together with lies within so many flights. */
+const OPEN_FLIGHTS = 8;
+/** Before such a moment nothing is told in brief any more. */
+const DECISIVE = 5;
+
+export class Moments {
+  readonly pace: Pace;
+  readonly keyEvents: KeyEvents;
+  readonly #requests: RequestHappenings;
+  readonly #votes = new SentVotes();
+  readonly #happenings: Happening[] = [];
+  /** Told for good: those of the happenings before `#open`. */
+  readonly #settled: Moment[] = [];
+  #open = 0;
+  #told: readonly Moment[] | undefined;
+
+  constructor(setup: ClusterSetup) {
+    this.pace = paceOf(setup);
+    this.keyEvents = new KeyEvents(setup);
+    this.#requests = new RequestHappenings(this.pace);
+  }
+
+  add(previous: Frame, frame: Frame): void {
+    const keyEvent = this.keyEvents.add(previous, frame);
+    const happening = this.#votes.refine(frame, this.#requests.refine(previous, frame, keyEvent));
+    if (happening === undefined || happening.type === 'minor') return;
+    this.#settle(happening);
+    this.#happenings.push(happening);
+    this.#told = undefined;
+  }
+
+  /** Ascending by frame; the same list until something happens. */
+  all(): readonly Moment[] {
+    this.#told ??= [...this.#settled, ...tell(this.#happenings.slice(this.#open), this.pace)];
+    return this.#told;
+  }
+
+  #settle(next: Happening): void {
+    const newest = this.#happenings.at(-1);
+    if (newest === undefined || MOMENTS[next.type].weight < DECISIVE || next.time - newest.time < OPEN_FLIGHTS * this.pace.flight) return;
+    this.#settled.push(...tell(this.#happenings.slice(this.#open), this.pace));
+    this.#open = this.#happenings.length;
+  }
+}

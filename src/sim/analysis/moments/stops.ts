@@ -1,0 +1,105 @@
+/**
+ * The steps at which the step buttons stop: scenes, key events and rounds of heartbeats.
+ *
+ * Two kinds of repetition are skipped. Of consecutive idle rounds only the first is a stop, unless nothing else lies ahead. And on a long
+ * way from one scene to the next, an event that repeats an earlier one is skipped, such as the later writes of a burst.
+ */
+
+import type { FrameNumber } from '../../command.ts';
+import type { EventKind } from './event-kind.ts';
+import type { KeyEvents } from './key-events.ts';
+
+/** After this many stops since the last scene, a node's second event of a kind is skipped; after `anyNode`, every node's. */
+const REPEATS_SKIPPED_AFTER = { sameNode: 12, anyNode: 16 } as const;
+const NEVER_SKIPPED: ReadonlySet<string> = new Set<EventKind>([
+  ...(['violation', 'win', 'crash', 'stop', 'partition', 'heal', 'typed', 'printed', 'configuration'] as const),
+  ...(['read', 'read-phase', 'transfer', 'transfer-phase'] as const),
+  ...(['split', 'expiry', 'alarm', 'store-compaction', 'watch-event'] as const),
+]);
+
+export type StopEvents = Pick<KeyEvents, 'at' | 'isIdleRound' | 'last' | 'stopAfter' | 'stopBefore'>;
+
+/** The events between a stop and the one before it. */
+export interface Skipped {
+  readonly from: FrameNumber;
+  /** The skipped key events. It is empty if only rounds of heartbeats were skipped. */
+  readonly kinds: readonly EventKind[];
+}
+
+export class Stops {
+  readonly #events: StopEvents;
+  readonly #scenes: readonly FrameNumber[];
+
+  /** `scenes` ascend, and may lie beyond the frames that the run has reached. */
+  constructor(events: StopEvents, scenes: readonly FrameNumber[]) {
+    this.#events = events;
+    this.#scenes = scenes;
+  }
+
+  /**
+   * Returns the next stop. It is undefined, or a scene beyond the run, if the run has not reached it yet.
+   * `expectsKeyEvent`: a key event is known to follow the frames so far.
+   */
+  after(frame: FrameNumber, expectsKeyEvent: boolean = false): FrameNumber | undefined {
+    const scene = this.#scenes.find((each) => each > frame);
+    if (scene !== undefined) return this.#stopsBefore(scene).find((stop) => stop > frame) ?? scene;
+    let stop = this.#events.stopAfter(frame);
+    while (stop !== undefined && this.#repeatsRound(stop) && (expectsKeyEvent || this.hasSubjectAfter(stop)))
+      stop = this.#events.stopAfter(stop);
+    return stop;
+  }
+
+  before(frame: FrameNumber, expectsKeyEvent: boolean = false): FrameNumber {
+    const previous = this.#sceneBefore(frame);
+    const scene = this.#scenes.find((each) => each >= frame);
+    if (scene !== undefined) return this.#stopsBefore(scene).findLast((stop) => stop < frame) ?? previous;
+    let stop = this.#events.stopBefore(frame);
+    while (this.#repeatsRound(stop) && (expectsKeyEvent || this.hasSubjectAfter(stop))) stop = this.#events.stopBefore(stop);
+    return Math.max(stop, previous);
+  }
+
+  /** True if a scene or a known key event follows the frame. */
+  hasSubjectAfter(frame: FrameNumber): boolean {
+    return Math.max(this.#scenes.at(-1) ?? 0, this.#events.last()) > frame;
+  }
+
+  /** Returns what a step to this scene or key event skips; undefined if it skips nothing. */
+  skippedBefore(frame: FrameNumber): Skipped | undefined {
+    if (!this.#scenes.includes(frame) && this.#events.at(frame) === undefined) return undefined;
+    const from = this.before(frame);
+    if (this.#events.stopBefore(frame) <= from || this.after(from) !== frame) return undefined;
+    return { from, kinds: this.#candidates(from, frame).flatMap((each) => this.#events.at(each)?.kind ?? []) };
+  }
+
+  #sceneBefore(frame: FrameNumber): FrameNumber {
+    return this.#scenes.findLast((each) => each < frame) ?? 0;
+  }
+
+  #repeatsRound(frame: FrameNumber): boolean {
+    const previous = this.#events.stopBefore(frame);
+    return this.#events.isIdleRound(frame) && this.#events.isIdleRound(previous) && previous >= this.#sceneBefore(frame);
+  }
+
+  /** Returns the key events and rounds strictly between two frames. */
+  #candidates(from: FrameNumber, to: FrameNumber): readonly FrameNumber[] {
+    const frames: FrameNumber[] = [];
+    for (let frame = this.#events.stopAfter(from); frame !== undefined && frame < to; frame = this.#events.stopAfter(frame))
+      frames.push(frame);
+    return frames;
+  }
+
+  /** Returns the stops between a scene and the one before it. Whether a frame is a stop depends only on the frames up to it. */
+  #stopsBefore(scene: FrameNumber): readonly FrameNumber[] {
+    const stops: FrameNumber[] = [];
+    const seen = new Set<string>();
+    for (const frame of this.#candidates(this.#sceneBefore(scene), scene)) {
+      const { kind = 'round', node = 0 } = this.#events.at(frame) ?? {};
+      const isRepeat =
+        (stops.length >= REPEATS_SKIPPED_AFTER.sameNode && seen.has(`${kind} ${node}`)) ||
+        (stops.length >= REPEATS_SKIPPED_AFTER.anyNode && seen.has(kind));
+      if (!this.#repeatsRound(frame) && (!isRepeat || scene === this.#scenes[0] || NEVER_SKIPPED.has(kind))) stops.push(frame);
+      seen.add(kind).add(`${kind} ${node}`);
+    }
+    return stops;
+  }
+}

@@ -1,0 +1,329 @@
+/** What the simulation keeps of one machine beside its view: its clock, its disk's timing, and what waits at its door. */
+import type { NodeConfig, NodeDelta, StorageWork } from '#node';
+import type { NodeId, Random } from '#raft';
+import { EMPTY_CONF_STATE } from '#raft';
+import { TICK_PER_MILLE, type VirtualTime } from '../command.ts';
+import type { MachineFaults, NodeView } from '../frame.ts';
+import { givenView } from '../given-start.ts';
+import { emptyLog, foldLog } from '../log-view.ts';
+import { type ClusterSetup, LIMITS } from '../setup.ts';
+import { STREAM, stream } from '../streams.ts';
+import type { QueueItem } from './event-queue.ts';
+
+const NO_FAULTS: MachineFaults = {
+  tickPerMille: TICK_PER_MILLE.asSetUp,
+  flushLatency: 0,
+  failNextFlush: false,
+  lying: false,
+  feedbackMuted: false,
+  capacity: LIMITS.diskBytes,
+  lost: false,
+  damaged: false,
+  beyondModel: false,
+  stale: false,
+};
+const NO_PAIRS: ReadonlyMap<string, string> = new Map();
+
+/** When flushes end. */
+export interface DiskClock {
+  /** One begins now, or as soon as the disk is free, and takes `length`. Gives when it is done. */
+  flush(now: VirtualTime, length: VirtualTime): VirtualTime;
+  /** The disk has nothing to do from now on. */
+  stop(now: VirtualTime): void;
+}
+
+/** One after the other. */
+export class OwnDisk implements DiskClock {
+  private free: VirtualTime = 0;
+
+  flush(now: VirtualTime, length: VirtualTime): VirtualTime {
+    this.free = Math.max(now, this.free) + length;
+    return this.free;
+  }
+
+  stop(now: VirtualTime): void {
+    this.free = now;
+  }
+}
+
+interface Flush {
+  readonly due: VirtualTime;
+  /** Of a Ready: the process takes no other until it is done. */
+  readonly ready: boolean;
+}
+
+/** Clocks of different machines tick at the same rate unless somebody changes one, each at its own phase. */
+export class Machine {
+  readonly id: NodeId;
+  readonly config: NodeConfig;
+  view: NodeView;
+  /** Ticks of its clock that its process has been given. */
+  ticksGiven = 0;
+  /** The tick at which it acts by itself; 0 = never. */
+  wakeTick = 0;
+  /** Time of its timer in the event queue; 0 = none is queued. */
+  timerQueued: VirtualTime = 0;
+  /** The terminal of an etcd machine runs, so the machine has timers even without a process. */
+  hasShell = false;
+  /** Its terminal has asked for a start that has not happened yet. */
+  isStartRequested = false;
+  /** Ticks that `takeTicks` has counted since `takeHostTicks`, including those that the Raft core misses. */
+  private hostTicks = 0;
+  /** While paused: its clock's tick at that moment. */
+  pausedAt = 0;
+  /** While paused: what was due meanwhile, in order. */
+  backlog: QueueItem[] = [];
+  /** The flushes under way, in that order. */
+  private flushes: Flush[] = [];
+  /** A tick that came while its clock stood still. */
+  private waitingTick = 0;
+  private readonly setup: ClusterSetup;
+  private readonly flushJitter: number;
+  /** Its clock since it goes at this rate: microseconds of a tick, a tick, and when that began. */
+  private tickMicros: number;
+  private firstTick = 0;
+  private firstTickAt: VirtualTime;
+  /** The reading of its clock while manual mode has stopped it. */
+  private stoppedAt: VirtualTime | undefined;
+  private readonly chance: Random;
+  private readonly disk: DiskClock;
+
+  constructor(setup: ClusterSetup, seed: number, config: NodeConfig, disk: DiskClock = new OwnDisk()) {
+    this.id = config.id;
+    this.config = config;
+    const isDown = setup.given?.[config.id - 1]?.down === true;
+    this.view = config.given === undefined ? unborn(config.id) : givenView(unborn(config.id), config.given, isDown);
+    this.setup = setup;
+    this.tickMicros = setup.tick;
+    this.firstTickAt = -stream(seed, STREAM.clock, config.id, 0).below(setup.tick);
+    this.suffer({ flushLatency: setup.flushLatency });
+    this.flushJitter = setup.flushJitter;
+    this.chance = stream(seed, STREAM.disk, config.id, 0);
+    this.disk = disk;
+  }
+
+  /** Ticks of its clock up to and with `time`. */
+  ticksAt(time: VirtualTime): number {
+    return this.firstTick + Math.floor(((this.stoppedAt ?? time) - this.firstTickAt) / this.tickMicros);
+  }
+
+  timeOfTick(tick: number): VirtualTime {
+    return this.firstTickAt + (tick - this.firstTick) * this.tickMicros;
+  }
+
+  /** Has no effect on a clock that is already stopped. */
+  stopClock(now: VirtualTime): void {
+    if (this.stoppedAt !== undefined) return;
+    this.stoppedAt = now;
+    this.timerQueued = 0;
+    this.view = { ...this.view, clockStoppedAt: now };
+  }
+
+  /** Sets the stopped clock forward to the node's next timer. */
+  advanceClock(): void {
+    this.stoppedAt = Math.max(this.stoppedAt ?? 0, this.timeOfTick(this.wakeTick));
+  }
+
+  /** The clock continues from its reading, so every timer has the time that it had left. */
+  startClock(now: VirtualTime): void {
+    const shift = now - (this.stoppedAt ?? now);
+    this.stoppedAt = undefined;
+    this.firstTickAt += shift;
+    this.view = { ...this.view, asOf: this.view.asOf + shift, clockStoppedAt: undefined };
+  }
+
+  /** Takes the node's state after an event. */
+  fold(delta: NodeDelta, time: VirtualTime, incarnation: number): void {
+    const { stoppedAt } = this;
+    const { heldProposals } = delta;
+    const folded = foldNode(this.view, delta, stoppedAt ?? time, incarnation, this.diskWork);
+    const view = heldProposals === undefined ? folded : { ...folded, heldProposals };
+    this.view = stoppedAt === undefined ? view : { ...view, clockStoppedAt: stoppedAt };
+  }
+
+  /** Its clock goes on from where it stands, at another rate. */
+  setClock(perMille: number, time: VirtualTime): void {
+    const now = this.stoppedAt ?? time;
+    const [before, tick] = [this.tickMicros, this.ticksAt(now)];
+    const after = tickOf(this.setup, { tickPerMille: perMille });
+    const gone = Math.floor(((now - this.timeOfTick(tick)) * after) / before);
+    this.firstTick = tick;
+    this.firstTickAt = now - gone;
+    this.tickMicros = after;
+    this.suffer({ tickPerMille: perMille });
+    this.view = { ...this.view, asOf: now - Math.floor(((now - this.view.asOf) * after) / before) };
+  }
+
+  /**
+   * Ticks that its process has not been given yet; from now on it has. While a Ready is saved it gets none: etcd's loop takes ticks and saves
+   * Readys in turn. Of those that come meanwhile Go's ticker keeps one, which is there when the write is `done`.
+   */
+  takeTicks(time: VirtualTime, done = false): number {
+    const now = this.ticksAt(time);
+    const ticks = now - this.ticksGiven;
+    this.ticksGiven = now;
+    this.hostTicks += ticks;
+    if (!this.view.saving) return ticks;
+    const one = Math.min(1, this.waitingTick + ticks);
+    this.waitingTick = done ? 0 : one;
+    return done ? one : 0;
+  }
+
+  takeHostTicks(): number {
+    const ticks = this.hostTicks;
+    this.hostTicks = 0;
+    return ticks;
+  }
+
+  /** Timers do not fire while it is paused, saves a Ready or has a stopped clock. Those of a terminal do not wait for the disk. */
+  get isTimerBlocked(): boolean {
+    return this.view.paused || this.stoppedAt !== undefined || (this.view.saving && !this.hasShell);
+  }
+
+  /** The process stands still; the ticks of the meantime will never reach it. */
+  pause(time: VirtualTime): void {
+    this.pausedAt = this.ticksAt(time);
+    this.view = { ...this.view, paused: true };
+  }
+
+  resume(time: VirtualTime): void {
+    const missed = this.ticksAt(time) - this.pausedAt;
+    this.ticksGiven += missed;
+    if (this.wakeTick > 0) this.wakeTick += missed;
+    this.view = { ...this.view, paused: false };
+  }
+
+  suffer(faults: Partial<MachineFaults>): void {
+    this.view = { ...this.view, faults: { ...this.view.faults, ...faults } };
+  }
+
+  /** A flush begins now; gives when it reaches the disk. */
+  beginFlush(now: VirtualTime, { ready }: StorageWork): VirtualTime {
+    const length = this.view.faults.flushLatency + (this.flushJitter > 0 ? this.chance.below(this.flushJitter + 1) : 0);
+    const due = this.disk.flush(now, length);
+    this.flushes.push({ due, ready: ready === true });
+    return due;
+  }
+
+  /** The oldest flush is done. */
+  endFlush(): void {
+    this.flushes.shift();
+  }
+
+  /** What its disk does now. */
+  get diskWork(): Pick<NodeView, 'flushDue' | 'saving'> {
+    return { flushDue: this.flushes[0]?.due ?? 0, saving: this.setup.ticksWaitForDisk && this.flushes.some(({ ready }) => ready) };
+  }
+
+  /** Another process takes its place on the same disk. */
+  renew(): void {
+    this.backlog = [];
+    this.flushes = [];
+    this.waitingTick = 0;
+  }
+
+  /** The process is gone; the disk has nothing to do. */
+  stop(time: VirtualTime): void {
+    this.backlog = [];
+    this.flushes = [];
+    this.waitingTick = 0;
+    this.disk.stop(time);
+  }
+}
+
+/** Microseconds of a tick of that machine's clock. */
+export function tickOf({ tick }: Pick<ClusterSetup, 'tick'>, { tickPerMille }: Pick<MachineFaults, 'tickPerMille'>): number {
+  return Math.floor((tick * tickPerMille) / TICK_PER_MILLE.asSetUp);
+}
+
+/** Before its first start. */
+export function unborn(id: NodeId): NodeView {
+  const zero = { term: 0, index: 0 };
+  return {
+    id,
+    health: 'down',
+    paused: false,
+    faults: NO_FAULTS,
+    failure: undefined,
+    incarnation: 0,
+    state: 'StateFollower',
+    term: 0,
+    vote: 0,
+    lead: 0,
+    commit: 0,
+    applied: 0,
+    stable: 0,
+    electionElapsed: 0,
+    heartbeatElapsed: 0,
+    electionTimeout: 0,
+    promotable: false,
+    leadTransferee: 0,
+    reads: undefined,
+    asOf: 0,
+    durable: { term: 0, vote: 0, commit: 0, last: zero, snapshot: zero, unsyncedOps: 0, unsyncedBytes: 0 },
+    log: emptyLog(),
+    conf: EMPTY_CONF_STATE,
+    votes: [],
+    progress: [],
+    pairs: NO_PAIRS,
+    flushDue: 0,
+    saving: false,
+    server: undefined,
+    cluster: undefined,
+    member: undefined,
+  };
+}
+
+/** The view after an event: what the delta leaves out stays the very same object. */
+export function foldNode(
+  view: NodeView,
+  delta: NodeDelta,
+  asOf: VirtualTime,
+  incarnation: number,
+  disk: Pick<NodeView, 'flushDue' | 'saving'>,
+): NodeView {
+  return {
+    id: view.id,
+    health: delta.health,
+    paused: view.paused,
+    faults: view.faults,
+    failure: delta.failure,
+    incarnation,
+    state: delta.state,
+    term: delta.term,
+    vote: delta.vote,
+    lead: delta.lead,
+    commit: delta.commit,
+    applied: delta.applied,
+    stable: delta.stable,
+    electionElapsed: delta.electionElapsed,
+    heartbeatElapsed: delta.heartbeatElapsed,
+    electionTimeout: delta.electionTimeout,
+    promotable: delta.promotable,
+    leadTransferee: delta.leadTransferee,
+    reads: delta.reads,
+    asOf,
+    durable: delta.durable ?? view.durable,
+    log: delta.log === undefined ? view.log : foldLog(view.log, delta.log),
+    conf: delta.conf ?? view.conf,
+    votes: delta.votes ?? view.votes,
+    progress: delta.progress ?? view.progress,
+    pairs: foldPairs(view.pairs, delta),
+    flushDue: disk.flushDue,
+    saving: disk.saving,
+    server: delta.server === undefined ? view.server : delta.server === null ? undefined : { ...delta.server, toldAt: asOf },
+    cluster: view.cluster,
+    member: delta.member ?? view.member,
+  };
+}
+
+function foldPairs(pairs: ReadonlyMap<string, string>, delta: NodeDelta): ReadonlyMap<string, string> {
+  if (delta.pairs === undefined) return pairs;
+  const next = new Map<string, string>();
+  if (!delta.pairsReset) for (const [key, value] of pairs) next.set(key, value);
+  for (const { key, value } of delta.pairs) {
+    if (value === null) next.delete(key);
+    else next.set(key, value);
+  }
+  return next;
+}
