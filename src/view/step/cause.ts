@@ -94,10 +94,12 @@ function triggerMark(node: NodeId, trigger: Trigger): Mark {
 /** The letters of a key or an entry that a command's note has room for. */
 const COMMAND_LETTERS = 12;
 
+type CommandAtNode = Extract<Command, { readonly node: NodeId } | { readonly type: 'cut' | 'heal' }>;
+
 /** A command for the whole network has no node, and shows as a wall or a link's sign. */
 function commandMarks(command: Command): readonly Mark[] {
-  const node = command.type === 'cut' || command.type === 'heal' ? command.from : 'node' in command ? command.node : undefined;
-  if (node === undefined) return [];
+  if (command.type !== 'cut' && command.type !== 'heal' && !('node' in command)) return [];
+  const node = 'node' in command ? command.node : command.from;
   return [
     {
       shape: 'trigger',
@@ -112,7 +114,7 @@ function commandMarks(command: Command): readonly Mark[] {
 }
 
 /** Returns the wordings from long to short. */
-function commandWordings(command: Command, text: Catalogue): readonly string[] {
+function commandWordings(command: CommandAtNode, text: Catalogue): readonly string[] {
   const words = text.ring.commands;
   switch (command.type) {
     case 'request': {
@@ -128,10 +130,8 @@ function commandWordings(command: Command, text: Catalogue): readonly string[] {
     case 'conf-change':
     case 'report-snapshot':
       return [words.byType[command.type], words.brief[command.type]];
-    default: {
-      const byType: Partial<Record<Command['type'], string>> = words.byType;
-      const own = byType[command.type];
-      return own === undefined ? [words.other] : [own, words.other];
-    }
+    default:
+      // A command without a label in the catalogue fails the type check here. `other` is only for places that are too narrow.
+      return [words.byType[command.type], words.other];
   }
 }
