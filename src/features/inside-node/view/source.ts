@@ -59,7 +59,7 @@ export const SOURCE: Readonly<Record<Project, Readonly<Record<SourceRow, string>
   flotilla: {
     api: 'node/ready/requests.ts',
     store: 'node/key-value.ts',
-    loop: 'node/ready/sync-ready.ts',
+    loop: 'node/process.ts: drain; node/ready/sync-ready.ts',
     core: 'raft/step/step.ts, raft/rawnode.ts',
     unstable: 'raft/log/unstable.ts',
     memory: 'raft/log/storage.ts',
