@@ -10,3 +10,7 @@ test('each package that has a bundled module gets one notice, with its licence t
   // @polka/url has no licence file.
   expect(text).toContain('Copyright (c) Luke Edwards\n\nPermission is hereby granted');
 });
+
+test('etcd and the Raft paper are credited, although no package of theirs is bundled', () => {
+  expect(notices([])).toMatch(/Ongaro.*The etcd Authors.*Apache License, Version 2\.0.*not affiliated/s);
+});

@@ -5,6 +5,22 @@ import type { Plugin } from 'vite';
 
 export const NOTICES = 'THIRD-PARTY.txt';
 
+const CREDITS = `Flotilla implements the Raft consensus algorithm, which Diego Ongaro and John
+Ousterhout published in "In Search of an Understandable Consensus Algorithm"
+(2014), https://raft.github.io/raft.pdf.
+
+Flotilla's Raft core is a reimplementation of etcd's. It was built to a
+description of etcd's behaviour that was derived from etcd's source, and it is
+tested against recordings of etcd. Its API names, messages and file formats
+follow etcd's on purpose.
+
+etcd and its Raft library are Copyright The etcd Authors, and are licensed under
+the Apache License, Version 2.0, https://www.apache.org/licenses/LICENSE-2.0.
+Source: https://github.com/etcd-io/etcd and https://github.com/etcd-io/raft
+
+Flotilla is not affiliated with or endorsed by the etcd project or the authors
+of the Raft paper.`;
+
 const MIT_TERMS = `Permission is hereby granted, free of charge, to any person obtaining a copy
 of this software and associated documentation files (the "Software"), to deal
 in the Software without restriction, including without limitation the rights
@@ -53,11 +69,11 @@ interface Manifest {
   readonly repository?: string | { readonly url?: string };
 }
 
-/** Returns the notices of the packages that contain the given module files, each once, sorted by name. */
+/** Returns the credits, and the notices of the packages that contain the given module files, each once, sorted by name. */
 export function notices(modules: Iterable<string>): string {
   const folders = [...modules].flatMap((id) => /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll('\\', '/')) ?? []);
   const parts = new Set([...new Set(folders)].map(noticeOf));
-  return `Flotilla is made with these libraries.\n\n${[...parts].sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`;
+  return `${CREDITS}\n\nFlotilla is made with these libraries.\n\n${[...parts].sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`;
 }
 
 function noticeOf(folder: string): string {
