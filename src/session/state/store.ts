@@ -1,6 +1,6 @@
 /**
- * What panels share: small, flat, changed by Session's methods only. Time between frames is not here: no component
- * subscribes to time, the stage's one rAF loop asks `session.now()`.
+ * The small, flat state that panels share. The session changes it, except that the UI also sets `notice` and clears `replacedCommands`.
+ * The time between frames is not stored here, so that it causes no rendering. The stage's animation loop reads it from `session.now()`.
  */
 
 import type { StoreApi } from 'zustand/vanilla';
