@@ -7,7 +7,7 @@ import type { Outbox } from '../outbox.ts';
 import type { NodeConfig } from '../protocol.ts';
 import type { StateMachine } from '../state-machine.ts';
 
-/** What `Node` creates or recovers when it starts a process. */
+/** The objects that `Node` creates or recovers when it starts a process. */
 export interface ProcessParts {
   readonly config: NodeConfig;
   /** Raft's safety rules as small functions. A scenario can break one on purpose, to show why it is needed. */

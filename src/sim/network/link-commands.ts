@@ -8,7 +8,7 @@ import { type LinkEdit, type LinkEnds, type LinkSettings, type Links, NO_FILTER 
 
 export type LinkCommand = CommandWith<{ scope: 'links' }> | CommandOf<'add-machine'>;
 
-/** What `hold-all` and `filter-all` have set. It is remembered because it also applies to a machine that joins later. */
+/** The faults that `hold-all` and `filter-all` have set. They are remembered because they also apply to a machine that joins later. */
 export interface GlobalFaults {
   readonly holdsAll: boolean;
   readonly filter: Filter;

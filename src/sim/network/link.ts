@@ -6,7 +6,7 @@ import type { ClusterSetup } from '../setup.ts';
 import { STREAM, stream } from '../streams.ts';
 import type { Links } from './links.ts';
 
-/** What happens to a message as it is sent: it travels, it is held, or it is lost for the given reason. */
+/** The outcome of sending a message: it travels, it is held, or it is lost for the given reason. */
 export type Fate = 'flying' | 'held' | LossReason;
 
 const MESSAGE_HEADER_BYTES = 64;
