@@ -121,7 +121,13 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
   compare: { address: COMPARISON, crop: '[data-part="stage"]', window: [1280, 800], prepare: waitForHarm },
   'compare-zh': { address: `?lang=zh${COMPARISON}`, crop: '[data-part="stage"]', window: [1280, 800], prepare: waitForHarm },
-  'space-time': { address: '#paper-figure-8?step=98&view=space-time', crop: MAIN_VIEW, window: [1280, 680] },
+  'space-time': {
+    address: '#paper-figure-8?step=98&view=space-time',
+    crop: MAIN_VIEW,
+    window: [1280, 680],
+    prepare: (page) =>
+      page.getByRole('button', { name: 'True time' }).evaluate((button) => button.style.setProperty('visibility', 'hidden')),
+  },
   present: { address: '#lecture?unit=safety&item=3', prepare: (page) => click(page, 'Present') },
   create: {
     address: '#teach',
