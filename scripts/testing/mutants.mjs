@@ -162,7 +162,7 @@ async function mutantsOf(floor) {
     // Their modules are loaded once for all tests: what is worked out then cannot be changed later.
     ignoreStatic: floor !== 'raft',
     mutate: own.map((file) => `src/${file}`),
-    ignorePatterns: ['**', '!package.json', '!scripts/testing/mutants.vitest.ts', '!src/**', '!recordings/**'],
+    ignorePatterns: ['**', '!package.json', '!scripts/testing/mutants.vitest.ts', '!scripts/build/**', '!src/**', '!recordings/**'],
     concurrency: Number(values.concurrency),
     dryRunTimeoutMinutes: 60,
     // Beside the time that the tests take: on a busy machine a mutant must not count as killed for being slow. One that never ends is known by
