@@ -199,9 +199,11 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   await pick(page, /^Welcome/);
   await button(page, 'Edit the lesson').click();
   await teach(page).lessonTitle.fill('Start');
-  await page.goBack();
-  await expect(button(page, /^1\. Welcome/)).toBeVisible();
-  await button(page, 'Use the edited lesson').click();
+  await page.reload();
+  await page.getByRole('link', { name: 'Back to Monday' }).click();
+  await expect(button(page, /^1\. Start/)).toBeVisible();
+  await expect(button(page, 'Edit the lesson')).toBeVisible();
+  await expect(button(page, 'Use the edited lesson')).toBeHidden();
   await button(page, 'Add a slide').click();
   await page.getByRole('textbox', { name: 'Text of the slide' }).fill('- **One** <b>leader</b>');
   await pick(page, /^Leader crash /);

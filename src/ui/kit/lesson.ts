@@ -2,7 +2,7 @@
 
 export { withWholeAssignments } from '../controls/whole-assignments.ts';
 export { openLessonRun, playTo, useLessonPace } from '../course/lesson/course-run.ts';
-export { useLectureRun } from '../course/lesson/lecture-run.ts';
+export { useLectureRun, usePartRun } from '../course/lesson/lecture-run.ts';
 export { useLessonOnStage } from '../course/lesson/lesson-scene.ts';
 export { openLessonSource } from '../course/lesson/open-source.ts';
 export { reach, stepReached } from '../course/lesson/progress.ts';

@@ -1,6 +1,7 @@
 /** Slides: the deck that a feature passes to Present, slides of text, and still pictures of scenes. */
 
 export { isProofId, picturesOfRule, takePictures } from '../course/content/pictures/pictures.ts';
+export type { QuestionEdition } from '../course/content/runs/plain-questions.ts';
 export { Miniature } from '../course/learn/figures/miniature.tsx';
 export { closingStory, type Deck, type DeckPart, type DeckPlace, deckPlaceOf } from '../course/slides/deck.ts';
 export { ExperimentSlide, useExperiments } from '../course/slides/experiments.ts';

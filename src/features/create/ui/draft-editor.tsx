@@ -25,6 +25,7 @@ import { AddToAssignment } from './add-to-assignment.tsx';
 import { type Analysis, analyse, findingsOf, finishedRun, useAnalysis } from './analysis.ts';
 import { CardList } from './card-list.tsx';
 import styles from './create.module.css';
+import { BackToPart } from './lecture/back-to-part.tsx';
 import { runRequest } from './open-draft.ts';
 import { useStageSync } from './stage-sync.ts';
 import { type DraftState, useDraft } from './use-draft.ts';
@@ -76,6 +77,7 @@ export function DraftEditor({ id }: { readonly id: string }) {
   return (
     <ScreenAside label={words.label} className={styles.panel} isNarrow={pane !== 'both'}>
       <div className={styles.column} data-density="roomy" data-pane={pane}>
+        <BackToPart source={draft.source} />
         <TitleField draft={draft} />
         <div className={styles.tabs} data-density="dense">
           <Segmented

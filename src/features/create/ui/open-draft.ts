@@ -1,5 +1,5 @@
 /** Starts and opens drafts. A new text always becomes a new draft, so nothing that is opened can replace one. */
-import { currentRoute, type Destination, navigate } from '#page/route.ts';
+import { currentRoute, type Destination, navigate, type RouteParameters } from '#page/route.ts';
 import { workStore } from '#page/work/store.ts';
 import { forgetLeftLesson } from '#ui/kit/lesson.ts';
 import { LECTURE } from './lecture/lecture.ts';
@@ -13,11 +13,12 @@ export const drafts = new LessonDrafts(workStore);
 /** Set when a draft opens and its run should take the stage. After a reload it is not, so that the run of an opened link stays. */
 export const runRequest = { isPending: false };
 
-export function openDraft(id: string, showsRun = true): void {
+/** `ofLecture` names the part of a lecture into which the editor also saves. */
+export function openDraft(id: string, showsRun = true, ofLecture: RouteParameters = {}): void {
   runRequest.isPending = showsRun;
   forgetLeftLesson();
   // Create opens with a text first, and then with the draft that holds it.
-  navigate({ screen: 'create', parameters: { draft: id } }, { replace: currentRoute().screen === 'create' });
+  navigate({ screen: 'create', parameters: { draft: id, ...ofLecture } }, { replace: currentRoute().screen === 'create' });
 }
 
 /** Opens a new draft, or an existing one with exactly this text. */

@@ -24,6 +24,9 @@ import { WorkList } from './work-list.tsx';
 /** More than the largest assignment or lecture. */
 const ASSIGNMENT_BYTES = 4_194_304;
 
+/** Recognises a lecture or an assignment even after a comment or a code fence, so that its own reader can report the damage. */
+const JSON_FORMAT = /"format"\s*:\s*"flotilla-/;
+
 const newLecture = (): void => navigate({ screen: 'lecture', parameters: { id: newWorkId() } });
 const newAssignment = (): void => navigate({ screen: 'assignment', parameters: { id: newWorkId() } });
 
@@ -68,9 +71,10 @@ function WaysToStart(): ReactNode {
   const [problem, setProblem] = useState('');
   const openFile = (picked: File): Promise<void> =>
     withOneFile(text, picked, setProblem, async (file) => {
-      const source = await file.readText(file.kind === 'json' ? ASSIGNMENT_BYTES : SCENARIO_BYTES);
-      if (file.kind === 'json' && isLectureFile(source)) openLectureFiles([source]);
-      else if (file.kind === 'json') navigate({ screen: 'assignment', parameters: { id: newWorkId() }, data: { source } });
+      const isJson = file.kind === 'json' || (file.kind !== 'scenario' && JSON_FORMAT.test(file.preview()));
+      const source = await file.readText(isJson ? ASSIGNMENT_BYTES : SCENARIO_BYTES);
+      if (isJson && isLectureFile(source)) openLectureFiles([source]);
+      else if (isJson) navigate({ screen: 'assignment', parameters: { id: newWorkId() }, data: { source } });
       else startDraft(source);
     });
   const lessonMenu = (

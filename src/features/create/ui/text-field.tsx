@@ -4,6 +4,9 @@ import { useWords } from '#ui/feature-text.ts';
 import { Field } from '#ui/kit/pages.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 
+/** The height of a long field, in browsers that cannot fit it to its text. */
+const ROWS = 5;
+
 interface TextFieldProps {
   readonly className?: string | undefined;
   readonly label: string;
@@ -20,7 +23,13 @@ export function TextField({ className, label, value, max, isLong = false, onChan
   const Input = isLong ? 'textarea' : 'input';
   return (
     <Field className={className} label={label} hint={value.length >= max && <strong>{words.full(max)}</strong>}>
-      <Input value={value} maxLength={max} onPaste={onPaste} onChange={(event) => onChange(event.target.value)} />
+      <Input
+        {...(isLong && { rows: ROWS })}
+        value={value}
+        maxLength={max}
+        onPaste={onPaste}
+        onChange={(event) => onChange(event.target.value)}
+      />
     </Field>
   );
 }

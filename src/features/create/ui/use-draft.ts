@@ -1,7 +1,9 @@
 /** The text of the open draft. Every change is saved at once and can be undone. */
 import { useCallback } from 'react';
+import { currentRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { type DraftHistory, historyOf, undoActions } from '#ui/kit/editing.ts';
+import { editedPart, saveIntoLecture } from './lecture/edited-part.ts';
 import { drafts } from './open-draft.ts';
 
 export interface DraftState {
@@ -22,6 +24,12 @@ function lessonHistory(id: string): DraftHistory {
   return historyOf(`lesson ${id}`, drafts.read(id)?.source);
 }
 
+function save(id: string, source: string): void {
+  drafts.write(id, source);
+  const edited = editedPart({ ...currentRoute().parameters, draft: id });
+  if (edited !== undefined) saveIntoLecture(edited, source);
+}
+
 export function useDraft(id: string): DraftState {
   useWorkStore();
   const change = useCallback(
@@ -29,7 +37,7 @@ export function useDraft(id: string): DraftState {
       const current = lessonHistory(id);
       if (source === current.source) return;
       current.edit(source, origin, performance.now());
-      drafts.write(id, source);
+      save(id, source);
     },
     [id],
   );
@@ -42,6 +50,6 @@ export function useDraft(id: string): DraftState {
     isSaved: drafts.isSaved(id),
     isDeleted: drafts.read(id) === undefined,
     change,
-    ...undoActions(history, (source) => drafts.write(id, source)),
+    ...undoActions(history, (source) => save(id, source)),
   };
 }

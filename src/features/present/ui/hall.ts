@@ -66,7 +66,7 @@ export function presentedStops({ steps, of }: CourseRun): readonly Place[] {
 /** Presents the open lesson from where it was left. Returns why it cannot be played, if so. */
 export function useHall(): string | undefined {
   const session = useSession();
-  const { run, failure } = useLectureRun(usePresentedLesson());
+  const { run, failure } = useLectureRun(usePresentedLesson(), true);
   useEffect(() => {
     store.setState({ failure });
     return () => store.setState({ failure: undefined });

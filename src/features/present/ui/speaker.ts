@@ -4,10 +4,10 @@ import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'r
 import { currentUrl } from '#page/address.ts';
 import { currentRoute, onRouteChange } from '#page/route.ts';
 import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
-import { ownLessonId, saidIn } from '#scenario';
+import { saidIn } from '#scenario';
 import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerLine, type SpeakerNews } from '#session';
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
-import { titleOf, useLectureRun } from '#ui/kit/lesson.ts';
+import { titleOf, usePartRun } from '#ui/kit/lesson.ts';
 import { sceneHeadline } from '#ui/kit/rules.ts';
 import { describeStep, onPresetBeats } from '#ui/kit/run.ts';
 import { type DeckPlace, deckPlaceOf } from '#ui/kit/slides.ts';
@@ -53,9 +53,7 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
   }, [isInUse]);
   const { id, since } = useMemo(() => ({ id: channelId(), since: currentPresentation().since }), []);
   const nextPart = isInUse ? place?.deck.parts[place.position + 1] : undefined;
-  const { run: nextRun } = useLectureRun(
-    useMemo(() => (nextPart?.type === 'lesson' ? ownLessonId(nextPart.source, false) : null), [nextPart]),
-  );
+  const { run: nextRun } = usePartRun(nextPart?.type === 'lesson' ? nextPart : undefined);
   const news = (): SpeakerNews => {
     const { title: next, preview } = upcomingSlide(session, text, place, nextRun);
     return {

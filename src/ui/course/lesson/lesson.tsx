@@ -15,7 +15,7 @@ import { Next } from './next.tsx';
 import { Steps } from './steps.tsx';
 
 export function Lesson({ open }: { readonly open: OpenLesson }) {
-  const { run, failure } = useLectureRun(open, open.host?.place !== undefined);
+  const { run, failure } = useLectureRun(open, false);
   useShowScene({ hasLargeLogs: namesLogsView(run?.steps ?? []) });
   if (failure !== undefined) return <Failure open={open} cause={failure} />;
   if (run === undefined) return null;

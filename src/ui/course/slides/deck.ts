@@ -1,13 +1,16 @@
 /** A deck: the parts of a lecture, as Present shows them. The route's data carries the place in it. */
 import type { Route } from '#page/route.ts';
 import { type CatalogueRule, ruleById } from '#scenario';
+import type { QuestionEdition } from '../content/runs/plain-questions.ts';
 
 /** `story` is the id of the rule whose story follows the part's last screen. */
 export type DeckPart = { readonly title: string; readonly notes: string; readonly story?: string | undefined } & (
   | { readonly type: 'title' | 'slide'; readonly text: string }
   | { readonly type: 'experiment'; readonly experiment: string }
-  | { readonly type: 'lesson'; readonly source: string }
+  | { readonly type: 'lesson'; readonly source: string; readonly edition: QuestionEdition }
 );
+
+export type LessonPart = Extract<DeckPart, { readonly type: 'lesson' }>;
 
 export interface Deck {
   readonly title: string;

@@ -1,21 +1,12 @@
 /** A lesson in the handout: each scene with its picture, its note, its question, and the link to its step. */
 
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import {
-  answersOf,
-  type CourseRun,
-  type Decision,
-  encodeLink,
-  type LessonStep,
-  ownLessonId,
-  PRESETS,
-  placeAt,
-  type Question,
-} from '#scenario';
+import { answersOf, type CourseRun, type Decision, encodeLink, type LessonStep, PRESETS, placeAt, type Question } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
 import { DecisionBoard } from '#ui/kit/decision.ts';
-import { useLectureRun } from '#ui/kit/lesson.ts';
+import { usePartRun } from '#ui/kit/lesson.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
+import type { QuestionEdition } from '#ui/kit/slides.ts';
 import { lessonStill, type Still, StillStage } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import paper from './handout.module.css';
@@ -23,6 +14,7 @@ import { LinkWithCode, PrintedLink, PrintedPicture } from './handout-figure.tsx'
 
 interface HandoutLessonProps {
   readonly source: string;
+  readonly edition: QuestionEdition;
   /** The link of the part's QR code; by default that of its first scene. */
   readonly partFragment: string | undefined;
   readonly position: number;
@@ -44,8 +36,8 @@ function fragmentOf({ of }: CourseRun, { scenario, frame, versus, step: { view, 
   return encodeLink({ scenario: named, step: frame, versus, ...(shown && { view: shown }), region: region ?? 1 }, () => preset && named);
 }
 
-export function HandoutLesson({ source, partFragment, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {
-  const { run, failure } = useLectureRun(useMemo(() => ownLessonId(source, false), [source]));
+export function HandoutLesson({ source, edition, partFragment, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {
+  const { run, failure } = usePartRun({ source, edition });
   const [drawn, setDrawn] = useState<readonly Drawn[]>([]);
   const still = useMemo(() => (run && drawn.length < run.steps.length ? lessonStill(run, placeAt(drawn.length)) : undefined), [run, drawn]);
   const onPicture = useCallback(

@@ -68,6 +68,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
             {part.type === 'lesson' && (
               <HandoutLesson
                 source={part.source}
+                edition={part.edition}
                 partFragment={partFragment(deck, position)}
                 position={position}
                 hasAnswers={shown.answers}

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -54,7 +55,7 @@ export function LectureEditor({ id, lecture, deck }: LectureEditorProps): ReactN
   const store = useWorkStore();
   const key = LECTURE_PREFIX + id;
   const [refused, setRefused] = useState<LectureLimit>();
-  const [expanded, expand] = useState<number>();
+  const [expanded, expand] = useState<number | undefined>(Object(useRoute().data).expanded);
   const broken = useBrokenSources(lecture);
   const history = historyOf(key, JSON.stringify(lecture));
   const actions = undoActions(history, (text) => store.write(LECTURE, key, JSON.parse(text)));
@@ -68,7 +69,7 @@ export function LectureEditor({ id, lecture, deck }: LectureEditorProps): ReactN
     history.edit(text, field, performance.now());
     store.write(LECTURE, key, changed);
   };
-  const editing: Editing = { lecture, deck, expanded, expand, change };
+  const editing: Editing = { id, lecture, deck, expanded, expand, change };
   const limit = refused ?? exceededLimit(lecture);
   const firstBroken = lecture.parts.findIndex((part) => isUnknown(part) || (part.type === 'own' && broken.includes(part.source)));
   const isReady = firstBroken < 0 && exceededLimit(lecture) === undefined;

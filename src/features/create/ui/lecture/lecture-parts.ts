@@ -4,10 +4,11 @@ import { titleOf } from '#page/work/drafts.ts';
 import { courseFile, ownLessonId, presetWords, readScenarioFile, saidIn } from '#scenario';
 import { leaveLesson, type OpenLesson, openLessonSource } from '#ui/kit/lesson.ts';
 import { present } from '#ui/kit/screens.ts';
-import type { Deck, DeckPart, DeckPlace } from '#ui/kit/slides.ts';
+import type { Deck, DeckPart, DeckPlace, QuestionEdition } from '#ui/kit/slides.ts';
 import type { CreateText } from '../../text/index.ts';
 import { type Lecture, type Part, sourceOf } from './lecture.ts';
 import { plannedMinutes } from './part-preview.ts';
+import { questionEditions } from './question-edition.ts';
 
 export interface LectureDeck extends Deck {
   /** The parameters of the lecture's screen. */
@@ -31,21 +32,22 @@ export function isUnknown(part: Part): boolean {
   return (part.type === 'course' || part.type === 'preset') && sourceOf(part) === undefined;
 }
 
-function deckPartOf(text: CreateText, part: Part): DeckPart {
+function deckPartOf(text: CreateText, part: Part, edition: QuestionEdition): DeckPart {
   const common = { title: partTitle(text, part), notes: part.notes ?? '', story: part.story };
   if (isUnknown(part)) return { ...common, type: 'slide', text: text.create.lecture.unknown };
   if (part.type === 'slide' || part.type === 'experiment') return { ...part, ...common };
-  return { ...common, type: 'lesson', source: sourceOf(part) ?? '' };
+  return { ...common, type: 'lesson', source: sourceOf(part) ?? '', edition };
 }
 
 export function deckOf(text: CreateText, lecture: Lecture, parameters: RouteParameters): LectureDeck {
   const title = lecture.title || text.create.lecture.untitled;
+  const editions = questionEditions(lecture);
   const deck: LectureDeck = {
     title,
     parameters,
     parts: [
       { type: 'title', title, text: lecture.text ?? '', notes: lecture.notes ?? '' },
-      ...lecture.parts.map((part) => deckPartOf(text, part)),
+      ...lecture.parts.map((part, at) => deckPartOf(text, part, editions[at] as QuestionEdition)),
     ],
     open: (position, startsAtEnd = false) =>
       openPart(text, { deck, position, startsAtEnd }, parameters, currentRoute().screen === 'present'),

@@ -19,6 +19,7 @@ import { PartPicture } from './part-picture.tsx';
 import { SlideTextField } from './slide-text-field.tsx';
 
 export interface Editing {
+  readonly id: string;
   readonly lecture: Lecture;
   readonly deck: LectureDeck;
   /** The position in the deck of the part whose form is open. */
@@ -72,7 +73,7 @@ export function PartCard({ editing, at, isBroken }: PartCardProps): ReactNode {
   const editLesson = (copy: string): void => {
     const id = drafts.start(copy);
     update({ type: 'own', id, source: copy });
-    openDraft(id);
+    openDraft(id, true, { for: editing.id, part: `${position}` });
   };
   return (
     <>

@@ -2,9 +2,9 @@
 import { memo, type ReactNode, type RefObject, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { create } from 'zustand';
-import { ownLessonId, placeAt } from '#scenario';
+import { placeAt } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
-import { useLectureRun } from '#ui/kit/lesson.ts';
+import { usePartRun } from '#ui/kit/lesson.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
 import { type DeckPart, type Drawn, lessonStill, RunPicture, StillStage, TextSlide, useDrawing, useExperiments } from '#ui/kit/slides.ts';
 import { ICONS } from '../icons.ts';
@@ -84,7 +84,8 @@ function LessonPicture({ source }: { readonly source: string }): ReactNode {
 }
 
 function LessonEasel({ source, onDrawn }: { readonly source: string; readonly onDrawn: (drawn: Drawn) => void }): ReactNode {
-  const { run, failure } = useLectureRun(useMemo(() => ownLessonId(source, false), [source]));
+  // The cluster identifies a part better than a decision board, whichever question the part asks.
+  const { run, failure } = usePartRun({ source, edition: '1.7' });
   const still = useMemo(() => (run?.steps.length ? lessonStill(run, placeAt(previewScene(run.steps))) : undefined), [run]);
   const onPicture = useCallback(
     async (picture: Picture | undefined) => onDrawn({ image: picture && (await imageAddress(picture)), fragment: undefined }),

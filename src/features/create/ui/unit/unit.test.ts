@@ -31,7 +31,9 @@ const played = new Map();
 function runsOf(name, language = 'en') {
   const play = (source) => {
     const result = runLesson(source, language, WITH_PROGRAMS);
-    return result.ok ? withPlainQuestions(result.run, language) : expect.unreachable(`${source.slice(0, 80)}: ${JSON.stringify(result)}`);
+    return result.ok
+      ? withPlainQuestions(result.run, language, '1.7')
+      : expect.unreachable(`${source.slice(0, 80)}: ${JSON.stringify(result)}`);
   };
   const key = `${name} ${language}`;
   if (!played.has(key))

@@ -20,10 +20,22 @@ test.each(Object.keys(PLAIN_QUESTIONS))('%s has one right choice, the same in bo
   expect(chinese).toEqual(english);
 });
 
-test('a lecture asks the plain question of a built-in run, but an edited copy keeps its decision', () => {
+const questionsIn = (source, language = 'en') =>
+  questionsOf(withPlainQuestions(runLesson(source, language, WITH_PROGRAMS).run, language, '1.7'));
+
+test.each(Object.keys(PLAIN_QUESTIONS))('a lecture asks the plain question of %s in both languages', (id) => {
+  for (const language of ['en', 'zh']) {
+    expect(questionsIn(builtInSource(id), language)).toContainEqual({ ...plainQuestion(id, language), frame: PLAIN_QUESTIONS[id].frame });
+  }
+});
+
+test.each([
+  ['a scene is renamed', '"A candidate"', '"The first timeout"', undefined],
+  ['the run changes after the decision', 'after 30ms: wait', 'after 90ms: wait', undefined],
+  ['the run changes before the decision', 'firstTimeouts: 155', 'firstTimeouts: 160', 'grant'],
+  ['the question is reworded', 'and with which term?', 'and why?', 'grant'],
+])('a copy in which %s', (_edit, before, after, decision) => {
   const source = builtInSource('unit-election');
-  const questionIn = (text) => questionsOf(withPlainQuestions(runLesson(text, 'en', WITH_PROGRAMS).run, 'en'))[0];
-  expect(questionIn(source)).toMatchObject(plainQuestion('unit-election', 'en'));
-  expect(questionIn(source).decision).toBeUndefined();
-  expect(questionIn(source.replace('seed: 1', 'seed: 2')).decision.kind).toBe('grant');
+  expect(source).toContain(before);
+  expect(questionsIn(source.replaceAll(before, after))[0].decision?.kind).toBe(decision);
 });

@@ -1,49 +1,69 @@
 /** Where a run asks for a node's whole decision on the decision board, its chapter and its lecture ask one plain question at the same step. */
 import type { CourseRun, DecisionKind, Question } from '#scenario';
 import type { Language } from '#view/text';
-import { unitRunSource } from '../lectures/files.ts';
 import { QUESTIONS_EN } from './text/en.ts';
 import { QUESTIONS_ZH } from './text/zh.ts';
 
 export type FigureQuestion = Pick<Question, 'text' | 'choices'>;
 
+/** The first release whose lectures asked these questions. In edition 1.0, they asked for the whole decision. */
+export type QuestionEdition = '1.0' | '1.6' | '1.7';
+
+/** Stored lectures ask these words, so a new wording needs a new edition. */
 interface Wording {
+  /** The question in the run's file. */
+  readonly replaces: string;
   readonly text: string;
+  readonly earlierTexts?: Readonly<Partial<Record<QuestionEdition, string>>>;
   /** A wrong choice has a reply that says why it is wrong. The right choice has none. */
   readonly choices: readonly { readonly text: string; readonly reply?: string }[];
 }
 
-/** `kind` is the decision that the right choice describes. A test compares it with the run. */
-type PlainQuestion = { readonly kind: DecisionKind } & Readonly<Record<Language, Wording>>;
+const WORDINGS: Readonly<Record<Language, Readonly<Record<string, Wording>>>> = { en: QUESTIONS_EN, zh: QUESTIONS_ZH };
+
+interface PlainQuestion {
+  /** The decision that the right choice describes. */
+  readonly kind: DecisionKind;
+  /** The step at which the question is asked. */
+  readonly frame: number;
+  /** The hash of the frame in which the node decides. It identifies the whole run up to there. */
+  readonly hash: number;
+}
 
 /** By the id of the run. No run has more than one decision. */
 export const PLAIN_QUESTIONS: Readonly<Record<string, PlainQuestion>> = {
-  'unit-election': { kind: 'grant', en: QUESTIONS_EN['unit-election'], zh: QUESTIONS_ZH['unit-election'] },
-  'unit-split-vote': { kind: 'deny-voted', en: QUESTIONS_EN['unit-split-vote'], zh: QUESTIONS_ZH['unit-split-vote'] },
-  'unit-write': { kind: 'commit', en: QUESTIONS_EN['unit-write'], zh: QUESTIONS_ZH['unit-write'] },
-  'unit-partition': { kind: 'conflict', en: QUESTIONS_EN['unit-partition'], zh: QUESTIONS_ZH['unit-partition'] },
-  'unit-repair': { kind: 'reject-other-term', en: QUESTIONS_EN['unit-repair'], zh: QUESTIONS_ZH['unit-repair'] },
-  'unit-restriction': { kind: 'deny-longer', en: QUESTIONS_EN['unit-restriction'], zh: QUESTIONS_ZH['unit-restriction'] },
-  'unit-figure-8e': { kind: 'wait-for-own-term', en: QUESTIONS_EN['unit-figure-8e'], zh: QUESTIONS_ZH['unit-figure-8e'] },
-  'unit-restart': { kind: 'restart', en: QUESTIONS_EN['unit-restart'], zh: QUESTIONS_ZH['unit-restart'] },
+  'unit-election': { kind: 'grant', frame: 6, hash: 5539400972241764 },
+  'unit-split-vote': { kind: 'deny-voted', frame: 16, hash: 3078440215651936 },
+  'unit-write': { kind: 'commit', frame: 10, hash: 4981566328129350 },
+  'unit-partition': { kind: 'conflict', frame: 39, hash: 3677941961780637 },
+  'unit-repair': { kind: 'reject-other-term', frame: 7, hash: 7065390294348779 },
+  'unit-restriction': { kind: 'deny-longer', frame: 6, hash: 3484693087771219 },
+  'unit-figure-8e': { kind: 'wait-for-own-term', frame: 11, hash: 5886783116590587 },
+  'unit-restart': { kind: 'restart', frame: 8, hash: 4278205830233192 },
 };
 
 export function plainQuestion(run: string, language: Language): FigureQuestion | undefined {
-  const wording = PLAIN_QUESTIONS[run]?.[language];
+  const wording = WORDINGS[language][run];
   if (wording === undefined) return undefined;
   const choices = wording.choices.map(({ text, reply = '' }) => ({ text, reply, node: 0, isRight: reply === '' }));
   return { text: wording.text, choices };
 }
 
-/** Changes only a lecture's exact copy of a run. An edited copy keeps its decision, because the plain question may no longer be true of it. */
-export function withPlainQuestions<Run extends CourseRun>(run: Run, language: Language): Run {
+/**
+ * Replaces the decision in a lecture's copy of a built-in run. The author may have edited the copy. If that changed the question
+ * itself or the run up to the decision, the plain question may no longer be true, and the decision stays.
+ */
+export function withPlainQuestions<Run extends CourseRun>(run: Run, language: Language, edition: QuestionEdition): Run {
   const { name } = run.file;
-  const plain = plainQuestion(name, language);
-  if (plain === undefined || run.of.source !== unitRunSource(name)) return run;
+  if (edition === '1.0' || !Object.hasOwn(PLAIN_QUESTIONS, name)) return run;
+  const { frame, hash } = PLAIN_QUESTIONS[name] as PlainQuestion;
+  const { replaces, text, earlierTexts } = WORDINGS[language][name] as Wording;
+  const plain = { ...plainQuestion(name, language), text: earlierTexts?.[edition] ?? text };
   const steps = run.steps.map((step) => {
     if (step.question?.decision === undefined) return step;
-    const { decision: _decision, ...question } = step.question;
-    return { ...step, question: { ...question, ...plain } };
+    const { decision, ...question } = step.question;
+    const isUnchanged = question.text === replaces && question.frame === frame && run.frames[decision.frame]?.hash === hash;
+    return isUnchanged ? { ...step, question: { ...question, ...plain } } : step;
   });
   return { ...run, steps };
 }

@@ -1,6 +1,7 @@
 /** English: the plain questions of the chapters, by the id of the run. */
 export const QUESTIONS_EN = {
   'unit-election': {
+    replaces: 'How does node 2 reply, and with which term?',
     text: 'Node 2 is in term 0. What does it do with the request from term 1?',
     choices: [
       { text: 'Votes, and stays in term 0', reply: 'A node always adopts a higher term.' },
@@ -9,6 +10,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-split-vote': {
+    replaces: 'The second request reaches node 3. What does it do?',
     text: 'Node 3 has voted for node 2. What does it do when node 1’s request arrives?',
     choices: [
       { text: 'Denies the vote' },
@@ -17,6 +19,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-write': {
+    replaces: 'Node 2 replies first. What does the leader do?',
     text: 'Node 2 will acknowledge entry 2 first. What does the leader do then?',
     choices: [
       { text: 'Waits for node 3', reply: 'The leader’s own copy counts too.' },
@@ -25,7 +28,9 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-partition': {
+    replaces: 'The network heals. Node 2 has x = 7, and gets x = 9. What does it do?',
     text: 'When the network heals, what will node 2 do with node 4’s x = 9?',
+    earlierTexts: { '1.6': 'Once the network heals, node 4 sends x = 9 to node 2. What does node 2 do?' },
     choices: [
       { text: 'Appends it after x = 7', reply: 'Both entries have index 2, so they conflict.' },
       { text: 'Replaces x = 7 with it' },
@@ -33,6 +38,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-repair': {
+    replaces: 'What does node 7 do with the first heartbeat?',
     text: 'The first heartbeat has prevLogIndex 10 and prevLogTerm 6. What does node 7 do?',
     choices: [
       { text: 'Rejects it' },
@@ -41,6 +47,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-restriction': {
+    replaces: 'What does node 2 do with this request?',
     text: 'Does node 2 vote for node 5?',
     choices: [
       { text: 'Yes: node 5’s log is longer', reply: 'Length matters only if the last terms are equal.' },
@@ -49,6 +56,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-figure-8e': {
+    replaces: 'What does the leader do with this reply?',
     text: 'Node 3 acknowledges x = 2. Which entries can node 1 now commit?',
     choices: [
       { text: 'Entries 1 and 2', reply: 'Compare their terms with the leader’s term, 4.' },
@@ -57,6 +65,7 @@ export const QUESTIONS_EN = {
     ],
   },
   'unit-restart': {
+    replaces: 'Node 2 crashes and restarts. What is its state then?',
     text: 'Node 2 has applied x = 3. What is its value of x just after a restart?',
     choices: [
       { text: '3, because the entry is in its log', reply: 'The log survives, but node 2 must apply it again.' },

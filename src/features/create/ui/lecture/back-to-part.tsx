@@ -1,0 +1,27 @@
+/** In the lesson editor, leads back to the lecture that is being edited, and says so if that lecture lacks the latest text. */
+import type { ReactNode } from 'react';
+import { useRoute } from '#page/route.ts';
+import { useWorkStore } from '#page/work/store.ts';
+import { useWords } from '#ui/feature-text.ts';
+import { Alert, Crumbs } from '#ui/kit/pages.ts';
+import { CREATE_WORDS } from '../../text/index.ts';
+import { editedPart } from './edited-part.ts';
+
+export function BackToPart({ source }: { readonly source: string }): ReactNode {
+  const { create, present } = useWords(CREATE_WORDS);
+  const { lecture: words } = create;
+  const store = useWorkStore();
+  const { parameters } = useRoute();
+  if (parameters.for === undefined) return null;
+  const edited = editedPart(parameters);
+  if (edited === undefined) return <Alert>{words.partGone}</Alert>;
+  const { key, lecture, index, part } = edited;
+  const to = { screen: 'lecture', parameters: { id: parameters.for }, data: { expanded: index + 1 } };
+  return (
+    <>
+      <Crumbs parents={[{ title: lecture.title || words.untitled, to }]}>{present.part(index + 1, lecture.parts.length)}</Crumbs>
+      {part.source !== source && <Alert>{words.partBehind}</Alert>}
+      {!store.isSaved(key) && <Alert>{words.notSaved}</Alert>}
+    </>
+  );
+}
