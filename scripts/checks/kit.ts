@@ -17,7 +17,7 @@ const SUPPORTED = [
 /** Controls and services that know nothing of the laboratory's layout. */
 const SHARED = [
   'controls/etcd-only.tsx',
-  'controls/magnified.ts',
+  'controls/screen-matrix.ts',
   'controls/manual-link.tsx',
   'controls/menu.tsx',
   'controls/segmented.tsx',

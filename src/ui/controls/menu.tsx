@@ -1,4 +1,8 @@
-/** A button that opens a small panel under it. Escape, a click elsewhere, or leaving it with the keyboard closes it. */
+/**
+ * A button that opens a small panel under it. Escape, a click elsewhere, or leaving it with the keyboard closes it.
+ * Safari gives the focus of a clicked button to the nearest element with a `tabindex`. Both the button and the panel have one,
+ * so that such a click does not count as leaving.
+ */
 
 import {
   type ComponentProps,
@@ -86,6 +90,7 @@ export function Menu({
         aria-expanded={open}
         data-tone={tone}
         data-menu={name}
+        tabIndex={0}
         onClick={() => setOpen(!open)}
       >
         {face}
@@ -114,7 +119,7 @@ function Panel({ title, anchor, placement, children }: PanelProps): ReactNode {
   useAnchored(panel, () => anchor.current, placement);
   useEffect(() => panel.current?.querySelector<HTMLElement>('[data-first], button:enabled, input')?.focus({ preventScroll: true }), []);
   return (
-    <div ref={panel} className={styles.panel} role="dialog" aria-label={title} popover="manual" onKeyDown={moveFocus}>
+    <div ref={panel} className={styles.panel} role="dialog" aria-label={title} popover="manual" tabIndex={-1} onKeyDown={moveFocus}>
       {children}
     </div>
   );

@@ -92,8 +92,8 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
             <path className={styles.track} d={`M${columns.x} ${y}H${right}`} />
             <path
               className={styles.done}
-              d={`M${columns.x} ${y}h${right - columns.x}`}
-              style={{ transform: `scaleX(${(end - columns.x) / (right - columns.x)})`, transformOrigin: `${columns.x}px 0` }}
+              d={`M0 0h${right - columns.x}`}
+              transform={`translate(${columns.x} ${y}) scale(${(end - columns.x) / (right - columns.x)} 1)`}
             />
           </g>
         );

@@ -174,7 +174,8 @@ function Message({ travelling: { flight, peer, at }, room, height }: MessageProp
     <g
       className={`${styles.message} ${styles.messageColor}`}
       data-kind={messageKind(flight.message.type)}
-      style={{ ...termStyle(flight.message.term), transform: `translate(${at.x}px, ${at.y}px)` }}
+      style={termStyle(flight.message.term)}
+      transform={`translate(${at.x} ${at.y})`}
     >
       <title>{type}</title>
       <path

@@ -1,6 +1,7 @@
 /** All lines between the parts, and the way of the step shown, with what goes along it. */
 
 import { useEffect, useRef } from 'react';
+import { cssOffset } from '#ui/controls/screen-matrix.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { letterWidth } from '#view/drawing';
 import { INSIDE_WORDS } from '../text/index.ts';
@@ -94,10 +95,13 @@ function Load({ path, text }: { readonly path: string; readonly text: string }) 
   const line = useRef<SVGPathElement>(null);
   const mark = useRef<SVGGElement>(null);
   useEffect(() => {
+    const svg = mark.current?.ownerSVGElement;
+    if (!svg) return undefined;
+    const view = svg.hasAttribute('viewBox') ? svg.viewBox.baseVal : { width: svg.clientWidth, height: svg.clientHeight };
     const length = line.current?.getTotalLength() ?? 0;
     const keyframes = Array.from({ length: SAMPLES + 1 }, (_, i) => {
       const point = line.current?.getPointAtLength((length * i) / SAMPLES);
-      return { transform: `translate(${point?.x ?? 0}px, ${point?.y ?? 0}px)`, opacity: 1 };
+      return { translate: cssOffset(point?.x ?? 0, point?.y ?? 0, view), opacity: 1 };
     });
     const animation = mark.current?.animate(keyframes, { duration: LASTS, easing: 'ease-in-out' });
     return () => animation?.cancel();

@@ -1,6 +1,5 @@
 /** What whoever presents draws over the picture, and the light that follows the pointer while Ctrl is held. */
 import { type PointerEvent, useEffect, useState } from 'react';
-import { magnified } from '#ui/controls/magnified.ts';
 import { useText } from '#ui/session-context.tsx';
 import styles from './present.module.css';
 
@@ -11,8 +10,7 @@ interface Point {
 
 /** Where the pointer is, in pixels of the page; the presentation fills the window. */
 function pointOf({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }): Point {
-  const scale = magnified(document.body);
-  return { x: clientX / scale, y: clientY / scale };
+  return { x: clientX, y: clientY };
 }
 
 /** Wiped by giving it another `key`. */

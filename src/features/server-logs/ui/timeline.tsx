@@ -1,7 +1,7 @@
 /** The timeline of an incident: who led, and under it what each member was. */
 
 import { useMemo } from 'react';
-import { magnified } from '#ui/controls/magnified.ts';
+import { pointIn } from '#ui/controls/screen-matrix.ts';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { letterWidth } from '#view/drawing';
@@ -57,9 +57,7 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
             height={height + RULER}
             role="img"
             aria-label={words.name}
-            onClick={({ currentTarget, clientX }) =>
-              onChoose(momentAt((clientX - currentTarget.getBoundingClientRect().left) / magnified(currentTarget)))
-            }
+            onClick={(event) => onChoose(momentAt(pointIn(event.currentTarget, event).x))}
           >
             {about.width > 0 && <rect className={styles.about} x={about.x} y={0} width={about.width} height={height} />}
             {leading.map((bar) => (

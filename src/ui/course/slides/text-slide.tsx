@@ -16,6 +16,8 @@ import { useWithheldPictures } from './story-progress.ts';
 const SHRINK_STEP = 0.95;
 /** A text that does not fit at this scale scrolls. */
 const MIN_SCALE = 0.3;
+/** Under the browser's zoom, a box and its content may be rounded to sizes that are this many pixels apart. */
+const ROUNDING = 1;
 
 interface TextSlideProps {
   readonly type: 'title' | 'slide';
@@ -40,7 +42,7 @@ export function TextSlide({ type, title, text, presentedFrom }: TextSlideProps):
     const fit = (): void => {
       for (let scale = 1; scale > MIN_SCALE; scale *= SHRINK_STEP) {
         slide.style.setProperty('--fit', `${scale}`);
-        if (slide.scrollHeight <= slide.clientHeight && body.scrollWidth <= body.clientWidth) return;
+        if (slide.scrollHeight <= slide.clientHeight + ROUNDING && body.scrollWidth <= body.clientWidth + ROUNDING) return;
       }
     };
     fit();

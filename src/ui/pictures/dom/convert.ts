@@ -3,9 +3,9 @@
  * styles, so a view needs no drawing code of its own to be exported.
  *
  * Not converted: blurred shadows, filters, masks, radial and conic backgrounds, bitmap images other than canvases, list markers, and the
- * rotation of HTML elements.
+ * rotation of HTML elements. Within an SVG element, only `transform` attributes count, and CSS transforms do not.
  */
-import { magnified } from '../../controls/magnified.ts';
+import { screenMatrix } from '../../controls/screen-matrix.ts';
 import { svgElement } from '../elements.ts';
 import { borderBox, borderWidths, boxShapes } from './boxes.ts';
 import { grown, inset, type Rect, resolveLength } from './geometry.ts';
@@ -48,7 +48,7 @@ export function convertElement(root: HTMLElement, omitted: string): Conversion {
   finishAnimations(root);
   const { offsetWidth: width, offsetHeight: height } = root;
   const { fontFamily } = getComputedStyle(root);
-  const sheet = new Sheet(root.getBoundingClientRect(), magnified(root), fontFamily);
+  const sheet = new Sheet(screenMatrix(root).inverse(), fontFamily);
   const clip = [{ left: 0, top: 0, right: width, bottom: height, radii: [] }];
   const context = {
     sheet,

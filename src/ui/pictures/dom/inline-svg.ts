@@ -1,4 +1,6 @@
 /** Copies an inline SVG element with its computed styles written as SVG 1.1 attributes. Invisible shapes are left out. */
+
+import { screenMatrix, transformWithin } from '../../controls/screen-matrix.ts';
 import { parseColour } from '../colour.ts';
 import { type Attributes, paint, round, svgElement, withStrokeBelow } from '../elements.ts';
 import { fontAttributes, measureText } from './fonts.ts';
@@ -12,13 +14,13 @@ const DEFINITION_ATTRIBUTE =
 const OVERHANG = 12;
 
 export function inlineSvgShapes(sheet: Sheet, svg: SVGSVGElement, clip: Clip, omitted: string): readonly SVGElement[] {
+  const toSheet = sheet.fromViewport.multiply(screenMatrix(svg));
   const convert = (element: Element): readonly SVGElement[] => {
     if (!(element instanceof SVGGraphicsElement) || element instanceof SVGDefsElement || element.matches(omitted)) return [];
     const style = getComputedStyle(element);
-    const screen = element.getScreenCTM();
-    if (style.display === 'none' || style.opacity === '0' || screen === null) return [];
+    if (style.display === 'none' || style.opacity === '0') return [];
     if (!isVisible(grown(sheet.rect(element.getBoundingClientRect()), OVERHANG), clip)) return [];
-    const matrix = sheet.fromViewport.multiply(screen);
+    const matrix = toSheet.multiply(transformWithin(element, svg));
     const isShape = element instanceof SVGGeometryElement || element instanceof SVGTextElement;
     const shapes = isShape ? copyShape(sheet, element, formatMatrix(matrix), matrix) : [...element.children].flatMap(convert);
     const clipPath = reference(sheet, style.clipPath, formatMatrix(matrix));
@@ -47,12 +49,12 @@ function copyShape(
   return stroke !== undefined && fill !== undefined && style.paintOrder.startsWith('stroke') ? withStrokeBelow(copy) : [copy];
 }
 
-/** Sizes come from the computed style, since a style sheet may override the attributes. */
+/** A size comes from the style sheet only if it has no attribute, because WebKit divides computed sizes by the browser's zoom. */
 function geometryAttributes(element: SVGGraphicsElement, style: CSSStyleDeclaration): Attributes {
   const length = (name: string) => {
     const computed = style.getPropertyValue(name);
     const attribute = (element as unknown as Record<string, SVGAnimatedLength>)[name];
-    return [name, computed.endsWith('px') ? Number.parseFloat(computed) : attribute?.baseVal.value] as const;
+    return [name, !element.hasAttribute(name) && computed.endsWith('px') ? Number.parseFloat(computed) : attribute?.baseVal.value] as const;
   };
   const lengths = (...names: string[]) => Object.fromEntries(names.map(length));
   switch (element.localName) {

@@ -13,9 +13,9 @@ export class Sheet {
   readonly fontFamily: string;
   readonly #references = new Map<unknown, string>();
 
-  constructor(origin: DOMRect, scale: number, fontFamily: string) {
+  constructor(fromViewport: DOMMatrixReadOnly, fontFamily: string) {
     this.fontFamily = fontFamily;
-    this.fromViewport = new DOMMatrix().scale(1 / scale).translate(-origin.left, -origin.top);
+    this.fromViewport = fromViewport;
   }
 
   rect({ left, top, right, bottom }: Rect): Rect {

@@ -22,7 +22,7 @@ function readLabels(stage) {
       [`client ${id}`, client && [side(client), client.bottom]],
     ];
   });
-  const layout = nodes.map(({ style }) => style.transform).join();
+  const layout = nodes.map((node) => node.getAttribute('transform')).join();
   return { layout, anchors: anchors.filter(([, place]) => place).map(([name, place]) => [name, place.map(Math.round).join()]) };
 }
 

@@ -110,7 +110,7 @@ interface HostProps {
 
 /** Stands for the workspace and the presentation. It has their attributes that the stage's styles read. */
 function Host({ screen, shown }: HostProps): ReactNode {
-  const height = `calc(${screen.stageHeight[shown.lesson ? 'lesson' : 'run']}px / var(--grow))`;
+  const height = `${screen.stageHeight[shown.lesson ? 'lesson' : 'run']}px`;
   const style = { display: 'grid', gridTemplate: 'minmax(0, 1fr) / minmax(0, 1fr)', height, minHeight: 0, overflow: 'hidden' };
   const isPresented = screen.host === 'present';
   const isPage = screen.host === 'page';
@@ -124,7 +124,7 @@ function Host({ screen, shown }: HostProps): ReactNode {
     h(
       'section',
       {
-        style: { ...style, gridArea: '1 / 1', '--slide-margin': `calc(${sideMargin(screen)}px / var(--grow))` },
+        style: { ...style, gridArea: '1 / 1', '--slide-margin': `${sideMargin(screen)}px` },
         'data-ink': isPresented ? false : undefined,
       },
       stage,

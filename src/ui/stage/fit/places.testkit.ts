@@ -34,7 +34,8 @@ export async function readPlaces(): Promise<Places> {
     }
     return places;
   };
-  const isGliding = () => document.getAnimations().some((each) => each instanceof CSSTransition && each.playState === 'running');
+  const isGliding = () =>
+    document.getAnimations().some((each) => (each instanceof CSSTransition || each.id === 'glide') && each.playState === 'running');
   for (let last = ''; ; ) {
     await new Promise(requestAnimationFrame);
     const places = read();

@@ -5,7 +5,7 @@ import type { NodeId } from '#raft';
 import { isMoving } from '#session';
 import type { Box, StageLayout } from '#view/stage';
 import { CANVAS_ABOVE, FOCUS_ABOVE, heightOf, hubOf, MOST_IN_BANDS, widthOf } from '#view/stage';
-import { magnified } from '../../controls/magnified.ts';
+import { pointIn } from '../../controls/screen-matrix.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { usePartRole } from '../../state/comparison.ts';
 import { useShownFrame } from '../../state/shown-frame.ts';
@@ -17,7 +17,7 @@ import { Flights } from './flight/flights.tsx';
 import { Above } from './focus/above.tsx';
 import { FocusBar } from './focus/focus-bar.tsx';
 import { useStageLayout } from './focus/use-layout.ts';
-import { useFadeAfterGlide } from './glide.ts';
+import { useFadeAfterGlide, useGlide } from './glide.ts';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
 import { RingKey, useNamesHeartbeat } from './labels/ring-key.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
@@ -103,6 +103,7 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
   const hasCanvas = layout.sectors.length > 0 || frame.flights.length > CANVAS_ABOVE;
   const { width, height } = layout;
   const overlay = useOverlay(layout, selectMessage);
+  useGlide(overlay.ref, layout);
   useFadeAfterGlide(overlay.ref, layout);
   return (
     <>
@@ -121,9 +122,8 @@ function Picture({ layout, ground }: { readonly layout: StageLayout; readonly gr
         data-crowd={layout.sectors.length > 0}
         onClick={(event) => {
           if (!hasCanvas || (event.target as Element).closest('[data-node]') !== null) return;
-          const { left, top } = event.currentTarget.getBoundingClientRect();
-          const scale = magnified(event.currentTarget);
-          const near = nearest(dots.current, (event.clientX - left) / scale, (event.clientY - top) / scale);
+          const { x, y } = pointIn(event.currentTarget, event);
+          const near = nearest(dots.current, x, y);
           if (near !== undefined) selectMessage(near);
         }}
       >

@@ -7,7 +7,7 @@ import type { Frame } from '#sim';
 import type { Drawn, Point, StageLayout } from '#view/stage';
 import { drawingCommand, drawnOn } from '#view/stage';
 import { dropDrawingTool, useDrawingTool } from '../../../actions/drawing-tool.ts';
-import { magnified } from '../../../controls/magnified.ts';
+import { pointIn } from '../../../controls/screen-matrix.ts';
 import { useSession } from '../../../session-context.tsx';
 import { giveCommand } from '../../../state/allowed-commands.ts';
 
@@ -82,7 +82,5 @@ export function useDrawing(layout: StageLayout, frame: Frame, onClick: () => voi
 }
 
 function at(event: PointerEvent<SVGElement>): Point {
-  const box = (event.currentTarget.ownerSVGElement ?? event.currentTarget).getBoundingClientRect();
-  const scale = magnified(event.currentTarget);
-  return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale };
+  return pointIn(event.currentTarget.closest('svg') as SVGSVGElement, event);
 }

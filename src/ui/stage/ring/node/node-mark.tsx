@@ -59,7 +59,8 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
       className={styles.node}
-      style={{ ...termStyle(node.term), transform: `translate(${place.x.toFixed(1)}px, ${place.y.toFixed(1)}px)` }}
+      style={termStyle(node.term)}
+      transform={`translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`}
       role="button"
       tabIndex={props.tabStop ? 0 : -1}
       aria-label={useNodeName(props)}

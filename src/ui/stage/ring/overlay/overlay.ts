@@ -2,6 +2,7 @@
 
 import type { Area, Point, Size } from '#view/stage';
 import { distanceTo } from '#view/stage';
+import { screenMatrix } from '../../../controls/screen-matrix.ts';
 import type { Placement, Sprite } from './paint.ts';
 import type { OverlayFrame, OverlayReply } from './protocol.ts';
 
@@ -128,8 +129,7 @@ export class Overlay {
     if (this.#picture === undefined) return undefined;
     const { svg, size } = this.#picture;
     const canvas = document.createElement('canvas');
-    // Measured, because the page, a presentation and the ring itself may each be magnified.
-    const ratio = (svg.getBoundingClientRect().width / size.width) * window.devicePixelRatio;
+    const ratio = screenMatrix(svg).a * window.devicePixelRatio;
     canvas.width = Math.round(size.width * ratio);
     canvas.height = Math.round(size.height * ratio);
     const { width, height } = getComputedStyle(svg);

@@ -1,4 +1,6 @@
 /** Reads sprites from SVG elements, so that the moving picture cannot differ from the paused one. */
+
+import { transformWithin } from '../../../controls/screen-matrix.ts';
 import { type Brush, type Caption, circlePath, type Outline, rectPath, type Sprite } from './paint.ts';
 
 /** A cache holds at most this many sprites before it starts again. */
@@ -85,12 +87,4 @@ function pathDataOf(element: SVGGraphicsElement): string {
   if (element instanceof SVGCircleElement) return circlePath(length('r'));
   if (element instanceof SVGRectElement) return rectPath(length('x'), length('y'), length('width'), length('height'), length('rx'));
   return element.getAttribute('d') ?? '';
-}
-
-/** Unlike `getCTM`, this needs no layout and works for hidden elements. */
-function transformWithin(element: Element | null, group: Element): DOMMatrix {
-  if (element === group || !(element instanceof SVGGraphicsElement)) return new DOMMatrix();
-  const matrix = transformWithin(element.parentElement, group);
-  for (const each of element.transform.baseVal) matrix.multiplySelf(each.matrix);
-  return matrix;
 }

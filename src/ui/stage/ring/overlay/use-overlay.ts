@@ -1,6 +1,7 @@
 import { type MouseEvent, type PointerEvent, useContext, useLayoutEffect, useRef } from 'react';
 import type { Size } from '#view/stage';
 import { useDrawingTool } from '../../../actions/drawing-tool.ts';
+import { pointIn } from '../../../controls/screen-matrix.ts';
 import { useColours } from '../../../controls/theme.ts';
 import { MotionContext } from '../motion.ts';
 
@@ -28,12 +29,10 @@ export function useOverlay({ width, height }: Size, onSelectMessage: (id: number
   return {
     ref,
     // A message has moved on by the time the button is released, so the press selects it.
-    onPointerDownCapture: (event: PointerEvent) => {
-      const box = event.currentTarget.getBoundingClientRect();
-      const scale = box.width / width;
+    onPointerDownCapture: (event: PointerEvent<SVGSVGElement>) => {
       // A press on a node, for a menu, or with the drawing tool is not a near miss.
       const isExact = event.button !== 0 || isDrawing || (event.target as Element).closest('[data-node]') !== null;
-      const message = motion?.overlay.messageAt({ x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }, isExact);
+      const message = motion?.overlay.messageAt(pointIn(event.currentTarget, event), isExact);
       hasHit.current = message !== undefined;
       if (message === undefined) return;
       event.stopPropagation();
