@@ -10,6 +10,7 @@ import { currentUrl, pageParameter } from '#page/address.ts';
 import { startRouter } from '#page/route.ts';
 import { fetchProgram } from '#programs';
 import { confirmStart, openBrowserSession, type Session, startOfflineCopy, trustOwnScripts } from '#session';
+import { watchLaboratoryRun } from '#ui/app/screens/laboratory-run.ts';
 import { guardComposition } from './ui/actions/keys/composition.ts';
 import { App } from './ui/app/app.tsx';
 import { restoreFormerScreen } from './ui/app/screens/former-tab-keys.ts';
@@ -31,7 +32,7 @@ async function screen(): Promise<ReactNode> {
     const FeatureApp = lazy(app.load);
     return <FeatureApp />;
   }
-  const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
+  const session = openBrowserSession(fetchProgram, watchLaboratoryRun(startRouter(SCREENS)));
   startCovers(session);
   followLessonRoute(session);
   restoreFormerScreen();

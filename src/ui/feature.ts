@@ -53,6 +53,8 @@ export interface FeatureScreen extends ScreenRoute {
   readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };
   /** Students do graded work here, so the header offers no controls for lecturers, also in a lesson that this screen opens. */
   readonly isForStudents?: true;
+  /** The screen opens a run of its own in place of the user's. Laboratory then returns to the user's run. */
+  readonly replacesRun?: boolean;
   readonly load?: () => Promise<ComponentType>;
 }
 

@@ -24,6 +24,7 @@ export const CREATE = {
       showsRun: true,
       place: 'beside-stage',
       acceptsNewRun: true,
+      replacesRun: true,
       parent: 'teach',
       formerTabKey: {
         key: 'flotilla/create',

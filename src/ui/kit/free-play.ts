@@ -1,5 +1,6 @@
 /** Free play on a slide: its commands, and the way back. */
 
+export { hasShownOutcome } from '../actions/time/shown-outcome.ts';
 export { UncoverButton } from '../compare/uncover-button.tsx';
 export { continuesFreePlay } from '../course/lesson/continued-free-play.ts';
 export { CommandBar } from '../playback/commands/command-bar.tsx';

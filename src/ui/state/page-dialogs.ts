@@ -30,3 +30,9 @@ export function openDialog(open: PageDialog, part?: string): void {
 export function closeDialog(closed: PageDialog | null): void {
   store.setState(({ open, part }) => (open === closed ? { open: null, part: undefined } : { open, part }));
 }
+
+/** True if the open dialog holds none of the user's work, so that another one may replace it. */
+export function isLookupDialogOpen(): boolean {
+  const { open } = store.getState();
+  return open === 'palette' || open === 'scenarios' || open === 'help';
+}

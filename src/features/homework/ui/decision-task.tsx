@@ -1,10 +1,10 @@
 /** One decision for a student. The first answer is final; its rule is shown after it. */
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useMemo, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { pageAddress } from '#page/address.ts';
-import { ACTION_PARTS, actionOf, correctionsOf, decisionWords, readAction, ruleOf, writeAction } from '#scenario';
+import { ACTION_PARTS, actionOf, correctionsOf, decisionWords, type NodeAction, readAction, ruleOf, writeAction } from '#scenario';
 import { useWords } from '#ui/feature-text.ts';
-import { DecisionForm, Explanation } from '#ui/kit/decision.ts';
+import { DecisionForm, Explanation, useKeptState } from '#ui/kit/decision.ts';
 import { Note } from '#ui/kit/pages.ts';
 import { decisionOf, type Mark, type Result, type Task } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
@@ -25,7 +25,7 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
   const words = decisionWords(language);
   const feedback = useRef<HTMLDivElement>(null);
   const { decision } = useMemo(() => decisionOf({ questions }, task, student), [questions, task, student]);
-  const [draft, setDraft] = useState(() => actionOf(decision));
+  const [draft = actionOf(decision), setDraft] = useKeptState<NodeAction>(JSON.stringify(['homework', student, task.key, decision]));
   const submitted = answer === undefined ? undefined : readAction(answer);
   const corrections = submitted === undefined ? [] : correctionsOf(words, decision, submitted);
   const isRight = submitted !== undefined && corrections.length === 0;
@@ -44,6 +44,7 @@ export function DecisionTask({ task, place, work: { student, questions }, answer
         onSubmit={(action) => {
           feedback.current?.focus({ preventScroll: true });
           flushSync(() => onAnswer(writeAction(action)));
+          setDraft(undefined);
           feedback.current?.scrollIntoView({ block: 'nearest' });
         }}
       />

@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { actionOf, correctionsOf, decisionWords, type NodeAction, type RunOptions } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { DecisionForm, Explanation } from '#ui/kit/decision.ts';
+import { DecisionForm, Explanation, useKeptState } from '#ui/kit/decision.ts';
 import { Heading, Note, Row } from '#ui/kit/pages.ts';
 import type { Result, Worksheet } from '../core/index.ts';
 import { practiceDecision } from '../core/practice-decision.ts';
@@ -19,7 +19,7 @@ interface WarmUpProps {
 
 export function WarmUp(props: WarmUpProps): ReactNode {
   const { warmUp: words } = useWords(HOMEWORK_WORDS).homework;
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen = false, setOpen] = useKeptState<boolean>(JSON.stringify(['warm-up', props.work.assignment, props.work.student]));
   return (
     <section className={`${styles.stack} ${styles.warmUp}`} aria-label={words.title}>
       <Row>
@@ -40,7 +40,9 @@ function Attempts({ sheet, work, options }: WarmUpProps): ReactNode {
   const { homework, language } = useWords(HOMEWORK_WORDS);
   const words = decisionWords(language);
   const [decision] = useState(() => practiceDecision(sheet, work, options));
-  const [answer, setAnswer] = useState<{ readonly action: NodeAction; readonly isJudged: boolean }>();
+  const [answer, setAnswer] = useKeptState<{ readonly action: NodeAction; readonly isJudged: boolean }>(
+    JSON.stringify(['warm-up', decision]),
+  );
   const question = useRef<HTMLParagraphElement>(null);
   const feedback = useRef<HTMLDivElement>(null);
   if (decision === undefined) return <Note>{homework.warmUp.none}</Note>;

@@ -51,6 +51,7 @@ export function Editor({ faultyLine }: { readonly faultyLine: number | undefined
   return (
     <CodeEditor
       key={id}
+      name={`program ${id}`}
       ref={handle}
       className={styles.editor}
       label={own.panel.editor}

@@ -51,7 +51,8 @@ export function ProblemCard({ verdict, frame, difference, line, isEdited }: Prob
           </Button>
         </div>
       </Row>
-      <div hidden={!isUnfolded}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it. */}
+      <div className={styles.explanation} hidden={!isUnfolded} tabIndex={0}>
         <p>{rule}</p>
         {isChangedRule && <p>{difference === undefined ? paper.difference.none : differenceText(text, difference).join(' ')}</p>}
         {source !== undefined && (

@@ -75,6 +75,7 @@ export function useHall(): string | undefined {
   const isFirst = useRef(true);
   useLessonPace();
   useAutoSpeedAtRest(session, run !== undefined);
+  useEffect(() => session.store.subscribe(({ cursor }, before) => followPlayhead(session, before.cursor, cursor)), [session]);
   useEffect(() => {
     if (run === undefined) return undefined;
     const resumed = coveredStop();
@@ -219,6 +220,44 @@ async function next(session: Session): Promise<void> {
   else if (run.next !== undefined) openLesson(run.next);
 }
 
+/** True if the lesson's own run is shown, and a scene or a question is still to come. */
+export function hasSceneAhead(session: Session): boolean {
+  const { run, at } = shownLesson();
+  if (run === undefined || !isOnScript(session, run)) return false;
+  return session.store.getState().cursor < restAt(run, at) || hasSceneAfter(run, at);
+}
+
+/** Plays to the next stop. After a pause on the way there, it plays the rest of the way. */
+export async function playToScene(session: Session): Promise<void> {
+  const { run, at } = shownLesson();
+  if (run === undefined) return;
+  const isOnTheWay = session.store.getState().cursor < restAt(run, at);
+  await goTo(session, run, isOnTheWay ? at : at + 1);
+}
+
+/**
+ * Other keys move the playhead too, for example by single events. The lesson passes the same scenes, so that the next scene is never
+ * in the past. A move that would pass a question before it was asked ends at that question.
+ */
+function followPlayhead(session: Session, from: number, to: number): void {
+  const { run, at } = shownLesson();
+  if (run === undefined || to <= from || to <= restAt(run, at) || !isOnScript(session, run)) return;
+  const isUnasked = (stop: number): boolean => placeOf(run, stop).hasActed && (stop > at || from < restAt(run, stop));
+  let reached = at;
+  while (!isUnasked(reached) && hasSceneAfter(run, reached) && restAt(run, reached + 1) <= to) reached += 1;
+  if (reached !== at) show(run, reached);
+  if (isUnasked(reached)) queueMicrotask(() => void returnTo(session, run, reached));
+}
+
+function hasSceneAfter(run: CourseRun, at: number): boolean {
+  // The last stop is the lesson's closing slide.
+  return at + 1 < stopsOf(run.steps).length - 1;
+}
+
+function isOnScript(session: Session, run: CourseRun): boolean {
+  return freePlayStart(session) === undefined && isOwn(session, run);
+}
+
 async function previous(session: Session): Promise<void> {
   const { run, at } = shownLesson();
   if (run !== undefined && at > 0) await returnTo(session, run, at - 1);
@@ -255,6 +294,7 @@ async function goTo(session: Session, run: CourseRun, at: number): Promise<void>
 }
 
 async function returnTo(session: Session, run: CourseRun, at: number): Promise<void> {
+  session.pause();
   show(run, at);
   if (isOwn(session, run)) await session.runTo(restAt(run, at));
   else await openLessonRun(session, run, restAt(run, at));

@@ -7,7 +7,7 @@ import { create } from 'zustand';
 import { currentRoute, onRouteChange, type Route, useRoute } from '#page/route.ts';
 import { type KeyAction, KeyQueue } from './key-queue.ts';
 
-export type Moves = Readonly<Record<'next' | 'previous' | 'skip' | 'first' | 'last' | 'reset' | 'blank' | 'contrast', KeyAction>>;
+export type Moves = Readonly<Record<'next' | 'previous' | 'play' | 'skip' | 'first' | 'last' | 'reset' | 'blank' | 'contrast', KeyAction>>;
 
 interface MountedPresent {
   /** The route that it has rendered last. */

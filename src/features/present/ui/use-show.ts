@@ -3,18 +3,18 @@ import { type RefObject, useEffect, useRef, useState } from 'react';
 import { uncoverScreen } from '#page/route.ts';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { freePlayStart } from '#ui/kit/free-play.ts';
+import { freePlayStart, hasShownOutcome } from '#ui/kit/free-play.ts';
 import { walkInside } from '#ui/kit/ring.ts';
 import { pauseAtHeadline, playOn, stepOnce } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
-import { isTextSlide } from './hall.ts';
+import { hallScene, hasSceneAhead, isTextSlide, playToScene } from './hall.ts';
 import type { KeyAction } from './key-queue.ts';
 import { discardMoves, type Moves, queueMove, useMoves } from './move-queue.ts';
 import { currentPresentation } from './presentation.ts';
 import type { PresenterAct } from './presenter-acts.ts';
-import type { Road } from './show.ts';
+import { beatsOf, type Road } from './show.ts';
 import { skipAhead } from './slide-stories.ts';
 import { coversSlide } from './story-road.ts';
 
@@ -68,7 +68,7 @@ export function useShow(road: Road, hasRun: boolean): Show {
     reset: queued('reset'),
     event: hasRun ? () => stepByEvent(session, 1) : queued('skip'),
     back: hasRun ? () => stepByEvent(session, -1) : queued('previous'),
-    play: hasRun ? () => togglePlayback(session) : queued('next'),
+    play: queued('play'),
     blank: queued('blank'),
     contrast: queued('contrast'),
     ink: toggle('ink'),
@@ -96,11 +96,19 @@ function movesOnRoad(
     });
   const onOriginal = (move: () => Promise<void>): KeyAction =>
     unlessFree(move, (isWanted) => session.backToSlide().then(() => onRoad(move, isWanted)));
+  const next = unlessFree(
+    () => road.next(session),
+    () => stepOrReturn(session),
+  );
+  const play: KeyAction = async (isWanted) => {
+    if (isTextSlide()) return next(isWanted);
+    if (session.store.getState().playing) return pauseAtHeadline(session);
+    await session.idle();
+    await onRoad(async () => (hasSceneAhead(session) ? toBeat(() => playToScene(session))(isWanted) : playOn(session)), isWanted);
+  };
   return {
-    next: unlessFree(
-      () => road.next(session),
-      () => stepOnce(session, 1),
-    ),
+    next,
+    play,
     previous: unlessFree(
       () => road.previous(session),
       () => stepOnce(session, -1),
@@ -115,9 +123,14 @@ function movesOnRoad(
   };
 }
 
-function togglePlayback(session: Session): void {
-  if (session.store.getState().playing) pauseAtHeadline(session);
-  else playOn(session);
+/** Steps through a changed run, and returns to the slide when that run has shown its outcome or cannot go on. */
+async function stepOrReturn(session: Session): Promise<void> {
+  // A run without scenes has no script to resume.
+  const hasScript = hallScene(session) !== undefined || beatsOf(session).length > 0;
+  if (hasScript && hasShownOutcome(session, freePlayStart(session) ?? 0)) return session.backToSlide();
+  const { cursor, versus } = session.store.getState();
+  await stepOnce(session, 1);
+  if (hasScript && versus === null && session.store.getState().cursor === cursor) await session.backToSlide();
 }
 
 /** The presses that still wait were meant for the story. */

@@ -1,7 +1,8 @@
 /** Finds the shortcut that a key press means. */
 
-import { belongsToControl } from '../../controls/focused-control.ts';
+import { belongsToControl, isDialogOpen } from '../../controls/focused-control.ts';
 import { isTextField, typesWithAlt } from '../../controls/text-field.ts';
+import { isLookupDialogOpen } from '../../state/page-dialogs.ts';
 import type { ActionId } from '../shortcuts.ts';
 import { bound } from './bindings.ts';
 import { isSwitchedOff } from './single-keys.ts';
@@ -16,10 +17,10 @@ export function shortcutOf(event: KeyboardEvent): ActionId | undefined {
   return isTaken ? undefined : found.act;
 }
 
-/** The search's key also works in a text field, and in the search itself. On a Mac, only Command does, because Control+K edits text. */
+/** The search's key also works in a text field, and in a dialog that only looks something up. On a Mac, only Command does, because Control+K edits text. */
 function opensSearchFromField({ ctrlKey, metaKey }: KeyboardEvent): boolean {
   const hasModifier = /Mac|iP/.test(navigator.platform) ? metaKey : ctrlKey;
-  return hasModifier && document.querySelector('dialog[open]:not([data-part="search"])') === null;
+  return hasModifier && (!isDialogOpen() || isLookupDialogOpen());
 }
 
 export function digitOf({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): number | undefined {

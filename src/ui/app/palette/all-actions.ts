@@ -1,6 +1,5 @@
 /** Every action of the page: the shortcuts, and one action for each panel, setting, export and node. */
 
-import { navigate } from '#page/route.ts';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { type Catalogue, MESSAGE_NAMINGS } from '#view/text';
@@ -16,6 +15,7 @@ import { LANGUAGE_CHOICES, setLanguage } from '../../state/language/language.ts'
 import { setMessageNaming } from '../../state/language/message-naming.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
+import { openScreen } from '../screens/laboratory-run.ts';
 import { SCREENS } from '../screens/screen-list.ts';
 import { MENU_ACTIONS, OPTION_ACTIONS } from './menu-actions.ts';
 
@@ -50,7 +50,11 @@ export function pageActions(): readonly ListedAction[] {
 const SCREEN_ACTIONS: readonly Action[] = SCREENS.flatMap(({ name, title, listedAs }): Action | [] =>
   listedAs === undefined
     ? []
-    : { label: ({ language }) => title[language], keywords: ({ language }) => listedAs[language], run: () => navigate({ screen: name }) },
+    : {
+        label: ({ language }) => title[language],
+        keywords: ({ language }) => listedAs[language],
+        run: ({ session }) => openScreen(session, name),
+      },
 );
 
 const GENERAL_ACTIONS: readonly Action[] = [

@@ -11,6 +11,7 @@ export const LAB_SCREEN: FeatureScreen = {
 
 export const LESSON_SCREEN: FeatureScreen = {
   name: 'lesson',
+  replacesRun: true,
   title: { en: 'Lesson', zh: '课程' },
   showsRun: true,
   parent: 'learn',

@@ -12,6 +12,7 @@ import { Annotation, Compartment, EditorState, type Extension } from '@codemirro
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef } from 'react';
 import styles from './code-editor.module.css';
+import { recallEditor, rememberEditor } from './editor-memory.ts';
 import { editorTheme } from './editor-theme.ts';
 import { smallestChange } from './smallest-change.ts';
 
@@ -28,6 +29,8 @@ export interface CodeEditorProps {
   readonly onChange?: (value: string) => void;
   /** The accessible name. */
   readonly label: string;
+  /** Names the document, whose cursor and undo history outlast the editor. It is read once, and the default is the label. */
+  readonly name?: string;
   /** A language, completion, a linter and so on. A new value reconfigures the editor, so memoize it. */
   readonly extensions?: Extension;
   readonly readOnly?: boolean;
@@ -61,11 +64,20 @@ const BASE: Extension = [
   editorTheme,
 ];
 
-export function CodeEditor({ value, onChange, label, extensions = NO_EXTENSIONS, readOnly = false, className = '', ref }: CodeEditorProps) {
+export function CodeEditor({
+  value,
+  onChange,
+  label,
+  name = label,
+  extensions = NO_EXTENSIONS,
+  readOnly = false,
+  className = '',
+  ref,
+}: CodeEditorProps) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
-  const latest = useRef({ value, onChange });
-  latest.current = { value, onChange };
+  const latest = useRef({ value, onChange, name });
+  latest.current = { value, onChange, name };
 
   useLayoutEffect(() => {
     if (host.current === null) return undefined;
@@ -73,9 +85,17 @@ export function CodeEditor({ value, onChange, label, extensions = NO_EXTENSIONS,
     const listener = EditorView.updateListener.of(({ docChanged, transactions, state }) => {
       if (docChanged && !transactions.some((each) => each.annotation(fromProps))) latest.current.onChange?.(state.doc.toString());
     });
-    const editor = new EditorView({ doc: latest.current.value, extensions: [configurable.of([]), BASE, listener], parent: root, root });
+    const opened = latest.current;
+    const editor = new EditorView({
+      ...recallEditor(opened.name, opened.value, [configurable.of([]), BASE, listener]),
+      parent: root,
+      root,
+    });
     view.current = editor;
-    return () => editor.destroy();
+    return () => {
+      rememberEditor(opened.name, editor);
+      editor.destroy();
+    };
   }, []);
 
   useLayoutEffect(() => {

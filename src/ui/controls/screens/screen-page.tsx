@@ -4,17 +4,18 @@ import type { ComponentProps, ReactNode } from 'react';
 import { useSession } from '../../session-context.tsx';
 import { useStateAttributes } from './page-marks.ts';
 import styles from './screen-page.module.css';
+import { HEADINGS, type PageOutline } from './scroll-position.ts';
 import { usePlace } from './use-place.ts';
 
 interface ScreenPageProps extends ComponentProps<'main'> {
   /** The accessible name. */
   readonly label: string;
-  /** The screen restores its scroll position itself. */
-  readonly keepsOwnPosition?: boolean;
+  /** How the reader's position is measured. By default, it is measured from the headings. */
+  readonly outline?: PageOutline;
 }
 
-export function ScreenPage({ label, keepsOwnPosition = false, className = '', ...rest }: ScreenPageProps): ReactNode {
+export function ScreenPage({ label, outline = HEADINGS, className = '', ...rest }: ScreenPageProps): ReactNode {
   const root = useStateAttributes(useSession());
-  usePlace(root, keepsOwnPosition);
+  usePlace(root, outline);
   return <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest} />;
 }

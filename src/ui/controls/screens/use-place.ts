@@ -1,7 +1,8 @@
-/** Focuses a screen when it opens. A user who returns to it finds the control with which they left, at the same height. */
-import { type RefObject, useEffect } from 'react';
-import { useRoute } from '#page/route.ts';
+/** Returns a reader to their place on a page: to the position of that visit, and to the control with which they left. */
+import { type RefObject, useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import { currentVisit, useRoute } from '#page/route.ts';
 import { offerFocus } from '../offer-focus.ts';
+import { hasPosition, onReaderInput, type PageOutline, PositionKeeper } from './scroll-position.ts';
 
 /** A link counts before it has its address, so that its index does not change. */
 const CONTROLS = 'button, a';
@@ -24,7 +25,19 @@ function controlsNamed(page: HTMLElement, name: string): readonly HTMLElement[] 
   return [...page.querySelectorAll<HTMLElement>(CONTROLS)].filter((control) => nameOf(control) === name);
 }
 
-export function usePlace(root: RefObject<HTMLElement | null>, keepsOwnPosition: boolean): void {
+export function usePlace(root: RefObject<HTMLElement | null>, outline: PageOutline): void {
+  useLastControl(root);
+  const visit = currentVisit();
+  const latestOutline = useEffectEvent(() => outline);
+  useLayoutEffect(() => {
+    const keeping = new AbortController();
+    if (root.current !== null) new PositionKeeper(root.current, visit, latestOutline()).start(keeping.signal);
+    return () => keeping.abort();
+  }, [root, visit]);
+}
+
+/** Focuses the page, or the control with which the reader left it. A new visit, such as the return from a lesson, also scrolls there. */
+function useLastControl(root: RefObject<HTMLElement | null>): void {
   const { screen, parameters } = useRoute();
   const key = JSON.stringify([screen, Object.entries(parameters).sort()]);
   useEffect(() => {
@@ -33,17 +46,18 @@ export function usePlace(root: RefObject<HTMLElement | null>, keepsOwnPosition: 
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
     const place = places.get(key);
+    const isPositioned = hasPosition(currentVisit());
     const restore = (): void => {
       const control = place && controlsNamed(page, place.name)[place.index];
       if (place === undefined || control === undefined || ![page, control].includes(document.activeElement as HTMLElement)) return;
       const { top } = control.getBoundingClientRect();
-      if (!keepsOwnPosition) page.scrollTop += top - place.top;
+      if (!isPositioned) page.scrollTop += top - place.top;
       else if (top < 0 || top > innerHeight) return;
       offerFocus(control);
     };
     // The content may arrive in parts. The place is held until the user acts.
     const observer = new MutationObserver(restore);
-    for (const type of ['pointerdown', 'keydown', 'wheel', 'drop']) document.addEventListener(type, () => observer.disconnect(), options);
+    onReaderInput(() => observer.disconnect(), listening.signal);
     if (document.activeElement === page || !page.contains(document.activeElement)) {
       offerFocus(page);
       restore();
@@ -60,5 +74,5 @@ export function usePlace(root: RefObject<HTMLElement | null>, keepsOwnPosition: 
       listening.abort();
       observer.disconnect();
     };
-  }, [root, key, keepsOwnPosition]);
+  }, [root, key]);
 }

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type ActionPart, actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../../controls/button.tsx';
+import { useKeptState } from '../../controls/kept-state.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { offerFocus, reveal } from '../../controls/offer-focus.ts';
@@ -31,7 +32,9 @@ interface DecisionQuestionProps {
 export function DecisionQuestion({ decision, question, place, onTry, onContinue, onHarm }: DecisionQuestionProps): ReactNode {
   const { language, course } = useText();
   const words = decisionWords(language);
-  const [action, setAction] = useState(() => actionOf(decision));
+  const [unfinished, setUnfinished] = useKeptState<NodeAction>(JSON.stringify(['lesson', decision]));
+  const [submitted, setSubmitted] = useState<NodeAction>();
+  const action = unfinished ?? submitted ?? actionOf(decision);
   const [isWrong, setWrong] = useState(false);
   const [showsRules, setShowsRules] = useState(false);
   const root = useRef<HTMLElement>(null);
@@ -48,7 +51,8 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   }, [isWrong, isDeciding]);
   const submit = (answer: NodeAction): void => {
     const wrong = wrongParts(decision, answer);
-    setAction(answer);
+    setSubmitted(answer);
+    setUnfinished(undefined);
     setWrong(wrong.length > 0);
     onTry(wrong);
   };
@@ -57,7 +61,7 @@ export function DecisionQuestion({ decision, question, place, onTry, onContinue,
   return (
     <section ref={root} className={styles.question} tabIndex={-1} aria-label={place || question}>
       <p className={styles.place}>{place}</p>
-      <DecisionForm decision={decision} question={question} action={action} isJudged={isWrong} onChange={setAction} onSubmit={submit} />
+      <DecisionForm decision={decision} question={question} action={action} isJudged={isWrong} onChange={setUnfinished} onSubmit={submit} />
       {isWrong && (
         <Explanation ref={feedback} isRight={false}>
           {corrections.map((sentence, at) => (

@@ -1,5 +1,5 @@
 /** One chapter of Learn: its explanations and activities in reading order, then its optional ones. */
-import { Fragment, type ReactNode, useRef } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { Cards } from '../../controls/screens/card.tsx';
 import { Crumbs, Page } from '../../controls/screens/page.tsx';
@@ -15,7 +15,7 @@ import styles from './chapter.module.css';
 import { optionalSections } from './chapter-sections.ts';
 import { CourseContents } from './course-contents.tsx';
 import { RunFigure } from './figures/run-figure.tsx';
-import { useReadingPosition } from './reading-position.ts';
+import { useChapterOutline } from './reading-position.ts';
 import { ExplanationSection, Prose } from './section.tsx';
 import { Neighbours, toPart } from './ways-on.tsx';
 
@@ -24,8 +24,7 @@ const PAPER = 'https://raft.github.io/raft.pdf';
 export function ChapterPage({ chapter }: { readonly chapter: Chapter }): ReactNode {
   const text = useText();
   const { title, about } = text.course.chapters[chapter.id];
-  const article = useRef<HTMLElement>(null);
-  useReadingPosition(article, chapter.id);
+  const outline = useChapterOutline(chapter.id);
   return (
     <Page
       label={text.course.course}
@@ -34,9 +33,9 @@ export function ChapterPage({ chapter }: { readonly chapter: Chapter }): ReactNo
       lead={about}
       contents={<CourseContents open={chapter} />}
       isProse
-      keepsOwnPosition
+      outline={outline}
     >
-      <article ref={article} className={styles.chapter}>
+      <article className={styles.chapter}>
         {chapter.parts.map((part) =>
           part.kind === 'explanation' ? (
             <ExplanationSection key={part.id} explanation={part} chapter={chapter} />

@@ -1,10 +1,11 @@
 /** Learn: the chapters with the progress stored on this device, and links to the pages of further material. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { useRoute } from '#page/route.ts';
+import { currentVisit, useRoute } from '#page/route.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Card, Cards } from '../../controls/screens/card.tsx';
 import { Page } from '../../controls/screens/page.tsx';
+import { hasPosition } from '../../controls/screens/scroll-position.ts';
 import { Alert, Row, Section } from '../../controls/screens/section.tsx';
 import { StoredWork } from '../../files/stored-work.tsx';
 import { features } from '../../installed-features.ts';
@@ -140,7 +141,7 @@ function Part({ name, note, children }: PartProps): ReactNode {
   const route = useRoute();
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (route.parameters.part === name) section.current?.scrollIntoView();
+    if (route.parameters.part === name && !hasPosition(currentVisit())) section.current?.scrollIntoView();
   }, [route, name]);
   return (
     <Section ref={section} title={title} note={note}>
