@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
-import { chooseExport, dialogs, header } from './support/controls.ts';
+import { chooseExport, dialogs, header, learn, teach } from './support/controls.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 import { nodeWorkers } from './support/workers.ts';
 
@@ -99,4 +99,49 @@ test('without URL.parse, nodes run in workers and an embed talks to its page', a
   await page.addInitScript(() => addEventListener('message', () => Object.assign(window, { hasMessage: true })));
   await page.goto('./embed-example.html');
   await page.waitForFunction(() => 'hasMessage' in window);
+});
+
+test('the first click on a translated word counts', async ({ page }) => {
+  await page.goto('./#?lesson=lessons/unit-repair');
+  await expect(learn(page).start).toBeVisible();
+  await translate(page);
+  await learn(page).start.click({ delay: 100 });
+  await expect(learn(page).start).toBeHidden();
+});
+
+/** Safari focuses a clicked button or link only if it has a `tabindex`, and otherwise the nearest ancestor that has one. */
+function imitateSafariFocus(): void {
+  addEventListener('mousedown', (event) => {
+    const control = (event.target as Element).closest('button, a');
+    if (control === null) return;
+    event.preventDefault();
+    const focused = control.closest<HTMLElement>('[tabindex]');
+    if (focused === null) (document.activeElement as HTMLElement).blur();
+    else focused.focus({ preventScroll: true });
+  });
+}
+
+test('with Safari’s rule for the focus, menus open, close and take a choice', async ({ page }) => {
+  await page.goto('./#teach');
+  await page.evaluate(imitateSafariFocus);
+  await teach(page).newLesson.click();
+  await teach(page).newLesson.click();
+  await expect(teach(page).etcdLesson).toBeHidden();
+  await teach(page).newLesson.click();
+  await teach(page).etcdLesson.click();
+  await expect(teach(page).lessonTitle).toBeVisible();
+  await header(page).tools.click();
+  await header(page).logAnalysis.click();
+  await expect(page).toHaveURL(/#log-analysis/);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
+
+  test('no field is small enough to make Safari zoom in', async ({ page }) => {
+    await page.goto('./#etcd-put');
+    await expect(page.locator('textarea')).toHaveCSS('font-size', '16px');
+    await header(page).scenario.click();
+    await expect(dialogs(page).scenarios.locator('input').first()).toHaveCSS('font-size', '16px');
+  });
 });

@@ -7,14 +7,13 @@ import type { RunOptions } from '#sim';
 import { sampleOf } from '#testkit/sample';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, test } from '../support/test.ts';
-import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } from './engines.ts';
+import { ENGINES, type Engine, MISSING, type Place, type Screen } from './engines.ts';
+import { Journey } from './journey.ts';
 
 /** Frames played of each scenario that is compared. */
 const FRAMES = 120;
 const COMPARED = 50;
 const SAMPLE = sampleOf(PRESETS.slice(0, COMPARED), 8);
-/** Milliseconds between two looks at the page. */
-const LOOKS = { intervals: [150] };
 
 /** The hash in Node of a frame of this scenario. */
 function inNode(scenario: Scenario, upTo: number, options?: RunOptions): Omit<Place, 'link'> {
@@ -37,96 +36,11 @@ async function known(): Promise<readonly Place[]> {
   return places;
 }
 
-const numberOf = (node = '') => Number(/^Node (\d+)/.exec(node)?.[1]);
-
-/** What a person does and sees, in whichever engine. */
-class Journey {
-  readonly #screen: Screen;
-
-  constructor(screen: Screen) {
-    this.#screen = screen;
-  }
-
-  async open(fragment = ''): Promise<void> {
-    // A page of its own, also when the one before differs in nothing but the fragment.
-    await this.#screen.goto('about:blank');
-    await this.#screen.goto(new URL(`./?layout=lab${fragment}`, test.info().project.use.baseURL).href);
-    await this.settled();
-  }
-
-  async settled(): Promise<void> {
-    await expect.poll(async () => (await this.#screen.marks()).settled, LOOKS).toBe('true');
-  }
-
-  async moment(): Promise<{ readonly frame: string; readonly hash: string }> {
-    const { frame, hash } = await this.#screen.marks();
-    return { frame, hash };
-  }
-
-  /** Waits until there is one; gives its whole name. */
-  async sees(role: Role, name: RegExp): Promise<string> {
-    let found: string | undefined;
-    const look = async () => {
-      found = await this.#screen.nameOf(role, name);
-      return found;
-    };
-    await expect.poll(look, { ...LOOKS, message: `${role} ${name}` }).toBeDefined();
-    return found as string;
-  }
-
-  async click(role: Role, name: RegExp): Promise<void> {
-    await this.sees(role, name);
-    await this.#screen.click(role, name);
-  }
-
-  /** Ten times faster than it opens. */
-  async hurry(): Promise<void> {
-    for (const key of '+++') await this.#screen.press(key);
-  }
-
-  /** Plays until there is a node called so, and pauses; gives its number. */
-  async playUntil(node: RegExp): Promise<number> {
-    await this.settled();
-    await this.click('button', /^Play$/);
-    const name = await this.sees('button', node);
-    await this.click('button', /^Pause$/);
-    await this.sees('button', /^Play$/);
-    await this.settled();
-    return numberOf(name);
-  }
-
-  press(key: string): Promise<void> {
-    return this.#screen.press(key);
-  }
-
-  /** Steps by this key until there is a node called so; gives its number. */
-  async stepUntil(key: string, node: RegExp): Promise<number> {
-    let name: string | undefined;
-    const step = async () => {
-      await this.settled();
-      name = await this.#screen.nameOf('button', node);
-      if (name === undefined) await this.press(key);
-      return name;
-    };
-    await expect.poll(step, LOOKS).toBeDefined();
-    return numberOf(name);
-  }
-
-  /** The fragment of the link that Share gives. */
-  async share(): Promise<string> {
-    await this.click('button', /^Share$/);
-    await this.sees('textbox', /^Link$/);
-    await expect.poll(() => this.#screen.valueOf(/^Link$/), LOOKS).toContain('#');
-    const address = await this.#screen.valueOf(/^Link$/);
-    return address.slice(address.indexOf('#'));
-  }
-}
-
 for (const name of MISSING) {
   test(`${name} runs the same scenarios`, () => {
-    // biome-ignore lint/suspicious/noSkippedTests: the browser is optional, except Firefox in CI.
-    test.skip(name !== 'Firefox' || !process.env.CI, `${name} is not installed; try npm test -- --install-engines.`);
-    throw new Error('Firefox is not installed, and CI must test in it.');
+    // biome-ignore lint/suspicious/noSkippedTests: the browser is optional, except in CI.
+    test.skip(!process.env.CI, `${name} is not installed; try npm test -- --install-engines.`);
+    throw new Error(`${name} is not installed, and CI must test in it.`);
   });
 }
 

@@ -10,6 +10,11 @@ import { openWebKit } from './webkit.ts';
 
 export type Role = 'button' | 'tab' | 'textbox';
 
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
 /** What the page says of itself (`data-…` of its root); all empty while there is no root. */
 export interface Marks {
   readonly settled: string;
@@ -36,6 +41,15 @@ export interface Screen {
   nameOf(role: Role, name: RegExp): Promise<string | undefined>;
   /** Clicks that control. */
   click(role: Role, name: RegExp): Promise<void>;
+  /** Presses the mouse at the first point of the window, moves it through the others, and releases it. */
+  drag(points: readonly Point[]): Promise<void>;
+  /** Runs a function in the page. */
+  evaluate<Argument, Result>(inPage: (argument: Argument) => Result, argument?: Argument): Promise<Awaited<Result>>;
+  /** Sets the size of the page, before any zoom. */
+  resize(width: number, height: number): Promise<void>;
+  /** Zooms in by one step, as the browser's own key does. Only WebKit needs it, because zoom in the others only changes the pixel ratio. */
+  zoomIn?(): Promise<void>;
+  screenshot(): Promise<Buffer>;
   valueOf(name: RegExp): Promise<string>;
   /** What pages of this screen did that no page may do, as far as its driver can tell. */
   breaches(): Promise<readonly string[]>;

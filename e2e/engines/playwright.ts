@@ -17,6 +17,16 @@ export async function openPlaywright(browser: Browser): Promise<Screen> {
       return (await found.count()) === 0 ? undefined : ((await found.getAttribute('aria-label')) ?? (await found.innerText()));
     },
     click: (role, name) => control(role, name).click(),
+    drag: async ([first, ...others]) => {
+      await page.mouse.move(first.x, first.y);
+      await page.mouse.down();
+      for (const { x, y } of others) await page.mouse.move(x, y);
+      await page.mouse.up();
+    },
+    evaluate: (inPage, argument) => page.evaluate(inPage, argument),
+    resize: (width, height) => page.setViewportSize({ width, height }),
+    // Hiding the caret needs an inline style, which the page's policy forbids.
+    screenshot: () => page.screenshot({ caret: 'initial' }),
     valueOf: (name) => control('textbox', name).inputValue(),
     // support/test.ts watches every browser that Playwright drives.
     breaches: async () => [],

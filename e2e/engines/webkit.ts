@@ -1,6 +1,7 @@
 /** A screen in WebKitGTK's MiniBrowser, driven by WebKitWebDriver on an X server without a display. */
 
-import { Builder, Capabilities, error, type WebDriver, type WebElement } from 'selenium-webdriver';
+import { execFileSync } from 'node:child_process';
+import { Builder, Capabilities, error, Key, type WebDriver, type WebElement } from 'selenium-webdriver';
 import { freePort } from '../../src/free-port.testkit.ts';
 import { startXServer, tied } from '../support/x-server.ts';
 import type { Role, Screen } from './engines.ts';
@@ -8,9 +9,11 @@ import { BREACH, breachesOfThisPage, candidatesOfThisPage, marksOfThisPage, note
 
 /** Milliseconds that the driver has to answer for the first time. */
 const TIME_TO_START = 10_000;
+/** The height of the browser's toolbar in pixels. */
+const TOOLBAR = 38;
 
 export async function openWebKit(driverProgram: string, screenProgram: string): Promise<Screen> {
-  const screen = await startXServer(screenProgram);
+  const screen = await startXServer(screenProgram, '2560x1500');
   const port = await freePort();
   // Not the Wayland session of a person who runs this.
   const server = tied(driverProgram, [`--port=${port}`], { DISPLAY: screen.display, GDK_BACKEND: 'x11' });
@@ -20,7 +23,7 @@ export async function openWebKit(driverProgram: string, screenProgram: string): 
   try {
     const driver = await session(`http://127.0.0.1:${port}`);
     return {
-      ...screenOf(driver),
+      ...screenOf(driver, screen.display),
       close: async () => {
         await driver.quit().finally(close);
       },
@@ -37,7 +40,10 @@ async function session(url: string): Promise<WebDriver> {
   const capabilities = new Capabilities({ browserName: 'MiniBrowser' });
   const driver = await new Builder().disableEnvironmentOverrides().usingServer(url).withCapabilities(capabilities).build();
   await driver.manage().setTimeouts({ script: 240_000 });
-  await driver.manage().window().setRect({ x: 0, y: 0, width: 1280, height: 838 });
+  await driver
+    .manage()
+    .window()
+    .setRect({ x: 0, y: 0, width: 1280, height: 800 + TOOLBAR });
   return driver;
 }
 
@@ -69,7 +75,7 @@ async function surely<T>(act: () => Promise<T>): Promise<T> {
   }
 }
 
-function screenOf(driver: WebDriver): Omit<Screen, 'close'> {
+function screenOf(driver: WebDriver, display: string): Omit<Screen, 'close'> {
   const breaches: string[] = [];
   const breachesSoFar = async () => {
     breaches.push(...(await driver.executeScript<string[]>(breachesOfThisPage, BREACH)));
@@ -88,6 +94,10 @@ function screenOf(driver: WebDriver): Omit<Screen, 'close'> {
     if (found === undefined) throw new Error(`there is no ${role} ${name}`);
     return found;
   };
+  // The driver's keys do not reach the browser's own shortcuts.
+  const xdotool = (...args: string[]) => execFileSync('xdotool', args, { env: { ...process.env, DISPLAY: display } });
+  const width = () => driver.executeScript<number>(() => innerWidth);
+  let zoom = 1;
   return {
     goto: async (address) => {
       await breachesSoFar();
@@ -98,7 +108,28 @@ function screenOf(driver: WebDriver): Omit<Screen, 'close'> {
     press: (key) => driver.actions().sendKeys(key).perform(),
     marks: () => driver.executeScript(marksOfThisPage),
     nameOf: (role, name) => surely(async () => (await control(role, name))?.getAccessibleName()),
-    click: (role, name) => surely(async () => (await theControl(role, name)).click()),
+    // Under zoom, the driver's click misses its element.
+    click: (role, name) => surely(() => theControl(role, name).then((found) => (zoom === 1 ? found.click() : found.sendKeys(Key.ENTER)))),
+    drag: async (points) => {
+      // The driver counts the window's pixels, whatever the zoom.
+      const [first, ...others] = points.map(({ x, y }) => ({ x: Math.round(x * zoom), y: Math.round(y * zoom), duration: 0 }));
+      const actions = driver.actions().move(first).press();
+      for (const point of others) actions.move(point);
+      await actions.release().perform();
+    },
+    evaluate: (inPage, argument) => driver.executeScript(inPage, argument ?? null),
+    resize: async (width, height) =>
+      void (await driver
+        .manage()
+        .window()
+        .setRect({ x: 0, y: 0, width, height: height + TOOLBAR })),
+    zoomIn: async () => {
+      const before = await width();
+      xdotool('mousemove', '2', `${TOOLBAR + 2}`, 'key', 'ctrl+equal');
+      await driver.wait(async () => (await width()) < before, TIME_TO_START, 'The browser did not zoom in.');
+      zoom *= before / (await width());
+    },
+    screenshot: async () => Buffer.from(await driver.takeScreenshot(), 'base64'),
     valueOf: (name) => surely(async () => (await (await theControl('textbox', name)).getAttribute('value')) ?? ''),
     breaches: breachesSoFar,
   };

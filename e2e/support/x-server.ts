@@ -23,8 +23,11 @@ export function tied(program: string, args: readonly string[], variables: NodeJS
 }
 
 /** Starts Xvfb on a free display. */
-export async function startXServer(program: string): Promise<{ readonly display: string; readonly end: () => Promise<void> }> {
-  const server = tied(program, ['-displayfd', '1', '-screen', '0', '1280x900x24', '-nolisten', 'tcp']);
+export async function startXServer(
+  program: string,
+  size = '1280x900',
+): Promise<{ readonly display: string; readonly end: () => Promise<void> }> {
+  const server = tied(program, ['-displayfd', '1', '-screen', '0', `${size}x24`, '-nolisten', 'tcp']);
   const [number] = await once(createInterface(server.stdout), 'line');
   return { display: `:${number}`, end: server.end };
 }

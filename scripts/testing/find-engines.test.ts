@@ -24,7 +24,7 @@ function install(apt: string): { readonly said: string; readonly status: number 
 test('an engine that cannot be installed says so in one line, with the reason, and nothing is red', () => {
   const reason = isRoot ? 'E: Unable to locate package' : 'only root installs it here, by apt-get';
   expect(install('echo noise; echo noise >&2; echo "E: Unable to locate package" >&2; exit 100')).toEqual({
-    said: `Firefox is not here (firefox-esr): ${reason}\nWebKit is not here (webkit2gtk-driver, xvfb): ${reason}\n`,
+    said: `Firefox is not here (firefox-esr): ${reason}\nWebKit is not here (webkit2gtk-driver, xvfb, xdotool): ${reason}\n`,
     status: 0,
   });
 });
@@ -38,7 +38,7 @@ test.runIf(isRoot)('what is missing is installed, once', () => {
   const asked = [
     'update',
     'install -y --no-install-recommends firefox-esr',
-    'install -y --no-install-recommends webkit2gtk-driver xvfb',
+    'install -y --no-install-recommends webkit2gtk-driver xvfb xdotool',
     '',
   ];
   expect(readFileSync(join(programs, 'asked'), 'utf8')).toBe(asked.join('\n'));

@@ -12,7 +12,7 @@ export const SYSTEM_PACKAGES = {
   desktop: ['xvfb', 'openbox', 'xdotool'],
   /** A second renderer for exported SVG files, with the page's fonts. */
   svg: ['librsvg2-bin', 'fonts-inter', 'fonts-jetbrains-mono'],
-  webkit: ['webkit2gtk-driver', 'xvfb'],
+  webkit: ['webkit2gtk-driver', 'xvfb', 'xdotool'],
   // Only Debian has the following browsers as packages.
   firefox: ['firefox-esr'],
   chromium: ['chromium'],

@@ -4,7 +4,7 @@ export { AboveStage, OverStage } from '../app/layout/stage-slots.tsx';
 export { ScreenAside } from '../app/screens/screen-aside.tsx';
 export { NoticeBar } from '../controls/notices/notice-bar.tsx';
 export { UpdateOffer } from '../controls/notices/update-offer.tsx';
-export { focusContent } from '../controls/offer-focus.ts';
+export { focusContent, reveal } from '../controls/offer-focus.ts';
 export { ScreenPage } from '../controls/screens/screen-page.tsx';
 export { useIsDesktop } from '../state/layout.ts';
 export { closeDialog } from '../state/page-dialogs.ts';

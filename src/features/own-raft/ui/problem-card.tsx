@@ -1,12 +1,13 @@
 /** The verdict on the open run, with the way to the other problems of its check. */
 
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
+import { reveal } from '#ui/kit/screens.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { OWN_WORDS } from '../text/index.ts';
 import { problemsOf, problemText } from '../view/checklist.ts';
@@ -32,10 +33,16 @@ export function ProblemCard({ verdict, frame, difference, line, isEdited }: Prob
   const isChecking = useWorkbench(({ attempt }) => attempt?.progress !== undefined);
   // Folding the explanation gives its room to the stage.
   const [isUnfolded, setUnfolded] = useState(true);
+  const card = useRef<HTMLElement>(null);
+  const isFromCheck = useProblems().current >= 0 && !isChecking;
+  useEffect(() => {
+    // In a narrow window, the card stands below the editor.
+    if (isFromCheck && !isEditorFocused()) reveal(card.current);
+  }, [isFromCheck]);
   const toEndOrMistake = isChangedRule || isStall(verdict) ? panel.toEnd : panel.toMistake;
   const { title, rule, source, values } = problemText(text, verdict, frame, isChangedRule);
   return (
-    <section className={styles.problem} aria-label={panel.verdict} data-edited={isEdited} inert={isChecking}>
+    <section ref={card} className={styles.problem} aria-label={panel.verdict} data-edited={isEdited} inert={isChecking}>
       <Row>
         <h2>{title}</h2>
         <div className={styles.pager}>
@@ -73,6 +80,10 @@ export function ProblemCard({ verdict, frame, difference, line, isEdited }: Prob
       </Row>
     </section>
   );
+}
+
+function isEditorFocused(): boolean {
+  return document.activeElement?.matches('[data-code-editor]') === true;
 }
 
 /** Gives the commands of the open run to the editor's code, up to `step` or else the step that is shown. */

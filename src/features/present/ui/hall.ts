@@ -244,7 +244,8 @@ function followPlayhead(session: Session, from: number, to: number): void {
   if (run === undefined || to <= from || to <= restAt(run, at) || !isOnScript(session, run)) return;
   const isUnasked = (stop: number): boolean => placeOf(run, stop).hasActed && (stop > at || from < restAt(run, stop));
   let reached = at;
-  while (!isUnasked(reached) && hasSceneAfter(run, reached) && restAt(run, reached + 1) <= to) reached += 1;
+  const isPassed = (stop: number): boolean => restAt(run, stop) < to && hasSceneAfter(run, stop) && restAt(run, stop + 1) <= to;
+  while (!isUnasked(reached) && isPassed(reached)) reached += 1;
   if (reached !== at) show(run, reached);
   if (isUnasked(reached)) queueMicrotask(() => void returnTo(session, run, reached));
 }

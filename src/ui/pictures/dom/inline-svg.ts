@@ -1,6 +1,7 @@
 /** Copies an inline SVG element with its computed styles written as SVG 1.1 attributes. Invisible shapes are left out. */
 
 import { screenMatrix, transformWithin } from '../../controls/screen-matrix.ts';
+import { svgLength } from '../../controls/svg-length.ts';
 import { parseColour } from '../colour.ts';
 import { type Attributes, paint, round, svgElement, withStrokeBelow } from '../elements.ts';
 import { fontAttributes, measureText } from './fonts.ts';
@@ -49,12 +50,12 @@ function copyShape(
   return stroke !== undefined && fill !== undefined && style.paintOrder.startsWith('stroke') ? withStrokeBelow(copy) : [copy];
 }
 
-/** A size comes from the style sheet only if it has no attribute, because WebKit divides computed sizes by the browser's zoom. */
+/** Sizes come from the computed style, since a style sheet may override the attributes. */
 function geometryAttributes(element: SVGGraphicsElement, style: CSSStyleDeclaration): Attributes {
   const length = (name: string) => {
     const computed = style.getPropertyValue(name);
     const attribute = (element as unknown as Record<string, SVGAnimatedLength>)[name];
-    return [name, !element.hasAttribute(name) && computed.endsWith('px') ? Number.parseFloat(computed) : attribute?.baseVal.value] as const;
+    return [name, computed.endsWith('px') ? svgLength(computed) : attribute?.baseVal.value] as const;
   };
   const lengths = (...names: string[]) => Object.fromEntries(names.map(length));
   switch (element.localName) {
@@ -89,7 +90,7 @@ function fillAttributes(sheet: Sheet, style: CSSStyleDeclaration): Attributes | 
 function strokeAttributes(sheet: Sheet, element: Element, style: CSSStyleDeclaration, matrix: DOMMatrixReadOnly): Attributes | undefined {
   const stroke = paintAttributes(sheet, style, 'stroke');
   const scale = style.vectorEffect === 'non-scaling-stroke' ? strokeScale(element, matrix) : { along: 1, across: 1 };
-  const width = Number.parseFloat(style.strokeWidth) / scale.across;
+  const width = svgLength(style.strokeWidth) / scale.across;
   if (stroke === undefined || width === 0) return undefined;
   return {
     ...stroke,
@@ -120,9 +121,9 @@ function dashAttributes(element: Element, style: CSSStyleDeclaration, unit: numb
   if (style.strokeDasharray === 'none') return {};
   const pathLength = Number(element.getAttribute('pathLength'));
   const factor = pathLength > 0 && element instanceof SVGGeometryElement ? element.getTotalLength() / pathLength : unit;
-  const dashes = style.strokeDasharray.split(',').map((dash) => Number.parseFloat(dash) * factor);
+  const dashes = style.strokeDasharray.split(',').map((dash) => svgLength(dash) * factor);
   const period = dashes.reduce((sum, dash) => sum + dash, 0) * (dashes.length % 2 === 0 ? 1 : 2);
-  const offset = (((Number.parseFloat(style.strokeDashoffset) * factor) % period) + period) % period;
+  const offset = (((svgLength(style.strokeDashoffset) * factor) % period) + period) % period;
   return { 'stroke-dasharray': dashes.map(round).join(' '), 'stroke-dashoffset': offset || undefined };
 }
 
@@ -140,8 +141,9 @@ function copyText(sheet: Sheet, text: SVGTextElement, attributes: Attributes): S
     const position = { x: first(element.x), y: y === undefined ? y : y + shift, dx: first(element.dx), dy: first(element.dy) };
     const looks = {
       ...fontAttributes(style, 1, element === text ? sheet.fontFamily : ''),
+      'font-size': svgLength(style.fontSize),
       'text-anchor': element === text && style.textAnchor === 'start' ? undefined : style.textAnchor,
-      'letter-spacing': Number.parseFloat(style.letterSpacing) || undefined,
+      'letter-spacing': svgLength(style.letterSpacing) || undefined,
       'text-decoration': style.textDecorationLine === 'none' ? undefined : style.textDecorationLine,
     };
     return svgElement(element.localName, { ...position, ...looks, ...own }, children);

@@ -59,19 +59,17 @@ export function useDrawing(layout: StageLayout, frame: Frame, onClick: () => voi
         stroke.current = [at(event)];
       },
       onPointerMove: (event) => {
-        const start = stroke.current[0];
-        if (start === undefined) return;
-        const here = at(event);
-        stroke.current.push(here);
+        if (stroke.current.length === 0) return;
+        stroke.current.push(at(event));
         setAlt(event.altKey);
-        if (line.length > 0 || Math.abs(here.x - start.x) + Math.abs(here.y - start.y) > SLACK) setLine([...stroke.current]);
+        if (isLine(stroke.current)) setLine([...stroke.current]);
       },
       onPointerUp: (event) => {
         if (stroke.current.length === 0) return;
-        const wasLine = line.length > 0;
+        // A quick stroke can end before its line has been rendered.
         const all = finish();
         dropDrawingTool(session);
-        if (!wasLine) return onClick();
+        if (!isLine(all)) return onClick();
         const result = means(all, event.altKey);
         const command = result === undefined ? undefined : drawingCommand(frame, result);
         if (command !== undefined) void giveCommand(session, command);
@@ -79,6 +77,11 @@ export function useDrawing(layout: StageLayout, frame: Frame, onClick: () => voi
       onPointerCancel: () => void finish(),
     },
   };
+}
+
+function isLine(points: readonly Point[]): boolean {
+  const [start] = points;
+  return start !== undefined && points.some(({ x, y }) => Math.abs(x - start.x) + Math.abs(y - start.y) > SLACK);
 }
 
 function at(event: PointerEvent<SVGElement>): Point {

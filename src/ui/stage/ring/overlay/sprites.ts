@@ -1,6 +1,7 @@
 /** Reads sprites from SVG elements, so that the moving picture cannot differ from the paused one. */
 
 import { transformWithin } from '../../../controls/screen-matrix.ts';
+import { svgLength } from '../../../controls/svg-length.ts';
 import { type Brush, type Caption, circlePath, type Outline, rectPath, type Sprite } from './paint.ts';
 
 /** A cache holds at most this many sprites before it starts again. */
@@ -73,13 +74,14 @@ function readStyle(element: Element): ShapeStyle {
   const brush: Brush = {
     fill: paint(style.fill),
     stroke: paint(style.stroke),
-    lineWidth: Number.parseFloat(style.strokeWidth),
+    lineWidth: svgLength(style.strokeWidth),
     lineCap: style.strokeLinecap as CanvasLineCap,
     lineJoin: style.strokeLinejoin as CanvasLineJoin,
-    dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(Number.parseFloat),
+    dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(svgLength),
     opacity: Number(style.opacity) * Number(style.fillOpacity),
   };
-  return { brush, font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, fontSize: Number.parseFloat(style.fontSize) };
+  const fontSize = svgLength(style.fontSize);
+  return { brush, font: `${style.fontWeight} ${fontSize}px ${style.fontFamily}`, fontSize };
 }
 
 function pathDataOf(element: SVGGraphicsElement): string {
