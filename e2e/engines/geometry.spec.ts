@@ -101,10 +101,11 @@ for (const { engine, width, height, isZoomed } of WINDOWS) {
 
     if (engine === CHROMIUM) return;
 
-    test('an export and a slide look as they do in Chromium', async () => {
+    test('an export and a slide look as they do in Chromium', async ({ expectError }) => {
+      // Playwright inserts a style element to take a screenshot in Firefox.
+      if (engine.name === 'Firefox') expectError('style-src-elem');
       const drawn = await pictures(screen);
       const expected = await reference(await screen.evaluate(() => [innerWidth, innerHeight]));
-      console.log(displacedShare(drawn.exported, expected.exported), displacedShare(drawn.diagram, expected.diagram));
       expect.soft(displacedShare(drawn.exported, expected.exported), 'the export').toBeLessThan(TOLERANCE);
       expect.soft(displacedShare(drawn.diagram, expected.diagram), 'the diagram').toBeLessThan(TOLERANCE);
       expect(drawn.fit / expected.fit, 'the size of the slide’s text').toBeGreaterThan(0.85);

@@ -39,6 +39,9 @@ export function linksAcrossPartition(): string[] {
 export function imageBox(selector: string): { x: number; y: number; width: number; height: number } | null {
   const image = document.querySelector<HTMLImageElement>(selector);
   if (!image?.complete || image.naturalWidth === 0) return null;
-  const { x, y, width, height } = image.getBoundingClientRect();
+  const box = image.getBoundingClientRect();
+  const scale = Math.min(box.width / image.naturalWidth, box.height / image.naturalHeight);
+  const [width, height] = [image.naturalWidth * scale, image.naturalHeight * scale];
+  const [x, y] = [box.x + (box.width - width) / 2, box.y + (box.height - height) / 2];
   return { x: x / innerWidth, y: y / innerWidth, width: width / innerWidth, height: height / innerWidth };
 }

@@ -25,8 +25,7 @@ export async function openPlaywright(browser: Browser): Promise<Screen> {
     },
     evaluate: (inPage, argument) => page.evaluate(inPage, argument),
     resize: (width, height) => page.setViewportSize({ width, height }),
-    // Hiding the caret needs an inline style, which the page's policy forbids.
-    screenshot: () => page.screenshot({ caret: 'initial' }),
+    screenshot: () => page.screenshot(),
     valueOf: (name) => control('textbox', name).inputValue(),
     // support/test.ts watches every browser that Playwright drives.
     breaches: async () => [],
