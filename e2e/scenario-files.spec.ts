@@ -83,7 +83,11 @@ test('a file that people write is played, its expectations are answered, and und
   await cluster.button('Play and open').click();
   await expect(part(page).getByText('1 of 2 expectations are met.')).toBeVisible();
   await expect(part(page).getByText(/^Passed at step \d+: expect leader not old by 5s$/)).toBeVisible();
-  await expect(part(page).getByText(/^Failed at step \d+: expect value x = 1 on all$/)).toBeVisible();
+  await expect(part(page).getByText(/^Line 8: Failed at step \d+: expect value x = 1 on all\. At .*x has no value/)).toBeInViewport({
+    ratio: 1,
+  });
+  await expect(part(page).locator('.cm-line:has(.cm-lintRange-error)')).toHaveText([/expect value x = 1 on all/]);
+  await expect(part(page).getByText('No errors')).toBeHidden();
   await expect(part(page).getByText('The <script>first</script> leader.', { exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
   await cluster.settled();
@@ -98,7 +102,9 @@ test('errors name their line and lead to it; a step that cannot run, a binary fi
   await expect(part(page).getByText('2 lines have errors.')).toBeVisible();
   await expect(cluster.button('Play and open')).toBeDisabled();
   await expectNoViolation(page, ['light'], 'mistakes');
-  const second = part(page).getByRole('button', { name: /^Line 4, column 8: At character 1: trem does not exist/ });
+  const second = part(page).getByRole('button', {
+    name: /^Line 4, column 8: “trem” is not expected here. Did you mean “when term > 2: heal-all”/,
+  });
   await expect(second).toBeVisible();
   await part(page)
     .getByRole('button', { name: /^Line 3, column 9: / })

@@ -21,10 +21,12 @@ test('the pages about scenarios and lessons have examples', () => {
   expect(EXAMPLES.map(({ path }) => path)).toEqual(expect.arrayContaining(['docs/scenarios.md', 'docs/lessons.md', 'docs/stage.md']));
 });
 
-test.each(EXAMPLES)('$path, $name', async ({ text }) => {
+test.each(EXAMPLES)('$path, $name', async ({ path, text }) => {
   const file = join(folder, 'example.raft');
   writeFileSync(file, text);
   const output: string[] = [];
   const print = (line: string): void => void output.push(line);
-  expect(await scenarioCommand([file], { say: print, complain: print }), output.join('\n')).toBe(0);
+  // Newcomers copy the recipes, so those must not even have a warning.
+  const options = path === 'docs/scenarios.md' ? ['--strict'] : [];
+  expect(await scenarioCommand([...options, file], { say: print, complain: print }), output.join('\n')).toBe(0);
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { FILE_CLAIMS, FILE_VERBS, readScenarioFile } from '#scenario';
+import { FILE_CLAIMS, readScenarioFile, STEP_VERBS } from '#scenario';
 import { DAMAGE_PLACES, DEFAULT_SETUP, HEARTBEAT_WAYS, PLACEMENT_REACHES, POINTED_PANELS, POINTED_PARTS, ROLES, SENT_TYPES } from '#sim';
 import { EN } from '#view/text';
 import { STEP_KINDS } from '../../src/features/inside-node/core/step.ts';
@@ -81,7 +81,7 @@ test('a syntax expands to all its forms, and a wrong one is rejected', () => {
 
 test('the tables list every command with its keywords, and every documented form is accepted', () => {
   const commands = codeIn(SCENARIOS, 'Command');
-  expect(sortedSet(commands.map(firstWord))).toEqual(sortedSet(FILE_VERBS));
+  expect(sortedSet(commands.map(firstWord))).toEqual(sortedSet(STEP_VERBS));
   expect(rejectedSteps(commands.flatMap(expand))).toEqual([]);
   const keywords = [...keywordsIn('src/scenario/file/command.ts'), ...DAMAGE_PLACES, ...HEARTBEAT_WAYS, ...PLACEMENT_REACHES];
   expect(missingFrom([...commands, ...codeIn(SCENARIOS, 'Argument', 1)], keywords)).toEqual([]);

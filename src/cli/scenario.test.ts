@@ -42,3 +42,23 @@ test('a command that the comparison cannot leave out is one warning with its lin
   const { out } = await flotilla(['scenario', folderWith({ 'a.raft': comparison('without 9') })]);
   expect(out.match(/!.*/g)).toEqual([expect.stringMatching(/a\.raft:2 warning: The command to leave out does not exist/)]);
 });
+
+const fileOf = (step: string): string => folderWith({ 'a.raft': `scenario: x\nsteps:\n  when agreed: ${step}\n` });
+
+test('a warning changes the exit code only with --strict', async () => {
+  expect((await flotilla(['scenario', fileOf('partition 1')])).code).toBe(0);
+  expect(await flotilla(['scenario', '--strict', fileOf('partition 1')])).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('1 warning'),
+  });
+  expect((await flotilla(['scenario', '--strict', fileOf('isolate 1')])).code).toBe(0);
+});
+
+test('JSON has separate fields for what was found and what was meant', async () => {
+  const checkOf = async (step: string) => JSON.parse((await flotilla(['scenario', '--json', fileOf(step)])).out).files[0].checks[0];
+  expect(await checkOf('expect term 9')).toMatchObject({
+    text: 'when agreed: expect term 9',
+    actual: expect.stringContaining('the term is 1'),
+  });
+  expect(await checkOf('crash node 1')).toMatchObject({ suggestion: ['when agreed: crash 1'] });
+});

@@ -12,7 +12,7 @@ import {
   PRESETS,
   presetScenario,
   type RunTrouble,
-  readScenarioFile,
+  readWithAdvice,
   reviewQuestions,
   runScenarioFile,
   type ScenarioFile,
@@ -35,11 +35,15 @@ const SCENARIO = {
       about:
         'also prints the URL fragment that opens each file, with its scenes; a lesson or challenge gets a second one, to the end of its run',
     },
+    strict: { type: 'boolean', about: 'exits with 1 if a file has a warning' },
     json: JSON_OPTION,
   },
   details: (program) =>
     `A folder or an archive (zip, tar, gzip) stands for all scenario files in it, and - for standard input.\nExample: ${program} election.raft homework/`,
-  exitCodes: { 0: 'every expectation holds', 1: 'an expectation fails, a step cannot be taken, or a file cannot be read' },
+  exitCodes: {
+    0: 'every expectation holds',
+    1: 'an expectation fails, a step cannot be taken, a file cannot be read, or --strict finds a warning',
+  },
 } as const satisfies CommandSpec;
 
 export const COMMAND: Subcommand = { spec: SCENARIO, run: (args, terminal) => scenarioCommand(args, terminal) };
@@ -60,12 +64,17 @@ interface Check {
   /** The frame at which an expectation came true or was given up. `time` is in microseconds. */
   readonly frame?: number;
   readonly time?: number;
+  /** What a condition found instead, and the probable remedy. */
+  readonly actual?: string | undefined;
+  readonly hint?: string | undefined;
+  /** The valid steps that a faulty step probably meant. */
+  readonly suggestion?: readonly string[];
 }
 
 interface FileResult {
   readonly path: string;
   readonly checks: readonly Check[];
-  /** Commands that had no effect. They do not change the exit code. */
+  /** Steps that had no effect, or probably mean something else. They change the exit code only with `--strict`. */
   readonly warnings?: readonly { readonly line: number; readonly text: string }[];
   /** For an experiment: the values of its first run. */
   readonly measures?: Readonly<Record<string, number>>;
@@ -94,9 +103,11 @@ export function scenarioCommand(args: readonly string[], terminal: Terminal): Pr
     const checks = files.flatMap((file) => file.checks);
     const passed = checks.filter(({ ok }) => ok).length;
     const failed = checks.length - passed;
+    const warnings = values.strict ? files.flatMap((file) => file.warnings ?? []).length : 0;
+    const strictNote = warnings === 0 ? '' : `, ${warnings} ${warnings === 1 ? 'warning' : 'warnings'} (--strict)`;
     if (values.json) terminal.say(JSON.stringify({ passed, failed, files, ...(skipped.length > 0 && { skipped }) }));
-    else terminal.say([...skippedLines, `${passed} passed, ${failed} failed`].join('\n'));
-    return failed > 0 ? 1 : 0;
+    else terminal.say([...skippedLines, `${passed} passed, ${failed} failed${strictNote}`].join('\n'));
+    return failed + warnings > 0 ? 1 : 0;
   });
 }
 
@@ -105,9 +116,15 @@ async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult>
   // The parser has the exact limit, in characters.
   const content = await textOf(file, 4 * FILE_LIMIT);
   if ('error' in content) return { path, checks: [{ ok: false, text: content.error }] };
-  const read = readScenarioFile(content.text);
+  const read = readWithAdvice(content.text);
   if (!read.ok) {
-    const checks = read.problems.map((each) => ({ ok: false, text: fileProblemText(EN, each), line: each.line, column: each.column }));
+    const checks = read.problems.map((each) => ({
+      ok: false,
+      text: fileProblemText(EN, each),
+      line: each.line,
+      column: each.column,
+      ...(each.advice?.isExample === false && { suggestion: each.advice.lines }),
+    }));
     return { path, checks };
   }
   const run = runScenarioFile(read.file, await loadRunOptions(read.file, fetchProgram));
@@ -143,16 +160,25 @@ async function linksTo(
 }
 
 function checksOf({ trouble, frames, ...run }: FileRun, misfits: readonly RunTrouble[]): readonly Check[] {
-  const expectations = run.expectations.map(({ reason, ...check }) =>
-    reason ? { ...check, text: `${check.text} (${reason.en})` } : check,
-  );
-  const errors = [misfits, trouble ?? []].flat().map((error) => ({ ok: false, text: fileTroubleText(EN, error), line: error.line }));
+  const expectations = run.expectations.map(({ reason, actual, hint, ...check }) => ({
+    ...check,
+    text: reason ? `${check.text} (${reason.en})` : check.text,
+    actual: actual?.en,
+    hint: hint?.en,
+  }));
+  const errors = [misfits, trouble ?? []].flat().map((error) => ({
+    ok: false,
+    text: fileTroubleText(EN, { code: error.code, found: error.found }),
+    line: error.line,
+    actual: error.actual?.en,
+    hint: error.hint?.en,
+  }));
   if (errors.length > 0) return [...expectations, ...errors];
   return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }
 
 function resultText({ path, checks, warnings = [], measures = {}, versus, link, runLink }: FileResult): string {
-  const lines = checks.map((check) => `${check.ok ? '✓' : '✗'} ${positionText(path, check)}${check.text}`);
+  const lines = checks.flatMap((check) => checkLines(path, check));
   const notes = warnings.map(({ line, text }) => `! ${path}:${line} warning: ${text}`);
   const values = Object.entries(measures).map(([name, value]) => `${name} = ${value}`);
   return [
@@ -163,6 +189,16 @@ function resultText({ path, checks, warnings = [], measures = {}, versus, link, 
     ...(versus ? versusLines(versus) : []),
     ...[link, runLink].filter((each) => each !== undefined),
   ].join('\n  ');
+}
+
+function checkLines(path: string, check: Check): readonly string[] {
+  const { ok, text, actual, hint } = check;
+  return [
+    `${ok ? '✓' : '✗'} ${positionText(path, check)}${text}`,
+    // The text of a claim about logs already has its answer.
+    ...(actual === undefined || text.includes(actual) ? [] : [`    found: ${actual}`]),
+    ...(hint === undefined ? [] : [`    help: ${hint}`]),
+  ];
 }
 
 function positionText(path: string, { line, column, frame, time }: Check): string {

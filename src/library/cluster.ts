@@ -1,5 +1,5 @@
 /** The library's simulated cluster: a run whose options and commands are validated like those of a link. */
-import { type Act, fromCompact, optionOf, optionRefusal, type Scenario } from '#scenario';
+import { type Act, fromCompact, invalidField, optionOf, optionRefusal, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, type Frame, LIMITS, LocalRun, NEW_CLUSTER, NEW_REGIONS } from '#sim';
 import { EN } from '#view/text';
 import { runOptionsFor } from './run-options.ts';
@@ -83,8 +83,9 @@ export class Cluster {
     if (this.#acts.length >= LIMITS.acts) throw new RangeError(`A run has at most ${LIMITS.acts} commands.`);
     const checked = fromCompact({ n: '', s: 0, c: {}, a: [[0, command]] });
     const valid = checked.ok ? checked.value.acts[0]?.command : undefined;
-    if (valid === undefined || Object.keys(command).some((key) => !Object.hasOwn(valid, key)))
-      throw new RangeError(`Invalid command: ${JSON.stringify(command)}.`);
+    const reason = invalidField(command);
+    if (valid === undefined || reason !== undefined)
+      throw new RangeError(`Invalid command: ${JSON.stringify(command)}. ${reason ?? 'It exceeds the limits of a run.'}`);
     if ('node' in valid && valid.node > this.frame.nodes.length) throw new RangeError(`There is no node ${valid.node}.`);
     if ((valid.region ?? 1) > (this.frame.regions?.length ?? 1)) throw new RangeError(`There is no region ${valid.region}.`);
     const at = this.now > this.frame.time ? this.now : undefined;
@@ -100,6 +101,7 @@ export class Cluster {
 
   /** Runs until `condition` holds and returns that frame. Throws if it does not hold within `micros` (default: 10 s). */
   runUntil(condition: (frame: Frame) => unknown, micros = 10_000_000): Frame {
+    if (typeof condition !== 'function') throw new TypeError('The argument "condition" of runUntil must be a function that takes a frame.');
     if (this.#advance(micros, condition)) return this.frame;
     throw new Error(`The condition did not hold within ${micros} microseconds of virtual time.`);
   }

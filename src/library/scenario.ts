@@ -1,10 +1,12 @@
 /** `flotilla/scenario`: reads and runs scenario files; see docs/library.md. */
 import {
+  type Expectation,
   type ExperimentResult,
   encodeLink,
   type FileProblem,
   type FileRun,
   type RunTrouble,
+  type RunWarning,
   runScenario as replay,
   runScenarioFile as runFile,
   runTrials,
@@ -15,20 +17,33 @@ import {
   withRuns,
 } from '#scenario';
 import type { Frame } from '#sim';
-import { fileProblemText, fileTroubleText } from '#view/export';
+import { failedExpectationText, fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import { EN } from '#view/text';
+import { requireFile, requireProblem, requireScenario } from './arguments.ts';
 import { runOptionsFor } from './run-options.ts';
 
-export type { Expectation, ExperimentResult, FileProblem, FileRun, ReadScenarioFile, RunTrouble, Scenario, ScenarioFile } from '#scenario';
-export { readScenarioFile } from '#scenario';
+export type {
+  Expectation,
+  ExperimentResult,
+  FileProblem,
+  FileRun,
+  ReadScenarioFile,
+  RunTrouble,
+  RunWarning,
+  Scenario,
+  ScenarioFile,
+} from '#scenario';
+export { readWithAdvice as readScenarioFile } from '#scenario';
 
 /** Runs a file to its last step. A failed expectation is reported in `expectations`, and a step that cannot be taken in `trouble`. */
 export function runScenarioFile(file: ScenarioFile): FileRun {
+  requireFile('runScenarioFile', file);
   return runFile(file, runOptionsFor(file.cluster));
 }
 
 /** Runs every variant of a file with a `measure` step, on this thread. Throws a RangeError for another file, or for invalid `runs`. */
 export function runExperiment(file: ScenarioFile, { runs }: { readonly runs?: number } = {}): ExperimentResult {
+  requireFile('runExperiment', file);
   const sized = withRuns(file, runs);
   const options = sized.experiment.variants.map(({ cluster }) => runOptionsFor(cluster));
   const store = new TrialStore(sized);
@@ -38,16 +53,28 @@ export function runExperiment(file: ScenarioFile, { runs }: { readonly runs?: nu
 
 /** Replays a scenario up to frame `upTo` (default: its last command). It ends earlier if no event is pending. */
 export function runScenario(scenario: Scenario, upTo?: number): { readonly frames: readonly Frame[]; readonly last: Frame } {
+  requireScenario('runScenario', scenario);
   const { frames, last } = replay(scenario, upTo, runOptionsFor(scenario.cluster));
   return { frames, last };
 }
 
 /** Returns the URL fragment, including `#`, that opens the scenario in the page at frame `step`. */
-export function scenarioLink(scenario: Scenario, step?: number): Promise<string> {
+export async function scenarioLink(scenario: Scenario, step?: number): Promise<string> {
+  requireScenario('scenarioLink', scenario);
   return encodeLink({ scenario, step }, () => undefined);
 }
 
-/** Describes in English a problem from `readScenarioFile`, or the `trouble` of a run. */
-export function describeProblem(problem: FileProblem | RunTrouble): string {
-  return `line ${problem.line}: ${'column' in problem ? fileProblemText(EN, problem) : fileTroubleText(EN, problem)}`;
+type Describable = FileProblem | RunTrouble | RunWarning | Expectation;
+
+/** Describes in English a problem from `readScenarioFile`, or a run's `trouble`, warning or expectation. */
+export function describeProblem(problem: Describable): string {
+  requireProblem(problem);
+  return `line ${problem.line}: ${problemText(problem)}`;
+}
+
+function problemText(problem: Describable): string {
+  if ('column' in problem) return fileProblemText(EN, problem);
+  if ('code' in problem) return fileTroubleText(EN, problem);
+  if (!('ok' in problem)) return fileWarningText(EN, problem);
+  return problem.ok ? EN.exports.file.met(problem.text, problem.frame) : failedExpectationText(EN, problem);
 }

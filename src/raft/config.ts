@@ -48,6 +48,22 @@ export interface Config {
 /** A `Config` with every default filled in. */
 export type ResolvedConfig = Required<Config>;
 
+/** The fields without which a node cannot work, and their types. */
+const REQUIRED = {
+  id: 'number',
+  electionTick: 'number',
+  heartbeatTick: 'number',
+  storage: 'Storage',
+  random: 'function',
+  report: 'function',
+} as const;
+
+/** Names a field that a JavaScript caller has left out. */
+export function missingField(config: Partial<Config> | undefined): string | undefined {
+  const missing = Object.entries(REQUIRED).find(([field]) => config?.[field as keyof Config] === undefined);
+  return missing && `config.${missing[0]} is missing: it must be a ${missing[1]}`;
+}
+
 /** Why no node can be built from this config, in etcd's words and order; undefined if one can. */
 export function validateConfig(config: Config): string | undefined {
   const rules = config.rules ?? RULES;

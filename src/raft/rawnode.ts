@@ -6,7 +6,7 @@
 
 import { assert, panic } from './assert.ts';
 import type { Config } from './config.ts';
-import { resolveConfig, validateConfig } from './config.ts';
+import { missingField, resolveConfig, validateConfig } from './config.ts';
 import type { ProgressStatus } from './fact.ts';
 import { EMPTY_HARD_STATE } from './log/storage.ts';
 import { encodeConfChange } from './members/confchange-codec.ts';
@@ -60,7 +60,7 @@ export class RawNode {
 
   /** Panics if the config is not valid (`validateConfig`), or if what storage holds cannot be. */
   constructor(config: Config) {
-    const flaw = validateConfig(config);
+    const flaw = missingField(config) ?? validateConfig(config);
     if (flaw !== undefined) panic(flaw);
     const resolved = resolveConfig(config);
     const raft = new Raft(resolved);

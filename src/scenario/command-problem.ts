@@ -21,3 +21,17 @@ export function commandProblem(command: Command): CommandProblem | undefined {
   }
   return { code: 'command-invalid', detail: [command.type, v.getDotPath(issue) ?? []].flat().join('.') };
 }
+
+/** Tells a programmer, in English, which field of a command is wrong. Returns undefined for a valid command. */
+export function invalidField(command: unknown): string | undefined {
+  if (typeof command !== 'object' || command === null) return 'A command is an object with a "type".';
+  const { issues: [issue] = [], output } = v.safeParse(commandSchema, command);
+  if (issue === undefined) {
+    const unknown = Object.keys(command).find((key) => !Object.hasOwn(output as object, key));
+    return unknown === undefined ? undefined : `The field "${unknown}" is unknown.`;
+  }
+  const field = v.getDotPath(issue);
+  if (field === null) return 'Its fields contradict each other.';
+  if (issue.input === undefined) return `The field "${field}" is missing.`;
+  return `The field "${field}" is invalid. ${issue.message}.`;
+}

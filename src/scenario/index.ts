@@ -7,6 +7,8 @@
 export type { ProgramLoader } from '#node';
 export type { Point, RunOptions } from '#sim';
 export { POINTED_PARTS } from '#sim';
+export { ACTION_EXAMPLES, COMMAND_EXAMPLES, CONDITION_EXAMPLES, MOMENT_EXAMPLES } from './advice/examples.ts';
+export { readWithAdvice } from './advice/read-with-advice.ts';
 export { editableCopy } from './authoring/copy.ts';
 export type { Edited, Position } from './authoring/edits.ts';
 export { addCard, moveCard, removeCard, updateCard, withRun } from './authoring/edits.ts';
@@ -20,7 +22,7 @@ export { withLogs, withSeed, withTitle, withVersus, writeOutline } from './autho
 export type { Bookmark } from './bookmark.ts';
 export { BOOKMARK_LENGTH, BOOKMARKS_KEPT, NOTE_LENGTH } from './bookmark.ts';
 export { bookmarkOf, bookmarksOf } from './bookmark-text.ts';
-export { type CommandProblem, commandProblem } from './command-problem.ts';
+export { type CommandProblem, commandProblem, invalidField } from './command-problem.ts';
 export { type ComparisonLimit, comparisonLimit } from './comparison-limits.ts';
 export { completed } from './completed.ts';
 export type { Breakpoint, BreakpointType } from './condition/breakpoint.ts';
@@ -28,6 +30,7 @@ export { breakpointTest } from './condition/breakpoint.ts';
 export type { SetBreakpoint } from './condition/breakpoint-text.ts';
 export { BREAKPOINTS_KEPT, writeBreakpoint } from './condition/breakpoint-text.ts';
 export { EXPRESSION_LENGTH, readExpression } from './condition/expression.ts';
+export { messageNameOf } from './condition/message-names.ts';
 export type { ExpressionProblem, ExpressionProblemCode } from './condition/names.ts';
 export { EXPRESSION_WORDS } from './condition/names.ts';
 export type { Card } from './course/cards.ts';
@@ -69,7 +72,7 @@ export type { ExperimentFile, Outcome, ReadExperiment, RunId, Trial } from './ex
 export { fileOfTrial, loadVariantOptions, outcomeOf, readExperiment, runTrials, trialCount, withRuns } from './experiment/trial.ts';
 export { optionOf, optionRefusal, SETTINGS as FILE_SETTINGS, writeOption, writeOptions } from './file/cluster.ts';
 export type { Verb } from './file/command.ts';
-export { FILE_VERBS } from './file/command.ts';
+export { FILE_VERBS, STEP_VERBS } from './file/command.ts';
 export { FILE_CLAIMS } from './file/expect.ts';
 export { EXPERIMENT_LIMITS } from './file/experiment-limits.ts';
 export type { Choice, CourseHead, Goal, GoalProgress, Question } from './file/lesson.ts';

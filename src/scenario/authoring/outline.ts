@@ -82,6 +82,7 @@ export const linesOf = (source: string): string[] => source.replace(/^\ufeff/, '
 /** Whether a step lets time pass or gives a command. A scene written as `step N: scene …` does neither. */
 export function movesRun({ moment, action }: FileStep): boolean {
   if (action.type === 'beat' && moment.type === 'step') return false;
+  if (action.type === 'wait' && action.micros !== undefined) return true;
   return moment.type !== 'now' || action.type === 'command' || (action.type === 'expect' && action.by !== undefined);
 }
 

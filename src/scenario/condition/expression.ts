@@ -24,6 +24,12 @@ export const EXPRESSION_LENGTH = 200;
 /** Brackets within brackets. */
 const DEPTH = 20;
 
+/** A name, a field or a call in an expression, as it is written. */
+export interface Operand {
+  readonly text: string;
+  readonly value: Part['value'];
+}
+
 export type Condition =
   /** `doubt`: it can be asked, and a word in it does not exist. Links that were made with it open all the same. */
   | {
@@ -32,6 +38,7 @@ export type Condition =
       readonly doubt: ExpressionProblem | undefined;
       /** The nodes that the condition names by number. */
       readonly nodes: readonly number[];
+      readonly operands: readonly Operand[];
     }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
@@ -39,9 +46,10 @@ export type Condition =
 export function readExpression(text: string, names: DefinedNames = new Set()): Condition {
   if (text.length > EXPRESSION_LENGTH) return { ok: false, problem: { code: 'too-long', at: EXPRESSION_LENGTH + 1, found: '' } };
   try {
-    const parser = new Parser(tokensOf(text), names);
+    const parser = new Parser(text, names);
     const { value } = parser.whole('condition');
-    return { ok: true, holds: (frame, who = NOBODY) => value(frame, who) === true, doubt: parser.doubt, nodes: parser.nodes };
+    const { doubt, nodes, operands } = parser;
+    return { ok: true, holds: (frame, who = NOBODY) => value(frame, who) === true, doubt, nodes, operands };
   } catch (error) {
     if (error instanceof ExpressionTrouble) return { ok: false, problem: error.problem };
     throw error;
@@ -51,7 +59,7 @@ export function readExpression(text: string, names: DefinedNames = new Set()): C
 /** Parses an expression whose value is a number, and lists the nodes that it names by number. Throws an ExpressionTrouble. */
 export function parseNumber(text: string, names: DefinedNames): Part & { readonly nodes: readonly number[] } {
   if (text.length > EXPRESSION_LENGTH) throw new ExpressionTrouble({ code: 'too-long', at: EXPRESSION_LENGTH + 1, found: '' });
-  const parser = new Parser(tokensOf(text), names);
+  const parser = new Parser(text, names);
   const part = parser.whole('number');
   if (parser.doubt !== undefined) throw new ExpressionTrouble(parser.doubt);
   return { ...part, nodes: parser.nodes };
@@ -88,6 +96,7 @@ const NUMBERS: Record<string, Calculate> = {
 };
 
 class Parser {
+  readonly #text: string;
   readonly #tokens: readonly Token[];
   readonly #names: DefinedNames;
   #next = 0;
@@ -95,9 +104,11 @@ class Parser {
   /** The first word that does not exist. */
   doubt: ExpressionProblem | undefined;
   readonly nodes: number[] = [];
+  readonly operands: Operand[] = [];
 
-  constructor(tokens: readonly Token[], names: DefinedNames) {
-    this.#tokens = tokens;
+  constructor(text: string, names: DefinedNames) {
+    this.#text = text;
+    this.#tokens = tokensOf(text);
     this.#names = names;
   }
 
@@ -131,7 +142,7 @@ class Parser {
     const token = this.#take();
     if (token.type === 'number') return { kind: 'number', value: () => Number(token.text), literal: Number(token.text) };
     if (token.type === 'text') return { kind: 'text', value: () => token.text, written: token };
-    if (token.type === 'name') return this.#named(token);
+    if (token.type === 'name') return this.#operand(token);
     if (token.text === '(') {
       const part = this.#part(0);
       this.#expect(')');
@@ -172,6 +183,13 @@ class Parser {
     const calculate = NUMBERS[sign.text] as Calculate;
     const kind: Kind = BINDING[sign.text] === COMPARES ? 'condition' : 'number';
     return { kind, value: (frame, who) => calculate(Number(left(frame, who)), Number(right(frame, who))) };
+  }
+
+  #operand(name: Token): Part {
+    const part = this.#named(name);
+    const text = this.#text.slice(name.at - 1, this.#peek().at - 1).trim();
+    if (text !== 'true' && text !== 'false') this.operands.push({ text, value: part.value });
+    return part;
   }
 
   #named(name: Token): Part {

@@ -3,6 +3,7 @@ import { MESSAGE_TYPES, NONE, type NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { entryAt, lastIdOf, leaderOf, ROLES, roleOf } from '#sim';
 import { establishedLeader } from './leaders.ts';
+import { MESSAGE_NAMES, messageTypeOf } from './message-names.ts';
 
 export type Kind = 'number' | 'condition' | 'text';
 export type Value = number | boolean | string;
@@ -155,7 +156,7 @@ export const FUNCTIONS: Record<string, Callable> = {
   inflight: {
     takes: ['number', 'number', 'text'],
     nodeArguments: 2,
-    words: MESSAGE_TYPES,
+    words: [...MESSAGE_TYPES, ...MESSAGE_NAMES],
     kind: 'number',
     of: ({ flights }, [from = 0, to = 0, type = '']) =>
       flights.filter(
@@ -163,7 +164,7 @@ export const FUNCTIONS: Record<string, Callable> = {
           status !== 'lost' &&
           (from === 0 || message.from === from) &&
           (to === 0 || message.to === to) &&
-          (type === '' || message.type === type),
+          (type === '' || message.type === messageTypeOf(`${type}`)),
       ).length,
   },
   /** The term of a node's entry at an index; 0 if its log has none there. */

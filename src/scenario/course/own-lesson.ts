@@ -2,6 +2,7 @@
 
 import type { ProgramLoader } from '#node';
 import type { FrameNumber, RunOptions } from '#sim';
+import { readWithAdvice } from '../advice/read-with-advice.ts';
 import { reviewQuestions } from '../authoring/generated.ts';
 import { wordDecisions } from '../decision/choices.ts';
 import type { Question } from '../file/lesson.ts';
@@ -30,7 +31,7 @@ export async function loadLessonOptions(source: string, loadProgram: ProgramLoad
 
 /** Plays in pieces, yielding the frame that it has reached. The run is a challenge if its `start` is defined. */
 export function* playLesson(source: string, language = 'en', options?: RunOptions): Generator<FrameNumber, PlayedLesson> {
-  const read = readScenarioFile(source);
+  const read = readWithAdvice(source);
   if (!read.ok) return read;
   const { file } = read;
   const played = yield* playScenarioFile({ ...file, steps: [...file.steps, ...waitForLastScene(file)] }, options);

@@ -1,10 +1,11 @@
 /** The runs of an experiment. Each depends only on the file, its variant and its seed, so any thread can compute any of them. */
 import type { ProgramLoader } from '#node';
 import type { PropertyName, RunOptions } from '#sim';
+import { readWithAdvice } from '../advice/read-with-advice.ts';
 import type { Experiment } from '../file/experiment-block.ts';
 import { EXPERIMENT_LIMITS } from '../file/experiment-limits.ts';
 import type { FileProblem } from '../file/problem.ts';
-import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
+import type { ScenarioFile } from '../file/read.ts';
 import { type FileRun, type RunTroubleCode, type RunWarning, runWithoutFrames } from '../file/run.ts';
 import { loadRunOptions } from '../run.ts';
 
@@ -51,7 +52,7 @@ export type ReadExperiment =
 
 /** Like `readScenarioFile`, but a file without a `measure` step is a problem. */
 export function readExperiment(source: string): ReadExperiment {
-  const read = readScenarioFile(source);
+  const read = readWithAdvice(source);
   if (!read.ok) return read;
   const { experiment, steps } = read.file;
   if (experiment !== undefined) return { ok: true, file: { ...read.file, experiment } };

@@ -4,10 +4,13 @@ import { MESSAGE_TYPES } from '#raft';
 import {
   type Command,
   type CommandType,
+  cutDirections,
   DAMAGE_PLACES,
   DISK_FILE,
   type Filter,
+  type Frame,
   HEARTBEAT_WAYS,
+  isolateCommand,
   LIMITS,
   loadedBytes,
   type MessageId,
@@ -15,7 +18,8 @@ import {
   SENT_TYPES,
   TICK_PER_MILLE,
 } from '#sim';
-import type { LineReader, NodeRef } from './line.ts';
+import { messageNameOf, messageTypeOf } from '../condition/message-names.ts';
+import type { LineReader, NodeRef, Word } from './line.ts';
 import { meantBy, meantByPair } from './meant.ts';
 import { FileTrouble } from './problem.ts';
 
@@ -23,7 +27,13 @@ import { FileTrouble } from './problem.ts';
 export type MessageRef =
   | { readonly type: 'id'; readonly id: MessageId }
   | { readonly type: 'copy' }
-  | { readonly type: 'kind'; readonly kind: MessageType; readonly from: NodeRef | undefined; readonly to: NodeRef | undefined };
+  | {
+      readonly type: 'kind';
+      readonly kind: MessageType;
+      readonly name: string;
+      readonly from: NodeRef | undefined;
+      readonly to: NodeRef | undefined;
+    };
 
 /** Who is who when a step is taken. */
 export interface Cast {
@@ -31,8 +41,8 @@ export interface Cast {
   /** A node that a configuration change adds. It need not have a machine yet. */
   newMember(ref: NodeRef): NodeId;
   message(ref: MessageRef): MessageId;
-  /** Every machine there is. */
-  everybody(): readonly NodeId[];
+  /** The state of the cluster just before the command. */
+  frame(): Frame;
 }
 
 export type Making = (cast: Cast) => Command;
@@ -87,24 +97,41 @@ const resolved = ({ from, to, both }: Pair, cast: Cast) => ({ from: cast.node(fr
 
 function onLink(type: 'cut' | 'heal'): Reader {
   return (line) => {
-    if (line.isDone()) line.take(`${type} 1 <-> 2${type === 'heal' ? ' / heal-all' : ''}`);
+    if (type === 'heal' && line.isDone()) return fixed({ type: 'heal-all' });
     const pair = pairOf(line);
     return (cast) => ({ type, ...resolved(pair, cast) });
   };
 }
 
+/** Isolating a node that is already isolated repeats the current cuts, which changes nothing. */
+function isolate(line: LineReader): Making {
+  const node = line.node();
+  return (cast) => isolateCommand(cast.frame(), cast.node(node)) ?? { type: 'topology', cut: cutDirections(cast.frame()) };
+}
+
+/** Reads a message type. The page's name for it may have two words, as in `AppendEntries reply`. */
+function readMessageType(line: LineReader, allowed: readonly MessageType[]): Word & { readonly kind: MessageType } {
+  const first = line.argument('message');
+  const pair = `${first.text} ${line.peek()?.text}`;
+  // Before an arrow, `reply` is the name of a node.
+  const isPair = messageTypeOf(pair) !== undefined && line.peek(1)?.text !== '->';
+  if (isPair) line.argument('message');
+  const text = isPair ? pair : first.text;
+  const kind = messageTypeOf(text);
+  if (kind === undefined || !allowed.includes(kind)) throw new FileTrouble('unknown-message', first.at, text);
+  return { ...first, text: text === kind ? kind : messageNameOf(kind), kind };
+}
+
 function messageOf(line: LineReader): MessageRef {
   const next = line.peek();
-  if (next === undefined || /^\d/.test(next.text)) return { type: 'id', id: line.whole(1, Number.MAX_SAFE_INTEGER) };
+  if (next !== undefined && /^\d/.test(next.text)) return { type: 'id', id: line.whole(1, Number.MAX_SAFE_INTEGER) };
   if (line.has('copy')) return { type: 'copy' };
-  line.take('1');
-  const kind = MESSAGE_TYPES.find((each) => each === next.text);
-  if (kind === undefined) throw new FileTrouble('unknown-message', next.at, next.text);
+  const { kind, text: name } = readMessageType(line, MESSAGE_TYPES);
   const onWay = line.peek() !== undefined && line.peek()?.text !== 'by';
-  if (!onWay) return { type: 'kind', kind, from: undefined, to: undefined };
+  if (!onWay) return { type: 'kind', kind, name, from: undefined, to: undefined };
   const from = line.node();
   line.word('->');
-  return { type: 'kind', kind, from, to: line.node() };
+  return { type: 'kind', kind, name, from, to: line.node() };
 }
 
 function oneMessage(type: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate'): Reader {
@@ -164,7 +191,10 @@ function partition(line: LineReader): Making {
   return (cast) => {
     const named = groups.map((each) => (each === 'rest' ? [] : each.map((node) => cast.node(node))));
     if (!groups.includes('rest')) return { type: 'partition', groups: named };
-    const others = cast.everybody().filter((id) => !named.some((each) => each.includes(id)));
+    const others = cast
+      .frame()
+      .nodes.map(({ id }) => id)
+      .filter((id) => !named.some((each) => each.includes(id)));
     return { type: 'partition', groups: groups.map((each, i) => (each === 'rest' ? others : (named[i] ?? []).toSorted((a, b) => a - b))) };
   };
 }
@@ -208,12 +238,11 @@ function filter(line: LineReader): Filter {
   while (!line.isDone()) {
     const what = line.word('drop', 'hold');
     do {
-      const word = line.take('MsgApp');
-      const type = SENT_TYPES.find((each) => each === word.text);
-      if (type === undefined) throw new FileTrouble('unknown-message', word.at, word.text);
+      const word = readMessageType(line, SENT_TYPES);
+      const type = word.kind;
       if (found.drop.includes(type) || found.hold.includes(type)) throw new FileTrouble('unexpected', word.at, word.text);
       found[what].push(type);
-    } while (line.peek()?.text.startsWith('Msg') === true);
+    } while (!line.isDone() && line.peek()?.text !== 'drop' && line.peek()?.text !== 'hold');
   }
   return found;
 }
@@ -393,23 +422,28 @@ function writeEvery(line: LineReader): Making {
 
 const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NETWORK, ...MANUAL, 'write-every': writeEvery };
 
-/** The words with which a command may begin, for the help. */
+/** The commands that a run stores, and that a challenge can allow. */
 export const FILE_VERBS: readonly string[] = Object.keys(VERBS);
 
+const READERS: Readonly<Record<Verb | 'isolate', Reader>> = { ...VERBS, isolate };
+
+/** The words with which a command in a step may begin. */
+export const STEP_VERBS: readonly string[] = Object.keys(READERS);
+
 /** The other words with which a step may begin, for suggestions. */
-const STEP_WORDS = 'when unless after past expect let measure beat scene view region ask choice'.split(' ');
+const STEP_WORDS = 'when unless after past wait expect let measure beat scene view region ask choice'.split(' ');
 
 /** The whole line is one command. */
 export function readCommand(line: LineReader): Making {
   const verb = line.take('crash');
   const next = line.peek()?.text ?? '';
   try {
-    if (verb.quoted || !Object.hasOwn(VERBS, verb.text)) {
+    if (verb.quoted || !Object.hasOwn(READERS, verb.text)) {
       const isAboutRegions = verb.text === 'heartbeat' && HEARTBEAT_WAYS.some((way) => way === next);
-      const meant = isAboutRegions ? 'heartbeats' : meantBy(verb.text, [...FILE_VERBS, ...STEP_WORDS]);
+      const meant = isAboutRegions ? 'heartbeats' : meantBy(verb.text, [...STEP_VERBS, ...STEP_WORDS]);
       throw new FileTrouble('unknown-verb', verb.at, verb.text, { meant });
     }
-    const making = VERBS[verb.text as Verb](line);
+    const making = READERS[verb.text as keyof typeof READERS](line);
     line.end();
     return making;
   } catch (error) {

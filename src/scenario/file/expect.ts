@@ -6,7 +6,7 @@ import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Frame, NodeView, PropertyName, Role } from '#sim';
 import { type ClusterSetup, GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
-import { readExpression } from '../condition/expression.ts';
+import { type Operand, readExpression } from '../condition/expression.ts';
 import { allAgree, establishedLeader, isFollowedWithoutEntry } from '../condition/leaders.ts';
 import { EXPRESSION_WORDS, type ExpressionProblem } from '../condition/names.ts';
 import { ClaimChecker, type ClaimResult, type LogsClaim } from '../given/claims.ts';
@@ -23,6 +23,22 @@ export interface Claim {
   readonly explain?: (frame: Frame, who: WhoIs, cluster?: ClusterSetup) => ClaimResult['reason'];
   /** Returns the client requests that `answered` waits for. */
   readonly requests?: (frame: Frame) => Frame['calls'];
+  readonly subject?: Subject;
+}
+
+/** What a condition looks at, so that a failure can report what was there. */
+export interface Subject {
+  /** The first word of a short condition, or `expression`. */
+  readonly keyword: string;
+  readonly node?: NodeRef;
+  readonly key?: string;
+  /** The condition is that the key has no value. */
+  readonly isAbsent?: boolean;
+  readonly operands?: readonly Operand[];
+}
+
+function about(subject: Subject, claim: Claim): Claim {
+  return Object.assign(claim, { subject });
 }
 
 const PROPERTIES: Record<PropertyName, true> = {
@@ -72,14 +88,14 @@ const isRunning = (frame: Frame, id: NodeId): boolean => (frame.regions ?? [fram
 const some = ({ nodes }: Frame, holds: (node: NodeView) => boolean) => nodes.some(holds);
 
 /** Whoever it is, if nothing else is said. */
-function leading(line: LineReader, leaderIn: (frame: Frame) => NodeId): Claim {
+function leading(keyword: string, line: LineReader, leaderIn: (frame: Frame) => NodeId): Claim {
   if (line.isDone()) return (frame) => leaderIn(frame) !== NONE;
   const other = line.has('not');
   const node = line.node();
-  return (frame, who) => {
+  return about({ keyword, node }, (frame, who) => {
     const [leader, named] = [leaderIn(frame), who(node)];
     return leader !== NONE && (leader === named) !== other;
-  };
+  });
 }
 
 function aboutLogs(claimOf: (who: WhoIs) => LogsClaim): Claim {
@@ -93,9 +109,9 @@ function aboutLogs(claimOf: (who: WhoIs) => LogsClaim): Claim {
 /** By the first word. */
 const SHORT: Record<string, (line: LineReader) => Claim> = {
   /** `leader`, `leader 3`, `leader not old`: who leads the highest term. */
-  leader: (line) => leading(line, (frame) => leaderOf(frame)?.id ?? NONE),
+  leader: (line) => leading('leader', line, (frame) => leaderOf(frame)?.id ?? NONE),
   /** The same of those who have committed in their term. */
-  established: (line) => leading(line, establishedLeader),
+  established: (line) => leading('established', line, establishedLeader),
   no: (line) => {
     line.word('leader');
     return (frame) => !some(frame, leads);
@@ -116,7 +132,8 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
   violation: (line) => {
     if (line.isDone()) return (frame) => frame.violations.length > 0;
     const word = line.take('election-safety');
-    if (!Object.hasOwn(PROPERTIES, word.text)) throw new FileTrouble('unknown-property', word.at, word.text);
+    if (!Object.hasOwn(PROPERTIES, word.text))
+      throw new FileTrouble('unknown-property', word.at, word.text, { meant: meantBy(word.text, Object.keys(PROPERTIES)) });
     return (frame) => frame.violations.some(({ property }) => property === word.text);
   },
   /** Everybody who runs has applied the same, which is something, and nothing more is to come. */
@@ -140,12 +157,13 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
     const value = line.has('nothing') ? undefined : line.text();
     line.word('on');
     const has = (node: NodeView) => node.pairs.get(key) === value;
-    if (line.has('all')) return (frame) => some(frame, isUp) && frame.nodes.filter(isUp).every(has);
+    const subject: Subject = { keyword: 'value', key, isAbsent: value === undefined };
+    if (line.has('all')) return about(subject, (frame) => some(frame, isUp) && frame.nodes.filter(isUp).every(has));
     const node = line.node();
-    return (frame, who) => {
+    return about({ ...subject, node }, (frame, who) => {
       const found = nodeOf(frame.nodes, who(node));
       return found !== undefined && isRunning(frame, found.id) && has(found);
-    };
+    });
   },
   /** `electable 1 3`, `electable nobody`: exactly these nodes can win the next election. With `in term 5`, that term. */
   electable: (line) => {
@@ -174,10 +192,10 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
     const node = line.node();
     line.word('is');
     const role: Role = line.word(...ROLES);
-    return (frame, who) => {
+    return about({ keyword: 'node', node }, (frame, who) => {
       const found = nodeOf(frame.nodes, who(node));
       return found !== undefined && roleOf(found) === role;
-    };
+    });
   },
 };
 
@@ -193,11 +211,11 @@ export function readClaim(text: string, at: number, names: ReadonlySet<string>):
   if (condition.ok && condition.doubt !== undefined)
     throw new FileTrouble('condition', at + condition.doubt.at - 1, condition.doubt.found, { condition: condition.doubt });
   if (condition.ok) {
-    return (frame, who) => {
+    return about({ keyword: 'expression', operands: condition.operands }, (frame, who) => {
       // Resolving a node that does not exist is an error, also in a branch that is not evaluated.
       for (const id of condition.nodes) who({ type: 'id', id });
       return condition.holds(frame, (name) => who({ type: 'name', name, asNumber: true }));
-    };
+    });
   }
   const [, first = '', next = ''] = /^\s*([a-z]+)\s*(.?)/.exec(text) ?? [];
   if (Object.hasOwn(SHORT, first) && (!/[=<>!+*[.(-]/.test(next) || NAMES_LABEL.test(text))) {
@@ -205,7 +223,7 @@ export function readClaim(text: string, at: number, names: ReadonlySet<string>):
     line.take(first);
     const claim = SHORT[first]?.(line);
     line.end();
-    if (claim !== undefined) return claim;
+    if (claim !== undefined) return about(claim.subject ?? { keyword: first }, claim);
   }
   throw expressionError(condition.problem, at, condition.problem.at === 1 ? [...names, ...FILE_CLAIMS] : [...names]);
 }

@@ -2,7 +2,7 @@
 import { type ClusterSetup, DEFAULT_SETUP } from '#sim';
 import { isPlain } from '../plain-text.ts';
 import { type Header, isBareTime, type Written } from './cluster.ts';
-import { FILE_VERBS } from './command.ts';
+import { STEP_VERBS } from './command.ts';
 import { DEFAULT_RUNS, EXPERIMENT_LIMITS } from './experiment-limits.ts';
 import { LineReader, unquoted } from './line.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
@@ -123,7 +123,7 @@ export function optionsIn(line: Line): Options {
     if (options.has(key)) throw new FileTrouble('twice', line.at + index, key);
     if (key === 'let' || (key.startsWith('$') && !(/^\$\w+$/.test(key) && /^\d+(?:\.\d+)?(?:us|ms|s)?$/.test(value))))
       throw new FileTrouble('expected', line.at + index, '$name = 50ms');
-    if (FILE_VERBS.some((verb) => verb === key) && !Object.hasOwn(DEFAULT_SETUP, key))
+    if (STEP_VERBS.some((verb) => verb === key) && !Object.hasOwn(DEFAULT_SETUP, key))
       throw new FileTrouble('command-in-variant', line.at + index, key);
     options.set(key, { number: line.number, value, at });
   }

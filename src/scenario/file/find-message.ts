@@ -11,5 +11,5 @@ export function findMessage(ref: MessageRef, frame: Frame, cast: Cast): MessageI
   const found = inFlight.find(
     ({ message }) => message.type === ref.kind && (from === undefined || message.from === from) && (to === undefined || message.to === to),
   );
-  return found?.id ?? giveUp('no-message', ref.kind);
+  return found?.id ?? giveUp('no-message', ref.name);
 }

@@ -19,8 +19,8 @@ export interface Word {
 export type NodeRef =
   | { readonly type: 'id'; readonly id: NodeId }
   | { readonly type: 'leader' }
-  /** The k-th running node that does not lead. */
-  | { readonly type: 'follower'; readonly place: number }
+  /** The k-th running node that does not lead. `misread` is a word such as `follower2`, which only begins with the keyword. */
+  | { readonly type: 'follower'; readonly place: number; readonly misread?: string }
   /** The node after that one by number; after the last comes the first. */
   | { readonly type: 'next'; readonly of: NodeRef }
   /** `asNumber`: an expression reads the name, so its value need not be a node. */
@@ -66,6 +66,12 @@ export class LineReader {
     if (word !== undefined) throw new FileTrouble('unexpected', word.at, word.text);
   }
 
+  /** Takes an argument that has no fixed spelling. */
+  argument(kind: 'node' | 'number' | 'time' | 'text' | 'message'): Word {
+    if (this.isDone()) throw new FileTrouble('missing-argument', this.#end, kind);
+    return this.take(kind);
+  }
+
   take(wanted: string): Word {
     const word = this.peek();
     if (word === undefined) throw new FileTrouble('expected', this.#end, wanted);
@@ -91,7 +97,7 @@ export class LineReader {
   }
 
   whole(low: number, high: number): number {
-    const word = this.take(`${low}-${high}`);
+    const word = this.argument('number');
     const value = /^\d{1,16}$/.test(word.text) ? Number(word.text) : Number.NaN;
     if (!(value >= low && value <= high)) throw new FileTrouble('bad-number', word.at, `${low}-${high}`);
     return value;
@@ -102,7 +108,7 @@ export class LineReader {
   }
 
   time(most: VirtualTime = LIMITS.micros, least: VirtualTime = 0): VirtualTime {
-    const word = this.take('200ms');
+    const word = this.argument('time');
     const micros = microsOf(word.text);
     if (micros === undefined || micros > most) throw new FileTrouble('bad-time', word.at, writeTime(most));
     if (micros < least) throw new FileTrouble('short-interval', word.at, writeTime(least));
@@ -111,20 +117,22 @@ export class LineReader {
 
   /** A key or a value. */
   text(): string {
-    const word = this.take('x');
+    const word = this.argument('text');
     if (word.text.length > LIMITS.text || !isPlain(word.text)) throw new FileTrouble('bad-text', word.at, `${LIMITS.text}`);
     return word.text;
   }
 
   node(): NodeRef {
-    return this.#nodeOf(this.take('1'));
+    return this.#nodeOf(this.argument('node'));
   }
 
   #nodeOf(word: Word): NodeRef {
     const [, inner] = /^next\(([a-z0-9_]+)\)$/.exec(word.text) ?? [];
     if (inner !== undefined) return { type: 'next', of: this.#nodeOf({ ...word, text: inner, at: word.at + 'next('.length }) };
-    const [, place = '1'] = /^follower(?:\((\d{1,3})\))?$/.exec(word.text) ?? [];
-    if (word.text.startsWith('follower')) return { type: 'follower', place: placeOf(place, word.at) };
+    const [keyword, place = '1'] = /^follower(?:\((\d{1,3})\))?$/.exec(word.text) ?? [];
+    if (keyword !== undefined) return { type: 'follower', place: placeOf(place, word.at) };
+    // Stored lessons may depend on this reading, so it gets a warning and not an error.
+    if (word.text.startsWith('follower')) return { type: 'follower', place: 1, misread: word.text };
     if (word.text === 'leader') return { type: 'leader' };
     if (/^\d+$/.test(word.text)) return { type: 'id', id: placeOf(word.text, word.at) };
     if (!this.#names.has(word.text)) throw this.#unknownNode(word);
@@ -197,4 +205,12 @@ export function unquoted(text: string, column: number): string {
     // Said below.
   }
   throw new FileTrouble('bad-text', column, `${LIMITS.text}`);
+}
+
+/** Returns a node as a file writes it. */
+export function writeNode(ref: NodeRef): string {
+  if (ref.type === 'id') return `${ref.id}`;
+  if (ref.type === 'name') return ref.name;
+  if (ref.type === 'next') return `next(${writeNode(ref.of)})`;
+  return ref.type === 'follower' && ref.place > 1 ? `follower(${ref.place})` : ref.type;
 }

@@ -18,7 +18,7 @@ test.each([
   ['assert safe', 'expect'],
   ['whne leader: crash 1', 'when'],
   ['scnee "a": b', 'scene'],
-  ['sleep 1s', 'after'],
+  ['sleep 1s', 'wait'],
   ['deliver all', 'deliver-all'],
   ['drop all', 'drop-all'],
   ['heal all', 'heal-all'],

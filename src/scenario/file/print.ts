@@ -1,7 +1,8 @@
 /** Any scenario as a file: every act after its frame, so that reading the file and playing it gives the very same frames. */
 
-import type { FrameNumber } from '#sim';
+import { type Frame, type FrameNumber, regionFrame } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
+import { messageNameOf } from '../condition/message-names.ts';
 import { printLogs } from '../given/rows.ts';
 import { deflate } from '../pack/deflate.ts';
 import { formatPoint } from '../point-text.ts';
@@ -22,14 +23,16 @@ export interface Printed {
   readonly versus?: string | undefined;
   /** Become beats. */
   readonly bookmarks?: readonly Bookmark[];
+  /** The run's frames. With them, a comment names each message that a command gives by number. */
+  readonly frameAt?: (number: FrameNumber) => Frame | undefined;
 }
 
-export function printScenarioFile({ scenario, show, view, versus, bookmarks = [] }: Printed): string {
+export function printScenarioFile({ scenario, show, view, versus, bookmarks = [], frameAt }: Printed): string {
   const { name, seed, cluster, acts } = scenario;
   const options = writeOptions(cluster, acts.length > 0);
   const beats = beatsOf(bookmarks);
   const steps = [
-    ...acts.map((act) => ({ frame: act.after, order: 1, text: actLine(act) })),
+    ...acts.map((act) => ({ frame: act.after, order: 1, text: actLine(act) + messageComment(act, frameAt?.(act.after)) })),
     ...beats.map((beat) => ({ frame: beat.frame, order: 0, text: sceneLines(beat).join('\n  ') })),
   ].sort((a, b) => a.frame - b.frame || a.order - b.order);
   return [
@@ -69,6 +72,12 @@ export function stepLines(beats: readonly Beat[]): string {
 
 export function actLine({ after, command, at }: Act): string {
   return `step ${after}${at === undefined ? '' : ` at ${writeTime(at)}`}: ${writeCommand(command)}`;
+}
+
+function messageComment({ command }: Act, before: Frame | undefined): string {
+  if (before === undefined || !('message' in command)) return '';
+  const message = regionFrame(before, command.region ?? 1).flights.find(({ id }) => id === command.message)?.message;
+  return message === undefined ? '' : `  # ${messageNameOf(message.type)} ${message.from} -> ${message.to}`;
 }
 
 /** Commands are printed with their own region, so the scene's region is reset after it. */

@@ -12,6 +12,7 @@ export type FileProblemCode =
   | 'missing'
   /** A line that belongs to no part, a part or key that does not exist, a key twice. */
   | 'no-part'
+  | 'misplaced-step'
   | 'unknown-key'
   | 'twice'
   /** A cluster option that does not exist, or a value that it cannot have (`found` is the option). */
@@ -22,6 +23,8 @@ export type FileProblemCode =
   | 'unknown-verb'
   /** `found` is what should stand there. */
   | 'expected'
+  /** The line ends early. `found` is the kind of argument that is missing. */
+  | 'missing-argument'
   | 'unexpected'
   | 'bad-number'
   | 'bad-time'
@@ -97,6 +100,23 @@ export interface FileProblem {
   readonly refusal?: OptionRefusal;
   /** What is wrong with a condition; `column` points at it already. */
   readonly condition?: ExpressionProblem;
+  /** How to correct a step. `readWithAdvice` adds it. */
+  readonly advice?: Advice;
+}
+
+/** A text in both languages. */
+export interface Bilingual {
+  readonly en: string;
+  readonly zh: string;
+}
+
+export interface Advice {
+  /** One or more valid steps that can replace the line. */
+  readonly lines: readonly string[];
+  /** The line's meaning is unclear, so `lines` only shows a valid form. */
+  readonly isExample: boolean;
+  /** The advice as sentences. */
+  readonly text: Bilingual;
 }
 
 /** How the reader gives up on a line; never leaves `readScenarioFile`. */
@@ -126,5 +146,6 @@ interface TroubleDetail {
 /** `line` is the line that was being read. */
 export function problemOf(line: number, { column, code, found, more: { condition, onLine, meant, refusal } }: FileTrouble): FileProblem {
   const more = { ...(condition && { condition }), ...(meant !== undefined && { meant }), ...(refusal && { refusal }) };
-  return { line: onLine ?? line, column, code, found: found.slice(0, 60), ...more };
+  // Only the user's text is shortened. A list of the expected words stays whole.
+  return { line: onLine ?? line, column, code, found: code === 'expected' ? found : found.slice(0, 60), ...more };
 }

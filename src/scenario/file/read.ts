@@ -69,8 +69,14 @@ export type Action =
   | { readonly type: 'command'; readonly making: Making; readonly region?: number }
   /** What follows is about that region. */
   | { readonly type: 'region'; readonly region: number }
-  /** `by`: until then it may come true; absent: now. `relative`: counted from the step before. */
-  | { readonly type: 'expect'; readonly claim: Claim; readonly by: VirtualTime | undefined; readonly relative: boolean }
+  /** `by`: until then it may come true; absent: now. `relative`: counted from the step before. `throughout`: it must hold until then. */
+  | {
+      readonly type: 'expect';
+      readonly claim: Claim;
+      readonly by: VirtualTime | undefined;
+      readonly relative: boolean;
+      readonly throughout?: true;
+    }
   /** `inside`: a scene of a lesson, where people look into the node. */
   | { readonly type: 'beat'; readonly name: string; readonly note: string; readonly inside?: InsideRef }
   /** Ends the run as failed if the claim holds. */
@@ -83,8 +89,8 @@ export type Action =
   | { readonly type: 'point'; readonly at: PointRef }
   /** Who takes the challenge takes over here; what follows is a solution. */
   | { readonly type: 'start' }
-  /** Only lets the step's moment come. */
-  | { readonly type: 'wait' };
+  /** Waits for the step's moment, and then for `micros`. */
+  | { readonly type: 'wait'; readonly micros?: VirtualTime };
 
 /** Where to look: at a node, at a link, at the logs, or in a panel. */
 export type PointRef = Point<NodeRef>;
@@ -145,8 +151,15 @@ export function readScenarioFile(content: string | Uint8Array): ReadScenarioFile
   return withVariantSteps(read, reader.variants, reader.stepLines, (rewrite) => new FileReader(rewrite).read(text));
 }
 
+/** Returns the lines of the `steps` section, whether or not they are valid. */
+export function readStepLines(text: string): readonly Line[] {
+  const lines: Line[] = [];
+  new FileReader((line) => void lines.push(line)).read(text);
+  return lines;
+}
+
 /** Returns undefined for invalid UTF-8, and for a value that is not bytes. */
-function decodeUtf8(bytes: Uint8Array): string | undefined {
+export function decodeUtf8(bytes: Uint8Array): string | undefined {
   try {
     return bytes === undefined ? undefined : new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
@@ -361,7 +374,8 @@ class FileReader {
 
   #action(line: Line): Action {
     const [first = ''] = /^[a-z-]+/.exec(line.text) ?? [];
-    if (first === '') throw new FileTrouble(line.text === '' ? 'expected' : 'unknown-verb', line.at, line.text || 'crash 1');
+    if (line.text === '') throw new FileTrouble('missing-argument', line.at, 'action');
+    if (first === '') throw new FileTrouble('unknown-verb', line.at, line.text);
     if (first === 'beat' || first === 'scene') {
       this.#endQuestion(true);
       return beatOf(line);
@@ -383,8 +397,9 @@ class FileReader {
     if (first === 'start' || first === 'wait' || first === 'point') {
       reader.take(first);
       const action: Action = first === 'point' ? { type: first, at: readPoint(reader) } : { type: first };
+      const duration = first === 'wait' && !reader.isDone() && { micros: reader.time() };
       reader.end();
-      return action;
+      return { ...action, ...duration };
     }
     if (first === 'region') {
       reader.take(first);

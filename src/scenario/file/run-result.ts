@@ -5,6 +5,7 @@ import type { CommandNote, Frame, FrameNumber, Point, VirtualTime } from '#sim';
 import type { Scenario } from '../scenario.ts';
 import type { StageView } from '../stage-view.ts';
 import type { InsideRef, Question } from './lesson.ts';
+import type { Bilingual } from './problem.ts';
 
 export type RunTroubleCode =
   /** What a step waits for does not come within PATIENCE frames, or never. */
@@ -57,14 +58,35 @@ export type RunTroubleCode =
   | 'solution-lost'
   | 'other-best';
 
-export interface RunTrouble {
+/** Explains a failure. */
+export interface Diagnosis {
+  /** What a condition found instead. */
+  readonly actual?: Bilingual;
+  /** The probable cause, and its remedy. */
+  readonly hint?: Bilingual;
+}
+
+/** The ways in which a valid step probably differs from what its author meant. */
+export type Pitfall =
+  | 'follower-prefix'
+  | 'node-named-twice'
+  | 'single-group'
+  | 'already-isolated'
+  | 'holds-at-once'
+  | 'stale-leader'
+  | 'lower-bound'
+  | 'earlier-entry'
+  | 'earlier-reply'
+  | 'misses-write';
+
+export interface RunTrouble extends Diagnosis {
   readonly line: number;
   readonly code: RunTroubleCode;
   readonly frame: FrameNumber;
   readonly found: string;
 }
 
-/** A command that had no effect, or only a part of it. The run goes on. */
+/** A command that had no effect, or a step that probably means something else. The run goes on. */
 export interface RunWarning {
   readonly line: number;
   readonly frame: FrameNumber;
@@ -73,10 +95,12 @@ export interface RunWarning {
    * `at-limit`: a command of manual mode stopped before it was complete.
    * `versus-no-command` and `versus-many-nodes`: the run's commands rule out its comparison.
    */
-  readonly reason: CommandNote | 'legacy-change' | 'bare-time' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes';
+  readonly reason: CommandNote | Pitfall | 'legacy-change' | 'bare-time' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes';
+  /** Names the nodes of this run, and the remedy. */
+  readonly hint?: Bilingual;
 }
 
-export interface Expectation {
+export interface Expectation extends Diagnosis {
   readonly line: number;
   /** As it is written. */
   readonly text: string;
@@ -85,7 +109,7 @@ export interface Expectation {
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
   /** The true answer, if a claim about logs failed. */
-  readonly reason?: { readonly en: string; readonly zh: string };
+  readonly reason?: Bilingual;
 }
 
 /** A moment of the preset. */

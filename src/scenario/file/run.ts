@@ -20,27 +20,29 @@ import {
   STREAM,
   stream,
 } from '#sim';
+import type { RunState } from '../diagnosis/actual.ts';
+import { diagnoseExpectation, diagnoseTrouble } from '../diagnosis/failures.ts';
+import { StepReview } from '../diagnosis/step-review.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
-import { isNodeView, type StageView } from '../stage-view.ts';
+import type { StageView } from '../stage-view.ts';
 import { answerQuestion } from './answer.ts';
 import { Bindings } from './bindings.ts';
 import { checkCommand } from './check-command.ts';
+import { checkSolution } from './check-solution.ts';
 import type { Cast, MessageRef } from './command.ts';
 import type { Definition } from './definitions.ts';
 import type { Claim } from './expect.ts';
 import { findMessage } from './find-message.ts';
 import { headerWarnings } from './header-warnings.ts';
-import { GoalWatch } from './lesson.ts';
 import { type NodeRef, writeTime } from './line.ts';
 import { labelName } from './logs-block.ts';
-import { LossWatch } from './loss.ts';
 import type { Action, FileStep, Moment, ScenarioFile } from './read.ts';
 import { resolvePoint } from './read-point.ts';
 import { isRecordedRun } from './recording.ts';
-import type { Beat, Expectation, FileRun, LessonStep, RunTrouble, RunWarning } from './run-result.ts';
+import { resolveView, sceneView } from './resolve-view.ts';
+import type { Beat, Expectation, FileRun, LessonStep, RunTrouble } from './run-result.ts';
 import { type Deferred, failingWithRequests, giveUp, type OpenQuestion, Trouble } from './run-state.ts';
-import type { ViewStep } from './view.ts';
 
 export type * from './run-result.ts';
 
@@ -94,7 +96,7 @@ class FilePlayer implements Cast {
   readonly #run: LocalRun;
   readonly #acts: Act[] = [];
   readonly #expectations: Expectation[] = [];
-  readonly #warnings: RunWarning[] = [];
+  readonly #review = new StepReview();
   /** Members that configuration changes have added, with or without a machine. */
   readonly #added = new Set<NodeId>();
   /** The current step was recorded from a run (`step 120: …`), so it may name nodes that do not exist. */
@@ -140,6 +142,7 @@ class FilePlayer implements Cast {
     try {
       for (const step of this.#file.steps) {
         at = step.line;
+        this.#review.begin(step);
         yield* this.#step(step);
         this.#stepFrames.push(this.#head.number);
       }
@@ -150,10 +153,11 @@ class FilePlayer implements Cast {
         work();
         this.#examined = undefined;
       }
-      this.#checkSolution();
+      if (this.#start) checkSolution(this.#file.course, this.#run.frames, this.#start.frame, this.#acts.slice(this.#start.acts));
     } catch (error) {
       if (!(error instanceof Trouble)) throw error;
-      trouble = { line: error.line ?? at, code: error.code, frame: this.#head.number, found: error.found };
+      const diagnosis = diagnoseTrouble(error, this.#file.steps[this.#stepFrames.length], this.#review.mentions, this.#state);
+      trouble = { line: error.line ?? at, code: error.code, frame: this.#head.number, found: error.found, ...diagnosis };
     }
     const { name, seed, cluster, recording } = this.#file;
     const made: Scenario = { version: 1, name, seed, cluster, acts: this.#acts };
@@ -165,25 +169,11 @@ class FilePlayer implements Cast {
     const scenes = this.#steps.filter(({ inside }) => inside === undefined);
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
-    const warnings = [...headerWarnings(this.#file, trouble === undefined ? scenario : undefined), ...this.#warnings];
+    const warnings = [...headerWarnings(this.#file, trouble === undefined ? scenario : undefined), ...this.#review.warnings];
     const [expectations, stepFrames] = [this.#expectations, this.#stepFrames];
     const measures = this.#file.experiment && this.#bindings.finish(this.#file.steps.slice(stepFrames.length), this.#present, this.#find);
     const { frames } = this.#run;
     return { scenario, expectations, warnings, beats, steps: this.#steps, stepFrames, start, trouble, frames, ...measures };
-  }
-
-  /** Whether what follows the start of a challenge still solves it, with as many commands as it says. */
-  #checkSolution(): void {
-    const { reached, best } = this.#file.course;
-    if (reached === undefined || this.#start === undefined) return;
-    const { frame: from, acts: before } = this.#start;
-    const frameAt = (number: FrameNumber): Frame => this.#run.frames[number] as Frame;
-    const end = new GoalWatch(reached, from).look(frameAt, this.#head.number);
-    if (end === undefined) throw new Trouble('not-reached', '', reached.line);
-    const loss = new LossWatch(this.#file.course, from).look(frameAt, end - 1);
-    if (loss !== undefined) throw new Trouble('solution-lost', '', loss.line);
-    const needed = this.#acts.slice(before).filter(({ after }) => after < end).length;
-    if (needed === 0 || (best !== undefined && needed !== best)) throw new Trouble('other-best', `${needed}`, reached.line);
   }
 
   /** Adds a scene, which answers the open question. `frame` is that of a `step N` moment. */
@@ -235,6 +225,7 @@ class FilePlayer implements Cast {
 
   node(ref: NodeRef): NodeId {
     const found = this.#find(ref);
+    this.#review.mention(ref, found);
     if (found === NONE) throw new Trouble('nobody', ref.type === 'name' ? ref.name : ref.type);
     return found;
   }
@@ -244,15 +235,15 @@ class FilePlayer implements Cast {
     return this.node(ref);
   }
 
-  everybody(): readonly NodeId[] {
-    return this.#head.nodes.map(({ id }) => id);
+  frame(): Frame {
+    return this.#head;
   }
 
   message(ref: MessageRef): MessageId {
     return findMessage(ref, this.#head, this);
   }
 
-  /** 0 = nobody. */
+  /** Returns 0 if no node fits. */
   readonly #find = (ref: NodeRef): NodeId => {
     if (ref.type === 'id') return this.#existing(ref.id);
     if (ref.type === 'name') {
@@ -266,7 +257,9 @@ class FilePlayer implements Cast {
     }
     const leader = leaderOf({ nodes })?.id ?? NONE;
     if (ref.type === 'leader') return leader;
-    return nodes.filter(({ id, health }) => health === 'up' && id !== leader)[ref.place - 1]?.id ?? NONE;
+    const follower = nodes.filter(({ id, health }) => health === 'up' && id !== leader)[ref.place - 1]?.id ?? NONE;
+    if (ref.misread !== undefined) this.#review.misread(ref.misread, follower, this.#head);
+    return follower;
   };
 
   #existing(id: NodeId): NodeId {
@@ -289,7 +282,7 @@ class FilePlayer implements Cast {
     // A student cannot give commands in a recorded run.
     if (recording !== undefined && (action.type === 'you' || action.type === 'start')) giveUp('not-recorded', `${recording.lastFrame}`);
     if (action.type === 'beat' && moment.type === 'step') return this.#scene(action, line, moment.frame);
-    if (action.type === 'wait' && moment.type === 'step') return yield* this.#runTo(moment.frame);
+    if (action.type === 'wait' && action.micros === undefined && moment.type === 'step') return yield* this.#runTo(moment.frame);
     if (action.type === 'command' || moment.type !== 'now') this.#sceneFrame = undefined;
     if (moment.type === 'unless') {
       yield* this.#past(moment.micros, () => moment.claim(this.#head, this.#find, this.#file.cluster));
@@ -298,7 +291,7 @@ class FilePlayer implements Cast {
     const at = yield* this.#reach(this.#file.experiment ? failingWithRequests({ moment, action }) : moment);
     switch (action.type) {
       case 'command':
-        return yield* this.#give(action, moment, at, line);
+        return yield* this.#give(action, moment, at);
       case 'region':
         this.#region = action.region;
         return;
@@ -311,7 +304,9 @@ class FilePlayer implements Cast {
       case 'fail':
         return action.claim(this.#present, this.#find, this.#file.cluster) ? giveUp('failed', action.reason) : undefined;
       case 'wait':
-        return;
+        if (action.micros === undefined) return;
+        this.#sceneFrame = undefined;
+        return yield* this.#pass(this.#now + action.micros, () => false);
       case 'ask':
         this.#asked = { ask: action, line, frame: this.#sceneFrame ?? this.#head.number, scene: this.#steps.length - 1 };
         if (action.decider !== undefined) this.#asked = { ...this.#asked, decider: this.node(action.decider) };
@@ -322,20 +317,31 @@ class FilePlayer implements Cast {
         this.#points = [...this.#points, resolvePoint(action.at, (node) => this.node(node))];
         return this.#addToStep({ point: this.#points.at(-1) as Point, points: this.#points });
       case 'view':
-        this.#view = this.#resolveView(action);
+        this.#view = resolveView(action, this);
         return;
       case 'start':
         this.#start = { frame: this.#head.number, acts: this.#acts.length };
         return;
-      case 'expect': {
-        const ok = yield* this.#comesTrue(action);
-        const reason = ok ? undefined : action.claim.explain?.(this.#head, this.#find, this.#file.cluster);
-        this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now, ...(reason && { reason }) });
-      }
+      case 'expect':
+        return yield* this.#expect(action, line, text);
     }
   }
 
-  *#give(action: Action & { type: 'command' }, moment: Moment, at: VirtualTime | undefined, line: number): Generator<FrameNumber, void> {
+  *#expect(action: Action & { type: 'expect' }, line: number, text: string): Generator<FrameNumber, void> {
+    const from = this.#head;
+    const ok = yield* this.#comesTrue(action);
+    if (ok && this.#head.number === from.number) this.#review.heldAtOnce(action, from);
+    if (ok && action.throughout) this.#review.heldThroughout(action.claim, this.#head);
+    const reason = ok ? undefined : action.claim.explain?.(this.#head, this.#find, this.#file.cluster);
+    const diagnosis = !ok && diagnoseExpectation(action, text, this.#head.number > from.number, this.#state);
+    this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now, ...(reason && { reason }), ...diagnosis });
+  }
+
+  get #state(): RunState {
+    return { frame: this.#head, now: this.#now, frames: this.#run.frames, who: this.#find, cluster: this.#file.cluster };
+  }
+
+  *#give(action: Action & { type: 'command' }, moment: Moment, at: VirtualTime | undefined): Generator<FrameNumber, void> {
     if (this.#acts.length >= LIMITS.acts) throw new Trouble('limit-acts', `${LIMITS.acts}`);
     yield* this.#finishManualStep();
     const command = this.#made(action);
@@ -345,16 +351,17 @@ class FilePlayer implements Cast {
       if ('node' in command && nodeOf(this.#head.nodes, command.node) === undefined) throw new Trouble('no-machine', `${command.node}`);
       if (region > (this.#run.head.regions?.length ?? 1)) throw new Trouble('no-region', `${region}`);
       yield* this.#awaitStart(command);
+      this.#review.command(command, this.#head);
     }
     const after = moment.type === 'step' ? moment.frame : this.#head.number;
     this.#acts.push({ after, command, ...(at === undefined ? {} : { at }) });
     const first = this.#head.number === this.#row.last ? this.#row.first : this.#head.number;
     const { event, number } = regionFrame(this.#run.act(command, at), region);
     const reason = checkCommand(command, event);
-    if (reason !== undefined) this.#warnings.push({ line, frame: number, reason });
+    if (reason !== undefined) this.#review.noEffect(reason, command, number);
     this.#row = { first, last: this.#head.number };
     yield* this.#finishManualStep();
-    if (this.#head.manual === 'at-limit') this.#warnings.push({ line, frame: this.#head.number, reason: 'at-limit' });
+    if (this.#head.manual === 'at-limit') this.#review.noEffect('at-limit', command, this.#head.number);
     this.#now = Math.max(this.#now, this.#head.time);
   }
 
@@ -369,29 +376,16 @@ class FilePlayer implements Cast {
     // In an experiment, `let n = 10` may name a number, so the node is checked where it is used.
     else this.#names.set(action.name, this.#file.experiment && action.node.type === 'id' ? action.node.id : this.node(action.node));
     this.#bindings.define(action, this.#head.number);
+    this.#review.definition(action.name, this.#head);
   }
 
   /** A beat at a frame of its own needs no run up to there: what comes later makes it. */
   #beatAt({ name, note }: Action & { type: 'beat' }, frame: FrameNumber): void {
     if (this.#steps.length > 0) this.#points = [];
     const point = this.#points.at(-1);
-    const [view, region] = [this.#sceneView(), this.#region];
+    const [view, region] = [sceneView(this.#view, this.#head), this.#region];
     const subject = point === undefined ? {} : { point, points: this.#points };
     this.#steps.push({ frame, name, note, ...(view && { view }), ...(region > 1 && { region }), ...subject });
-  }
-
-  /** Without a node, the Inside and Disk views show the node of the scene's event. */
-  #sceneView(): StageView | undefined {
-    if (this.#view === undefined || !isNodeView(this.#view.name) || this.#view.target !== undefined) return this.#view;
-    const { event } = this.#head;
-    return { name: this.#view.name, target: (event.type === 'origin' ? NONE : event.node) || 1 };
-  }
-
-  #resolveView({ name, target }: ViewStep): StageView {
-    if (target === undefined) return { name };
-    if (typeof target === 'number') return { name, target };
-    const node = this.node(target);
-    return nodeOf(this.#head.nodes, node) === undefined ? giveUp('no-machine', `${node}`) : { name, target: node };
   }
 
   /** Runs up to the moment; gives the time of a command there, if it is not that of the newest frame. */
@@ -404,6 +398,7 @@ class FilePlayer implements Cast {
         yield* this.#past(moment.micros, () => false);
         break;
       case 'when':
+        this.#review.waitsFor(moment.claim, this.#head);
         if (moment.within === undefined) yield* this.#until(moment.claim);
         else if (!(yield* this.#comesTrue({ type: 'expect', claim: moment.claim, by: moment.within, relative: true })))
           giveUp('timed-out', writeTime(moment.within));
@@ -462,12 +457,12 @@ class FilePlayer implements Cast {
     this.#now = Math.max(this.#now, this.#head.time);
   }
 
-  *#comesTrue({ claim, by, relative }: Action & { type: 'expect' }): Generator<FrameNumber, boolean> {
+  *#comesTrue({ claim, by, relative, throughout }: Action & { type: 'expect' }): Generator<FrameNumber, boolean> {
     const holds = () => claim(this.#head, this.#find, this.#file.cluster);
     // Without given logs, a frame shows who the members are only once they have started.
     while (claim.explain && !this.#file.cluster.given && this.#run.isStarting()) this.#makeOne();
     if (by === undefined) return holds();
-    yield* this.#pass(relative ? this.#now + by : by, holds);
+    yield* this.#pass(relative ? this.#now + by : by, throughout ? () => !holds() : holds);
     return holds();
   }
 

@@ -47,14 +47,16 @@ export function readMoment(line: Line, names: DefinedNames): { readonly moment: 
 }
 
 export function readExpectation(line: Line, names: DefinedNames): Action {
-  const [, until = ''] = /\s((?:by|within)\s+\S+)$/.exec(line.text) ?? [];
+  // `for` is a keyword only before a time, because it can also name a node.
+  const [, until = ''] = /\s((?:by|within)\s+\S+|for\s+[\d.]+[a-z]+)$/.exec(line.text) ?? [];
   const apart = /\s(?:by|within)\s+(\d\S*\s+[a-z]+)$/.exec(line.text);
   if (apart !== null) timeOf(apart[1] ?? '', line.at + line.text.length - (apart[1] ?? '').length);
   const words = line.text.slice('expect'.length, until === '' ? undefined : -until.length);
   const claim = claimOf(names, words, line.at + 'expect'.length);
   if (until === '') return { type: 'expect', claim, by: undefined, relative: false };
   const [word = '', time = ''] = until.split(/\s+/);
-  return { type: 'expect', claim, by: timeOf(time, line.at + line.text.length - time.length), relative: word === 'within' };
+  const by = timeOf(time, line.at + line.text.length - time.length);
+  return { type: 'expect', claim, by, relative: word !== 'by', ...(word === 'for' && { throughout: true }) };
 }
 
 /** Reads `fail "REASON" if CONDITION`. */

@@ -15,7 +15,7 @@ import type { Line } from './source-line.ts';
 export type StepRewriter = (line: Line) => Line | undefined;
 
 const QUOTED = /"(?:[^"\\]|\\.)*"/g;
-const ONLY = /^only\s+(?:"(?:[^"\\]|\\.)*"[\s,、]*)+:\s*/;
+export const ONLY_PREFIX = /^only\s+(?:"(?:[^"\\]|\\.)*"[\s,、]*)+:\s*/;
 const QUOTED_OR_PARAMETER = /"(?:[^"\\]|\\.)*"|\$\w+/g;
 const HEARTBEAT_WAIT = /^(?:at|after|past)\s[^:]*\$heartbeat\b/;
 
@@ -51,7 +51,7 @@ export function withVariantSteps(
 /** Removes the prefix `only "LABEL", …:`. Returns undefined if it does not name `label`. */
 function stepOf(line: Line, label: string, labels: readonly string[]): Line | undefined {
   if (!/^only\b/.test(line.text)) return line;
-  const [prefix] = ONLY.exec(line.text) ?? [];
+  const [prefix] = ONLY_PREFIX.exec(line.text) ?? [];
   if (prefix === undefined) throw new FileTrouble('expected', line.at, 'only "…": …');
   const named = [...prefix.matchAll(QUOTED)].map(({ 0: quoted, index }) => {
     const name = unquoted(quoted, line.at + index).trim();

@@ -11,15 +11,15 @@ import {
   PRESETS,
   packExperiment,
   playScenarioFile,
-  readScenarioFile,
   readTrace,
   readVersus,
+  readWithAdvice,
   type ScenarioFile,
   TRACE_LIMIT,
   verifyTrace,
 } from '#scenario';
 import type { Session } from '#session';
-import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
+import { failedExpectationText, fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
 import { inPieces } from '../state/in-pieces.ts';
@@ -27,7 +27,7 @@ import { openLesson } from '../state/open-lesson.ts';
 import { openRun } from './current.ts';
 import type { Work } from './work.ts';
 
-/** The status line names this many commands without effect. */
+/** The status line names this many warnings. */
 const WARNINGS_SHOWN = 5;
 
 /** The most bytes that a scenario file can have. The parser has the exact limit, in characters. */
@@ -48,7 +48,7 @@ export async function openScenarioText(
 ): Promise<void> {
   const { file: words, problem } = text.exports;
   if (content.length > FILE_LIMIT) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
-  const read = readScenarioFile(content);
+  const read = readWithAdvice(content);
   if (!read.ok) {
     const place = read.problems.slice(0, 1).map((first) => words.place(first.line, first.column, fileProblemText(text, first)));
     return say([words.problems(read.problems.length), ...place].join(' '), true, mayNeedUpdate(read.problems));
@@ -66,10 +66,12 @@ export async function openScenarioText(
     .slice(0, 1)
     .flatMap((each) => [
       words.held(expectations.length - failed.length, expectations.length),
-      words.line(each.line, words.expectation(false, each.text, each.frame)),
+      words.line(each.line, failedExpectationText(text, each)),
     ]);
+  const shown = warnings.slice(0, WARNINGS_SHOWN).map((warning) => words.line(warning.line, fileWarningText(text, warning)));
+  const remarks = warnings.length > WARNINGS_SHOWN ? [...shown, '…'] : shown;
   // Marking the outcome as bad keeps the Share dialog open, so that it can be read.
-  if (failed.length + warnings.length > 0) say(text.screen.sentences([outcome, ...firstFailure]), true);
+  if (failed.length + warnings.length > 0) say(text.screen.sentences([outcome, ...remarks, ...firstFailure].filter(Boolean)), true);
 }
 
 /** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped, or is an experiment. */
@@ -90,13 +92,11 @@ export async function openScenarioFile(
   const options = await loadRunOptions(file, features().loadProgram);
   const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
   if (played === undefined) return undefined;
-  const { trouble, scenario, frames, beats, warnings } = played;
-  const shown = warnings.slice(0, WARNINGS_SHOWN).map((warning) => words.line(warning.line, fileWarningText(text, warning)));
-  const remarks = warnings.length > WARNINGS_SHOWN ? [...shown, '…'] : shown;
+  const { trouble, scenario, frames, beats } = played;
   if (trouble !== undefined) say(words.line(trouble.line, fileTroubleText(text, trouble)), true);
   else if (isLesson(file)) {
     openLesson(ownLessonId(source, isChallenge(file)));
-    say(text.screen.sentences([words.lessonOpened, ...remarks]));
+    say(words.lessonOpened);
   } else {
     const step = file.show ?? frames.length - 1;
     // A preset is known by its id, which gives it its title and a short link.
@@ -107,7 +107,7 @@ export async function openScenarioFile(
     // Scenes carry their own views.
     session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
     // A comparison's headline already says what has opened.
-    say(text.screen.sentences(versus === undefined ? [words.opened(step), ...remarks] : remarks));
+    say(versus === undefined ? words.opened(step) : '');
   }
   return played;
 }

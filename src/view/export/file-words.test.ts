@@ -5,7 +5,7 @@ import { fileProblemText, fileStem, fileTroubleText } from './file-words.ts';
 test('what is wrong is a sentence, with that of a condition in it', () => {
   expect(fileProblemText(EN, { code: 'unknown-verb', found: 'explode' })).toBe('Unknown command “explode”.');
   const condition = { code: 'unknown-name', at: 3, found: 'trem' } as const;
-  expect(fileProblemText(EN, { code: 'condition', found: 'trem', condition })).toBe('At character 3: trem does not exist.');
+  expect(fileProblemText(EN, { code: 'condition', found: 'trem', condition })).toBe('“trem” is not expected here.');
   expect(fileTroubleText(EN, { code: 'nobody', found: 'leader' })).toBe('No node is “leader” at this moment.');
 });
 

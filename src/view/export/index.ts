@@ -1,4 +1,4 @@
 /** A run as text for other programs. */
 export { BYTE_ORDER_MARK, callsCsv, csvRow, framesCsv } from './csv.ts';
-export { fileProblemText, fileStem, fileTroubleText, fileWarningText } from './file-words.ts';
+export { failedExpectationText, fileProblemText, fileStem, fileTroubleText, fileWarningText } from './file-words.ts';
 export { shivizLog } from './shiviz.ts';

@@ -1,5 +1,6 @@
 /** Who hears whom: groups, shapes of networks, what a link does to messages, and what is on its way to each node. */
 
+export { isolateCommand } from '#sim';
 export type { LinkManner, LinkSign } from '../faults/link-faults.ts';
 export { mayElect } from './forecast.ts';
 export { groupColumns, groupsFrom, placesOf } from './group-table.ts';
@@ -17,4 +18,4 @@ export type { Count, Quorum, Reach } from './reach.ts';
 export { configurationOf, reachOf } from './reach.ts';
 export { machineIn } from './running.ts';
 export type { TopologyName } from './topology.ts';
-export { isolateCommand, TOPOLOGIES, topologyCommand } from './topology.ts';
+export { TOPOLOGIES, topologyCommand } from './topology.ts';

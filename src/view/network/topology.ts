@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { Command, Frame } from '#sim';
 import { leaderOf } from '#sim';
-import { configurationOf, cutOf } from './reach.ts';
+import { configurationOf } from './reach.ts';
 
 /** Shapes that a person can ask for by name. */
 export const TOPOLOGIES = ['isolate-leader', 'leader-in-minority', 'leader-in-majority', 'one-way', 'bridge', 'ring', 'heal'] as const;
@@ -32,18 +32,6 @@ export function topologyCommand(name: TopologyName, frame: Frame): Command | und
     default:
       return name satisfies never;
   }
-}
-
-/** That node hears nobody and nobody hears it; the others stay with each other as they are. Undefined when it is so already. */
-export function isolateCommand(frame: Frame, id: NodeId): Command | undefined {
-  const isCut = cutOf(frame.links);
-  const others = frame.nodes.map((node) => node.id).filter((other) => other !== id);
-  const open = others.filter((other) => !isCut(id, other) || !isCut(other, id));
-  if (open.length === 0) return undefined;
-  const before = frame.links.filter((link) => link.cut).map((link) => [link.from, link.to] as const);
-  if (before.length === 0) return { type: 'partition', groups: [[id], others] };
-  const ways = open.flatMap((other) => [[id, other] as const, [other, id] as const]).filter(([from, to]) => !isCut(from, to));
-  return { type: 'topology', cut: [...before, ...ways] };
 }
 
 /** All nodes in the order of the ring, that one first: sides made of a piece of it stand side by side. */

@@ -48,7 +48,6 @@ export const CREATE_EN = {
   panes: { label: 'View of the lesson', cards: 'Scenes', text: 'Source', both: 'Both' },
   editor: 'The lesson as text',
   findings: 'Errors and warnings',
-  unmet: (step: number) => `This expectation is not met at step ${step}.`,
   empty: 'Play the run, give commands, and pause where something happens. Then add a scene or ask a question.',
   challengeAbout:
     'A challenge is written as text. “reached:” is its goal, the steps before “start” set it up, and the steps after it are your solution. The stage shows the run with that solution.',

@@ -46,7 +46,6 @@ export const CREATE_ZH: CreateWords = {
   panes: { label: '课程的视图', cards: '分幕', text: '源码', both: '并排' },
   editor: '课程的文本',
   findings: '错误和警告',
-  unmet: (step) => `此预期在第 ${step} 步未满足。`,
   empty: '播放运行、下达命令，在关键处暂停，然后添加一幕或提问。',
   challengeAbout: '挑战以文本编写：“reached:”是目标，“start”之前的步骤设定初始状态，之后的步骤是你的解法。画面显示的是包含该解法的运行。',
   addScene: '在此步添加一幕',

@@ -6,7 +6,7 @@ import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { features } from '#ui/installed-features.ts';
 import { inPieces } from '#ui/kit/files.ts';
 import { currentCatalogue } from '#ui/kit/language.ts';
-import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
+import { failedExpectationText, fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { CreateText } from '../text/index.ts';
 
 export interface Analysis {
@@ -94,7 +94,7 @@ export function findingsOf(text: CreateText, { played, failure }: Analysis): rea
     ...(failure === undefined ? [] : [error(1, text.exports.file.failed(failure))]),
     ...problems.map((problem) => ({ ...error(problem.line, fileProblemText(text, problem)), column: problem.column })),
     ...[trouble ?? [], misfits].flat().map((each) => error(each.line, fileTroubleText(text, each))),
-    ...expectations.filter(({ ok }) => !ok).map(({ line, frame }) => warning(line, text.create.unmet(frame))),
+    ...expectations.filter(({ ok }) => !ok).map((each) => warning(each.line, failedExpectationText(text, each))),
     ...warnings.map((each) => warning(each.line, fileWarningText(text, each))),
   ];
 }

@@ -1,5 +1,5 @@
 /** How a scenario file is written, on one folded page. */
-import { FILE_CLAIMS, FILE_VERBS, VIEW_NAMES } from '#scenario';
+import { FILE_CLAIMS, STEP_VERBS, VIEW_NAMES } from '#scenario';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useText } from '#ui/session-context.tsx';
 import styles from './export.module.css';
@@ -16,7 +16,7 @@ export function FileHelp() {
         {help.views} <Words words={VIEW_NAMES} />
       </p>
       <p>
-        {help.commands} <Words words={FILE_VERBS} />
+        {help.commands} <Words words={STEP_VERBS} />
       </p>
       <p>
         {help.claims} <Words words={FILE_CLAIMS} /> {help.conditions}

@@ -1,24 +1,27 @@
 /** A run as a scenario file: written, edited with its mistakes told line by line, played, opened. */
 
-import { type DragEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
+import { type DOMAttributes, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { navigate } from '#page/route.ts';
-import type { FileProblem, FileRun, LinkContent, ScenarioFile } from '#scenario';
-import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, printWithRecording, readScenarioFile } from '#scenario';
+import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
+import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, printWithRecording, readWithAdvice } from '#scenario';
+import type { Session } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import type { CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
 import { type Finding, RaftEditor } from '#ui/controls/editor/raft-editor.tsx';
 import { features } from '#ui/installed-features.ts';
-import { mayNeedUpdate, openScenarioFile, Picker, SCENARIO_BYTES, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
+import { openScenarioFile, Picker, SCENARIO_BYTES, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
 import { currentRun } from '#ui/kit/run.ts';
-import { closeDialog, UpdateOffer } from '#ui/kit/screens.ts';
+import { closeDialog } from '#ui/kit/screens.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { fileProblemText, fileStem } from '#view/export';
 import styles from './export.module.css';
 import { FileHelp } from './file-help.tsx';
+import { findingsOfRun, Outcome, Status } from './file-result.tsx';
 
-async function fileOf({ scenario, step, view, versus, bookmarks = [] }: LinkContent): Promise<string> {
-  const printed = { scenario, show: step, view, versus, bookmarks };
+async function fileOf(session: Session): Promise<string> {
+  const { scenario, step, view, versus, bookmarks = [] } = currentRun(session);
+  const printed = { scenario, show: step, view, versus, bookmarks, frameAt: (number: number) => session.frame(number) };
   if (scenario.cluster.code !== undefined) return printWithRecording(printed);
   return fileOfRun(printed, await loadPresetOptions(scenario.name, features().loadProgram));
 }
@@ -31,16 +34,17 @@ export function FileSection() {
   const { said, busy, say, run, stop } = useWork();
   const [content, setContent] = useState('');
   const [played, setPlayed] = useState<FileRun>();
-  const [over, setOver] = useState(false);
   const editor = useRef<CodeEditorHandle>(null);
   const lint = useLint(content);
+  const findings = useMemo(() => (played ? findingsOfRun(text, played) : lint.findings), [played, text, lint]);
   const show = (next: string) => {
     stop();
     setPlayed(undefined);
     setContent(next);
+    say('');
   };
   const write = async () => {
-    const written = await fileOf(currentRun(session));
+    const written = await fileOf(session);
     if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
     show(written);
   };
@@ -49,13 +53,13 @@ export function FileSection() {
       const source = await each.readText(SCENARIO_BYTES);
       if (source.length > FILE_LIMIT) return say(text.exports.problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
       show(source);
-      say('');
     });
   const play = (file: ScenarioFile) =>
     run(async (stopped) => {
       setPlayed(undefined);
       const done = await openScenarioFile(session, text, content, file, say, stopped);
       if (done === undefined) return say('');
+      if (done.trouble !== undefined) say('');
       // The dialog stays open while it has something to report.
       const isClean = done.trouble === undefined && done.warnings.length === 0 && done.expectations.every(({ ok }) => ok);
       if (isLesson(file) && isClean) closeDialog('export');
@@ -63,37 +67,28 @@ export function FileSection() {
     });
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the dialog opens.
   useEffect(() => void write(), []);
-  const drop = (event: DragEvent) => {
-    event.preventDefault();
-    setOver(false);
-    const file = event.dataTransfer.files[0];
-    if (file !== undefined) void pick(file);
-  };
+  const dropZone = useDropZone(pick);
   // Errors are found a moment after typing, but the file that is played must be the text that is shown.
   const file = lint.source === content ? lint.file : undefined;
   return (
-    <section
-      className={styles.file}
-      aria-label={tabs.file}
-      data-over={over}
-      onDragOver={(event) => {
-        event.preventDefault();
-        setOver(true);
-      }}
-      onDragLeave={() => setOver(false)}
-      onDropCapture={drop}
-    >
+    <section className={styles.file} aria-label={tabs.file} {...dropZone}>
       <Note>{words.about}</Note>
       <div className={styles.editor}>
         <RaftEditor
           ref={editor}
           label={words.label}
           value={content}
-          findings={lint.source === content && content !== '' ? lint.findings : undefined}
+          findings={lint.source === content && content !== '' ? findings : undefined}
           onChange={show}
         />
       </div>
-      <Problems problems={lint.problems} file={lint.file} onGo={({ line, column }) => editor.current?.goTo(line, column)} />
+      <Status
+        problems={lint.problems}
+        file={lint.file}
+        run={played}
+        findings={findings}
+        onGo={({ line, column = 1 }) => editor.current?.goTo(line, column)}
+      />
       <Row>
         <Button kind="strong" disabled={file === undefined || busy} onClick={() => file && void play(file)}>
           {words.play}
@@ -125,6 +120,25 @@ export function FileSection() {
   );
 }
 
+/** Returns the props of an element on which a file can be dropped. */
+function useDropZone(onFile: (file: File) => unknown): DOMAttributes<HTMLElement> & { readonly 'data-over': boolean } {
+  const [isOver, setOver] = useState(false);
+  return {
+    'data-over': isOver,
+    onDragOver: (event) => {
+      event.preventDefault();
+      setOver(true);
+    },
+    onDragLeave: () => setOver(false),
+    onDropCapture: (event) => {
+      event.preventDefault();
+      setOver(false);
+      const file = event.dataTransfer.files[0];
+      if (file !== undefined) onFile(file);
+    },
+  };
+}
+
 function useLint(content: string): {
   readonly source: string;
   readonly file: ScenarioFile | undefined;
@@ -134,74 +148,11 @@ function useLint(content: string): {
   const text = useText();
   const calm = useDeferredValue(content);
   return useMemo(() => {
-    const read = readScenarioFile(calm);
+    const read = readWithAdvice(calm);
     const problems = read.ok ? [] : read.problems;
     const findings = problems.map(
       (problem): Finding => ({ line: problem.line, column: problem.column, severity: 'error', message: fileProblemText(text, problem) }),
     );
     return { source: calm, file: read.ok ? read.file : undefined, problems, findings };
   }, [calm, text]);
-}
-
-interface ProblemsProps {
-  readonly problems: readonly FileProblem[];
-  readonly file: ScenarioFile | undefined;
-  readonly onGo: (problem: FileProblem) => void;
-}
-
-function Problems({ problems, file, onGo }: ProblemsProps) {
-  const text = useText();
-  const { file: words } = text.exports;
-  return (
-    <div className={styles.problems}>
-      <p id="export-lint" role="status" data-bad={problems.length > 0}>
-        {file === undefined ? words.problems(problems.length) : words.good(file.steps.length)}
-        {mayNeedUpdate(problems) && <UpdateOffer />}
-      </p>
-      {problems.length > 0 && (
-        <ul>
-          {problems.map((problem) => (
-            <li key={`${problem.line} ${problem.column} ${problem.code}`}>
-              <button type="button" className={styles.problem} onClick={() => onGo(problem)}>
-                {words.place(problem.line, problem.column, fileProblemText(text, problem))}
-              </button>
-            </li>
-          ))}
-        </ul>
-      )}
-    </div>
-  );
-}
-
-function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }) {
-  const { file: words } = useText().exports;
-  const { language } = useText();
-  const held = expectations.filter(({ ok }) => ok).length;
-  return (
-    <>
-      {expectations.length > 0 && (
-        <>
-          <p className={styles.held}>{words.held(held, expectations.length)}</p>
-          <ol className={styles.outcome}>
-            {expectations.map(({ line, text, ok, frame, reason }) => (
-              <li key={line} data-ok={ok}>
-                {words.expectation(ok, text, frame)}
-                {reason !== undefined && ` ${language === 'zh' ? reason.zh : reason.en}`}
-              </li>
-            ))}
-          </ol>
-        </>
-      )}
-      {beats.length > 0 && (
-        <dl className={styles.beats}>
-          {beats.map(({ frame, name, note }) => (
-            <div key={`${frame} ${name}`}>
-              <dt>{name}</dt>
-              <dd>{note}</dd>
-            </div>
-          ))}
-        </dl>
-      )}
-    </>
-  );
 }

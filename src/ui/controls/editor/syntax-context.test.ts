@@ -18,6 +18,12 @@ test.each([
   [`${STEPS}ask "Who: now?": n == le`, 'leader', 'agreed'],
   [`${STEPS}choice "Yes" `, 'correct', 'leader'],
   [`${STEPS}choice "Yes" if el`, 'electable', 'correct'],
+  [`${STEPS}iso`, 'isolate', 'old'],
+  [`${STEPS}drop `, 'AppendEntries reply', 'old'],
+  [`${STEPS}filter 1 -> 2 hold Re`, 'RequestVote', 'old'],
+  [`${STEPS}drop AppendEntries `, 'old', 'RequestVote'],
+  [`${STEPS}expect safe f`, 'for', 'crash'],
+  ['may: ', 'partition', 'isolate'],
   [`${STEPS}view `, 'logs', 'leader'],
 ])('%j is completed with %s, but not with %s', (before, offered, other) => {
   expect([offered, other].map((word) => labelsAt(before).includes(word))).toEqual([true, false]);

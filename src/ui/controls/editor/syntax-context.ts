@@ -1,7 +1,7 @@
 /** Decides which words can stand at a place in a scenario file, and which help applies there. */
 
-import { CHANGE_TITLES, EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, POINTED_PARTS, VIEW_NAMES } from '#scenario';
-import { NEW_CLUSTER } from '#sim';
+import { CHANGE_TITLES, EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, messageNameOf, POINTED_PARTS, STEP_VERBS, VIEW_NAMES } from '#scenario';
+import { NEW_CLUSTER, SENT_TYPES } from '#sim';
 import { ACTION_HELP, COMMAND_HELP, CONDITION_HELP, type Help, type HelpTable, KEY_HELP, MOMENT_HELP } from './syntax-help.ts';
 
 export interface Word {
@@ -12,6 +12,7 @@ export interface Word {
 const ACTIONS: HelpTable = { ...ACTION_HELP, ...COMMAND_HELP };
 const OPTIONS = [...Object.keys(NEW_CLUSTER), 'electionSpread', 'raftexample', 'faithful', 'change'];
 const MOMENT = /^(?:when|after|past|at|step|unless)\s(?:[^":]|"[^"]*")*:\s*/;
+const BEFORE_MESSAGE_TYPE = /^(?:(?:drop|hold|release|deliver|delay|duplicate)\s+$|filter.*\s(?:drop|hold)\s)/;
 const QUOTED = /"(?:[^"\\]|\\.)*"/g;
 
 const wordsOf = (labels: readonly string[], table: HelpTable = {}): readonly Word[] =>
@@ -57,15 +58,17 @@ export function wordsAt(before: string): readonly Word[] {
 
 function stepWords(line: string, names: readonly Word[]): readonly Word[] {
   const action = line.replace(MOMENT, '');
-  if (action === '') return [...wordsOf([...Object.keys(ACTION_HELP), ...FILE_VERBS], ACTIONS), ...(line === '' ? allOf(MOMENT_HELP) : [])];
+  if (action === '') return [...wordsOf([...Object.keys(ACTION_HELP), ...STEP_VERBS], ACTIONS), ...(line === '' ? allOf(MOMENT_HELP) : [])];
   const [, condition] = /^(?:(?:when|unless|expect)\s|ask\s*""\s*:|(?:choice|fail)\s*""\s+if\s)([^:]*)$/.exec(action) ?? [];
-  if (condition !== undefined) return conditionWords(condition, names);
+  const limits = /^expect\s+\S.*\s$/.test(action) ? wordsOf(['within', 'for', 'by']) : [];
+  if (condition !== undefined) return [...conditionWords(condition, names), ...limits];
+  if (BEFORE_MESSAGE_TYPE.test(action)) return wordsOf([...SENT_TYPES.map(messageNameOf), ...SENT_TYPES]);
   if (/^choice\s*""\s+$/.test(action)) return wordsOf(['correct', 'wrong', 'if']);
   if (/^measure\s/.test(action)) return action.includes('=') ? conditionWords(action, names) : [];
   if (/^let\s.*=/.test(action)) return conditionWords(action, [...wordsOf(['follower']), ...names]);
   if (/^view\s+$/.test(action)) return wordsOf(VIEW_NAMES);
   if (/^point\s+$/.test(action)) return wordsOf(['node', 'entry', 'link', 'panel', ...POINTED_PARTS]);
-  const isFreeText = /^(?:scene|beat|inside|ask|you|choice|after|past|at|step)\b/.test(action);
+  const isFreeText = /^(?:scene|beat|inside|ask|you|choice|wait|after|past|at|step)\b/.test(action);
   return isFreeText ? [] : [...wordsOf(['leader', 'follower']), ...names];
 }
 

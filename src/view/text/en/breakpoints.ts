@@ -113,6 +113,8 @@ export const BREAKPOINTS_EN = {
   once: 'Once',
   onceOf: (name: string) => `Stop only once: ${name}`,
   removeOf: (name: string) => `Remove the breakpoint: ${name}`,
+  /** The problem alone, where its place is already shown. */
+  reason: (code: keyof typeof PROBLEMS, found: string) => PROBLEMS[code](found),
   /** `at`: the character's place, from 1. */
   problem: (code: keyof typeof PROBLEMS, at: number, found: string) => `At character ${at}: ${PROBLEMS[code](found)}`,
 };

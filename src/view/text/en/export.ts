@@ -3,12 +3,22 @@
 import { whole } from '../whole.ts';
 import { COMPARE_EN } from './free-play/compare.ts';
 
+const ARGUMENTS: Readonly<Record<string, string>> = {
+  node: 'a node',
+  number: 'a number',
+  time: 'a time',
+  text: 'a key or a value',
+  message: 'a message type',
+  action: 'the action',
+};
+
 const PROBLEMS = {
   'too-large': (most: string) => `This file is larger than ${most} KiB, the maximum for a scenario file.`,
   'not-utf8': () => 'A scenario file must be a string or UTF-8 bytes.',
   'not-text': () => 'This line contains a control character or a character that changes the writing direction.',
   missing: (key: string) => `The file must start with its name: “${key}: …”.`,
   'no-part': () => 'This line is outside any section. Add “cluster:” or “steps:” above it.',
+  'misplaced-step': () => 'This step must be indented, below the line “steps:”.',
   'unknown-key': (key: string) => `Unknown key “${key}”. A file has scenario, seed, show, cluster, logs and steps.`,
   twice: (key: string) => `“${key}” occurs twice.`,
   'unknown-option': (key: string) => `Unknown cluster option “${key}”.`,
@@ -17,12 +27,13 @@ const PROBLEMS = {
   'bad-ticks': (both: string) => `electionTick must be larger than heartbeatTick (here ${both}).`,
   'unknown-verb': (word: string) => `Unknown command “${word}”.`,
   expected: (wanted: string) => `“${wanted}” is expected here.`,
+  'missing-argument': (kind: string) => `The line ends too early: ${ARGUMENTS[kind] ?? kind} is missing.`,
   unexpected: (found: string) => `“${found}” is not expected here.`,
   'bad-number': (range: string) => `A whole number is expected here: ${range}.`,
   'short-interval': (least: string) => `This interval is too short; the minimum is ${least}.`,
   'bad-time': (most: string) => `A time with a unit is expected here, such as 200ms or 1.5s; the maximum is ${most}.`,
   'bad-node': (found: string) => `“${found}” is not a node. Write its number, leader, follower(2), next(1), or a name defined with “let”.`,
-  'unknown-name': (name: string) => `“${name}” is not defined. Write “let ${name} = leader” before this line.`,
+  'unknown-name': (name: string) => `“${name}” is not the name of a node.`,
   'unknown-word': (word: string) => `Unknown word “${word}”.`,
   'number-as-node': (name: string) => `“${name}” names a number, but a node is needed here.`,
   'bad-range': () => 'Write the shorter time first, as in “after 0ms to 75ms”.',
@@ -39,7 +50,7 @@ const PROBLEMS = {
   'bad-text': (most: string) => `This text is longer than ${most} characters, or contains a character that cannot be shown.`,
   'unknown-property': (name: string) => `Unknown property “${name}”.`,
   'unknown-message': (type: string) => `Unknown message type “${type}”.`,
-  condition: (said: string) => said,
+  condition: (reason: string) => (reason === '' ? 'This condition is not recognized.' : `This expression is not valid: ${reason}`),
   'too-many-steps': (most: string) => `A file has at most ${most} steps.`,
   'too-many-beats': (most: string) => `A file has at most ${most} scenes (beats).`,
   'no-such-view': (name: string) =>
@@ -153,13 +164,16 @@ export const EXPORT_EN = {
     playing: (frame: number) => `Playing: step ${whole(frame)}…`,
     good: (steps: number) => (steps === 1 ? 'No errors: 1 step.' : `No errors: ${whole(steps)} steps.`),
     problems: (count: number) => (count === 1 ? '1 line has an error.' : `${count} lines have errors.`),
+    warnings: (count: number) => (count === 1 ? 'There is 1 warning.' : `There are ${count} warnings.`),
+    ended: 'The run stopped at an error.',
     place: (line: number, column: number, said: string) => `Line ${line}, column ${column}: ${said}`,
     line: (line: number, said: string) => `Line ${line}: ${said}`,
     opened: (steps: number) => `The run is open, at step ${whole(steps)}.`,
     toCreate: 'Edit in Create',
     lessonOpened: 'The file is open as a lesson.',
     held: (held: number, all: number) => `${held} of ${all} expectations are met.`,
-    expectation: (ok: boolean, text: string, frame: number) => `${ok ? 'Passed' : 'Failed'} at step ${whole(frame)}: ${text}`,
+    met: (text: string, frame: number) => `Passed at step ${whole(frame)}: ${text}`,
+    unmet: (text: string, frame: number) => `Failed at step ${whole(frame)}: ${text}.`,
     tooLarge: (kibibytes: number) =>
       `This run is larger than ${kibibytes} KiB, the maximum for a file, because of its loaded disks. Share it as a link.`,
     saved: (name: string) => `Saved ${name}.`,
@@ -175,9 +189,9 @@ export const EXPORT_EN = {
     moments:
       'Each step is one line. It runs at once, or at a given moment: “at 200ms: …”, “after 20ms: …”, “when leader: …”, “step 120: …”. “past 20ms: …” waits for the first event after that time; “unless leader within 60ms: …” is skipped if the condition becomes true. Text after # is a comment.',
     nodes:
-      'A node is given by its number, as leader, follower or follower(2), or by a name: “let old = leader”, then “crash old”, “let other = next(old)” for the next node, or “when nodes[old].term > 1: …”. A message is given by its number, its type, its type and link “MsgApp 1 -> 2”, or copy.',
+      'A node is given by its number, as leader, follower or follower(2), or by a name: “let old = leader”, then “crash old”, “let other = next(old)” for the next node, or “when nodes[old].term > 1: …”. A message is given by its number, its type, its type and link “AppendEntries 1 -> 2”, or copy.',
     expect:
-      'An expectation is checked now, by a time, or within a time: “expect leader not old by 2s”. A beat names a scene: “beat "the crash": a note”.',
+      'An expectation is checked now, by a time, or within a time: “expect leader not old by 2s”. With “for 2s”, it must hold for that long. A beat names a scene: “beat "the crash": a note”.',
     views:
       '“view: logs” in the head sets the main view; “view logs” before a scene sets it from that scene on. “view logs 10” highlights index 10; “view etcd 2” and “view inside 2” show node 2. Views:',
     reference: 'Full reference in the docs',
@@ -186,6 +200,22 @@ export const EXPORT_EN = {
     conditions: 'and any breakpoint condition, such as nodes[1].term > 4.',
   },
   problem: PROBLEMS,
+  atLeast: (least: string) => `${least} or more`,
+  pitfall: {
+    'follower-prefix':
+      'Every word that begins with “follower” means the first follower. Use another name, or “follower(2)” for the second follower.',
+    'node-named-twice': 'The same node is named twice. “follower” is always the first running follower, and “follower(2)” is the second.',
+    'single-group': 'A partition isolates every node that it does not name. Add “| rest” to keep those nodes together.',
+    'already-isolated': 'Nothing happens: the node is already isolated. For a second follower, write “isolate follower(2)”.',
+    'holds-at-once': 'This condition already holds, so no time passes. To check that it keeps holding, use “for”.',
+    'stale-leader':
+      'A leader that is cut off or paused still counts as the leader. To wait for a new one, use “established not” with the old leader’s name.',
+    'lower-bound': 'This condition means “at least”, so it also holds if the number rises. For an exact number, use “==”.',
+    'earlier-entry': 'This index was committed before the write. To wait for the write, use a “value” condition.',
+    'earlier-reply': 'This reply is to an earlier request. The reply to the write comes later.',
+    'misses-write':
+      'This AppendEntries is an earlier one, which does not carry the write. Put “when agreed: wait” before the write, and before any “manual on”.',
+  },
   bareTime: 'A time without a unit means microseconds. Write the unit, as in 50ms or 50us.',
   versusNoCommand: 'The command to leave out does not exist, so there is no comparison.',
   legacyChange: 'Only the first change is proposed, without joint consensus: a v1 entry holds no more. Remove “v1” to propose all of it.',

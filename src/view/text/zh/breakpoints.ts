@@ -119,5 +119,6 @@ export const BREAKPOINTS_ZH: Words<typeof BREAKPOINTS_EN> = {
   once: '仅一次',
   onceOf: (name) => `仅暂停一次：${name}`,
   removeOf: (name) => `删除断点：${name}`,
+  reason: (code, found) => PROBLEMS[code](found),
   problem: (code, at, found) => `第 ${at} 个字符：${PROBLEMS[code](found)}`,
 };

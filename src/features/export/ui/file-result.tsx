@@ -1,0 +1,98 @@
+/** What the scenario editor reports: the errors in its text or, once the file has been played, the result of its run. */
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
+import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
+import { mayNeedUpdate } from '#ui/kit/files.ts';
+import { UpdateOffer } from '#ui/kit/screens.ts';
+import { useText } from '#ui/session-context.tsx';
+import { failedExpectationText, fileTroubleText, fileWarningText } from '#view/export';
+import type { Catalogue } from '#view/text';
+import styles from './export.module.css';
+
+/** Returns the failures, and then the warnings. */
+export function findingsOfRun(text: Catalogue, { expectations, trouble, warnings }: FileRun): readonly Finding[] {
+  const error = (line: number, message: string): Finding => ({ line, severity: 'error', message });
+  return [
+    ...expectations.filter(({ ok }) => !ok).map((each) => error(each.line, failedExpectationText(text, each))),
+    ...(trouble === undefined ? [] : [error(trouble.line, fileTroubleText(text, trouble))]),
+    ...warnings.map((each): Finding => ({ line: each.line, severity: 'warning', message: fileWarningText(text, each) })),
+  ];
+}
+
+/** Is empty for a run that has nothing to report. */
+function summaryOf({ screen, exports: { file: words } }: Catalogue, { expectations, trouble, warnings }: FileRun): string {
+  if (trouble !== undefined) return words.ended;
+  const met = expectations.filter(({ ok }) => ok).length;
+  return screen.sentences([
+    ...(expectations.length > 0 ? [words.held(met, expectations.length)] : []),
+    ...(warnings.length > 0 ? [words.warnings(warnings.length)] : []),
+  ]);
+}
+
+interface StatusProps {
+  readonly problems: readonly FileProblem[];
+  readonly file: ScenarioFile | undefined;
+  readonly run: FileRun | undefined;
+  readonly findings: readonly Finding[];
+  readonly onGo: (finding: Finding) => void;
+}
+
+export function Status({ problems, file, run, findings, onGo }: StatusProps): ReactNode {
+  const text = useText();
+  const { file: words } = text.exports;
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (run !== undefined) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [run]);
+  const ofText = file === undefined ? words.problems(problems.length) : words.good(file.steps.length);
+  return (
+    <div ref={box} className={styles.problems}>
+      <p id="export-lint" role="status" data-bad={findings.length > 0}>
+        {(run && summaryOf(text, run)) || ofText}
+        {mayNeedUpdate(problems) && <UpdateOffer />}
+      </p>
+      {findings.length > 0 && (
+        <ul>
+          {findings.map((finding) => {
+            const { line, column, message } = finding;
+            const label = column === undefined ? words.line(line, message) : words.place(line, column, message);
+            return (
+              <li key={label}>
+                <button type="button" className={styles.problem} onClick={() => onGo(finding)}>
+                  {label}
+                </button>
+              </li>
+            );
+          })}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+/** Lists the expectations that were met, and the scenes. */
+export function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }): ReactNode {
+  const { file: words } = useText().exports;
+  const met = expectations.filter(({ ok }) => ok);
+  return (
+    <>
+      {met.length > 0 && (
+        <ol className={styles.outcome}>
+          {met.map(({ line, text, frame }) => (
+            <li key={line}>{words.met(text, frame)}</li>
+          ))}
+        </ol>
+      )}
+      {beats.length > 0 && (
+        <dl className={styles.beats}>
+          {beats.map(({ frame, name, note }) => (
+            <div key={`${frame} ${name}`}>
+              <dt>{name}</dt>
+              <dd>{note}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,166 @@
+/** Everyday ways to state a condition, each with the condition that means the same in a file. */
+import { ROLES } from '#sim';
+import type { StepContext } from './context.ts';
+import { match, type Phrase, type Rewrite } from './phrases.ts';
+
+const IS = '( (is|are|becomes?|stays?|remains?|to be|==?))?( still| now)?';
+const IS_NOT = "( (is not|isn't|is no longer|not|!=))";
+const ALL = '(all( the)?( running)?( \\w+)??( nodes| servers)?|every(one|body|where| node)|any( node)?|each node)';
+const ON = '( (on|at|in|from|to|by))';
+const KEY = '((the )?(value|key|write|put|read|get)( of)? )?<text>';
+
+const noneOf: Rewrite = ([list = ''], context) => {
+  const nodes = match('<nodes>', list.replace(/ (?:not|nor|or)\b/g, ''), context)?.[0]?.split(' ');
+  return nodes && ['establishedTerm == term', ...nodes.map((node) => `leader != ${node}`)].join(' and ');
+};
+
+const LEADERS: readonly Phrase[] = [
+  ['(there is )?(no|not( an?)?|zero) leaders?( is)?( elected| exists)?|leader( is| ==?) (none|nobody)', 'no leader'],
+  ['(no|not) established( leader)?', 'establishedTerm == 0'],
+  [
+    'no (new leader|(new )?election|leader change)|(the )?same leader|leader( is)? unchanged',
+    (_, { leaderNames }) => leaderNames.slice(-1).map((name) => `leader ${name}`),
+  ],
+  [
+    '(an? )?(new|another|different) leader( is)?( elected| established)?|leader change[sd]',
+    (_, { leaderNames }) => `established${leaderNames.length > 0 ? ` not ${leaderNames.at(-1)}` : ''}`,
+  ],
+  ['(there is )?(an? |the )?(leader( is)? )?(elected|established|stable|ready)( leader)?', 'established'],
+  ['(there is )?(an? |the )?leader( exists)?', 'leader'],
+  ['(exactly |only )?<number> leaders?', 'leaders == $1'],
+  ['at most <number> leaders?', 'leaders <= $1'],
+  [`(the |new )?leader${IS_NOT} <node>`, 'leader not $1'],
+  [`(the |new )?leader${IS} <node>`, 'leader $1'],
+  [`established${IS_NOT} <node>`, 'established not $1'],
+  ['established( is| at| on| by| ==?)? <node>', 'established $1'],
+  ['(new leader|elected) not <node>', 'established not $1'],
+  ['(established|leader) not <any>', noneOf],
+  ['not leader <node>', 'nodes[$1].role != "leader"'],
+];
+
+const each =
+  (condition: (node: string) => string): Rewrite =>
+  ([list = '']) =>
+    list.split(' ').map(condition);
+
+const NODES: readonly Phrase[] = [
+  ...ROLES.flatMap((role): Phrase[] => [
+    [`<node>${IS_NOT}( an?| the)? ${role}`, `nodes[$1].role != "${role}"`],
+    [`not <node> is( an?| the)? ${role}`, `nodes[$1].role != "${role}"`],
+    [`<number> ${role}s`, `count("${role}") == $1`],
+    [`(role( of)? )?<nodes>([ .]role)?${IS}( an?| the)? ${role}s?( again)?`, each((node) => `node ${node} is ${role}`)],
+    [`${role} <node>`, `node $1 is ${role}`],
+    [`(an? )?${role}`, `count("${role}") > 0`],
+    [`no ${role}s?`, `count("${role}") == 0`],
+  ]),
+  ['<node> (leads|wins|is elected)', 'leader $1'],
+  ['<node> (steps|stepped) down', 'node $1 is follower'],
+  [`<nodes>${IS} (crashed|dead|offline)`, each((node) => `node ${node} is down`)],
+  [`<nodes>${IS} (up|running|alive|online)`, each((node) => `nodes[${node}].up`)],
+  [`<node>${IS} (paused|frozen)`, 'nodes[$1].frozen'],
+  [`<node>(${IS_NOT}( a)? (voter|member)|${IS} removed)`, 'leader and not voter($1)'],
+  [`<node>${IS}( a)? (voter|member)`, 'voter($1)'],
+  ['voter <node>', 'voter($1)'],
+  [`(voters|members|cluster size)${IS} <number>`, 'nodes[leader].voters == $1'],
+  ['<number> (voters|members)', 'nodes[leader].voters == $1'],
+  ['<node>( has| is)? (caught|catches) up', 'leader and nodes[$1].applied == commit'],
+  ['<node> vote[sd] for <node>', 'nodes[$1].vote == $2'],
+  [`snapshot${ON}? <node>`, 'nodes[$1].snapshot > 0'],
+  ['<node> has( a)? snapshot', 'nodes[$1].snapshot > 0'],
+];
+
+const COUNTERS: Readonly<Record<string, string>> = {
+  term: 'term',
+  commit: 'commit(ted)?( ?index)?',
+  applied: 'applied( index)?',
+  last: '(log length|last( log)? index)',
+};
+const COMPARISONS: Readonly<Record<string, string>> = {
+  '==': '( (==?|is|equals))?',
+  '!=': ' (!=|is not)',
+  '>=': '( is)? (>=|at least)',
+  '<=': '( is)? (<=|at most)',
+  '>': '( is)? (>|above|(greater|higher|more) than)',
+  '<': '( is)? (<|below|(less|lower) than)',
+};
+
+const NUMBERS: readonly Phrase[] = [
+  [
+    'log( of| on)? <node> (==?|equals|matches)( log( of| on)?)? <node>',
+    'nodes[$1].last == nodes[$2].last and nodes[$1].lastTerm == nodes[$2].lastTerm',
+  ],
+  ['(entry|index) <number>( is)? committed', 'committed $1'],
+  ['(not|no) committed <number>', 'commit < $1'],
+  ['(entry|index) <number>( is)? not committed', 'commit < $1'],
+  ['committed <number> on <node>', 'nodes[$2].commit >= $1'],
+  ['applied <number> on <node>', 'nodes[$2].applied >= $1'],
+  [`committed <number> on ${ALL}`, ([index], { nodes }) => nodes.map((node) => `nodes[${node}].commit >= ${index}`).join(' and ')],
+  ...Object.entries(COUNTERS).flatMap(([field, name]) =>
+    Object.entries(COMPARISONS).flatMap(([sign, words]): Phrase[] => [
+      [`(the )?${name}${words} <text>`, `${field} ${sign} $1`],
+      [`(the )?${name} (of|on|at) <node>${words} (the )?${name} (of|on|at) <node>`, `nodes[$1].${field} ${sign} nodes[$2].${field}`],
+      [`(the )?${name} (of|on|at) <node>${words} <text>`, `nodes[$1].${field} ${sign} $2`],
+      [`(the )?${name}${words} <text> (on|at) <node>`, `nodes[$2].${field} ${sign} $1`],
+      [`<node>('s| has| is in| in)?[ .]${name}${words} <text>`, `nodes[$1].${field} ${sign} $2`],
+    ]),
+  ),
+];
+
+/** Returns one `value` condition for each node of `place`. */
+function valueOn(key: string | undefined, value: string | undefined, place: string, context: StepContext): readonly string[] {
+  const nodes = match(ALL, place, context) ? 'all' : match('<nodes>', place, context)?.[0];
+  const written = /^(?:none|null|nil|empty|absent|missing|unset|undefined|deleted)$/.test(value ?? '') ? 'nothing' : value;
+  return nodes?.split(' ').map((node) => `value ${key} = ${written} on ${node}`) ?? [];
+}
+
+/** Without the word `value`, a word is taken for a key only if the file has written it, or if it is a single letter. */
+function isKey(key = '', { writes, typed, names }: StepContext): boolean {
+  return writes.some((write) => write.key === key) || /\bvalue\b/i.test(typed) || (/^[a-z]$/i.test(key) && !names.has(key));
+}
+
+const hasValue: Rewrite = ([key, value, place = 'all'], context) => (isKey(key, context) ? valueOn(key, value, place, context) : []);
+
+/** A key that lacks one value probably has the latest other value that the file has written. */
+const lacksValue: Rewrite = ([key, value, place], context) => {
+  const other = value && context.writes.findLast((write) => write.key === key && write.value !== value)?.value;
+  return hasValue([key, other ?? 'nothing', place], context);
+};
+
+/** Fills in the latest write, of the given key if there is one. */
+function ofWrite(state: Rewrite, defaultPlace: string): Rewrite {
+  return ([key, value, place = defaultPlace], context) => {
+    const write = context.writes.findLast((each) => key === undefined || each.key === key);
+    return value === undefined && write === undefined ? [] : state([key ?? write?.key, value ?? write?.value, place], context);
+  };
+}
+
+const PLACE = `(${ON} <any>| everywhere)?`;
+const WRITE = `((the )?(write|entry|value) |${KEY}( ==? <text>)? )??((is|was|gets) )?`;
+
+const VALUES: readonly Phrase[] = [
+  [`${WRITE}((not|never) (committed|applied)|uncommitted|lost|overwritten|no commit)${PLACE}`, ofWrite(lacksValue, 'all'), 'negated'],
+  [`${WRITE}(committed|applied|succeeds)${PLACE}`, ofWrite(hasValue, 'leader'), 'applied'],
+  [`${WRITE}replicated${PLACE}`, ofWrite(hasValue, 'all'), 'applied'],
+  [`(committed|applied) ${KEY}( ==? <text>)?${PLACE}`, ofWrite(hasValue, 'leader'), 'applied'],
+  [`(no|not)( committed)? ${KEY}( ==? <text>)?${PLACE}`, lacksValue, 'negated'],
+  [`${KEY}${IS_NOT}( =)? <text>${PLACE}`, lacksValue, 'negated'],
+  [`${KEY} ==? <text> not${PLACE}`, lacksValue, 'negated'],
+  [`${KEY} ==? <text> on (none|nobody|no nodes?)`, lacksValue, 'negated'],
+  [`${KEY} ==? <text> on (an? |the )?majority`, 'value $1 = $2 on leader', 'applied'],
+  [`${KEY}( ==?| is| equals| returns)? (?!on )<text>${PLACE}`, hasValue],
+  [`${KEY} ==? <text> <any>`, hasValue],
+  [`${KEY}${ON} <any> (==?|is|returns) <text>`, ([key, place, value], context) => hasValue([key, value, place], context)],
+  [`<any> (has|have) ${KEY} ==? <text>`, ([place, key, value], context) => hasValue([key, value, place], context)],
+];
+
+const OTHERS: readonly Phrase[] = [
+  ['(no|not) violations?|safety( holds)?|(the )?(cluster )?(is |still )?safe', 'safe'],
+  ['not safe|unsafe|violated|a violation', 'violation'],
+  [
+    '(all |the )?((logs?|nodes) )?(are )?(agreed?|agreement|match(es)?|equal|identical|consistent|converged?|in sync|same logs?)( on all)?',
+    'agreed',
+  ],
+  ['(the )?(write|read|request|client)( is)? (answered|acknowledged)', 'answered'],
+];
+
+export const CONDITION_PHRASES: readonly Phrase[] = [...OTHERS, ...LEADERS, ...NODES, ...NUMBERS, ...VALUES];

@@ -1,0 +1,239 @@
+/** Guesses what a faulty step was meant to be. Its moment, its condition and its command are corrected separately. */
+import { EXPRESSION_WORDS } from '../condition/names.ts';
+import { meantBy } from '../file/meant.ts';
+import { colonIn } from '../file/source-line.ts';
+import { COMMAND_PHRASES } from './command-phrases.ts';
+import { CONDITION_PHRASES } from './condition-phrases.ts';
+import type { StepContext } from './context.ts';
+import { ACTION_EXAMPLES, COMMAND_EXAMPLES } from './examples.ts';
+import { type Guess, match, normalize, type Phrase, rewrite } from './phrases.ts';
+
+/** These limits keep the search short. A line beyond them gets an example instead of a guess. */
+const LONGEST_LINE = 160;
+const MOST_PROBES = 60;
+const MOST_TYPOS = 3;
+
+const MOMENT = /^(?:when|unless|after|past|at|step|once|if|until)\b/;
+const EXPECT = '(expect|assert|check|verify|ensure):?( that)?';
+const VERBS: readonly string[] = [...Object.keys({ ...ACTION_EXAMPLES, ...COMMAND_EXAMPLES }), 'write', 'read', 'kill'];
+/** These words are never taken for a name whose `let` is missing. */
+const ENGLISH =
+  /^(?:the|an|and|or|not|is|are|to|from|on|at|in|of|for|by|with|within|nodes?|servers?|one|two|three|both|any|none|it|this|random|candidate|learner|majority|minority|messages?|link|network|cluster|\w{3,}ed)$/;
+
+const TIMED_MOMENTS: readonly Phrase[] = [
+  ['(at|when) step <number>', 'step $1'],
+  ['after <time>( to | ?- ?)<time>', 'after $1 to $2'],
+  ['after <time> to <time>', 'after $2 to $1'],
+  ['(after|when) <time>', 'after $1'],
+  ['at( time)? <time>', 'at $1'],
+  ['past <time>', 'past $1'],
+];
+
+/** Splits a step after its moment, also if the colon is missing. The moment is empty if there is none. */
+export function splitStep(text: string): readonly [moment: string, action: string] {
+  if (!MOMENT.test(text)) return ['', text];
+  const colon = colonIn(text);
+  if (colon >= 0 && !/ (?:scene|beat) "/.test(text.slice(0, colon))) return [text.slice(0, colon).trim(), text.slice(colon + 1).trim()];
+  const words = text.split(' ');
+  const verb = words.findIndex((word, index) => index > 1 && VERBS.includes(word));
+  return verb < 0
+    ? [text, '']
+    : [
+        words
+          .slice(0, verb)
+          .join(' ')
+          .replace(/[,;]?(?: then| do)?$/, ''),
+        words.slice(verb).join(' '),
+      ];
+}
+
+/** Searches for the correction of one line. Every guess that a method returns has been accepted by the reader. */
+export class Guesser {
+  readonly #context: StepContext;
+  /** Whether each text that has been tried is valid. */
+  readonly #probes = new Map<string, boolean>();
+
+  constructor(context: StepContext) {
+    this.#context = context;
+  }
+
+  step(written: string): Guess | undefined {
+    const scene = this.#scene(written);
+    if (scene !== undefined || written.length > LONGEST_LINE) return scene;
+    let text: string | undefined = normalize(written).replace(/^(?:\d+[.)]|\*|then|and) /, '');
+    for (let typos = 0; text !== undefined && typos <= MOST_TYPOS; typos++) {
+      const corrected = this.#withoutTypo(text);
+      const guess = this.#wholeStep(text) ?? (corrected === undefined ? this.#withDefinitions(text) : undefined);
+      if (guess !== undefined) return guess;
+      text = corrected;
+    }
+    return undefined;
+  }
+
+  #wholeStep(text: string): Guess | undefined {
+    const [moment, action] = splitStep(text);
+    if (moment !== '') return this.#withMoment(moment, action || 'wait');
+    // The moment may also follow the action, as in `crash 1 after 2s`.
+    const [, first = '', last] = /^(.+) ((?:after|when|once) .+|at [\d.]+ ?m?s)$/.exec(text) ?? [];
+    return (last === undefined ? undefined : this.#withMoment(last, first)) ?? this.#action(text);
+  }
+
+  #withMoment(momentText: string, actionText: string): Guess | undefined {
+    const moment = this.#moment(momentText);
+    const action = moment && this.#wholeStep(actionText);
+    if (moment === undefined || action === undefined) return undefined;
+    const [first = '', ...rest] = action.lines;
+    const waits = moment.lines.map((line) => `${line}: wait`);
+    const lines = MOMENT.test(first) ? [...waits, first] : waits.with(-1, `${moment.lines.at(-1)}: ${first}`);
+    return this.#firstValid([{ lines: [...lines, ...rest], note: action.note ?? moment.note }]);
+  }
+
+  #moment(text: string): Guess | undefined {
+    const timed = this.#firstValid([{ lines: [text] }, ...rewrite(TIMED_MOMENTS, text, this.#context)], (line) => `${line}: wait`);
+    if (timed !== undefined) return timed;
+    const isUnless = text.startsWith('unless');
+    const [condition, time = isUnless ? '1s' : undefined] = match('\\w+ <any>( within <time>)?', text, this.#context) ?? [];
+    const limit = time === undefined ? '' : ` within ${time}`;
+    return mapLines(this.#condition(condition), (line) => `${isUnless ? 'unless' : 'when'} ${line}${limit}`);
+  }
+
+  #action(text: string): Guess | undefined {
+    if (this.#parses([text])) return { lines: [text] };
+    const [expected] = match(`${EXPECT} <any>`, text, this.#context) ?? [];
+    if (expected !== undefined) return this.#expectation(expected);
+    const plain = text.replace(/^([\w-]+)(?::|\((.*)\)$)/, (_, verb: string, inner?: string) => (inner ? `${verb} ${inner}` : verb));
+    const command = this.#firstValid([...rewrite(COMMAND_PHRASES, plain, this.#context), { lines: [withoutFillers(plain)] }]);
+    if (command !== undefined) return command;
+    const [awaited] = match('(wait( until| for| till)?|await|(run|play) until) <any>', text, this.#context) ?? [];
+    if (awaited !== undefined) return this.#withMoment(`when ${awaited}`, 'wait');
+    const [, head, condition, tail] = /^((?:fail|choice) "[^"]*" if |ask "[^"]*": )([^:]+)(.*)$/.exec(text) ?? [];
+    const inner = mapLines(this.#condition(condition), (line) => `${head}${line}${tail}`);
+    if (inner?.lines.length === 1) return this.#firstValid([inner]);
+    const several = allOf(text.split(/(?:[,;]| and)(?: then)? | then /), (part) => this.#action(part));
+    // A line without a verb may be a condition that lacks its `expect`.
+    return several ?? (VERBS.some((verb) => text.startsWith(verb)) ? undefined : this.#expectation(text));
+  }
+
+  #expectation(text: string): Guess | undefined {
+    const expect = (condition: string | undefined, limit: string): Guess | undefined => {
+      const guess = mapLines(this.#condition(condition), (line) => `expect ${line}${limit}`);
+      return guess && this.#firstValid([guess]);
+    };
+    const [both, within, lasting] = match('<any> within <time> for <time>', text, this.#context) ?? [];
+    const twice = both && allOf([` within ${within}`, ` for ${lasting}`], (limit) => expect(both, limit));
+    if (twice) return { ...twice, note: 'oneLimit' };
+    for (const [keyword, words] of Object.entries({ within: '(wi?t?h?t?in|in|withing)', for: '(for|during)', by: '(by|before)' })) {
+      const [condition, time] =
+        match(`<any>,? ${words} <time>`, text, this.#context) ??
+        match(`${words} <time>[,:]? <any>`, text, this.#context)?.toReversed() ??
+        [];
+      const guess = expect(condition, ` ${keyword} ${time}`);
+      if (guess !== undefined) return guess;
+    }
+    const limit = /\b(?:eventually|within$)/.test(text) ? ' within 2s' : /\b(?:always|stays|remains|for$)/.test(text) ? ' for 2s' : '';
+    return expect(text.replace(/^(?:eventually|always) | (?:eventually|always|within|for)$/, ''), limit);
+  }
+
+  #condition(text: string | undefined): Guess | undefined {
+    if (text === undefined) return undefined;
+    const expression = text
+      .replace(/ = /g, ' == ')
+      .replace(/\bnode\[/g, 'nodes[')
+      .replace(/(?<![\w.])([a-z]\w*)\.(?=[a-z])/g, 'nodes[$1].')
+      .replace(/(role [=!]= |count\()([a-z-]+)/g, '$1"$2"');
+    const guesses = [
+      { lines: [text] },
+      ...rewrite(CONDITION_PHRASES, text, this.#context),
+      { lines: [expression] },
+      { lines: [withoutFillers(text)] },
+    ];
+    const single = this.#firstValid(guesses, (line) => `expect ${line}`);
+    if (single !== undefined) return /^(?:read|get) /.test(text) ? { ...single, note: 'read' } : single;
+    const alternatives = allOf(text.split(' or '), (part) => this.#condition(part))?.lines.map(asExpression);
+    if (alternatives?.length === text.split(' or ').length)
+      return this.#firstValid([{ lines: [alternatives.join(' or ')] }], (line) => `expect ${line}`);
+    const several = allOf(text.split(/,? (?:and|&&) |, /), (part) => this.#condition(part));
+    return several && { ...several, note: 'combined' };
+  }
+
+  /** Adds the quotes and the colon that a scene, a question or an instruction needs. */
+  #scene(text: string): Guess | undefined {
+    const [moment, action] = splitStep(text);
+    const [keyword] = /^(?:scene|beat|ask|you)\b/.exec(action) ?? [];
+    if (keyword === undefined) return undefined;
+    const { typed } = this.#context;
+    const rest = typed.slice(typed.toLowerCase().indexOf(keyword) + keyword.length).replace(/^[:\s]+/, '');
+    const [, quoted, bare = '', note = ''] = /^(?:["“]([^"”]*)["”]|"?([^":]*)"?)[-:,\s]*(.*)$/.exec(rest) ?? [];
+    const line = `${keyword} "${(quoted ?? bare).trim()}"${note && `: ${note.trim()}`}`;
+    if (rest === '' || moment.length > LONGEST_LINE || !this.#parses([line])) return undefined;
+    return moment === '' ? { lines: [line] } : this.#withMoment(normalize(moment), line);
+  }
+
+  /** Replaces the first word that the reader takes for a typing error. */
+  #withoutTypo(text: string): string | undefined {
+    const problem = this.#context.problemIn([text]);
+    if (problem === undefined) return undefined;
+    // The probe indents its line by one column.
+    const at = Math.max(0, problem.column - 2);
+    const word = problem.meant === undefined ? (/^[\w-]+/.exec(text.slice(at))?.[0] ?? '') : problem.found;
+    const known =
+      problem.code === 'expected'
+        ? problem.found.split(' / ')
+        : problem.condition?.code === 'unknown-field'
+          ? EXPRESSION_WORDS.fields
+          : ['within'];
+    const meant = problem.meant ?? meantBy(word, known);
+    if (meant !== undefined && text.startsWith(word, at)) return text.slice(0, at) + meant + text.slice(at + word.length);
+    const isKeywordMissing = problem.code === 'expected' && /^(?:[a-z]+|=|->)$/.test(problem.found) && word !== '';
+    return isKeywordMissing ? `${text.slice(0, at)}${problem.found} ${text.slice(at)}` : undefined;
+  }
+
+  /** Defines a missing name, if that is all that the step lacks. */
+  #withDefinitions(written: string): Guess | undefined {
+    const text = written.replace(/(?:the )?old leader/, 'old');
+    const { code, found = '' } = this.#context.problemIn([text]) ?? {};
+    const isName = code === 'unknown-name' || (code === 'condition' && text.includes(`[${found}]`));
+    if (!isName || ENGLISH.test(found)) return undefined;
+    const definition = `let ${found} = ${/^(?:old|new|boss|first|l\d?$)|lead/.test(found) ? 'leader' : 'follower'}`;
+    const [moment, action] = splitStep(text);
+    const afterMoment = moment === '' ? [] : [[`${moment}: ${definition}`, action]];
+    return this.#firstValid([...afterMoment, [definition, text]].map((lines) => ({ lines, note: 'name' })));
+  }
+
+  /** `asStep` completes a part of a step, so that the reader can check it. */
+  #firstValid(guesses: readonly Guess[], asStep = (line: string): string => line): Guess | undefined {
+    return guesses.find(({ lines }) => this.#parses(lines.map(asStep)));
+  }
+
+  #parses(lines: readonly string[]): boolean {
+    const key = lines.join('\n');
+    if (!this.#probes.has(key) && this.#probes.size < MOST_PROBES)
+      this.#probes.set(key, /^[a-z]/.test(key) && this.#context.problemIn(lines) === undefined);
+    return this.#probes.get(key) ?? false;
+  }
+}
+
+function mapLines(guess: Guess | undefined, change: (line: string) => string): Guess | undefined {
+  return guess && { ...guess, lines: guess.lines.map(change) };
+}
+
+/** Joins the guesses for two or more parts. Returns undefined if any part has none. */
+function allOf(parts: readonly string[], guessOf: (part: string) => Guess | undefined): Guess | undefined {
+  if (parts.length < 2) return undefined;
+  const guesses: Guess[] = [];
+  for (const part of parts) {
+    const guess = guessOf(part);
+    if (guess === undefined) return undefined;
+    guesses.push(guess);
+  }
+  return { lines: guesses.flatMap(({ lines }) => lines), note: guesses.find(({ note }) => note)?.note };
+}
+
+/** Rewrites those short conditions that an expression can also state. */
+function asExpression(condition: string): string {
+  return condition.replace(/^leader (\w+)$/, 'leader == $1').replace(/^node (\w+) is (\S+)$/, 'nodes[$1].role == "$2"');
+}
+
+function withoutFillers(text: string): string {
+  return text.replace(/("[^"]*")| (?:the|nodes?)(?= )|,/g, '$1');
+}

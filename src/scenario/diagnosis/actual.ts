@@ -1,0 +1,112 @@
+/** Says what a condition found in the frame where it did not hold. */
+import type { NodeId } from '#raft';
+import { type ClusterSetup, type Frame, lastIdOf, leaderOf, type NodeView, nodeOf, roleOf, type VirtualTime } from '#sim';
+import { establishedLeader } from '../condition/leaders.ts';
+import type { Claim, Subject, WhoIs } from '../file/expect.ts';
+import { writeNode, writeTime } from '../file/line.ts';
+import type { Bilingual } from '../file/problem.ts';
+import { writeText } from '../file/write.ts';
+import type { DiagnosisWords } from './text/en.ts';
+import { inBothLanguages } from './text/index.ts';
+
+/** A file's run at the moment of a failure. */
+export interface RunState {
+  readonly frame: Frame;
+  /** Later than the frame if a wait ended between two events. */
+  readonly now: VirtualTime;
+  readonly frames: readonly Frame[];
+  readonly who: WhoIs;
+  readonly cluster: ClusterSetup;
+}
+
+/** A longer list of requests or messages is cut off. */
+const MOST_LISTED = 6;
+const LONGEST_OUTPUT = 200;
+
+export function shortened(items: readonly string[]): readonly string[] {
+  return items.length > MOST_LISTED ? [...items.slice(0, MOST_LISTED), '…'] : items;
+}
+
+export function describeActual(claim: Claim, state: RunState): Bilingual {
+  const aboutLogs = claim.explain?.(state.frame, state.who, state.cluster);
+  if (aboutLogs !== undefined) return aboutLogs;
+  const node = claim.subject?.node;
+  return inBothLanguages((words) => {
+    const named = node === undefined || node.type === 'id' ? [] : [words.named(writeNode(node), state.who(node))];
+    const clauses = new Set([...clausesOf(claim, state, words), ...named]);
+    return words.at(writeTime(state.now), words.clauses([...clauses]) || words.isFalse);
+  });
+}
+
+function clausesOf(claim: Claim, { frame, frames, who }: RunState, words: DiagnosisWords): readonly string[] {
+  const { keyword, node, key = '', operands = [] }: Subject = claim.subject ?? { keyword: '' };
+  const absent = absentNodes(frame, words);
+  const counter = (name: keyof DiagnosisWords['counter']): readonly string[] =>
+    valuesOf(frame, words, words.counter[name], (each) => `${name === 'last' ? lastIdOf(each.log).index : each[name]}`);
+  switch (keyword) {
+    case 'leader':
+    case 'established':
+    case 'no':
+      return [...leaders(frame, words, keyword === 'established'), ...absent];
+    case 'node': {
+      const found = node && nodeOf(frame.nodes, who(node));
+      return found === undefined ? [] : [words.role(found.id, roleOf(found), found.term)];
+    }
+    case 'value':
+      return [...valuesOf(frame, words, writeText(key), ({ pairs }) => writtenValue(pairs.get(key))), ...absent];
+    case 'committed':
+      return [...counter('commit'), ...absent];
+    case 'term':
+    case 'applied':
+      return [...counter(keyword), ...absent];
+    case 'agreed':
+      return [...counter('applied'), ...counter('last'), ...absent];
+    case 'safe':
+    case 'violation':
+      return [words.violated([...new Set(frame.violations.map(({ property }) => property))])];
+    case 'answered': {
+      const waiting = (claim.requests?.(frame) ?? []).filter(({ status }) => status !== 'answered');
+      return waiting.length === 0 ? [words.noRequest] : shortened(waiting.map((each) => words.unanswered(each.call, each.node)));
+    }
+    case 'printed':
+      return [words.printed(latestOutput(frames))];
+    default: {
+      const valueOfName = (name: string): number => who({ type: 'name', name, asNumber: true });
+      return operands.map(({ text, value }) => words.operand(text, JSON.stringify(value(frame, valueOfName))));
+    }
+  }
+}
+
+function writtenValue(value: string | undefined): string | undefined {
+  return value === undefined ? undefined : writeText(value);
+}
+
+/** Groups the running nodes by their value. */
+function valuesOf(frame: Frame, words: DiagnosisWords, name: string, read: (node: NodeView) => string | undefined): readonly string[] {
+  const groups = new Map<string | undefined, readonly NodeId[]>();
+  for (const node of frame.nodes.filter(({ health }) => health === 'up')) {
+    const value = read(node);
+    groups.set(value, [...(groups.get(value) ?? []), node.id]);
+  }
+  return [...groups].map(([value, ids]) => words.value(name, value, ids));
+}
+
+function absentNodes({ nodes }: Frame, words: DiagnosisWords): readonly string[] {
+  const absent = nodes.filter(({ health }) => health !== 'up');
+  const down = absent.filter((node) => roleOf(node) !== 'off').map(({ id }) => id);
+  const off = absent.filter((node) => roleOf(node) === 'off').map(({ id }) => id);
+  return [...(down.length > 0 ? [words.down(down)] : []), ...(off.length > 0 ? [words.notStarted(off)] : [])];
+}
+
+function leaders(frame: Frame, words: DiagnosisWords, mustBeEstablished: boolean): readonly string[] {
+  const newest = leaderOf(frame);
+  if (newest === undefined) return [words.noLeader];
+  const clauses = frame.nodes.filter((node) => roleOf(node) === 'leader').map(({ id, term }) => words.role(id, 'leader', term));
+  return mustBeEstablished && establishedLeader(frame) !== newest.id ? [...clauses, words.notEstablished(newest.id)] : clauses;
+}
+
+function latestOutput(frames: readonly Frame[]): string | undefined {
+  const outputOf = ({ facts }: Frame): string => facts.map((fact) => (fact.type === 'Printed' ? fact.text : '')).join('');
+  const latest = frames.findLast((frame) => outputOf(frame) !== '');
+  return latest && JSON.stringify(outputOf(latest).trim().slice(0, LONGEST_OUTPUT));
+}

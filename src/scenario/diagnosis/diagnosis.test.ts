@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { failedExpectationText, fileTroubleText, fileWarningText } from '#view/export';
+import { EN } from '#view/text';
+import { runSteps } from '../file/steps.testkit.ts';
+
+test.each([
+  ['crash 3; put x = 2 at old; expect value x = 1 on all within 1s', 'x is 2 on nodes 1 and 2; node 3 is down.'],
+  ['put x = 1 at old; expect value x = 1 on f', '“expect value x = 1 on f within 1s”'],
+  ['expect leader f', 'node 1 is a leader in term 1; “f” is node 2.'],
+  ['crash old; expect established', 'there is no leader; node 1 is down.'],
+  ['isolate old; expect no leader within 1s', 'checkQuorum'],
+  ['expect node 2 is candidate', 'node 2 is a follower in term 1.'],
+  ['expect term 2', 'the term is 1 on nodes 1, 2 and 3.'],
+  ['expect committed 2', 'the commit index is 1 on'],
+  ['expect applied 2', 'the applied index is 1 on'],
+  ['put x = 1 at old; expect agreed', 'the last log index is 2 on node 1;'],
+  ['get x at f; expect answered', 'request 1 at node 2 has no response'],
+  ['expect printed "OK"', 'nothing has been printed'],
+  ['expect violation', 'no property has been violated'],
+  ['expect electable 1', 'Nodes 1, 2 and 3 can win'],
+  ['expect nodes[2].role == "leader" or count("down") > 0', 'nodes[2].role is "follower"; count("down") is 0.'],
+  ['add-machine; put x = 1 at old; expect value x = 1 on 4 within 1s', '“conf-change at leader add 4”'],
+])('"%s" fails with "%s"', (steps, found) => {
+  const [failure] = runSteps(steps, 3).expectations;
+  expect(failedExpectationText(EN, failure)).toContain(found);
+  expect(failure.actual?.zh).toMatch(/\p{Script=Han}/u);
+});
+
+test.each([
+  ['when term 5 within 1s: wait', 'the term is 1 on nodes 1, 2 and 3.'],
+  ['manual on; when no leader: wait', 'node 1 is a leader in term 1. In manual mode'],
+  ['crash leader; put x = 1 at leader', '“when established: put x = 1 at leader”'],
+  ['crash leader; restart leader', '“let chosen = leader”'],
+  ['drop RequestVote f -> 3', '“when inflight(f, 3, "RequestVote") > 0: drop RequestVote f -> 3”'],
+  ['at 1ms: crash 1', '“after 1ms: crash 1”'],
+])('"%s" stops with "%s"', (steps, found) => {
+  expect(fileTroubleText(EN, runSteps(steps, 3).trouble ?? expect.unreachable())).toContain(found);
+});
+
+test.each([
+  ['let follower2 = 4; crash follower2', '“follower2” is node 2. A name such as “f2”'],
+  ['crash follower; restart follower', 'went to node 3. “follower” is chosen again'],
+  ['let g = follower', '“f” and “g” are both node 2'],
+  ['partition old follower follower | rest', 'both node 2'],
+  ['partition old', '“partition old | rest”'],
+  ['isolate follower; isolate follower', 'already isolated'],
+  ['expect safe within 5s', '“expect safe for 5s”'],
+  ['put x = 1 at old; expect value x = nothing on all', '“expect value x = nothing on all for 1s”'],
+  ['expect term 1 for 1s', '“expect term == 1 for 1s”'],
+  ['put x = 1 at old; expect committed 1 within 1s', '“expect value x = 1 on leader within 1s”'],
+  ['isolate old; when established: let new = leader', '“when established not old: let new = leader”'],
+  ['timeout f', '“campaign f”'],
+  ['crash old; when established: put x = 1 at leader; drop AppendEntries', 'does not carry the write'],
+  ['put x = 1 at old; drop AppendEntries reply f -> old', '“filter f -> old drop AppendEntries reply”'],
+])('"%s" warns with "%s"', (steps, found) => {
+  expect(runSteps(steps).warnings.map((warning) => fileWarningText(EN, warning))).toEqual([expect.stringContaining(found)]);
+});
+
+test.each([
+  'partition 1 2 3 | 3 4 5',
+  'partition old | rest',
+  'crash follower; crash follower',
+  'let g = follower(2); let same = f',
+  'expect safe for 1s; expect leader within 1s',
+  'put x = 1 at old; drop AppendEntries',
+])('"%s" has no warning', (steps) => {
+  expect(runSteps(steps).warnings).toEqual([]);
+});
+
+test('a word that begins with "follower" still means the first follower', () => {
+  expect(runSteps('let follower2 = 4; crash follower2').scenario).toEqual(runSteps('crash 2').scenario);
+});

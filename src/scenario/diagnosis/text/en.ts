@@ -1,0 +1,66 @@
+/** English: what a failed condition found, and the remedies for a run's errors and warnings. */
+import type { NodeId } from '#raft';
+import type { Role } from '#sim';
+
+type Nodes = readonly NodeId[];
+
+const nodes = (ids: Nodes): string => (ids.length === 1 ? `node ${ids[0]}` : `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`);
+const are = (ids: Nodes): string => `${nodes(ids)} ${ids.length === 1 ? 'is' : 'are'}`;
+
+export const DIAGNOSIS_EN = {
+  clauses: (clauses: readonly string[]): string => clauses.join('; '),
+  at: (time: string, found: string): string => `At ${time}, ${found}.`,
+  value: (key: string, value: string | undefined, ids: Nodes): string =>
+    `${key} ${value === undefined ? 'has no value' : `is ${value}`} on ${nodes(ids)}`,
+  down: (ids: Nodes): string => `${are(ids)} down`,
+  notStarted: (ids: Nodes): string => `${are(ids)} not started`,
+  role: (id: NodeId, role: Role, term: number): string =>
+    ['off', 'down', 'stopped'].includes(role) ? `node ${id} is ${role}` : `node ${id} is a ${role} in term ${term}`,
+  named: (name: string, id: NodeId): string => (id === 0 ? `no node is “${name}”` : `“${name}” is node ${id}`),
+  noLeader: 'there is no leader',
+  notEstablished: (id: NodeId): string => `node ${id} has not committed an entry of its term`,
+  counter: { term: 'the term', commit: 'the commit index', applied: 'the applied index', last: 'the last log index' },
+  violated: (properties: readonly string[]): string =>
+    properties.length === 0 ? 'no property has been violated' : `the run has violated ${properties.join(', ')}`,
+  noRequest: 'no such request has been sent',
+  unanswered: (call: number, id: NodeId): string => `request ${call} at node ${id} has no response`,
+  printed: (text: string | undefined): string => (text === undefined ? 'nothing has been printed' : `the latest output is ${text}`),
+  operand: (text: string, value: string): string => `${text} is ${value}`,
+  isFalse: 'the condition is false',
+
+  addWithin: (line: string): string => `This step does not wait. To give the cluster time, write “${line}”.`,
+  waitFirst: (line: string): string => `With “for”, the condition must hold from the start. To wait for it, write “${line}” first.`,
+  manualMode: 'In manual mode, messages wait for “deliver-all”, and timers for a step such as “timeout 1”. “manual off” ends that mode.',
+  droppedWrite: (id: NodeId): string =>
+    `Node ${id} dropped the write, for example because it knew no leader. To wait for a leader, write “when established: wait” before the write.`,
+  staysLeader: 'A leader without a majority remains a leader until it hears of a later term, unless the cluster has “checkQuorum: on”.',
+  currentLeader: 'Here “leader” means the current leader. To refer to an earlier one, write “let old = leader” while that node leads.',
+  absentKey: (line: string): string => `For a key without a value, write “${line}”.`,
+  notMember: (id: NodeId): string => `Node ${id} is not a member. To add it, write “conf-change at leader add ${id}”.`,
+  waitForLeader: (line: string): string => `To wait for an election, write “${line}”.`,
+  nameFirst: (role: string, line: string): string =>
+    `“${role}” is chosen again in every step, and only among the running nodes. To keep the same node, write “let chosen = ${role}” before the fault, use that name in the fault, and write “${line}” here.`,
+  fewFollowers: (count: number): string => `Only running followers count, and their number is ${count}.`,
+  machines: (count: number): string => `The nodes are numbered from 1 to ${count}. For more, raise “voters” or write “add-machine” first.`,
+  inFlight: (messages: readonly string[]): string =>
+    messages.length === 0 ? 'the network is empty' : `the messages in flight are ${messages.join(', ')}`,
+  waitForMessage: (line: string): string => `To wait for such a message, write “${line}”.`,
+  useAfter: (now: string, line: string): string => `The run is already at ${now}. To count from the previous step, write “${line}”.`,
+
+  misread: (word: string, id: NodeId, name: string): string =>
+    `Here “${word}” is ${id === 0 ? 'no node' : `node ${id}`}. A name such as “${name}” would work with “let”.`,
+  onlyOne: (id: NodeId): string => `Here “followers” is only node ${id}. Write one step for each follower.`,
+  target: (id: NodeId): string => `The command went to node ${id}.`,
+  sentences: (sentences: readonly string[]): string => sentences.join(' '),
+  bothAre: (first: string, second: string, id: NodeId): string => `Here “${first}” and “${second}” are both node ${id}.`,
+  instead: (line: string): string => `You probably meant “${line}”.`,
+  alone: (ids: Nodes): string => `Here ${are(ids)} cut off from each other.`,
+  stillLeads: (id: NodeId): string => `Here the old leader is node ${id}.`,
+  timedElection: (node: string): string =>
+    `To start an election in timed mode, write “campaign ${node}”. To keep “timeout ${node}”, write “manual on” first.`,
+  manualFirst: 'Write “manual on” first.',
+  laterReplies: (line: string): string => `To affect the later replies until “heal”, write “${line}”.`,
+  receiver: (id: NodeId): string => `The message was on its way to node ${id}.`,
+};
+
+export type DiagnosisWords = typeof DIAGNOSIS_EN;

@@ -1,0 +1,66 @@
+/** Chinese: what a failed condition found, and the remedies for a run's errors and warnings. */
+import type { NodeId } from '#raft';
+import type { Role } from '#sim';
+import type { DiagnosisWords } from './en.ts';
+
+const nodes = (ids: readonly NodeId[]): string => `节点 ${ids.join('、')}`;
+
+const ROLES: Readonly<Record<Role, string>> = {
+  leader: '是领导者',
+  follower: '是跟随者',
+  candidate: '是候选人',
+  'pre-candidate': '是预候选人',
+  learner: '是学习者',
+  off: '未启动',
+  down: '已宕机',
+  stopped: '已停止',
+};
+
+export const DIAGNOSIS_ZH: DiagnosisWords = {
+  clauses: (clauses) => clauses.join('；'),
+  at: (time, found) => `在 ${time} 时，${found}。`,
+  value: (key, value, ids) => `在${nodes(ids)} 上，${key} ${value === undefined ? '没有值' : `为 ${value}`}`,
+  down: (ids) => `${nodes(ids)} 已宕机`,
+  notStarted: (ids) => `${nodes(ids)} 未启动`,
+  role: (id, role, term) => `节点 ${id} ${ROLES[role]}${['off', 'down', 'stopped'].includes(role) ? '' : `，任期为 ${term}`}`,
+  named: (name, id) => (id === 0 ? `没有节点符合“${name}”` : `“${name}”是节点 ${id}`),
+  noLeader: '没有领导者',
+  notEstablished: (id) => `节点 ${id} 尚未提交本任期的条目`,
+  counter: { term: '任期', commit: '提交索引', applied: '已应用索引', last: '最后的日志索引' },
+  violated: (properties) => (properties.length === 0 ? '没有违反任何性质' : `运行已违反 ${properties.join('、')}`),
+  noRequest: '尚未发出这样的请求',
+  unanswered: (call, id) => `发往节点 ${id} 的第 ${call} 个请求没有响应`,
+  printed: (text) => (text === undefined ? '尚无任何输出' : `最近的输出是 ${text}`),
+  operand: (text, value) => `${text} 为 ${value}`,
+  isFalse: '条件不成立',
+
+  addWithin: (line) => `这一步不会等待。要给集群留出时间，请写“${line}”。`,
+  waitFirst: (line) => `使用“for”时，条件必须从一开始就成立。要先等它成立，请在前面写“${line}”。`,
+  manualMode: '在手动模式下，消息要等“deliver-all”才送达，计时器要等“timeout 1”这样的步骤才触发。“manual off”可退出该模式。',
+  droppedWrite: (id) => `节点 ${id} 丢弃了这次写入，可能是因为它不知道谁是领导者。要等待领导者，请在写入之前写“when established: wait”。`,
+  staysLeader: '除非集群设置了“checkQuorum: on”，失去多数派的领导者在得知更高的任期之前仍是领导者。',
+  currentLeader: '这里的“leader”指当前的领导者。要指之前的领导者，请在它还在任时写“let old = leader”。',
+  absentKey: (line) => `要表示键没有值，请写“${line}”。`,
+  notMember: (id) => `节点 ${id} 不是成员。要添加它，请写“conf-change at leader add ${id}”。`,
+  waitForLeader: (line) => `要等待选举完成，请写“${line}”。`,
+  nameFirst: (role, line) =>
+    `“${role}”在每一步都会从运行中的节点里重新选取。要始终指同一个节点，请在故障之前写“let chosen = ${role}”，在故障命令中使用这个名称，并在这里写“${line}”。`,
+  fewFollowers: (count) => `只有运行中的跟随者才算在内，目前有 ${count} 个。`,
+  machines: (count) => `节点编号为 1 到 ${count}。如需更多节点，请调大“voters”，或先写“add-machine”。`,
+  inFlight: (messages) => (messages.length === 0 ? '网络中没有消息' : `传输中的消息有 ${messages.join('、')}`),
+  waitForMessage: (line) => `要等待这样的消息，请写“${line}”。`,
+  useAfter: (now, line) => `运行已经到了 ${now}。要从上一步开始计时，请写“${line}”。`,
+
+  misread: (word, id, name) => `这里的“${word}”${id === 0 ? '不对应任何节点' : `是节点 ${id}`}。可以用“let”定义“${name}”这样的名称。`,
+  onlyOne: (id) => `这里的“followers”只是节点 ${id}。请为每个跟随者各写一步。`,
+  target: (id) => `这条命令发给了节点 ${id}。`,
+  sentences: (sentences) => sentences.join(''),
+  bothAre: (first, second, id) => `这里的“${first}”和“${second}”都是节点 ${id}。`,
+  instead: (line) => `你想写的可能是“${line}”。`,
+  alone: (ids) => `这里${nodes(ids)} 彼此之间也被切断了。`,
+  stillLeads: (id) => `这里的旧领导者是节点 ${id}。`,
+  timedElection: (node) => `要在计时模式下发起选举，请写“campaign ${node}”。要保留“timeout ${node}”，请先写“manual on”。`,
+  manualFirst: '请先写“manual on”。',
+  laterReplies: (line) => `要影响“heal”之前的所有后续响应，请写“${line}”。`,
+  receiver: (id) => `这条消息是发往节点 ${id} 的。`,
+};
