@@ -146,7 +146,9 @@ describe('a file with a slip of the pen does not pass', () => {
     const found = read('no-such-machine');
     const { trouble } = found.ok ? runScenarioFile(found.file) : expect.unreachable();
     expect(trouble?.line).toBe(6);
-    expect(trouble && fileTroubleText(EN, trouble)).toBe('Node 7 does not exist at this moment.');
+    expect(trouble && fileTroubleText(EN, trouble)).toBe(
+      'Node 7 does not exist at this moment. The nodes are numbered from 1 to 3. For more, raise “voters” or write “add-machine” first.',
+    );
   });
 
   test('time goes by where nothing happens', () => {

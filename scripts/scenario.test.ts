@@ -68,7 +68,9 @@ test('what does not hold, what cannot be read and what is not there are failures
   const { out, code } = await scenario('--link', good, wrong, vain, unread, join(folder, 'nowhere.raft'));
   expect(out).toMatch(/ {2}✗ line 5, frame \d+, .* ms: expect no leader/);
   expect(out).toContain(`✗ ${vain}:4 No MsgSnap is in flight at this moment.`);
-  expect(out).toContain(`✗ ${unread}:4:9 “old” is not defined.`);
+  expect(out).toContain(
+    `✗ ${unread}:4:9 “old” is not the name of a node. Did you mean these 2 lines: “let old = leader”, then “crash old”?`,
+  );
   expect(out).toContain(`✗ ${unread}:5:3 Unknown command “explode”.`);
   expect(out).toContain('nowhere.raft cannot be read');
   expect(out).toMatch(/#v1\/[\w-]+\?step=\d+/);

@@ -48,7 +48,9 @@ test('invalid commands and durations are rejected and leave the run unchanged', 
 
 test('problems of reading and of running are described with their line', () => {
   const unreadable = readScenarioFile('scenario: a\nsteps:\n  explode 3\n');
-  expect(unreadable.ok || unreadable.problems.map(describeProblem)).toEqual(['line 3: Unknown command “explode”.']);
+  expect(unreadable.ok || unreadable.problems.map(describeProblem)).toEqual([
+    expect.stringMatching(/^line 3: Unknown command “explode”\. An example of a valid step/),
+  ]);
   const read = readScenarioFile('scenario: a\nsteps:\n  drop MsgSnap\n');
   const trouble = read.ok ? runScenarioFile(read.file).trouble : undefined;
   expect(trouble && describeProblem(trouble)).toBe('line 3: No MsgSnap is in flight at this moment.');

@@ -44,7 +44,7 @@ function topicOf(words: readonly string[]): Note | undefined {
 }
 
 function noteFor(keyword: string, problem: FileProblem, hasCondition: boolean, isKnown: boolean): Note | undefined {
-  if (problem.code === 'unknown-message' || problem.found === 'message') return 'types';
+  if (problem.code === 'unknown-message' || problem.missing === 'message') return 'types';
   if (problem.condition?.code === 'unknown-field') return 'fields';
   if (hasCondition) return 'conditions';
   if (/^(?:repeat|loop|for|while|else|random)$/.test(keyword)) return 'noLoops';

@@ -71,6 +71,7 @@ export class Guesser {
   }
 
   #wholeStep(text: string): Guess | undefined {
+    if (this.#parses([text])) return { lines: [text] };
     const [moment, action] = splitStep(text);
     if (moment !== '') return this.#withMoment(moment, action || 'wait');
     // The moment may also follow the action, as in `crash 1 after 2s`.

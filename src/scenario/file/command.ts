@@ -111,11 +111,11 @@ function isolate(line: LineReader): Making {
 
 /** Reads a message type. The page's name for it may have two words, as in `AppendEntries reply`. */
 function readMessageType(line: LineReader, allowed: readonly MessageType[]): Word & { readonly kind: MessageType } {
-  const first = line.argument('message');
+  const first = line.take('MsgApp', 'message');
   const pair = `${first.text} ${line.peek()?.text}`;
   // Before an arrow, `reply` is the name of a node.
   const isPair = messageTypeOf(pair) !== undefined && line.peek(1)?.text !== '->';
-  if (isPair) line.argument('message');
+  if (isPair) line.take('reply');
   const text = isPair ? pair : first.text;
   const kind = messageTypeOf(text);
   if (kind === undefined || !allowed.includes(kind)) throw new FileTrouble('unknown-message', first.at, text);

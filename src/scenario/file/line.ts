@@ -5,7 +5,7 @@ import type { DefinedNames } from '../condition/names.ts';
 import { piecesOf } from '../condition/pieces.ts';
 import { isPlain } from '../plain-text.ts';
 import { meantBy } from './meant.ts';
-import { FileTrouble } from './problem.ts';
+import { type ArgumentKind, FileTrouble } from './problem.ts';
 
 export interface Word {
   /** Without quotes. */
@@ -66,15 +66,9 @@ export class LineReader {
     if (word !== undefined) throw new FileTrouble('unexpected', word.at, word.text);
   }
 
-  /** Takes an argument that has no fixed spelling. */
-  argument(kind: 'node' | 'number' | 'time' | 'text' | 'message'): Word {
-    if (this.isDone()) throw new FileTrouble('missing-argument', this.#end, kind);
-    return this.take(kind);
-  }
-
-  take(wanted: string): Word {
+  take(wanted: string, missing?: ArgumentKind): Word {
     const word = this.peek();
-    if (word === undefined) throw new FileTrouble('expected', this.#end, wanted);
+    if (word === undefined) throw new FileTrouble('expected', this.#end, wanted, { missing });
     this.#next += 1;
     return word;
   }
@@ -97,7 +91,7 @@ export class LineReader {
   }
 
   whole(low: number, high: number): number {
-    const word = this.argument('number');
+    const word = this.take(`${low}-${high}`, 'number');
     const value = /^\d{1,16}$/.test(word.text) ? Number(word.text) : Number.NaN;
     if (!(value >= low && value <= high)) throw new FileTrouble('bad-number', word.at, `${low}-${high}`);
     return value;
@@ -108,7 +102,7 @@ export class LineReader {
   }
 
   time(most: VirtualTime = LIMITS.micros, least: VirtualTime = 0): VirtualTime {
-    const word = this.argument('time');
+    const word = this.take('200ms', 'time');
     const micros = microsOf(word.text);
     if (micros === undefined || micros > most) throw new FileTrouble('bad-time', word.at, writeTime(most));
     if (micros < least) throw new FileTrouble('short-interval', word.at, writeTime(least));
@@ -117,13 +111,13 @@ export class LineReader {
 
   /** A key or a value. */
   text(): string {
-    const word = this.argument('text');
+    const word = this.take('x', 'text');
     if (word.text.length > LIMITS.text || !isPlain(word.text)) throw new FileTrouble('bad-text', word.at, `${LIMITS.text}`);
     return word.text;
   }
 
   node(): NodeRef {
-    return this.#nodeOf(this.argument('node'));
+    return this.#nodeOf(this.take('1', 'node'));
   }
 
   #nodeOf(word: Word): NodeRef {

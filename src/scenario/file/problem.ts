@@ -23,8 +23,6 @@ export type FileProblemCode =
   | 'unknown-verb'
   /** `found` is what should stand there. */
   | 'expected'
-  /** The line ends early. `found` is the kind of argument that is missing. */
-  | 'missing-argument'
   | 'unexpected'
   | 'bad-number'
   | 'bad-time'
@@ -88,6 +86,8 @@ export type FileProblemCode =
   | 'versus-no-change'
   | 'versus-no-branch';
 
+export type ArgumentKind = 'node' | 'number' | 'time' | 'text' | 'message' | 'action';
+
 export interface FileProblem {
   /** From 1, as people count. */
   readonly line: number;
@@ -96,6 +96,8 @@ export interface FileProblem {
   readonly found: string;
   /** A word that exists, and that may have been meant. */
   readonly meant?: string;
+  /** With `expected`: the line ends before an argument of this kind, and `found` is only an example. */
+  readonly missing?: ArgumentKind;
   /** The limit or the conflict behind `bad-option`. */
   readonly refusal?: OptionRefusal;
   /** What is wrong with a condition; `column` points at it already. */
@@ -136,6 +138,7 @@ export class FileTrouble extends Error {
 }
 
 interface TroubleDetail {
+  readonly missing?: ArgumentKind | undefined;
   readonly condition?: ExpressionProblem;
   /** Another line than the one being read. */
   readonly onLine?: number | undefined;
@@ -144,8 +147,16 @@ interface TroubleDetail {
 }
 
 /** `line` is the line that was being read. */
-export function problemOf(line: number, { column, code, found, more: { condition, onLine, meant, refusal } }: FileTrouble): FileProblem {
-  const more = { ...(condition && { condition }), ...(meant !== undefined && { meant }), ...(refusal && { refusal }) };
+export function problemOf(
+  line: number,
+  { column, code, found, more: { condition, onLine, meant, refusal, missing } }: FileTrouble,
+): FileProblem {
+  const more = {
+    ...(condition && { condition }),
+    ...(meant !== undefined && { meant }),
+    ...(refusal && { refusal }),
+    ...(missing && { missing }),
+  };
   // Only the user's text is shortened. A list of the expected words stays whole.
   return { line: onLine ?? line, column, code, found: code === 'expected' ? found : found.slice(0, 60), ...more };
 }

@@ -374,7 +374,7 @@ class FileReader {
 
   #action(line: Line): Action {
     const [first = ''] = /^[a-z-]+/.exec(line.text) ?? [];
-    if (line.text === '') throw new FileTrouble('missing-argument', line.at, 'action');
+    if (line.text === '') throw new FileTrouble('expected', line.at, 'crash 1', { missing: 'action' });
     if (first === '') throw new FileTrouble('unknown-verb', line.at, line.text);
     if (first === 'beat' || first === 'scene') {
       this.#endQuestion(true);

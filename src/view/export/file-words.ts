@@ -7,6 +7,7 @@ type ConditionCode = Parameters<Catalogue['breakpoints']['problem']>[0];
 interface Problem {
   readonly code: keyof Catalogue['exports']['problem'];
   readonly found: string;
+  readonly missing?: string;
   readonly meant?: string;
   readonly refusal?: { readonly kind: keyof Catalogue['exports']['refusal']; readonly option: string; readonly detail: string };
   readonly condition?: { readonly code: ConditionCode; readonly at: number; readonly found: string };
@@ -24,9 +25,9 @@ interface Diagnosis {
 
 export function fileProblemText(text: Catalogue, problem: Problem): string {
   const { screen, exports, language } = text;
-  const { code, meant, refusal, advice } = problem;
+  const { meant, refusal, advice } = problem;
   if (refusal !== undefined) return exports.refusal[refusal.kind](refusal.option, refusal.detail);
-  const cause = problem.condition ? conditionCause(text, problem.condition) : exports.problem[code](problemDetail(text, problem));
+  const cause = problem.condition ? conditionCause(text, problem.condition) : causeOf(text, problem);
   const remedy = advice?.text[language] ?? (meant && exports.meant(meant));
   return remedy ? screen.sentences([cause, remedy]) : cause;
 }
@@ -38,9 +39,10 @@ function conditionCause({ exports, breakpoints }: Catalogue, { code, found }: No
   return exports.problem.condition(breakpoints.reason(code, found));
 }
 
-function problemDetail({ exports }: Catalogue, { code, found }: Problem): string {
+function causeOf({ exports }: Catalogue, { code, found, missing }: Problem): string {
+  if (missing !== undefined) return exports.missingArgument(missing);
   const [least = '', most] = found.split('-');
-  return code === 'bad-number' && most === `${Number.MAX_SAFE_INTEGER}` ? exports.atLeast(least) : found;
+  return exports.problem[code](code === 'bad-number' && most === `${Number.MAX_SAFE_INTEGER}` ? exports.atLeast(least) : found);
 }
 
 /** Adds what was found, and the remedy, to a sentence. */
@@ -69,7 +71,9 @@ function warningReason({ events, exports, manual }: Catalogue, reason: WarningRe
   if (reason === 'bare-time') return exports.bareTime;
   if (reason === 'versus-no-command') return exports.versusNoCommand;
   if (reason === 'versus-many-nodes') return exports.problem['not-comparable']('many-nodes');
-  return reason === 'legacy-change' ? exports.legacyChange : { ...events.note, ...exports.pitfall }[reason];
+  if (reason === 'legacy-change') return exports.legacyChange;
+  const isPitfall = (each: string): each is Pitfall => Object.hasOwn(exports.pitfall, each);
+  return isPitfall(reason) ? exports.pitfall[reason] : events.note[reason];
 }
 
 /** A scenario's name as a part of a file's name: nothing but letters, digits and hyphens. */

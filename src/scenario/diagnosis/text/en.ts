@@ -60,7 +60,7 @@ export const DIAGNOSIS_EN = {
     `To start an election in timed mode, write “campaign ${node}”. To keep “timeout ${node}”, write “manual on” first.`,
   manualFirst: 'Write “manual on” first.',
   laterReplies: (line: string): string => `To affect the later replies until “heal”, write “${line}”.`,
-  receiver: (id: NodeId): string => `The message was on its way to node ${id}.`,
+  receiver: (id: NodeId): string => `The message was sent to node ${id}.`,
 };
 
 export type DiagnosisWords = typeof DIAGNOSIS_EN;

@@ -27,7 +27,6 @@ const PROBLEMS = {
   'bad-ticks': (both: string) => `electionTick must be larger than heartbeatTick (here ${both}).`,
   'unknown-verb': (word: string) => `Unknown command “${word}”.`,
   expected: (wanted: string) => `“${wanted}” is expected here.`,
-  'missing-argument': (kind: string) => `The line ends too early: ${ARGUMENTS[kind] ?? kind} is missing.`,
   unexpected: (found: string) => `“${found}” is not expected here.`,
   'bad-number': (range: string) => `A whole number is expected here: ${range}.`,
   'short-interval': (least: string) => `This interval is too short; the minimum is ${least}.`,
@@ -200,6 +199,7 @@ export const EXPORT_EN = {
     conditions: 'and any breakpoint condition, such as nodes[1].term > 4.',
   },
   problem: PROBLEMS,
+  missingArgument: (kind: string) => `The line ends too early: ${ARGUMENTS[kind] ?? kind} is missing.`,
   atLeast: (least: string) => `${least} or more`,
   pitfall: {
     'follower-prefix':

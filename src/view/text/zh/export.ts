@@ -31,7 +31,6 @@ const PROBLEMS: Exports['problem'] = {
   'bad-ticks': (both) => `electionTick 必须大于 heartbeatTick（此处 ${both}）。`,
   'unknown-verb': (word) => `未知命令“${word}”。`,
   expected: (wanted) => `这里应为“${wanted}”。`,
-  'missing-argument': (kind) => `这一行不完整：缺少${ARGUMENTS[kind] ?? kind}。`,
   unexpected: (found) => `这里不能出现“${found}”。`,
   'bad-number': (range) => `这里应为整数：${range}。`,
   'short-interval': (least) => `间隔太短；最短为 ${least}。`,
@@ -186,6 +185,7 @@ export const EXPORT_ZH: Exports = {
     conditions: '以及断点的任何条件，例如 nodes[1].term > 4。',
   },
   problem: PROBLEMS,
+  missingArgument: (kind) => `这一行不完整：缺少${ARGUMENTS[kind] ?? kind}。`,
   atLeast: (least) => `至少为 ${least}`,
   pitfall: {
     'follower-prefix': '凡是以“follower”开头的词都表示第一个跟随者。请换一个名称，或用“follower(2)”表示第二个跟随者。',
