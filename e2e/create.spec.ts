@@ -107,7 +107,7 @@ test('the text has completion, help and inline errors, and the scenes follow it'
   await expect(createPanel(page)).toContainText('Crashes a node; unsynced writes are lost.');
   await page.keyboard.type(' odl');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('odl');
-  await expect(button(page, /^Line 6: “odl” is not defined/)).toBeVisible();
+  await expect(button(page, /^Line 6: “odl” is not the name of a node/)).toBeVisible();
   await expect(teach(page).preview).toBeDisabled();
   for (const _letter of 'odl') await page.keyboard.press('Backspace');
   await page.keyboard.type('3\nscene "Down"');

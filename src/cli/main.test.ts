@@ -72,7 +72,7 @@ describe('--json', () => {
     ]);
     expect(files[1]).toEqual({
       path: join(folder, 'b.raft'),
-      checks: [{ ok: false, line: 3, column: 3, text: 'Unknown command “explode”.' }],
+      checks: [{ ok: false, line: 3, column: 3, text: expect.stringContaining('Unknown command “explode”. An example') }],
     });
     const opened = decodeLink(files[0].link, presetScenario);
     expect(opened.ok && runScenario(opened.value.scenario, opened.value.step).last.hash).toBe(files[0].hash);

@@ -53,7 +53,7 @@ test('problems of reading and of running are described with their line', () => {
   ]);
   const read = readScenarioFile('scenario: a\nsteps:\n  drop MsgSnap\n');
   const trouble = read.ok ? runScenarioFile(read.file).trouble : undefined;
-  expect(trouble && describeProblem(trouble)).toBe('line 3: No MsgSnap is in flight at this moment.');
+  expect(trouble && describeProblem(trouble)).toContain('line 3: No MsgSnap is in flight at this moment. At 0ms, the network is empty.');
 });
 
 test.each(PRESETS.filter(({ text }) => /^ +algorithm: paper/m.test(text)))('the paper’s algorithm runs $id', ({ text }) => {
