@@ -75,7 +75,7 @@ export class Guesser {
     const [moment, action] = splitStep(text);
     if (moment !== '') return this.#withMoment(moment, action || 'wait');
     // The moment may also follow the action, as in `crash 1 after 2s`.
-    const [, first = '', last] = /^(.+) ((?:after|when|once) .+|at [\d.]+ ?m?s)$/.exec(text) ?? [];
+    const [, first = '', last] = /^(.+?) ((?:after|when|once) .+|at [\d.]+ ?m?s)$/.exec(text) ?? [];
     return (last === undefined ? undefined : this.#withMoment(last, first)) ?? this.#action(text);
   }
 
@@ -136,7 +136,7 @@ export class Guesser {
   }
 
   #condition(text: string | undefined): Guess | undefined {
-    if (text === undefined) return undefined;
+    if (text === undefined || this.#probes.size >= MOST_PROBES) return undefined;
     const expression = text
       .replace(/ = /g, ' == ')
       .replace(/\bnode\[/g, 'nodes[')
