@@ -64,7 +64,7 @@ interface Check {
   /** The frame at which an expectation came true or was given up. `time` is in microseconds. */
   readonly frame?: number;
   readonly time?: number;
-  /** What a condition found instead, and the probable remedy. */
+  /** The state that a failed condition found, and the probable remedy. */
   readonly actual?: string | undefined;
   readonly hint?: string | undefined;
   /** The valid steps that a faulty step probably meant. */

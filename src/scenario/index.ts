@@ -30,7 +30,7 @@ export { breakpointTest } from './condition/breakpoint.ts';
 export type { SetBreakpoint } from './condition/breakpoint-text.ts';
 export { BREAKPOINTS_KEPT, writeBreakpoint } from './condition/breakpoint-text.ts';
 export { EXPRESSION_LENGTH, readExpression } from './condition/expression.ts';
-export { messageNameOf } from './condition/message-names.ts';
+export { MESSAGE_WORDS } from './condition/message-names.ts';
 export type { ExpressionProblem, ExpressionProblemCode } from './condition/names.ts';
 export { EXPRESSION_WORDS } from './condition/names.ts';
 export type { Card } from './course/cards.ts';

@@ -80,6 +80,7 @@ export { foldNode, Machine, tickOf, unborn } from './loop/machine.ts';
 export { isLivenessProperty } from './monitors/liveness-properties.ts';
 export { Monitors } from './monitors/monitors.ts';
 export { partAt } from './network/flights.ts';
+export { cutDirections, isolateCommand } from './network/isolate.ts';
 export { lastAtMost } from './ordered.ts';
 export { pairKey } from './pair-key.ts';
 export type { Half } from './quorum.ts';

@@ -66,6 +66,7 @@ test.each([
 
 test.each([
   ['drop Foo old -> f', '“drop AppendEntries old -> f”. The message types are'],
+  ['expect safe for 1s please', '“please” is not expected here.'],
   ['expect banana', '“value x = 1 on all”, “node 2 is follower”'],
   ['expect node 1 is happy', 'learner / off / down / stopped”'],
   ['expect committed soon', '1 or more.'],

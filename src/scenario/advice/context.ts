@@ -1,4 +1,4 @@
-/** What the earlier steps of a file tell us about a faulty one. */
+/** The names, writes and mode that the earlier steps of a file have set up for a faulty step. */
 import { LIMITS, NEW_CLUSTER } from '#sim';
 import { Definitions } from '../file/definitions.ts';
 import { type FileProblem, FileTrouble } from '../file/problem.ts';

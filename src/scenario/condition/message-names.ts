@@ -1,5 +1,6 @@
 /** The page's English names of the message types. Files and conditions accept them as well as etcd's names. */
 import { MESSAGE_TYPES, type MessageType } from '#raft';
+import { SENT_TYPES } from '#sim';
 
 const PAGE_NAMES: Readonly<Partial<Record<MessageType, string>>> = {
   MsgApp: 'AppendEntries',
@@ -24,6 +25,9 @@ export const MESSAGE_NAMES: readonly string[] = Object.values(PAGE_NAMES);
 export function messageNameOf(type: MessageType): string {
   return PAGE_NAMES[type] ?? type;
 }
+
+/** Both names of every type that nodes send to each other, for completion. */
+export const MESSAGE_WORDS: readonly string[] = [...SENT_TYPES.map(messageNameOf), ...SENT_TYPES];
 
 const TYPES: ReadonlyMap<string, MessageType> = new Map(
   MESSAGE_TYPES.flatMap((type) => [[type, type] as const, [PAGE_NAMES[type]?.toLowerCase() ?? type, type] as const]),

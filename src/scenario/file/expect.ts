@@ -26,7 +26,7 @@ export interface Claim {
   readonly subject?: Subject;
 }
 
-/** What a condition looks at, so that a failure can report what was there. */
+/** The part of a frame that a condition looks at, so that a failure can report what was there. */
 export interface Subject {
   /** The first word of a short condition, or `expression`. */
   readonly keyword: string;

@@ -60,7 +60,7 @@ export type RunTroubleCode =
 
 /** Explains a failure. */
 export interface Diagnosis {
-  /** What a condition found instead. */
+  /** The state that a failed condition found. */
   readonly actual?: Bilingual;
   /** The probable cause, and its remedy. */
   readonly hint?: Bilingual;

@@ -20,9 +20,6 @@ import {
   STREAM,
   stream,
 } from '#sim';
-import type { RunState } from '../diagnosis/actual.ts';
-import { diagnoseExpectation, diagnoseTrouble } from '../diagnosis/failures.ts';
-import { StepReview } from '../diagnosis/step-review.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
@@ -32,6 +29,9 @@ import { checkCommand } from './check-command.ts';
 import { checkSolution } from './check-solution.ts';
 import type { Cast, MessageRef } from './command.ts';
 import type { Definition } from './definitions.ts';
+import type { RunState } from './diagnosis/actual.ts';
+import { diagnoseExpectation, diagnoseTrouble } from './diagnosis/failures.ts';
+import { StepReview } from './diagnosis/step-review.ts';
 import type { Claim } from './expect.ts';
 import { findMessage } from './find-message.ts';
 import { headerWarnings } from './header-warnings.ts';

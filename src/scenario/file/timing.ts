@@ -49,6 +49,8 @@ export function readMoment(line: Line, names: DefinedNames): { readonly moment: 
 export function readExpectation(line: Line, names: DefinedNames): Action {
   // `for` is a keyword only before a time, because it can also name a node.
   const [, until = ''] = /\s((?:by|within)\s+\S+|for\s+[\d.]+[a-z]+)$/.exec(line.text) ?? [];
+  const [, extra] = /\s(?:by|within|for)\s+[\d.]+[um]?s\s+([^\s"][^"]*)$/.exec(line.text) ?? [];
+  if (extra !== undefined) throw new FileTrouble('unexpected', line.at + line.text.length - extra.length, extra);
   const apart = /\s(?:by|within)\s+(\d\S*\s+[a-z]+)$/.exec(line.text);
   if (apart !== null) timeOf(apart[1] ?? '', line.at + line.text.length - (apart[1] ?? '').length);
   const words = line.text.slice('expect'.length, until === '' ? undefined : -until.length);

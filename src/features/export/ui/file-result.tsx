@@ -1,4 +1,4 @@
-/** What the scenario editor reports: the errors in its text or, once the file has been played, the result of its run. */
+/** The scenario editor's report: the errors in its text or, once the file has been played, the result of its run. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
 import type { Finding } from '#ui/controls/editor/raft-editor.tsx';

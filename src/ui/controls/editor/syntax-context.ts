@@ -1,7 +1,7 @@
 /** Decides which words can stand at a place in a scenario file, and which help applies there. */
 
-import { CHANGE_TITLES, EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, messageNameOf, POINTED_PARTS, STEP_VERBS, VIEW_NAMES } from '#scenario';
-import { NEW_CLUSTER, SENT_TYPES } from '#sim';
+import { CHANGE_TITLES, EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, MESSAGE_WORDS, POINTED_PARTS, STEP_VERBS, VIEW_NAMES } from '#scenario';
+import { NEW_CLUSTER } from '#sim';
 import { ACTION_HELP, COMMAND_HELP, CONDITION_HELP, type Help, type HelpTable, KEY_HELP, MOMENT_HELP } from './syntax-help.ts';
 
 export interface Word {
@@ -62,7 +62,7 @@ function stepWords(line: string, names: readonly Word[]): readonly Word[] {
   const [, condition] = /^(?:(?:when|unless|expect)\s|ask\s*""\s*:|(?:choice|fail)\s*""\s+if\s)([^:]*)$/.exec(action) ?? [];
   const limits = /^expect\s+\S.*\s$/.test(action) ? wordsOf(['within', 'for', 'by']) : [];
   if (condition !== undefined) return [...conditionWords(condition, names), ...limits];
-  if (BEFORE_MESSAGE_TYPE.test(action)) return wordsOf([...SENT_TYPES.map(messageNameOf), ...SENT_TYPES]);
+  if (BEFORE_MESSAGE_TYPE.test(action)) return wordsOf(MESSAGE_WORDS);
   if (/^choice\s*""\s+$/.test(action)) return wordsOf(['correct', 'wrong', 'if']);
   if (/^measure\s/.test(action)) return action.includes('=') ? conditionWords(action, names) : [];
   if (/^let\s.*=/.test(action)) return conditionWords(action, [...wordsOf(['follower']), ...names]);

@@ -1,13 +1,13 @@
 /** Explains a failed expectation, or a step that could not be taken, and names the usual remedy. */
 import { type Frame, leaderOf } from '#sim';
-import { messageNameOf } from '../condition/message-names.ts';
-import type { Claim } from '../file/expect.ts';
-import { writeNode, writeTime } from '../file/line.ts';
-import type { Action, FileStep } from '../file/read.ts';
-import type { Diagnosis } from '../file/run-result.ts';
-import type { Trouble } from '../file/run-state.ts';
+import { messageNameOf, messageTypeOf } from '../../condition/message-names.ts';
+import type { Claim } from '../expect.ts';
+import { writeNode, writeTime } from '../line.ts';
+import type { Action, FileStep } from '../read.ts';
+import type { Diagnosis } from '../run-result.ts';
+import type { Trouble } from '../run-state.ts';
 import { describeActual, type RunState, shortened } from './actual.ts';
-import { actionText, isAbsence, type Mention } from './step-review.ts';
+import { actionText, isAbsence, latestWrite, type Mention } from './step-review.ts';
 import { inBothLanguages, type Phrase } from './text/index.ts';
 
 const hint = (phrase: Phrase | undefined): Diagnosis => (phrase === undefined ? {} : { hint: inBothLanguages(phrase) });
@@ -75,6 +75,8 @@ function missingMessage(type: string, action: string, mentions: readonly Mention
     .filter(({ status }) => status !== 'lost')
     .map(({ message }) => `${messageNameOf(message.type)} ${message.from} -> ${message.to}`);
   const actual = inBothLanguages((words) => words.at(writeTime(now), words.inFlight(shortened([...new Set(messages)]))));
+  const isAnyBehind = frame.nodes.some(({ health, applied }) => health === 'up' && applied < (leaderOf(frame)?.commit ?? 0));
+  if (messageTypeOf(type) === 'MsgApp' && latestWrite(frame) && isAnyBehind) return { actual, ...hint((words) => words.agreeFirst) };
   if (type === 'copy' || frame.manual !== undefined) return { actual };
   // An expression knows names and `leader`, but no other way to choose a node.
   const [from = 0, to = 0] = mentions.map(({ ref, id }) => (ref.type === 'name' || ref.type === 'leader' ? writeNode(ref) : id));

@@ -1,11 +1,11 @@
 /** Says what a condition found in the frame where it did not hold. */
 import type { NodeId } from '#raft';
 import { type ClusterSetup, type Frame, lastIdOf, leaderOf, type NodeView, nodeOf, roleOf, type VirtualTime } from '#sim';
-import { establishedLeader } from '../condition/leaders.ts';
-import type { Claim, Subject, WhoIs } from '../file/expect.ts';
-import { writeNode, writeTime } from '../file/line.ts';
-import type { Bilingual } from '../file/problem.ts';
-import { writeText } from '../file/write.ts';
+import { establishedLeader } from '../../condition/leaders.ts';
+import type { Claim, Subject, WhoIs } from '../expect.ts';
+import { writeNode, writeTime } from '../line.ts';
+import type { Bilingual } from '../problem.ts';
+import { writeText } from '../write.ts';
 import type { DiagnosisWords } from './text/en.ts';
 import { inBothLanguages } from './text/index.ts';
 

@@ -1,13 +1,13 @@
 /** Warns about valid steps that have no effect, or that probably mean something other than their author intended. */
 import { NONE, type NodeId } from '#raft';
 import { type ClientCall, type Command, type Frame, type FrameNumber, isolateCommand, lastIdOf, leaderOf, nodeOf } from '#sim';
-import { establishedLeader } from '../condition/leaders.ts';
-import type { Claim } from '../file/expect.ts';
-import { type NodeRef, writeNode } from '../file/line.ts';
-import type { Action, FileStep } from '../file/read.ts';
-import type { RunWarning } from '../file/run-result.ts';
-import { colonIn } from '../file/source-line.ts';
-import { writeText } from '../file/write.ts';
+import { establishedLeader } from '../../condition/leaders.ts';
+import type { Claim } from '../expect.ts';
+import { type NodeRef, writeNode } from '../line.ts';
+import type { Action, FileStep } from '../read.ts';
+import type { RunWarning } from '../run-result.ts';
+import { colonIn } from '../source-line.ts';
+import { writeText } from '../write.ts';
 import { inBothLanguages, type Phrase } from './text/index.ts';
 
 /** A node as a step names it, and the node that this turned out to be. */
@@ -175,7 +175,7 @@ export class StepReview {
 }
 
 /** Returns the latest request, if it is a write that has had no time to take effect. */
-function latestWrite({ calls, time, manual }: Frame): ClientCall | undefined {
+export function latestWrite({ calls, time, manual }: Frame): ClientCall | undefined {
   const call = calls.at(-1);
   return call?.status === 'pending' && call.op.type !== 'get' && (call.askedAt === time || manual !== undefined) ? call : undefined;
 }

@@ -45,6 +45,7 @@ export const DIAGNOSIS_EN = {
   inFlight: (messages: readonly string[]): string =>
     messages.length === 0 ? 'the network is empty' : `the messages in flight are ${messages.join(', ')}`,
   waitForMessage: (line: string): string => `To wait for such a message, write “${line}”.`,
+  agreeFirst: 'The leader may still be waiting for an earlier reply. Put “when agreed: wait” before the write, and before any “manual on”.',
   useAfter: (now: string, line: string): string => `The run is already at ${now}. To count from the previous step, write “${line}”.`,
 
   misread: (word: string, id: NodeId, name: string): string =>

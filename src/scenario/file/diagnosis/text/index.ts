@@ -1,5 +1,5 @@
 /** The sentences about a file's failures and warnings. */
-import type { Bilingual } from '../../file/problem.ts';
+import type { Bilingual } from '../../problem.ts';
 import { DIAGNOSIS_EN, type DiagnosisWords } from './en.ts';
 import { DIAGNOSIS_ZH } from './zh.ts';
 

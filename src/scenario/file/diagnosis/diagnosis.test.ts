@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { failedExpectationText, fileTroubleText, fileWarningText } from '#view/export';
 import { EN } from '#view/text';
-import { runSteps } from '../file/steps.testkit.ts';
+import { runSteps } from '../steps.testkit.ts';
 
 test.each([
   ['crash 3; put x = 2 at old; expect value x = 1 on all within 1s', 'x is 2 on nodes 1 and 2; node 3 is down.'],
