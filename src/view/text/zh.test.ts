@@ -223,6 +223,7 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'story.headline.gaveUp': { request: ['…', '…'] },
   'marks.lost': { entries: ['…', '…'] },
   'breakpoints.problem': { code: ['unknown-sign', 'not-number'] },
+  'breakpoints.reason': { code: ['unknown-sign', 'not-number'] },
   'time.nextOf': { kind: ['commit', 'event'] },
   'time.previousOf': { kind: ['commit', 'event'] },
   'why.not.question.committed': { id: [LAST, LAST] },
