@@ -169,6 +169,7 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
     ],
   },
   'exports.problem.not-comparable': { limit: ['many-nodes', 'etcd', 'regions', 'recorded', 'program'] },
+  'exports.missingArgument': { kind: ['node', 'time'] },
   'notices.no-comparison.text': { detail: WORDS },
   'notices.commands-transferred.text': { detail: WORDS },
   'summary.faults.links': { links: [['1 → 2'], []] },
