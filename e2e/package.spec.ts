@@ -97,7 +97,7 @@ test('the examples of docs/cli.md succeed, and transcripts without a path does n
 
 test('the examples of docs/library.md print what they say, type-check, and bundle for a browser', async () => {
   const examples = codeBlocks('library.md', 'js');
-  expect(examples).toHaveLength(2);
+  expect(examples).toHaveLength(3);
   const expected = (code: string) => [...code.matchAll(/; \/\/ (.*\n)/g)].map(([, line]) => line).join('');
   for (const [i, code] of examples.entries()) {
     writeFileSync(join(project, `example-${i}.js`), code);
@@ -116,10 +116,10 @@ test('the examples of docs/library.md print what they say, type-check, and bundl
   for (const module of ['nodenext', 'preserve'])
     expect(run(`node "${ROOT}/node_modules/typescript/bin/tsc" --module ${module} || true`)).toBe('');
 
-  const lib = { entry: 'example-1.js', formats: ['es' as const], fileName: 'bundle' };
+  const lib = { entry: 'example-2.js', formats: ['es' as const], fileName: 'bundle' };
   await build({ configFile: false, root: project, publicDir: false, logLevel: 'error', build: { outDir: 'out', target: 'es2023', lib } });
   expect(textsIn(join(project, 'out'), '.js').join()).not.toMatch(/["']node:|browser-external/);
-  expect(run('node out/bundle.js')).toBe(expected(examples[1] ?? ''));
+  expect(run('node out/bundle.js')).toBe(expected(examples[2] ?? ''));
 });
 
 test('the package has no dependencies, and its notices name exactly the bundled packages', () => {
