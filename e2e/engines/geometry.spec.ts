@@ -26,7 +26,17 @@ const SLIDE = '#?screen=present&from=lecture&unit=elections&item=5';
 /** The share of a picture's ink that may lie elsewhere than in Chromium, because the engines draw letters differently. */
 const TOLERANCE = 0.12;
 
-const CELLS = 8;
+const CELLS = 12;
+
+/** Shares a pixel between its two nearest cells, so that a line on their border does not jump from one to the other. */
+function nearestCells(position: number): [cell: number, share: number][] {
+  const exact = position * (CELLS - 1);
+  const cell = Math.floor(exact);
+  return [
+    [cell, cell + 1 - exact],
+    [cell + 1, exact - cell],
+  ];
+}
 
 /** Returns how dark each cell of a coarse grid over an image is on the screen. */
 async function inkOf(screen: Screen, selector: string): Promise<number[]> {
@@ -39,7 +49,11 @@ async function inkOf(screen: Screen, selector: string): Promise<number[]> {
   for (let y = 0; y < height; y++) {
     for (let x = 0; x < width; x++) {
       const green = shot.data[((top + y) * shot.width + left + x) * shot.channels + 1];
-      ink[Math.floor((y * CELLS) / height) * CELLS + Math.floor((x * CELLS) / width)] += (255 - green) / (width * height);
+      if (green === 255) continue;
+      for (const [row, rowShare] of nearestCells(y / height)) {
+        for (const [column, share] of nearestCells(x / width))
+          ink[row * CELLS + column] += (rowShare * share * (255 - green)) / (width * height);
+      }
     }
   }
   return ink;
