@@ -139,7 +139,7 @@ const WRITE = `((the )?(write|entry|value) |${KEY}( ==? <text>)? )??((is|was|get
 
 const VALUES: readonly Phrase[] = [
   [`${WRITE}((not|never) (committed|applied)|uncommitted|lost|overwritten|no commit)${PLACE}`, ofWrite(lacksValue, 'all'), 'negated'],
-  [`${WRITE}(committed|applied|succeeds)${PLACE}`, ofWrite(hasValue, 'leader'), 'applied'],
+  [`${WRITE}(committed|applied)${PLACE}`, ofWrite(hasValue, 'leader'), 'applied'],
   [`${WRITE}replicated${PLACE}`, ofWrite(hasValue, 'all'), 'applied'],
   [`(committed|applied) ${KEY}( ==? <text>)?${PLACE}`, ofWrite(hasValue, 'leader'), 'applied'],
   [`(no|not)( committed)? ${KEY}( ==? <text>)?${PLACE}`, lacksValue, 'negated'],
@@ -153,6 +153,36 @@ const VALUES: readonly Phrase[] = [
   [`<any> (has|have) ${KEY} ==? <text>`, ([place, key, value], context) => hasValue([key, value, place], context)],
 ];
 
+/** Numbers the latest request that a description such as "write x = 2" fits. */
+const isAnswered: Rewrite = ([description = ''], { requests }) => {
+  const start = description
+    .replace(/^(?:the )?(?:request|client|call)?/, '')
+    .replace(/^write/, 'put')
+    .replace(/^read/, 'get')
+    .trim();
+  const index = requests.findLastIndex((request) => start === '' || ` ${request} `.includes(` ${start} `));
+  return index < 0 ? 'answered' : `answered ${index + 1}`;
+};
+
+const WAS = '( (is|was|gets|has|stays|remains))?( still)?';
+const ANSWERED = '(answered|acknowledged|acked|confirmed)';
+const UNANSWERED = `((not|never) ${ANSWERED}|un${ANSWERED}|pending|waiting|blocked|hangs|no (answer|response|reply))`;
+
+const RESPONSES: readonly Phrase[] = [
+  ['(no|not|nothing) pending( requests?| calls?)?', 'pendingCalls == 0'],
+  [`(.+?${WAS} )?${UNANSWERED}( \\d+)?`, 'pendingCalls > 0', 'pending'],
+  [`<any>${WAS} (${ANSWERED}|succeeds|succeeded|successful|ok)`, isAnswered, 'answered'],
+  [`${ANSWERED}( [=>]=? \\d+)?`, isAnswered, 'answered'],
+  [
+    '(the )?(read|get)( <text>)?( (at|on|from) <node>)? (returns|gives|is|==?) <text>',
+    ([key, node, value], { requests }) => {
+      const [, readKey, , readNode = 'leader'] = requests.findLast((request) => request.startsWith('get '))?.split(/\s+/) ?? [];
+      return `value ${key ?? readKey ?? 'x'} = ${value} on ${node ?? readNode}`;
+    },
+    'read',
+  ],
+];
+
 const OTHERS: readonly Phrase[] = [
   ['(no|not) violations?|safety( holds)?|(the )?(cluster )?(is |still )?safe', 'safe'],
   ['not safe|unsafe|violated|a violation', 'violation'],
@@ -160,7 +190,6 @@ const OTHERS: readonly Phrase[] = [
     '(all |the )?((logs?|nodes) )?(are )?(agreed?|agreement|match(es)?|equal|identical|consistent|converged?|in sync|same logs?)( on all)?',
     'agreed',
   ],
-  ['(the )?(write|read|request|client)( is)? (answered|acknowledged)', 'answered'],
 ];
 
-export const CONDITION_PHRASES: readonly Phrase[] = [...OTHERS, ...LEADERS, ...NODES, ...NUMBERS, ...VALUES];
+export const CONDITION_PHRASES: readonly Phrase[] = [...OTHERS, ...RESPONSES, ...LEADERS, ...NODES, ...NUMBERS, ...VALUES];

@@ -17,6 +17,8 @@ export class StepContext {
   #question: string | undefined;
   readonly names = this.#definitions.names;
   readonly writes: { readonly key: string; readonly value: string; readonly node: string }[] = [];
+  /** The client's requests as they are written, in the order in which `answered` counts them. */
+  readonly requests: string[] = [];
   readonly crashed = new Set<string>();
   readonly paused = new Set<string>();
   machines: number;
@@ -46,6 +48,7 @@ export class StepContext {
     if (verb === 'let') this.#define(action.slice(verb.length));
     if (verb === 'manual') this.isManual = argument === 'on';
     if (verb === 'add-machine') this.machines += 1;
+    if (/^(?:put|get|delete|cas) /.test(action)) this.requests.push(action.replace(/\s*=\s*/, ' = '));
     if (verb === 'crash') this.crashed.add(argument);
     if (verb === 'restart') this.crashed.delete(argument);
     if (verb === 'pause') this.paused.add(argument);

@@ -39,6 +39,7 @@ export function exampleFor(text: string, problem: FileProblem, context: StepCont
 }
 
 function topicOf(words: readonly string[]): Note | undefined {
+  if (words.some((word) => /^(?:put|get|write|read|request|client|answered|acknowledged)$/.test(word))) return 'answered';
   if (words.includes('term')) return 'earlier';
   return words.includes('log') || words.includes('entry') ? 'log' : undefined;
 }

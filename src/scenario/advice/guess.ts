@@ -149,7 +149,7 @@ export class Guesser {
       { lines: [withoutFillers(text)] },
     ];
     const single = this.#firstValid(guesses, (line) => `expect ${line}`);
-    if (single !== undefined) return /^(?:read|get) /.test(text) ? { ...single, note: 'read' } : single;
+    if (single !== undefined) return /^(?:read|get) /.test(text) ? { ...single, note: single.note ?? 'read' } : single;
     const alternatives = allOf(text.split(' or '), (part) => this.#condition(part))?.lines.map(asExpression);
     if (alternatives?.length === text.split(' or ').length)
       return this.#firstValid([{ lines: [alternatives.join(' or ')] }], (line) => `expect ${line}`);

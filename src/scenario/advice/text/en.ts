@@ -18,7 +18,11 @@ export const ADVICE_EN = {
     combined: 'Only expressions can be combined with “and”, so each of these conditions needs its own step.',
     negated: 'A “value” condition cannot be negated, so it states the value that the key should have instead.',
     applied: 'A node has a value once it has applied the committed write.',
-    read: '“value” checks what a node stores. To check that a “get” has a response, write “expect answered within 1s”.',
+    answered:
+      '“answered 2” checks that the second request has a response, which may also be a refusal. “pendingCalls > 0” checks that a request is still waiting.',
+    pending:
+      '“pendingCalls” counts the requests that are waiting for a response. A client stops waiting when it times out or its node crashes.',
+    read: 'A file cannot check what a read returns. “value” checks what the node stores, and “expect safe” fails if a read was stale. To check that a “get” has a response, write “expect answered within 1s”.',
     repeat: 'Write that line once for each message.',
     earlier:
       'To compare with an earlier term, write “let before = term” at that point, and “expect term > before” or “expect term == before” here.',
