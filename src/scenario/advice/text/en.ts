@@ -21,7 +21,7 @@ export const ADVICE_EN = {
     answered:
       '“answered 2” checks that the second request has a response, which may also be a refusal. “pendingCalls > 0” checks that a request is still waiting.',
     pending:
-      '“pendingCalls” counts the requests that are waiting for a response. A client stops waiting when it times out or its node crashes.',
+      '“pendingCalls” counts the requests that are waiting for a response. A client gives up after 1s by default, so check this for a shorter time.',
     read: 'A file cannot check what a read returns. “value” checks what the node stores, and “expect safe” fails if a read was stale. To check that a “get” has a response, write “expect answered within 1s”.',
     repeat: 'Write that line once for each message.',
     earlier:

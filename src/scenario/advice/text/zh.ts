@@ -19,7 +19,7 @@ export const ADVICE_ZH: AdviceWords = {
     negated: '“value”条件不能取反，因此改为写出该键应有的值。',
     applied: '节点应用了已提交的写入之后才有这个值。',
     answered: '“answered 2”检查第二个请求是否已收到响应，拒绝也算响应。“pendingCalls > 0”检查是否还有请求在等待。',
-    pending: '“pendingCalls”是正在等待响应的请求数。客户端超时或它的节点崩溃后，就不再等待。',
+    pending: '“pendingCalls”是正在等待响应的请求数。客户端默认在 1s 后放弃，所以检查的时间要比这更短。',
     read: '场景文件无法检查读请求返回的值。“value”检查节点存储的值；如果读到过期的值，“expect safe”会失败。要检查“get”是否收到响应，请写“expect answered within 1s”。',
     repeat: '每条消息各写一次这一行。',
     earlier: '要与之前的任期比较，请在那时写“let before = term”，再在这里写“expect term > before”或“expect term == before”。',
