@@ -25,23 +25,26 @@ type RunningInput = Exclude<NodeInput, { type: 'start' | 'crash' | 'disk' }>;
  * Owns everything that a node keeps in memory. A crash discards this object, and a restart builds a new one from the disk.
  *
  * Invariant: after each input, the core has no Ready left, unless an earlier Ready waits for the disk or the node is shutting down.
+ *
+ * The exhaustive search compares processes by walking their fields (`proof/breadth/text.ts`), and cannot see `#` fields. Here and in
+ * `ready/`, state therefore uses `private`, and `#` is only for references to objects that another class owns.
  */
 export class Process {
   readonly parts: ProcessParts;
   readonly applier: Applier;
   readonly heldProposals: HeldProposals | undefined;
-  readonly #log: LogWriter;
-  readonly #snapshots: Snapshots;
-  readonly #handler: ReadyHandler;
+  private readonly log: LogWriter;
+  private readonly snapshots: Snapshots;
+  private readonly handler: ReadyHandler;
 
   constructor(parts: ProcessParts) {
     const { config, raw, out } = parts;
     this.parts = parts;
-    this.#log = new LogWriter(parts);
-    this.applier = new Applier(parts, (...split) => this.#snapshots.saveBorder(...split));
-    this.#snapshots = new Snapshots(parts, this.#log, this.applier);
+    this.log = new LogWriter(parts);
+    this.applier = new Applier(parts, (...split) => this.snapshots.saveBorder(...split));
+    this.snapshots = new Snapshots(parts, this.log, this.applier);
     const Handler = config.asyncStorageWrites ? AsyncReady : SyncReady;
-    this.#handler = new Handler(parts, this.#log, this.applier, this.#snapshots, (message) => this.send(message));
+    this.handler = new Handler(parts, this.log, this.applier, this.snapshots, (message) => this.send(message));
     this.heldProposals = config.raftexample && new HeldProposals(raw, out);
     // A trace only records what happens, for the Inside view.
     if (out.trace !== undefined) raw.observeSteps((message, role) => traceStep(out.trace, raw, config.asyncStorageWrites, message, role));
@@ -71,12 +74,12 @@ export class Process {
     while (!this.applier.isRemoved) {
       this.heldProposals?.release((proposal) => this.dispatch(proposal));
       if (!this.canTakeReady()) return;
-      this.#handler.handle(this.parts.raw.ready());
+      this.handler.handle(this.parts.raw.ready());
     }
   }
 
   private canTakeReady(): boolean {
-    return !this.#handler.isBlocked && this.parts.raw.hasReady();
+    return !this.handler.isBlocked && this.parts.raw.hasReady();
   }
 
   private dispatch(input: RunningInput | HeldProposal): void {
@@ -87,11 +90,11 @@ export class Process {
       case 'message':
         return this.receive(input.message);
       case 'stored':
-        return input.thread === 'append' ? this.#log.finishFlush(input) : this.#handler.applied?.(input.id);
+        return input.thread === 'append' ? this.log.finishFlush(input) : this.handler.applied?.(input.id);
       case 'request':
         return handleRequest(this.parts, this.applier, input.request);
       case 'admin':
-        return handleAdmin(this.parts, this.#snapshots, input.op);
+        return handleAdmin(this.parts, this.snapshots, input.op);
       default:
         return assertNever(input);
     }
@@ -108,7 +111,7 @@ export class Process {
   /** Adds a message to the node's output. The simulation then passes it to the message bus. */
   private send(message: Message): void {
     const { application, out } = this.parts;
-    const outgoing = this.#snapshots.refreshOutgoing(message);
+    const outgoing = this.snapshots.refreshOutgoing(message);
     out.messages.push(application?.addressed(outgoing) ?? outgoing);
   }
 
@@ -116,7 +119,7 @@ export class Process {
     const { raw, out } = this.parts;
     // If the node must not campaign, its election timer stops one tick before it would fire.
     raw.pass(mustNotCampaign(this.parts) ? Math.min(ticks, raw.ticksUntilTimeout() - 1) : ticks);
-    this.#snapshots.passTicks(ticks);
+    this.snapshots.passTicks(ticks);
     if (out.trace !== undefined) out.trace.ticks = ticks;
   }
 

@@ -22,7 +22,7 @@ interface PendingRead {
 
 export class Reads {
   private readonly member: ProcessParts;
-  private readonly state: AppliedState;
+  readonly #state: AppliedState;
   /** Not confirmed yet, by call number. */
   private readonly asked = new Map<number, PendingRead>();
   /** Confirmed, and waiting for the state machine to catch up. */
@@ -32,7 +32,7 @@ export class Reads {
 
   constructor(member: ProcessParts, state: AppliedState) {
     this.member = member;
-    this.state = state;
+    this.#state = state;
   }
 
   /** False when there is nobody to ask. */
@@ -68,7 +68,7 @@ export class Reads {
   serve(): void {
     if (this.isEarlyAlone()) return;
     const { raw, machine, out } = this.member;
-    const { applied } = this.state;
+    const { applied } = this.#state;
     for (const message of this.early.splice(0)) raw.step(message);
     if (this.confirmed.length === 0) return;
     const alone = this.isAlone();
@@ -102,18 +102,18 @@ export class Reads {
 
   private isAlone(): boolean {
     const { raw } = this.member;
-    const { conf } = this.state;
+    const { conf } = this.#state;
     return raw.state === 'StateLeader' && conf.voters.length === 1 && conf.votersOutgoing.length === 0;
   }
 
   /** A removed leader that stays (stepDownOnRemoval is off) takes the only voter's right to answer alone for its own: it gets no reads. */
   private isStranger(): boolean {
-    return this.isAlone() && this.state.conf.voters[0] !== this.member.config.id;
+    return this.isAlone() && this.#state.conf.voters[0] !== this.member.config.id;
   }
 
   private isEarlyAlone(): boolean {
     const { storage, raw } = this.member;
-    return this.isAlone() && storage.term(this.state.applied) !== raw.term;
+    return this.isAlone() && storage.term(this.#state.applied) !== raw.term;
   }
 }
 

@@ -20,7 +20,7 @@ export class Applier {
   readonly #parts: ProcessParts;
   readonly #borderKeeper: BorderKeeper;
   /** The call numbers of the writes that were proposed here and have not been answered. */
-  readonly #waitingCalls = new Set<number>();
+  private readonly waitingCalls = new Set<number>();
 
   /** Only regions use `saveBorder`. It saves both halves when an entry splits a region. */
   constructor(parts: ProcessParts, saveBorder: BorderKeeper['saveBorder']) {
@@ -32,7 +32,7 @@ export class Applier {
   }
 
   answerWhenApplied(call: number): void {
-    this.#waitingCalls.add(call);
+    this.waitingCalls.add(call);
   }
 
   apply(entries: readonly Entry[]): void {
@@ -74,7 +74,7 @@ export class Applier {
     const { call, op, result, repeated, fact } = outcome;
     if (repeated) out.facts.push({ type: 'RequestRepeated', index, call, op, first: result.ok ? result.index : 0 });
     else out.facts.push(fact ?? { type: 'Applied', index, call, op });
-    if (this.#waitingCalls.delete(call)) out.answers.push(repeated ? { call, result, repeated } : { call, result });
+    if (this.waitingCalls.delete(call)) out.answers.push(repeated ? { call, result, repeated } : { call, result });
   }
 
   private applyConfChange(entry: Entry): void {

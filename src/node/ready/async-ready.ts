@@ -23,8 +23,8 @@ export class AsyncReady implements ReadyHandler {
   readonly #applier: Applier;
   readonly #snapshots: Snapshots;
   readonly #send: Send;
-  readonly #batches = new Map<number, Message>();
-  #nextBatchId = 1;
+  private readonly batches = new Map<number, Message>();
+  private nextBatchId = 1;
 
   constructor(parts: ProcessParts, log: LogWriter, applier: Applier, snapshots: Snapshots, send: Send) {
     this.#parts = parts;
@@ -54,9 +54,9 @@ export class AsyncReady implements ReadyHandler {
   }
 
   applied(id: number): void {
-    const batch = this.#batches.get(id);
+    const batch = this.batches.get(id);
     if (batch === undefined) return;
-    this.#batches.delete(id);
+    this.batches.delete(id);
     this.#applier.apply(batch.entries);
     this.deliver(batch.responses);
     this.#snapshots.maybeTake();
@@ -73,8 +73,8 @@ export class AsyncReady implements ReadyHandler {
   }
 
   private startApply(batch: Message): void {
-    const id = this.#nextBatchId++;
-    this.#batches.set(id, batch);
+    const id = this.nextBatchId++;
+    this.batches.set(id, batch);
     const bytes = batch.entries.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
     this.#parts.out.work.push({ thread: 'apply', id, bytes });
   }

@@ -13,8 +13,8 @@ import type { ProcessParts } from './parts.ts';
  */
 export class LogWriter {
   readonly #parts: ProcessParts;
-  readonly #pending = new Map<number, { readonly diskId: number; readonly onDurable: () => void }>();
-  #nextId = 1;
+  private readonly flushes = new Map<number, { readonly diskId: number; readonly onDurable: () => void }>();
+  private nextFlushId = 1;
 
   constructor(parts: ProcessParts) {
     this.#parts = parts;
@@ -39,8 +39,8 @@ export class LogWriter {
     this.checkDisk();
     const { disk, out, config } = this.#parts;
     const { id: diskId, bytes } = disk.beginFlush();
-    const id = this.#nextId++;
-    this.#pending.set(id, { diskId, onDurable });
+    const id = this.nextFlushId++;
+    this.flushes.set(id, { diskId, onDurable });
     const blocksReady = lateMessages !== undefined;
     out.work.push({ thread: 'append', id, bytes, ...(blocksReady && { ready: true }) });
     // In raftexample even a leader's messages wait, so the narration needs to know whether there are any.
@@ -51,9 +51,9 @@ export class LogWriter {
   /** Handles the `stored` input. Its `outcome` is set only on a faulty disk: `lied` reports success, but makes nothing durable. */
   finishFlush({ id, outcome }: NodeInput & { type: 'stored' }): void {
     const { disk, out } = this.#parts;
-    const pending = this.#pending.get(id);
+    const pending = this.flushes.get(id);
     if (pending === undefined) return;
-    this.#pending.delete(id);
+    this.flushes.delete(id);
     disk.lying = outcome === 'lied';
     if (outcome === 'failed') disk.failFlush(pending.diskId);
     else disk.completeFlush(pending.diskId);

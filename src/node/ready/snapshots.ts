@@ -13,35 +13,35 @@ export class Snapshots {
   readonly #parts: ProcessParts;
   readonly #log: LogWriter;
   readonly #applier: Applier;
-  #latestIndex: Index;
-  #ticksSinceSent = Number.POSITIVE_INFINITY;
+  private latestIndex: Index;
+  private ticksSinceSent = Number.POSITIVE_INFINITY;
 
   constructor(parts: ProcessParts, log: LogWriter, applier: Applier) {
     this.#parts = parts;
     this.#log = log;
     this.#applier = applier;
-    this.#latestIndex = parts.snapshotIndex;
+    this.latestIndex = parts.snapshotIndex;
   }
 
   passTicks(ticks: number): void {
-    this.#ticksSinceSent += ticks;
+    this.ticksSinceSent += ticks;
   }
 
   /** Takes a snapshot if enough entries have been applied since the latest one. */
   maybeTake(): void {
     const { snapshotEvery } = this.#parts.config;
-    if (snapshotEvery > 0 && this.#applier.applied - this.#latestIndex >= snapshotEvery) this.takeSnapshot();
+    if (snapshotEvery > 0 && this.#applier.applied - this.latestIndex >= snapshotEvery) this.takeSnapshot();
   }
 
   takeSnapshot(): void {
     const { rules, raw, storage, machine, journal, out } = this.#parts;
     // The correct rule chooses the applied index. Only its deliberately broken variant uses the commit index.
     const index = rules.snapshotIndex(this.#applier.applied, Math.min(raw.committed, storage.lastIndex()));
-    if (index <= this.#latestIndex) return;
+    if (index <= this.latestIndex) return;
     const snapshot = storage.createSnapshot(index, this.#applier.conf, machine.encode());
     // The storage returns its errors as strings.
     if (typeof snapshot === 'string') return;
-    this.#latestIndex = index;
+    this.latestIndex = index;
     journal.saveSnapshot(snapshot);
     this.compact(index);
     this.#log.flush(() => journal.release(index));
@@ -50,7 +50,7 @@ export class Snapshots {
 
   /** Installs a snapshot from the leader. It must already be durable. */
   install(snapshot: Snapshot): void {
-    this.#latestIndex = snapshot.metadata.index;
+    this.latestIndex = snapshot.metadata.index;
     this.#applier.applySnapshot(snapshot);
   }
 
@@ -60,7 +60,7 @@ export class Snapshots {
    */
   refreshOutgoing(message: Message): Message {
     const { type, snapshot, to } = message;
-    if (type === 'MsgSnap') this.#ticksSinceSent = 0;
+    if (type === 'MsgSnap') this.ticksSinceSent = 0;
     if (snapshot === undefined) return message;
     const hasEpochs = this.#parts.machine.info !== undefined;
     if (!hasEpochs && membersOf(snapshot.metadata.confState).includes(to)) return message;
@@ -75,7 +75,7 @@ export class Snapshots {
     const { storage, machine, journal } = this.#parts;
     const snapshot = storage.createSnapshot(index, this.#applier.conf, machine.encode());
     if (typeof snapshot === 'string') throw new Error(`no snapshot at the border: ${snapshot}`);
-    this.#latestIndex = index;
+    this.latestIndex = index;
     const isNew = journal.saveBorder?.(snapshot, region, data, life) ?? false;
     this.#log.flush(() => journal.release(index));
     return isNew;
@@ -85,7 +85,7 @@ export class Snapshots {
   private compact(snapshotIndex: Index): void {
     const { config, storage } = this.#parts;
     // A follower that is receiving a snapshot will need the entries after it, so compaction pauses for a while.
-    const isPaused = this.#ticksSinceSent < (config.compactionPause ?? 0);
+    const isPaused = this.ticksSinceSent < (config.compactionPause ?? 0);
     const compactTo = snapshotIndex - config.catchUpEntries;
     if (compactTo >= storage.firstIndex() && !isPaused) storage.compact(compactTo);
   }

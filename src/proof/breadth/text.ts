@@ -9,7 +9,7 @@ import type { Renaming } from './prints.ts';
 /** What all the rest is held by; constants; names of work; who waits for an answer; what is derived from the rest; and time and chance, which stand still here. */
 const LEFT_OUT = new Set([
   ...['member', 'config', 'rules', 'async', 'allowUnstable', 'metadata', 'segmentBytes'],
-  ...['viewer', 'out', 'changes', 'reset', 'calls', 'flushes', 'nextFlush', 'nextApply'],
+  ...['viewer', 'out', 'changes', 'reset', 'waitingCalls', 'flushes', 'nextFlushId', 'nextBatchId'],
   ...['byId', 'incoming', 'outgoing', 'incomingMatches', 'outgoingMatches'],
   ...['electionElapsed', 'heartbeatElapsed', 'randomizedElectionTimeout'],
   // The bytes of the disk: what a restart would find on it stands for them.
