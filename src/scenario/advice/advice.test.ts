@@ -62,6 +62,10 @@ test.each([
   ['expect not answered', 'expect pendingCalls > 0'],
   ['expect put x = 1 not acknowledged', 'expect pendingCalls > 0'],
   ['put x = 1 at 1; put x = 2 at 2; get x at 2; expect write x = 2 succeeds', 'expect answered 2'],
+  [
+    'expect nodes[follower].last == nodes[follower(2)].last',
+    'let peer1 = follower; let peer2 = follower(2); expect nodes[peer1].last == nodes[peer2].last',
+  ],
   ['expect term = 2', 'expect term == 2'],
   ['scene A new Leader: It Works', 'scene "A new Leader": It Works'],
   ['let g = the leader; crash g', 'let g = leader'],

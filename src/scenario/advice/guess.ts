@@ -63,7 +63,8 @@ export class Guesser {
     let text: string | undefined = normalize(written).replace(/^(?:\d+[.)]|\*|then|and) /, '');
     for (let typos = 0; text !== undefined && typos <= MOST_TYPOS; typos++) {
       const corrected = this.#withoutTypo(text);
-      const guess = this.#wholeStep(text) ?? (corrected === undefined ? this.#withDefinitions(text) : undefined);
+      const guess =
+        this.#wholeStep(text) ?? (corrected === undefined ? (this.#withNamedFollowers(text) ?? this.#withDefinitions(text)) : undefined);
       if (guess !== undefined) return guess;
       text = corrected;
     }
@@ -187,6 +188,16 @@ export class Guesser {
     if (meant !== undefined && text.startsWith(word, at)) return text.slice(0, at) + meant + text.slice(at + word.length);
     const isKeywordMissing = problem.code === 'expected' && /^(?:[a-z]+|=|->)$/.test(problem.found) && word !== '';
     return isKeywordMissing ? `${text.slice(0, at)}${problem.found} ${text.slice(at)}` : undefined;
+  }
+
+  /** An expression cannot choose a follower, so each of them gets a name first. */
+  #withNamedFollowers(text: string): Guess | undefined {
+    const definitions = new Set<string>();
+    const step = text.replace(/\[(follower(?:\((\d+)\))?)\]/g, (_, follower: string, place: string = '1') => {
+      definitions.add(`let peer${place} = ${follower}`);
+      return `[peer${place}]`;
+    });
+    return definitions.size === 0 ? undefined : this.#firstValid([{ lines: [...definitions, step], note: 'name' }]);
   }
 
   /** Defines a missing name, if that is all that the step lacks. */

@@ -177,6 +177,7 @@ export class Network {
   /** Cutting a link loses the messages on it. Ending a hold releases the messages that the link was holding. */
   #applyStep(step: LinkStep, now: VirtualTime): void {
     this.links = step.links;
+    // The search below looks at every message in flight. Tests use this count to bound the work that a command takes.
     this.cost.touched += this.#flights.count;
     for (const [flight, { before, after }] of affectedFlights(step, this.list())) {
       const isNewlyCut = after.cut && !before.cut;
