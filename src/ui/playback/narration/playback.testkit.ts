@@ -2,10 +2,12 @@
 
 import type { Desk } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
-import { OUTCOMES, stepAt } from '#view/step';
+import { actText, OUTCOMES, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { isQuiet } from '../../state/playback-headline.ts';
 import { notedScenes } from '../../state/scene.ts';
+import { hasRoomToInvite, invitationAt } from './choose-invitation.ts';
+import { explanationOf } from './explanation.ts';
 import { introductionAt } from './introduction.ts';
 import { playbackNarration } from './playback-narration.ts';
 
@@ -34,8 +36,11 @@ export function tellScenes(session, scenes) {
   session.setPlay({ byMeaning: true, from: scenes[0]?.frame ?? 0, scenes, notedScenes: notedScenes(scenes) });
 }
 
-/** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. */
-export async function playHeadlines({ session, pass }: Desk, { seconds = 300, isFirstVisit = false, scenes = [] } = {}) {
+/** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. It ends early at a headline that matches `until`. */
+export async function playHeadlines(
+  { session, pass }: Desk,
+  { seconds = 300, isFirstVisit = false, scenes = [], until = /$^/, calmSeconds = 4 } = {},
+) {
   const run = { ...narratedRun(session), scenes };
   const shown = [];
   const lastCommand = (session.scenario().acts.at(-1)?.after ?? -1) + 1;
@@ -43,7 +48,7 @@ export async function playHeadlines({ session, pass }: Desk, { seconds = 300, is
   let known = {};
   tellScenes(session, isFirstVisit ? [] : scenes);
   session.play();
-  for (let frame = 0; frame < (seconds * 1_000) / FRAME_MILLIS && calmFrames < 250; frame += 1) {
+  for (let frame = 0; frame < (seconds * 1_000) / FRAME_MILLIS && calmFrames * FRAME_MILLIS < calmSeconds * 1_000; frame += 1) {
     // A violation pauses playback, and the user then plays on to the remaining scenes.
     if (!session.store.getState().playing && session.store.getState().cursor < scenes.at(-1)?.frame) {
       shown.push({ headline: '', pausedAt: session.store.getState().cursor, seconds: 0, holds: new Set() });
@@ -52,14 +57,18 @@ export async function playHeadlines({ session, pass }: Desk, { seconds = 300, is
     const state = session.store.getState();
     const { telling, cursor, playing } = state;
     if (!playing) break;
-    const { headline, reason, step, waitsForReason } = known.telling === telling && known.cursor === cursor ? known : textOf(run, state);
-    known = { headline, reason, step, waitsForReason, telling, cursor };
+    if (known.telling !== telling || known.cursor !== cursor) known = { ...textOf(run, state), telling, cursor };
+    const { headline, reason, step, waitsForReason, outcome } = known;
+    const idea = hasRoomToInvite(run, state, outcome) ? invitationAt(session, run.frame(cursor), outcome, EN) : undefined;
+    const button = idea?.act ? actText(EN, idea.act, run.frame(cursor)) : outcome?.remedy?.label;
     const introduction = isFirstVisit && !telling.calm ? introductionAt(telling.moment, EN) : undefined;
     const sentenceLetters = introduction?.letters ?? (waitsForReason ? lettersOf(reason?.text ?? '') : 0);
     session.setPlay({ sentenceLetters, headlineLetters: lettersOf(headline.text) });
-    const sentence = introduction?.sentence ?? reason?.text;
+    const sentence = introduction?.sentence ?? explanationOf(known, idea)?.text;
     if (shown.at(-1)?.headline !== headline.text)
-      shown.push({ headline: headline.text, step, cursor, sentence, telling, seconds: 0, holds: new Set() });
+      shown.push({ headline: headline.text, step, cursor, sentence, telling, seconds: 0, holds: new Set(), lines: new Set() });
+    for (const line of [sentence, button && `[${button}]`].filter(Boolean)) shown.at(-1).lines.add(line);
+    if (until.test(headline.text)) break;
     shown.at(-1).seconds += FRAME_MILLIS / 1_000;
     if (telling.isStill) shown.at(-1).holds.add(cursor);
     calmFrames = telling.calm && cursor > lastCommand ? calmFrames + 1 : 0;
