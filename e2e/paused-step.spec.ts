@@ -1,6 +1,6 @@
 /** A paused step has one text and one picture: after any sequence of moves, the page equals a fresh page with the same link. */
 import { Random } from '#raft';
-import { sampleOf, sampleSize } from '#testkit/sample';
+import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
@@ -77,7 +77,7 @@ const CASES = [
   { name: 'regions', address: '?layout=learn#two-regions?step=80', moves: ALL_MOVES },
 ];
 
-for (const [seed, { name, address, moves }] of sampleOf([...CASES.entries()], 2)) {
+for (const [seed, { name, address, moves }] of CASES.entries()) {
   test(`${name}: every pause equals its link in a fresh page`, async ({ page, browser }) => {
     test.slow();
     const [cluster, random] = [new ClusterPage(page), new Random(seed + 1)];

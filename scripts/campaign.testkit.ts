@@ -1,7 +1,7 @@
 /**
  * The campaigns of every day, in two shards that run side by side, each made by the command that people use. One cluster: runs of chaos on sound rules, some
  * of them twice. No property breaks, no history contradicts itself, every healed quorum comes to life, and every situation that a campaign must meet is met. Then the
- * same of many regions, each run once. A test run makes a small part of them; as a whole they are made by `npm test -- --all`.
+ * same of many regions, each run once. A test run makes a tenth of them; as a whole they are made by `npm test -- --all`.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { emptyReport, PROBES, reportIn } from '#proof';
 import { NODE_FLAGS } from './testing/node-flags.ts';
 
 const IS_WHOLE = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
-const SHARE = IS_WHOLE ? 1 : 0.06;
+const SHARE = IS_WHOLE ? 1 : 0.1;
 
 /** Of both shards. */
 const RUNS = 5_300 * SHARE;
@@ -21,7 +21,7 @@ const EVENTS = 2_500_000 * SHARE;
 /** One run of so many is made a second time, which must give the same. Prime, so that each shard and each strategy has some. */
 const TWICE = 11;
 /** Of regions, in both shards. */
-const REGION_EVENTS = IS_WHOLE ? 5_000_000 : 500_000;
+const REGION_EVENTS = 5_000_000 * SHARE;
 
 /** Every situation at least so often. */
 const FLOOR = IS_WHOLE ? 10 : 1;

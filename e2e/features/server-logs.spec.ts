@@ -4,7 +4,7 @@ import { LEADER_KILLED } from '#testkit/features/server-logs/core/incident';
 import { LEADER_CRASHED } from '#testkit/features/server-logs/core/read/trace';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header, transport } from '../support/controls.ts';
-import { letAllFall } from '../support/handing.ts';
+import { letAllFall, transferOf } from '../support/handing.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
 const FILES = Object.fromEntries(Object.entries(LEADER_KILLED).map(([name, lines]) => [name, lines.join('\n')]));
@@ -83,6 +83,16 @@ test('a reload, Back and Forward restore the names and the lines, and the labora
   await expect(report.getByText('The copies are deleted.')).toBeVisible();
   await page.goBack();
   await expect(report.getByText(CAUSE.replaceAll(/\bm(\d)/g, 'log-$1'))).toBeVisible();
+});
+
+test('files that are dropped on the drop zone are analysed', async ({ page }) => {
+  await page.goto('./#log-analysis');
+  const zone = page.locator('section[data-over]');
+  const dataTransfer = await transferOf(page, FILES);
+  await zone.dispatchEvent('dragover', { dataTransfer });
+  await expect(zone).toHaveAttribute('data-over', 'true');
+  await zone.dispatchEvent('drop', { dataTransfer });
+  await expect(page.getByText(CAUSE)).toBeVisible();
 });
 
 /** Opens the way in, and pastes into it. */

@@ -18,7 +18,7 @@ import { watchForFreeze } from './watchdog.ts';
 
 const FIRST_SEED = numberFrom('FLOTILLA_SEED', 1);
 const MINUTES = numberFrom('E2E_RANDOM_MINUTES', 0);
-const MIN_SEEDS = process.env.E2E_RANDOM_MINUTES === undefined ? sampleSize(10, 2) : 1;
+const MIN_SEEDS = process.env.E2E_RANDOM_MINUTES === undefined ? sampleSize(10, 1) : 1;
 const ACTIONS_PER_SEED = 50;
 
 function numberFrom(variable: string, fallback: number): number {

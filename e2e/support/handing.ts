@@ -1,5 +1,7 @@
 /** What journeys hand to the page: a file let fall on it; and what a phone would read of it: a QR code. */
+
 import jsQR from 'jsqr';
+import type { JSHandle } from 'playwright/test';
 import { expect, type Locator, type Page } from './test.ts';
 
 /** Drags a file over the page and lets it fall. */
@@ -7,13 +9,18 @@ export async function letFall(page: Page, name: string, content: string): Promis
   await letAllFall(page, { [name]: content });
 }
 
-/** Several at once: their contents by their names. */
-export async function letAllFall(page: Page, files: Readonly<Record<string, string | Uint8Array>>): Promise<void> {
-  const dataTransfer = await page.evaluateHandle((all) => {
+/** Returns what a drag of these files carries. */
+export function transferOf(page: Page, files: Readonly<Record<string, string | Uint8Array>>): Promise<JSHandle<DataTransfer>> {
+  return page.evaluateHandle((all) => {
     const transfer = new DataTransfer();
     for (const [name, content] of Object.entries(all)) transfer.items.add(new File([content], name));
     return transfer;
   }, files);
+}
+
+/** Several at once: their contents by their names. */
+export async function letAllFall(page: Page, files: Readonly<Record<string, string | Uint8Array>>): Promise<void> {
+  const dataTransfer = await transferOf(page, files);
   await dragUntilSeen(page, async () => {
     await page.dispatchEvent('main', 'dragenter', { dataTransfer });
     await page.dispatchEvent('main', 'dragover', { dataTransfer });

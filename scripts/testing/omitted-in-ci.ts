@@ -11,7 +11,6 @@ export const REASONS_TO_OMIT: Readonly<Record<string, string>> = {
   'src/features/own-raft/core/check/snapshots.test.ts': 'The stage is optional, and check.test.ts tests the checker.',
   'src/features/own-raft/core/paper/changes.test.ts': 'These searches use the checker, which check.test.ts tests.',
   'e2e/hosting/browser-apis.spec.ts': 'storage/troubles.spec.ts tests failing storage, and the other APIs are optional.',
-  'e2e/random-use/random-use.spec.ts': 'It finds faults mainly on new seeds, which are tried before a release.',
 };
 
 /** The files that this run omits. */

@@ -7,8 +7,8 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 
-/** The size of both shards together. Without `--all`, only a twentieth runs. */
-const EVENTS = process.env.FLOTILLA_WHOLE_CAMPAIGNS === undefined ? 150_000 : 3_000_000;
+/** The size of both shards together. Without `--all`, only a tenth runs. */
+const EVENTS = process.env.FLOTILLA_WHOLE_CAMPAIGNS === undefined ? 300_000 : 3_000_000;
 /** Clusters of the second shard are counted from there on. */
 const APART = 1_000_000;
 /** What a million events have at least; about half of what they have. */
