@@ -13,7 +13,7 @@ export interface Branch {
   readonly parted: FrameNumber;
   /** Its own acts after that. */
   readonly acts: readonly Act[];
-  /** Frames of its own that have been seen. */
+  /** Frames of its own that have been seen, or that lead to its bookmarks. */
   readonly length: number;
 }
 
@@ -23,7 +23,7 @@ export function branchesOf(revisions: Revisions, current: Revision): readonly Br
   const ends: Revision[] = [];
   for (const revision of [...future, ...past.toReversed(), ...lost.toReversed()]) {
     const common = lastCommonFrame(revision.scenario, current.scenario);
-    if (common < 0 || common >= revision.head || ends.some((end) => isOnTheWay(revision, end))) continue;
+    if (common < 0 || common >= endOf(revision) || ends.some((end) => isOnTheWay(revision, end))) continue;
     ends.push(revision);
   }
   return ends.filter((end) => !ends.some((other) => other !== end && isOnTheWay(end, other))).map((end) => branchOf(end, current));
@@ -31,10 +31,15 @@ export function branchesOf(revisions: Revisions, current: Revision): readonly Br
 
 /** Whoever plays `end` comes by everything of `revision`. */
 export function isOnTheWay(revision: Revision, end: Revision): boolean {
-  return Math.min(lastCommonFrame(revision.scenario, end.scenario), end.head) >= revision.head;
+  return Math.min(lastCommonFrame(revision.scenario, end.scenario), endOf(end)) >= endOf(revision);
+}
+
+/** A revision's bookmarks can lie beyond the steps that have been played. */
+function endOf({ head, bookmarks }: Revision): FrameNumber {
+  return Math.max(head, bookmarks.at(-1)?.frame ?? 0);
 }
 
 function branchOf(revision: Revision, current: Revision): Branch {
   const parted = Math.min(lastCommonFrame(revision.scenario, current.scenario), revision.head);
-  return { revision, parted, acts: revision.scenario.acts.filter((act) => act.after >= parted), length: revision.head - parted };
+  return { revision, parted, acts: revision.scenario.acts.filter((act) => act.after >= parted), length: endOf(revision) - parted };
 }

@@ -36,7 +36,7 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
   const at = Math.floor(player.now());
   if (!player.isAtHead() || run.world().engine.program?.isRemote === true) run.setBusy();
   const publishFirst = (): void => {
-    history.recordChange(before);
+    history.recordCommands(before);
     update(store, { replacedCommands: before.scenario.acts.length - acts.length, firstReplaced });
     publish();
   };

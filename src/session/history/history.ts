@@ -7,11 +7,12 @@ import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
 import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
-import { LOST_KEPT, NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, undo } from './revisions.ts';
+import { NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, trimLost, undo } from './revisions.ts';
+import { bookmarksAfterMove, sharedBookmarks } from './scene-rule.ts';
 
 /**
  * Invariants:
- * - Undo and redo restore a whole revision: the run, its comparison and the positions of both runs.
+ * - Undo and redo restore a whole revision: the run, its own bookmarks, its comparison and the positions of both runs.
  * - `#restored` is set only from an undo or redo until the comparison has taken its positions, or the next undo step is recorded.
  */
 export class History {
@@ -61,6 +62,13 @@ export class History {
     this.record(before);
     this.#keepOriginal(before);
     this.markChanged();
+  }
+
+  /** Like `recordChange`, where only commands have changed. The bookmarks after the change stay with `before`. */
+  recordCommands(before: Revision): void {
+    const { bookmarks } = this.#store.getState();
+    this.recordChange({ ...before, bookmarks });
+    update(this.#store, { bookmarks: sharedBookmarks({ ...before, bookmarks }, this.#run.scenario()) });
   }
 
   /** Marks the open run as the one that the user changed last. */
@@ -113,11 +121,11 @@ export class History {
     const current = this.current();
     if (isSameRun(scenario, current.scenario)) return;
     const head = Math.max(framesOfActs(scenario), lastCommonFrame(scenario, current.scenario) + 1);
-    const branch = { ...current, scenario, head, cursor: head, now: 0 };
+    const branch = { ...current, scenario, head, cursor: head, now: 0, bookmarks: sharedBookmarks(current, scenario) };
     const { past, future, lost } = this.#revisions;
     if ([...past, ...future, ...lost].some((known) => isOnTheWay(branch, known))) return;
     const others = lost.filter((known) => !isOnTheWay(known, branch));
-    this.#revisions = { past, future, lost: [...others, branch].slice(-LOST_KEPT) };
+    this.#revisions = { past, future, lost: trimLost([...others, branch], current) };
   }
 
   canUndo(): boolean {
@@ -150,7 +158,7 @@ export class History {
     const acts = actsUpTo(scenario, before.cursor);
     if (acts.length === scenario.acts.length) return stop(this.#store, 'nothing-to-fork', `${before.cursor}`);
     await this.#rebuild({ ...scenario, acts }, before.cursor, () => {
-      this.recordChange(before);
+      this.recordCommands(before);
       this.#player.show(before.cursor, before.now);
       stop(this.#store, 'forked', `${before.cursor}`);
     });
@@ -176,7 +184,7 @@ export class History {
     const lost = branches.toReversed().flatMap((link): readonly Revision[] => {
       if (!link.ok) return [];
       const head = link.value.step ?? 0;
-      return [{ ...current, scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: [] }];
+      return [{ ...current, scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: link.value.bookmarks ?? [] }];
     });
     const past = current.original === null ? [] : revisionsOfSlide(current.original, current);
     this.#revisions = { past, future: [], lost };
@@ -184,14 +192,15 @@ export class History {
 
   async #travel(step: ReturnType<typeof undo>, onArrival?: () => void): Promise<void> {
     if (step === undefined) return;
-    const { runId, scenario, head, cursor, now, bookmarks, original, versus, replacedCommands, firstReplaced } = step.target;
-    const isOtherRun = lastCommonFrame(scenario, this.#run.scenario()) < 0;
+    const { runId, scenario, head, cursor, now, original, versus, replacedCommands, firstReplaced } = step.target;
+    const current = this.current();
+    const bookmarks = runId === current.runId ? bookmarksAfterMove(current, step.target) : step.target.bookmarks;
     // A notice describes the revision that is being left.
     update(this.#store, { notice: null });
     await this.#rebuild(scenario, head, () => {
       this.#revisions = step.revisions;
       this.#restored = step.target;
-      update(this.#store, { original, versus, versusStep: null, replacedCommands, firstReplaced, ...(isOtherRun && { bookmarks }) });
+      update(this.#store, { original, versus, versusStep: null, replacedCommands, firstReplaced, bookmarks });
       if (runId !== this.#store.getState().runId) enterRun(this.#store, runId);
       onArrival?.();
       this.#player.show(cursor, now);

@@ -4,6 +4,7 @@ import type { FrameNumber, VirtualTime } from '#sim';
 import type { RunPosition } from '../playback/partner.ts';
 import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
 import type { OriginalSlide, ReplacedCommand } from '../state/store.ts';
+import { ownBookmarks } from './scene-rule.ts';
 
 /** Where a person was: enough to make it again. */
 export interface Revision {
@@ -12,7 +13,7 @@ export interface Revision {
   readonly head: FrameNumber;
   readonly cursor: FrameNumber;
   readonly now: VirtualTime;
-  /** They belong to the run that was open. */
+  /** As they were when the user left this revision. */
   readonly bookmarks: readonly Bookmark[];
   readonly original: OriginalSlide | null;
   readonly versus: string | null;
@@ -37,22 +38,39 @@ export const NO_REVISIONS: Revisions = { past: [], future: [], lost: [] };
 const REVISIONS_KEPT = 200;
 
 /** More branches than that nobody tells apart. */
-export const LOST_KEPT = 20;
+const LOST_KEPT = 20;
 
 /** Something new is done at `current`: what was undone before cannot be redone any more, but stays as a branch. */
 export function record(revisions: Revisions, current: Revision): Revisions {
   const { past, future, lost } = revisions;
-  return {
-    past: [...past, current].slice(-REVISIONS_KEPT),
-    future: [],
-    lost: future.length === 0 ? lost : [...lost, ...future.slice(0, 1)].slice(-LOST_KEPT),
-  };
+  const steps = [...past, current];
+  const forgotten = steps.slice(0, -REVISIONS_KEPT).filter((each, place) => hasOwnBookmarks(each, steps[place + 1] as Revision));
+  // The last redo leads through all the others, except for the bookmarks that its commands have left behind.
+  const undone = future.filter((each, place) => place === 0 || hasOwnBookmarks(each, future[place - 1] as Revision));
+  const added = [...forgotten, ...undone];
+  return { past: steps.slice(-REVISIONS_KEPT), future: [], lost: added.length === 0 ? lost : trimLost([...lost, ...added], current) };
+}
+
+/** Keeps the latest branches, and the older ones of this run that have bookmarks of their own. */
+export function trimLost(lost: readonly Revision[], current: Revision): readonly Revision[] {
+  return lost.filter((each, place) => place >= lost.length - LOST_KEPT || hasOwnBookmarks(each, current));
+}
+
+function hasOwnBookmarks(revision: Revision, other: Revision): boolean {
+  return revision.runId === other.runId && ownBookmarks(revision, other.scenario).length > 0;
 }
 
 /** Returns the undo steps of a changed slide, oldest first: the original, and the run before each further command of the user. */
 export function revisionsOfSlide(original: OriginalSlide, current: Revision): readonly Revision[] {
   const { scenario } = current;
-  const at = (step: FrameNumber): Revision => ({ ...current, head: step, cursor: step, now: 0, second: undefined });
+  const at = (step: FrameNumber): Revision => ({
+    ...current,
+    head: step,
+    cursor: step,
+    now: 0,
+    second: undefined,
+    bookmarks: current.bookmarks.filter(({ frame }) => frame <= step),
+  });
   const common = lastCommonFrame(original.scenario, scenario);
   const kept = common < 0 ? scenario.acts.length : actsUpTo(scenario, common).length;
   const later = scenario.acts.slice(kept + 1).map(({ after }, position) => ({

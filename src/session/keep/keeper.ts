@@ -208,7 +208,10 @@ export class Keeper {
 
   async #encodeBranches(branches: readonly Branch[]): Promise<void> {
     this.#branchesOf = branches;
-    const kept = branches.slice(0, BRANCHES_KEPT).map(({ revision: { scenario, head } }) => ({ scenario, step: head }));
+    const hasOwnBookmarks = ({ revision, parted }: Branch): boolean => revision.bookmarks.some(({ frame }) => frame > parted);
+    const kept = branches
+      .filter((branch, place) => place < BRANCHES_KEPT || hasOwnBookmarks(branch))
+      .map(({ revision: { scenario, head, bookmarks } }) => ({ scenario, step: head, bookmarks }));
     const links = await this.#links.encodeBranches(kept).catch(() => []);
     if (this.#branchesOf !== branches) return;
     this.#branches = links;
