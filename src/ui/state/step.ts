@@ -164,6 +164,18 @@ function useHeadlineLosses(): readonly Mark[] {
   return useMemo(() => marksOf(step?.marks ?? NO_MARKS, 'lost'), [step]);
 }
 
+/** Returns the step of the event or the outcome that playback's headline describes. It is undefined under any other text. */
+export function useHeadlineStep(): Step | undefined {
+  const session = useSession();
+  const number = useSessionState((state) => {
+    const { byMeaning, telling, cursor } = state;
+    // A burst of writes has no single entry as its subject.
+    if (!isMoving(state) || !byMeaning || telling.moment?.type === 'writes') return undefined;
+    return headlineStep(narratedRun(session), telling, cursor);
+  });
+  return number === undefined ? undefined : describeStep(session, number);
+}
+
 /** While playback shows a headline about a majority, returns the tally that reached it. */
 export function useMajorityMarks(): readonly Mark[] {
   const session = useSession();

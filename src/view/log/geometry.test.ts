@@ -236,3 +236,9 @@ test('without a ring, low rows get a column that holds both sets of voters on on
   const logs = content(2, 5, { tags: { members: 58 }, namesLeaders: true });
   expect([140, 180].map((height) => logGeometry('main', { width: 350, height }, logs).tags.members)).toEqual([132, 66]);
 });
+
+test('a spare column of tags gives way only to a log that would scroll', () => {
+  const more = { tags: { values: 50, members: 78 }, spareTags: ['members'] };
+  const hasMembers = (columns) => 'members' in logGeometry('main', { width: 660, height: 400 }, content(columns, 5, more)).tags;
+  expect([6, 60].map(hasMembers)).toEqual([true, false]);
+});

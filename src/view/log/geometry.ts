@@ -23,6 +23,8 @@ export interface LogContent {
   readonly snapshotColumns?: number | undefined;
   /** The columns of tags that the run needs, with the width of their texts at 12 pixels. */
   readonly tags: Partial<Record<TagColumn, number>>;
+  /** The columns of tags that give way to a log that would scroll. */
+  readonly spareTags?: readonly TagColumn[];
   /** `reserved`: the commit index has a column of its own. `spare`: columns for commit, next and match may replace empty slots. */
   readonly numbers?: 'reserved' | 'spare' | undefined;
   readonly highestTerm: number;
@@ -197,6 +199,8 @@ function fitGrid(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const whole = measure(place, box, content);
   const isLegible = (geometry: LogGeometry): boolean => showsNamed(geometry, content);
   if (whole.width <= box.width) return isLegible(whole) ? whole : (fittingReductions(place, box, content).find(isLegible) ?? whole);
+  const spare = content.spareTags?.find((column) => content.tags[column] !== undefined);
+  if (spare !== undefined) return fitGrid(place, box, { ...content, tags: { ...content.tags, [spare]: undefined } });
   const reduced = content.showsEveryEntry ? fittingReductions(place, box, content) : [];
   const fitting = reduced.find(isLegible) ?? reduced[0];
   if (fitting !== undefined) return fitting;

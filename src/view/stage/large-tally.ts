@@ -112,7 +112,8 @@ function singleLines(tally: LargeTally, half: Half, width: number, lines: number
   const inOneLine = firstFitting(beside(complete), width);
   if (inOneLine.length > 0) return [inOneLine];
   const under = lines > 1 ? firstFitting(wordsAlone([...complete, ...counts]), width) : [];
-  return [firstFitting([...(under.length > 0 ? [] : beside(counts)), ...lastResort], width), under];
+  if (under.length > 0) return [firstFitting(beside(['']), width), under];
+  return [firstFitting([...beside(counts), ...lastResort], width)];
 }
 
 /** Returns at most `lines` lines of at most `width` pixels. The first has the slots. */

@@ -11,6 +11,8 @@ test('in a scene about a snapshot, the other messages recede, and no row is fram
   expect(new Set(visible('[data-message] > [data-face="sign"]').map((token) => getComputedStyle(token).opacity))).toEqual(
     new Set(['0.45']),
   );
+  const backings = visible('[data-message] > [data-backing]');
+  expect(backings, 'no line shows through a pale token').toHaveLength(visible('[data-message] > [data-face="sign"]').length);
   expect(visible('[data-part="tag-frame"], [data-check]')).toEqual([]);
   expect(textsOf(visible('[data-part="ring-key"] text'))).toEqual(['election timer', 'heartbeat']);
 });

@@ -36,7 +36,7 @@ import { IndexRow } from './index-row.tsx';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
 import { Tallies } from './log-tallies.tsx';
-import { useNamedIndexes } from './named-indexes.ts';
+import { useHeadlineIndexes, useNamedIndexes } from './named-indexes.ts';
 import { ComparisonLine, type GridPlace } from './row-marks.tsx';
 import { rowSignature } from './row-signature.ts';
 import { useProgressNews, useRailedFollowers } from './shown-progress.ts';
@@ -55,18 +55,21 @@ interface LogGridProps extends GridRoom {
 export function LogGrid(props: LogGridProps): ReactNode {
   const step = useStep();
   const playing = useSessionState(isMoving);
-  const sheet = <LogSheet {...props} step={step} playing={playing} allMarks={useMarks()} lit={useHighlight()} />;
+  const ofHeadline = useHeadlineIndexes();
+  const sheet = <LogSheet {...props} ofHeadline={ofHeadline} step={step} playing={playing} allMarks={useMarks()} lit={useHighlight()} />;
   return useThrottled(sheet, playing && step.frame.nodes.length >= FOLD_FROM ? FOLDED_UPDATE : undefined);
 }
 
 interface LogSheetProps extends LogGridProps {
   readonly step: Step;
   readonly playing: boolean;
+  /** The indexes that playback's headline is about. */
+  readonly ofHeadline: readonly Index[];
   readonly allMarks: readonly Mark[];
   readonly lit: ReturnType<typeof useHighlight>;
 }
 
-function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps): ReactNode {
+function LogSheet({ box, step, playing, ofHeadline, allMarks, lit, ...room }: LogSheetProps): ReactNode {
   const { place, size, plan, hasHeads = false } = room;
   const text = useText();
   const { frame, decision, history, scene, subject } = step;
@@ -75,10 +78,10 @@ function LogSheet({ box, step, playing, allMarks, lit, ...room }: LogSheetProps)
   const tallies = useRankedTallies(step, marks);
   const steps = useComparedSteps(step);
   const axis = logAxis({ nodes: steps.flatMap((each) => each.frame.nodes) }, Math.max(...steps.map((each) => each.history.highestIndex)));
-  const named = useNamedIndexes(steps, marks, playing).map((index) => columnOf(axis, index));
+  const named = useNamedIndexes(steps, marks, playing, ofHeadline).map((index) => columnOf(axis, index));
   const geometry = useGeometry(step, steps, axis, room, named);
   const checked = marksOf(marks, 'check').map(({ check }) => columnOf(axis, check.prevLogIndex));
-  const marked = playing ? [] : [...named, ...(steps.length > 1 ? [] : checked)];
+  const marked = playing ? ofHeadline.map((index) => columnOf(axis, index)) : [...named, ...(steps.length > 1 ? [] : checked)];
   const { left, resume } = useFollow(box, scrollTarget(geometry, size.width, marked), geometry.width - size.width);
   const grid = useGridPlace(axis, geometry, { left, width: size.width });
   const isShared = frame.nodes.length >= FOLD_FROM;

@@ -1,16 +1,23 @@
 /** The log indexes that a step is about. They are drawn whole and kept in sight. */
-import { useMemo } from 'react';
+import { useContext, useMemo } from 'react';
 import type { Index } from '#raft';
 import { type Mark, marksOf, type Step } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
+import { SideContext } from '../../state/comparison.ts';
 import { useFocus } from '../../state/stage-scene.ts';
+import { useHeadlineStep } from '../../state/step.ts';
 
 /**
- * Returns the indexes, the most important first. Playback shows no reason, so only the marks count then. `steps` are those of
+ * Returns the indexes, the most important first. Playback shows no reason, so only its headline and the marks count then. `steps` are those of
  * `useComparedSteps`; at the harm of a comparison and in a rule's scene, only its subjects count.
  */
-export function useNamedIndexes(steps: readonly Step[], marks: readonly Mark[], playing: boolean): readonly Index[] {
+export function useNamedIndexes(
+  steps: readonly Step[],
+  marks: readonly Mark[],
+  playing: boolean,
+  ofHeadline: readonly Index[],
+): readonly Index[] {
   const text = useText();
   const named = useFocus()?.namedIndexes;
   const [first, second] = steps;
@@ -20,7 +27,33 @@ export function useNamedIndexes(steps: readonly Step[], marks: readonly Mark[], 
   );
   if (named !== undefined) return named;
   const marked = steps.flatMap((step) => markedIndexes(step, steps.length === 1 ? marks : step.marks));
-  return [...new Set([...marked, ...inSentences])].filter((index) => index > 0);
+  return [...new Set([...ofHeadline, ...marked, ...inSentences])].filter((index) => index > 0);
+}
+
+/** Returns the indexes that playback's headline is about. They stay the same for as long as the headline, so the logs stand still. */
+export function useHeadlineIndexes(): readonly Index[] {
+  const text = useText();
+  const step = useHeadlineStep();
+  // The two runs of a comparison share their columns.
+  const isCompared = useContext(SideContext) !== undefined;
+  return useMemo(() => {
+    if (step === undefined || isCompared) return [];
+    const { headline } = step.sentences(text, true);
+    const inHeadline = headline.parts.flatMap(({ reference }) =>
+      reference?.type === 'entry' ? reference.numbers.slice(-MOST_OF_RANGE) : [],
+    );
+    return [...lostIndexes(step.marks), ...inHeadline, ...step.subject.entries.map(({ index }) => index)];
+  }, [step, text, isCompared]);
+}
+
+/** A headline names at most two entries of a range, as in "x=7 and a no-op". */
+const MOST_OF_RANGE = 2;
+
+/** The sentence about lost entries is about those that hold a command. */
+function lostIndexes(marks: readonly Mark[]): readonly Index[] {
+  const lost = marksOf(marks, 'lost').flatMap(({ entries }) => entries);
+  const writes = lost.filter(({ data }) => data?.length);
+  return (writes.length > 0 ? writes : lost).slice(0, MOST_OF_RANGE).map(({ index }) => index);
 }
 
 function indexesInSentences(step: Step, text: Catalogue): readonly Index[] {
@@ -34,11 +67,8 @@ function indexesInSentences(step: Step, text: Catalogue): readonly Index[] {
 function markedIndexes(step: Step, marks: readonly Mark[]): readonly Index[] {
   // A snapshot's block stays in sight without scrolling.
   const cells = marksOf(marks, 'cell').filter(({ node, index }) => index > (marksOf(marks, 'snapshot', node)[0]?.compacted ?? 0));
-  const lost = marksOf(marks, 'lost').flatMap(({ entries }) => entries);
-  // The sentence about lost entries names the first that holds a command.
-  const lostFirst = lost.find(({ data }) => data?.length) ?? lost[0];
   return [
-    ...(lostFirst === undefined ? [] : [lostFirst.index]),
+    ...lostIndexes(marks).slice(0, 1),
     ...cells.map(({ index }) => index),
     ...step.frame.violations.map(({ index }) => index),
     ...marksOf(marks, 'tally').flatMap(({ majority }) => (majority.of === 'copies' ? majority.index : [])),

@@ -13,9 +13,10 @@ import {
   logGeometry,
   noOpIndexes,
   recentCommandLetters,
+  type TagColumn,
 } from '#view/log';
 import type { RowPlan } from '#view/stage';
-import { marksOf, pointsAt, type Step } from '#view/step';
+import { type MarkOf, marksOf, pointsAt, type Scene, type Step } from '#view/step';
 import { useView } from '../../current-view.ts';
 import { useText } from '../../session-context.tsx';
 import { SideContext } from '../../state/comparison.ts';
@@ -37,6 +38,8 @@ const LARGE_MEMBERS_FROM = 380;
 const RESERVES_VALUES_FROM = 560;
 /** In a narrower grid, a comparison folds its entries instead of scrolling. */
 const NARROW = 240;
+/** A narrower grid has room for only one whole entry beside the values. */
+const CRAMPED = 148;
 
 export interface GridRoom {
   readonly place: LogPlace;
@@ -82,7 +85,6 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const isAboutMembers = scenes.some((scene) => pointsAt(scene, 'members')) || steps.some(showsMembers);
   const hasMembers = isAboutMembers && story === undefined && view !== 'regions';
   const wantsNumbers = !showsViolation && (story === undefined ? slide?.showsProgress : story.topics.includes('numbers'));
-  const spareNumbers = wantsNumbers ? 'spare' : undefined;
   const isLaboratory = !isLesson && !isCompared && place === 'main';
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
   const isWide = box.width >= PROGRESS_FROM[isLaboratory || isDetailed ? 'laboratory' : 'other'];
@@ -105,7 +107,8 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
       ...(hasMembers && { members: box.width >= LARGE_MEMBERS_FROM ? TAG_WIDTH.largeMembers : TAG_WIDTH.members }),
       ...(hasProgress && { state: progressWidth }),
     },
-    numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : spareNumbers,
+    spareTags: spareTags(step, tags, scenes, isLaboratory && box.width < CRAMPED),
+    numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : wantsNumbers ? 'spare' : undefined,
     highestTerm: Math.max(...steps.flatMap((each) => each.frame.nodes.map(({ log }) => lastIdOf(log).term))),
     lastIndex: axis.last,
     commandLetters,
@@ -121,6 +124,13 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     finalColumns: story?.columns,
     ...foldingOrder(steps, axis),
   });
+}
+
+/** Returns the columns of tags that give way to a log that scrolls. The values stay for an author's scenes, and once a client has read. */
+function spareTags({ frame }: Step, tags: readonly MarkOf<'tag'>[], scenes: readonly Scene[], isCramped: boolean): readonly TagColumn[] {
+  const needsValues = scenes.some((scene) => scene.frame >= frame.number) || frame.calls.some(({ op }) => op.type === 'get');
+  const spare: TagColumn[] = tags.some(({ column }) => column === 'members') ? [] : ['members'];
+  return isCramped && !needsValues ? [...spare, 'values'] : spare;
 }
 
 /** A shared row of a hundred nodes has a longer count. */

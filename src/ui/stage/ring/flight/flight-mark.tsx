@@ -10,7 +10,7 @@ import type { SelectMessage } from './choose-message.ts';
 import { DropCross } from './drop-cross.tsx';
 import styles from './flight-mark.module.css';
 import { type Arrowhead, Card } from './message-body.tsx';
-import { TokenShape } from './token.tsx';
+import { TokenBacking, TokenShape } from './token.tsx';
 import type { Register } from './use-traffic.ts';
 
 /** Where a message stands to the event or message that is selected. */
@@ -99,6 +99,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
         if (event.key === 'Enter') select(event.currentTarget, event.repeat);
       }}
     >
+      {props.recedes && <TokenBacking token={token} />}
       <g data-face="sign">
         <circle className={styles.target} r={props.canDrop ? TARGET.waiting : TARGET.flying} />
         <TokenShape token={token} degrees={degrees} isLost={body.isLost} />

@@ -42,6 +42,11 @@ export const TokenShape = memo(function TokenShape({ token, degrees, isLost }: T
   );
 });
 
+/** Hides the lines under a token that is drawn translucent. */
+export function TokenBacking({ token }: Pick<TokenShapeProps, 'token'>): ReactNode {
+  return <path className={styles.backing} data-backing="" d={outlineOf(token)} />;
+}
+
 function outlineOf({ outline, width, height }: Token): string {
   if (outline === 'diamond') return `M0 ${-height / 2}L${width / 2} 0 0 ${height / 2} ${-width / 2} 0Z`;
   return rectPath(-width / 2, -height / 2, width, height, outline === 'round' ? width : height / 6);

@@ -65,9 +65,14 @@ export function useContents({ flights, number }: Frame): Contents {
   // With More detail, every event is a headline.
   const isOfHeadline = ({ message, sentIn }: Flight): boolean =>
     moment === undefined || (moment?.parts.some(({ node, frame }) => node === message.from && frame <= sentIn) ?? false);
+  // The headline says that this very message is dropped, delayed or released. It may be a heartbeat.
+  const isNamedByHeadline = ({ id }: Flight): boolean =>
+    moment?.parts.some(
+      ({ command, frame }) => frame <= number && command !== undefined && 'message' in command && command.message === id,
+    ) ?? false;
   const hasLabel = (flight: Flight): boolean => {
     if (isWaiting(flight) || (showsHeartbeats && isRoutine(flight))) return true;
-    if (playing) return !isRoutine(flight) && isOfHeadline(flight);
+    if (playing) return isNamedByHeadline(flight) || (!isRoutine(flight) && isOfHeadline(flight));
     if (asked !== undefined) return flight === asked;
     if (isAboutState && (isRoutine(flight) || !pointsAt(scene, 'messages'))) return false;
     if (isRoutine(flight) && (isSummary || isDiskScene)) return false;

@@ -50,7 +50,7 @@ interface Mark {
   before?: Pose | undefined;
   /** Its elements are hidden, as they are in every animation frame of playback. */
   isHidden?: boolean;
-  read?: { readonly trip: Trip; readonly look: string; readonly body: Sprite; readonly trail: Sprite };
+  read?: { readonly trip: Trip; readonly look: string; readonly body: Sprite; readonly backing: Sprite; readonly trail: Sprite };
 }
 
 interface TrafficView {
@@ -180,6 +180,7 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
     trip,
     look,
     body: sprites.get(context + part.innerHTML, () => sprites.read(part, shapes, context)),
+    backing: sprites.get(`backing ${context}${part.innerHTML}`, () => sprites.read(element, '[data-backing]', context)),
     trail: sprites.get(`trail ${colours}`, () => [{ ...readShape(trail, trail), opacity: 1 }]),
   };
 }
@@ -208,6 +209,7 @@ function paintMarks(
     const layer = look !== 'sign' ? 'labels' : trip.isHeartbeat ? 'heartbeats' : 'tokens';
     const strength = trip.recedes && look === 'sign' ? RECEDED : 1;
     layers[layer].unshift([read.body, { x, y, scale: 1 - 0.7 * gone, opacity: opacity * strength }]);
+    if (strength < 1) layers[layer].unshift([read.backing, { x, y, opacity }]);
   }
   paintNames(overlay, moment.sprites, names);
   for (const body of [...layers.heartbeats, ...layers.tokens, ...layers.labels]) overlay.paint(...body);
