@@ -11,8 +11,10 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.button('Add a node').click();
   await expect(cluster.node(6)).toBeVisible();
   await cluster.settled();
-  await expect(page.getByRole('checkbox', { name: 'Select node 6' })).toBeChecked();
+  const tick = page.getByRole('checkbox', { name: 'Select node 6' });
+  await tick.check();
   await cluster.button('Promote to voter').click();
+  await expect(tick).not.toBeChecked();
   await cluster.faster();
   await transport(page).play.click();
   await expect(page.getByText('Voters: 1, 2, 3, 4, 5, 6')).toBeVisible();
@@ -32,6 +34,23 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await expect(page.locator('dt', { hasText: /^Snapshot$/ }).locator('xpath=following-sibling::dd[1]')).toHaveText(/^\d+ of term \d+$/);
   await cluster.pause();
 });
+
+for (const address of ['#calm-election?step=58', '#etcd-put?view=cluster']) {
+  test(`in ${address}, one more press makes a new node a working member`, async ({ page }) => {
+    const cluster = new ClusterPage(page);
+    await cluster.open(address, 'learn');
+    await cluster.show('cluster');
+    const id = (await page.locator('[data-mark="node"]').count()) + 1;
+    await cluster.button('Add a node').click();
+    const { narration } = transport(page);
+    await expect(narration).toContainText(`Node ${id} gets no entries and has no vote`);
+    await narration.getByRole('button', { name: 'Add as a voter' }).click();
+    await expect(page.getByText(new RegExp(`^Voters: 1, .*${id}$`))).toBeVisible({ timeout: 60_000 });
+    await expect(cluster.node(id)).toHaveAccessibleName(/follower, term [1-9]/, { timeout: 60_000 });
+    await expect(cluster.button('Add as a voter')).toHaveCount(0);
+    await expect(page.getByRole('checkbox', { name: /^Select node/, checked: true })).toHaveCount(0);
+  });
+}
 
 test('ticked nodes and the ring’s size end with their run, also when undo returns to an earlier run', async ({ page }) => {
   const box = (node: number) => page.getByRole('checkbox', { name: `Select node ${node}` });

@@ -8,20 +8,26 @@ import { numbersIn } from './patterns.testkit.ts';
 
 const NODE = String.raw`node (\d+)`;
 const NODES = String.raw`(nodes? [\d, and]*\d|\d+ nodes)`;
-const ENTRIES = String.raw`(\S+=\S+|entry \d+|entries \d+ to \d+)`;
+const ENTRIES = String.raw`(\S+=\S+(?: and (?:\S+=\S+|a no-op|another entry|\d+ other entries))?|the no-op of term \d+|entry \d+|entries \d+ to \d+)`;
 const REQUEST = String.raw`the (?:write|read of) (\S+)`;
 
 const leads = (node) => node.health === 'up' && node.state === 'StateLeader';
 const nameOf = (op) => (op.type === 'get' ? op.key : `${op.key}=${op.value}`);
+
+const isNoOp = ({ type, data }) => type === 'EntryNormal' && !data?.length;
 
 function writeOf({ type, data }) {
   const op = type === 'EntryNormal' && data ? decodeRequest(data)?.op : undefined;
   return op && nameOf(op);
 }
 
-/** Returns the last index of the named entries in the node's log. */
-function indexOf(node, entries) {
-  return entries.includes('=') ? entriesOf(node.log).findLast((entry) => writeOf(entry) === entries)?.index : numbersIn(entries).at(-1);
+/** Returns the index of the last write or no-op that the words name, or else their last index. */
+function indexOf(node, entries, after = 0) {
+  const log = entriesOf(node.log);
+  const number = numbersIn(entries).at(-1);
+  const writes = entries.match(/\S+=\S+/g);
+  if (writes) return Math.max(...writes.map((write) => log.findLast((entry) => writeOf(entry) === write)?.index)) || undefined;
+  return /no-op/.test(entries) ? log.find((entry) => isNoOp(entry) && entry.term === number && entry.index > after)?.index : number;
 }
 
 /** The facts around the frame of a headline. */
@@ -68,10 +74,6 @@ const ELECTIONS = [
     (at, id, to, term) => at.frame.event.node === +id && at.sends('MsgVoteResp', to)?.term === +term,
   ],
   [
-    `${NODE} has persisted its vote for ${NODE} in term (\\d+)`,
-    (at, id, to, term) => at.node(id).durable.vote === +to && at.node(id).durable.term === +term,
-  ],
-  [
     `${NODE} rejects ${NODE}’s (pre-)?vote request`,
     (at, _id, from, pre) => at.hasFact('VoteRejected') && at.message.from === +from && at.message.type === (pre ? 'MsgPreVote' : 'MsgVote'),
   ],
@@ -83,6 +85,20 @@ const ELECTIONS = [
   ['split vote: no candidate wins term (\\d+)', (at, term) => !at.frame.nodes.some((node) => leads(node) && node.term === +term)],
   [`${NODE} sees term (\\d+) and steps down`, (at, id, term) => stepsDown(at, id) && at.message.term === +term],
   [`${NODE} loses its quorum and steps down`, (at, id) => stepsDown(at, id) && at.hasFact('QuorumLost')],
+  [
+    `nobody won term (\\d+)\\. ${NODES} starts? term (\\d+)`,
+    (at, failed, nodes, term) =>
+      at.past.every((frame) => !frame.nodes.some((node) => leads(node) && node.term === +failed)) &&
+      at.each(nodes, ({ id }) => hasCampaigned(at, id, term - 1)),
+  ],
+  [
+    `two leaders: ${NODE} wins and has the higher term`,
+    (at, id) => {
+      const [higher, lower, third] = at.frame.nodes.filter(leads).sort((a, b) => b.term - a.term);
+      return !leads(at.before(id)) && higher.id === +id && lower.term < higher.term && third === undefined;
+    },
+  ],
+  [`${NODE} is no longer a voter, and steps down`, (at, id) => stepsDown(at, id) && !at.node(id).conf.voters.includes(+id)],
   [`${NODE} steps down`, stepsDown],
   [
     `${NODES} keeps? campaigning, but ${NODE} still leads`,
@@ -145,12 +161,30 @@ const REQUESTS = [
 
 const ownConf = (at) => at.node(at.frame.event.node).conf;
 
+/** True if the leader has just committed the named entries. Only unnamed ones may follow them. */
+function commits(at, entries, id = at.frame.event.node) {
+  const [before, after] = [at.before(id), at.node(id)];
+  const index = indexOf(after, entries, before.commit);
+  const others = / and (\d+|a|another) /.exec(entries)?.[1];
+  const isWhole = others === undefined ? index === after.commit : after.commit - before.commit === 1 + (Number(others) || 1);
+  return leads(after) && index > before.commit && index <= after.commit && isWhole;
+}
+
 const LOGS = [
   [`${NODE} (?:appends|has persisted) ${ENTRIES}`, (at, id, entries) => indexOf(at.node(id), entries) <= at.node(id).durable.last.index],
+  [`${ENTRIES} (?:is|are) committed`, commits],
+  [`${NODE}’s ${ENTRIES} (?:is|are) committed`, (at, id, entries) => commits(at, entries, id)],
   [
-    `${ENTRIES} (?:is|are) committed`,
-    (at, entries) =>
-      at.frame.nodes.some((node) => leads(node) && indexOf(node, entries) === node.commit && node.commit > at.before(node.id).commit),
+    '(\\S+) is committed along with the no-op',
+    (at, write) => commits(at, `${write} and a no-op`) && commits(at, `the no-op of term ${at.node(at.frame.event.node).term}`),
+  ],
+  [
+    `(\\S+) is sent again, and ${NODE} appends it`,
+    (at, write, id) => {
+      const carriesWrite = ({ message }) => message.to === +id && message.entries.some((entry) => writeOf(entry) === write);
+      const attempts = new Set(at.past.flatMap(({ flights }) => flights.filter(carriesWrite).map(({ sentIn }) => sentIn)));
+      return attempts.size > 1 && indexOf(at.node(id), write) <= at.node(id).durable.last.index;
+    },
   ],
   [`${NODE} rejects AppendEntries from ${NODE}`, (at, _id, from) => at.hasFact('AppendRejected') && at.message.from === +from],
   [
@@ -191,6 +225,14 @@ const FAULTS = [
   [
     'some links are cut( in one direction)?',
     (at, isOneWay) => at.frame.links.some(({ from, to, cut }) => cut && !(isOneWay && at.isCut(to, from))),
+  ],
+  [
+    'more links are cut: (.*)',
+    (at, links) =>
+      links
+        .split(', ')
+        .map(numbersIn)
+        .every(([from, to]) => at.isCut(from, to) && !at.previous.links.some((link) => link.from === from && link.to === to && link.cut)),
   ],
   ['some links are restored', (at) => at.previous.links.some(({ from, to, cut }) => cut && !at.isCut(from, to))],
   ['the network heals', ({ frame }) => frame.links.every(({ cut }) => !cut)],

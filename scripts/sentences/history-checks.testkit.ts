@@ -172,6 +172,11 @@ export const HISTORY_CHECKS = [
   ],
   ['summary.headline.leads story.state.leads', `${NODE} (?:leads|is the leader)`, (run, id) => leads(run.node(id))],
   [
+    'summary.headline.notMembers',
+    `${NODES} ha(?:s|ve) yet to join the cluster`,
+    (run, ids) => eachNode(run, ids, ({ id }) => run.last.nodes.every(({ conf }) => ![...conf.voters, ...conf.learners].includes(id))),
+  ],
+  [
     'summary.headline.notElected',
     `${NODES} did not win`,
     (run, ids) => eachNode(run, ids, (node) => lostCampaigns(run, node.id).length > 0 && latestWin(run, node.id)?.term !== node.term),

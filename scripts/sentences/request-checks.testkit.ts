@@ -168,7 +168,7 @@ export const REQUEST_CHECKS = [
   ['summary.clause.committed', `${NAME} is committed`, named((run, each) => isCommitted(run, each) && !isMismatch(run, each))],
   [
     'summary.clause.unconfirmed',
-    `${NAME} is committed, but not acknowledged`,
+    `${NAME} is committed, but the client got no response`,
     named((run, each) => isCommitted(run, each) && hasNoAnswer(run, each)),
   ],
   [
@@ -179,7 +179,7 @@ export const REQUEST_CHECKS = [
   ['summary.clause.discarded', `${NAME} was discarded`, named(isDiscarded)],
   ['summary.clause.refused', `${NAME} was refused`, named(isRefused)],
   ['summary.clause.mismatch', `${NAME} failed its comparison`, named(isMismatch)],
-  ['summary.clause.unanswered', `${NAME} has no answer`, named(hasNoAnswer)],
+  ['summary.clause.unanswered', `${NAME} got no response`, named(hasNoAnswer)],
   ['summary.clause.returned', '(the read of .*?) returned (.*)', named(returns)],
   ['summary.clause.transfer.done', `${TRANSFER} succeeded`, named(isHandedOver)],
   ['summary.clause.transfer.open summary.clause.transfer.failed', `${TRANSFER} (?:has not finished|failed)`, named(isNotHandedOver)],
@@ -232,7 +232,21 @@ export const REQUEST_CHECKS = [
     }),
   ],
   ['summary.fate.waiting', 'the client is still waiting', own((run, each) => run.callOf(each)?.status === 'pending')],
-  ['summary.fate.unanswered', 'the client got no answer', own((run, each) => run.callOf(each)?.status === 'unknown')],
+  [
+    'summary.fate.timedOut',
+    'the client got no response before its timeout',
+    own((run, each) => run.frames.some(({ event }) => event.type === 'call-timeout' && event.call === run.callOf(each)?.call)),
+  ],
+  [
+    'summary.fate.askedCrashed',
+    `the client got no response, because ${NODE} crashed before it could reply`,
+    own((run, each, id) => {
+      const { status, node, endedAt } = run.callOf(each) ?? {};
+      const isCrash = ({ time, event: { command } }) => time === endedAt && command?.type === 'crash' && command.node === node;
+      return status === 'unknown' && node === +id && run.frames.some(isCrash);
+    }),
+  ],
+  ['summary.fate.unanswered', 'the client got no response', own((run, each) => run.callOf(each)?.status === 'unknown')],
   ['summary.fate.askedAt', `sent to ${NODE}`, own((_, each, id) => each.node === +id)],
   [
     'summary.fate.returned',

@@ -117,9 +117,9 @@ export class Session extends RunQueries {
     return this.#player.now();
   }
 
-  /** `until`: the frame at which it stops by itself. */
-  play(until?: FrameNumber): void {
-    this.#player.play(until);
+  /** `until`: the frame at which it stops by itself. The user's own Play leaves the scene shown at once, and stops at the last scene. */
+  play(until?: FrameNumber, { isByUser = false }: { readonly isByUser?: boolean } = {}): void {
+    this.#player.play(until, isByUser);
   }
 
   /** Cancels a slow opening, at the user's explicit request. The steps computed so far become the run. */

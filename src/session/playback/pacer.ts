@@ -88,10 +88,17 @@ export class Pacer {
     if (latest !== undefined && now - latest.time > RECENT_FLIGHTS * this.#lookahead.pace().flight) this.#age.expire();
   }
 
-  /** Call it when playback starts after a pause. */
-  resume(): void {
+  /** Call it when playback starts after a pause. `hasRead`: the user has asked to go on from the text on the screen. */
+  resume(cursor: FrameNumber, now: VirtualTime, hasRead: boolean): void {
     this.#scenes.resume();
     this.#holds.forgetRepetition();
+    if (hasRead) this.#scenes.markAsRead(cursor);
+    if (hasRead && this.#scenes.isLast(cursor)) this.#leaveLastScene(cursor, now);
+    else this.begin(cursor, now);
+  }
+
+  isAtConclusion(): boolean {
+    return this.#scenes.isAtConclusion();
   }
 
   /** Notes the moment that is shown, and returns the part of the narration that describes it. */
@@ -100,6 +107,7 @@ export class Pacer {
     return {
       scene: null,
       comingScene: null,
+      isBetweenScenes: false,
       moment,
       heldSince: this.#age.heldSince(),
       playedFrom: this.#playedFrom,

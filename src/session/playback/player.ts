@@ -79,6 +79,7 @@ export class Player {
   #frameLimit: FrameNumber = Number.MAX_SAFE_INTEGER;
   /** Where play stops by itself; infinite: nowhere. */
   #until: FrameNumber = Number.POSITIVE_INFINITY;
+  #isByUser = false;
 
   /** Ascending by frame. */
   #scenes: readonly RegionScene[] = [];
@@ -121,16 +122,16 @@ export class Player {
     return this.cursor() === this.#run.head();
   }
 
-  /** `until`: the frame at which it stops by itself. */
-  play(until: FrameNumber = Number.POSITIVE_INFINITY): void {
+  /** See `Session.play`. */
+  play(until: FrameNumber = Number.POSITIVE_INFINITY, isByUser: boolean = false): void {
     this.#requestCount += 1;
     this.#until = until;
+    this.#isByUser = isByUser;
     const isStart = !this.#isPlaying();
     if (isStart) {
       this.#now = this.#restingTime();
       this.restsAt = 0;
-      this.#pacer.resume();
-      this.#pacer.begin(this.cursor(), this.#now);
+      this.#pacer.resume(this.cursor(), this.#now, isByUser);
     }
     this.#pacer.setHasDestination(Number.isFinite(until), this.cursor(), this.#now);
     if (isStart) publishNarration(this.#store, this.#pacer.playingAt(this.cursor()));
@@ -432,6 +433,7 @@ export class Player {
     const wanted = led ?? paced ?? advance(this.#now, realMillis, speed);
     this.#advanceTo(Math.min(wanted, this.#run.horizon()));
     if (reach !== undefined) publishNarration(this.#store, this.#pacer.arrive(this.#cursor, reach));
+    if (reach !== undefined && this.#isByUser && this.#pacer.isAtConclusion()) update(this.#store, { playing: false });
     const isBehind = this.#extending;
     if (wanted >= this.#run.horizon()) this.#extend(wanted);
     else if (this.#run.horizon() === Number.POSITIVE_INFINITY && this.isAtHead()) stopAtQuietEnd(this.#store, this.#run.frames().last());

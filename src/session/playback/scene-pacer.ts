@@ -1,6 +1,6 @@
 /**
  * Paces playback up to the last scene that has a note. Time stands still at each such scene, and at the few events between them that
- * change the story. The other events pass quickly, without headlines.
+ * change the story. The other events pass without headlines.
  */
 import { type CommandType, crossing, type FrameNumber, type Moment, type MomentType, speedAt, type VirtualTime } from '#sim';
 import { type NarratedScene, type Narration, NO_NARRATION } from '../state/narration.ts';
@@ -13,6 +13,8 @@ export interface NotedScene {
   readonly frame: FrameNumber;
   /** The length of its name and its note. */
   readonly letters: number;
+  /** The story ends here, so the user's Play does too. */
+  readonly isConclusion?: boolean;
 }
 
 /** Where the playhead may go: no further than `time`, and not beyond frame `most`, since several frames may have one time. */
@@ -36,7 +38,7 @@ const TOLD_FLIGHTS = { win: 3, other: 1 };
  * The way from one hold to the next takes between `least` and `most` seconds. It is played `speedup` times as fast as usual, but a short
  * way keeps up to `unhurried` seconds, because its few messages are what the next scene is about.
  */
-const WAY = { least: 1.2, unhurried: 2.5, most: 5, speedup: 2.5 };
+const WAY = { least: 1.2, unhurried: 6, most: 7, speedup: 2.5 };
 /** The time for which a scene was on the screen before Play counts as reading, but it still stays for this many seconds. */
 const SHORTEST_SCENE = 1.5;
 /** A way of less than this part of a flight shows no movement, and is skipped. */
@@ -55,6 +57,7 @@ export class ScenePacer {
   #scenes: readonly NarratedScene[] = [];
   #scene: NarratedScene | null = null;
   #moment: Moment | null = null;
+  #conclusion: FrameNumber | undefined;
   #heldSeconds = 0;
   #passed: FrameNumber = 0;
   /** The time at which the current way began. */
@@ -73,6 +76,7 @@ export class ScenePacer {
   setScenes(scenes: readonly NotedScene[]): void {
     this.#scenes = scenes.map(({ frame, letters }) => ({ frame, seconds: sceneSeconds(letters) }));
     this.#scene = this.#scenes.find(({ frame }) => frame === this.#scene?.frame) ?? null;
+    this.#conclusion = scenes.find(({ isConclusion }) => isConclusion)?.frame;
     this.#moment = null;
     this.#opened = { ...this.#opened, at: this.#millis() };
     this.#reached = this.#scene?.frame;
@@ -92,6 +96,20 @@ export class ScenePacer {
   resume(): void {
     this.#scene = null;
     this.#limits.clear();
+  }
+
+  /** The scene at this frame, if there is one, gets no hold. */
+  markAsRead(cursor: FrameNumber): void {
+    this.#reached = cursor;
+  }
+
+  isAtConclusion(): boolean {
+    return this.#scene !== null && this.#scene.frame === this.#conclusion;
+  }
+
+  /** True if this frame has the last scene. */
+  isLast(cursor: FrameNumber): boolean {
+    return this.#scenes.at(-1)?.frame === cursor;
   }
 
   /** Ends any hold at this frame. */
@@ -129,7 +147,9 @@ export class ScenePacer {
     if (scene !== undefined && !this.#isHolding()) this.#holdIfDue(cursor, scene);
     const isStill = this.#isHolding();
     const comingScene = isStill ? null : (scene ?? null);
-    return { ...NO_NARRATION, scene: this.#scene, comingScene, moment: this.#moment, heldSince: this.#moment?.frame ?? null, isStill };
+    const moment = this.#moment;
+    const isBetweenScenes = moment !== null;
+    return { ...NO_NARRATION, scene: this.#scene, comingScene, isBetweenScenes, moment, heldSince: moment?.frame ?? null, isStill };
   }
 
   #holdIfDue(cursor: FrameNumber, scene: NarratedScene): void {

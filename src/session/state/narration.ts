@@ -13,6 +13,8 @@ export interface Narration {
   readonly scene: NarratedScene | null;
   /** The scene to which playback moves without narrating the events on its way. */
   readonly comingScene: NarratedScene | null;
+  /** Playback stands still at an event on its way to a scene. */
+  readonly isBetweenScenes: boolean;
   /** The latest moment at or before the frame shown. */
   readonly moment: Moment | null;
   /** The frame of `moment`; null once its headline has expired. */
@@ -34,6 +36,7 @@ export interface Narration {
 export const NO_NARRATION: Narration = {
   scene: null,
   comingScene: null,
+  isBetweenScenes: false,
   moment: null,
   heldSince: null,
   isStill: false,

@@ -80,7 +80,11 @@ export const WRITE: Action = {
 };
 export const READ: Action = { label: ({ story }) => story.acts.read, command: request(readCommand) };
 
-export const ADD_VOTER: Action = { label: ({ top }) => top.command.addVoter, command: confChange('ConfChangeAddNode') };
+export const ADD_VOTER = {
+  label: ({ top }) => top.command.addVoter,
+  barLabel: ({ top }) => top.command.addVoter,
+  command: confChange('ConfChangeAddNode'),
+} satisfies Action;
 
 export const ISOLATE: Action = {
   label: ({ network }) => network.menu.isolate,

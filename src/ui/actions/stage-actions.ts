@@ -2,10 +2,11 @@
 import type { NodeId } from '#raft';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { isolateCommand } from '#view/network';
-import { isDown, type StageAct } from '#view/step';
+import { isDown, newcomersOf, type StageAct } from '#view/step';
 import type { Action, ActionContext } from './action.ts';
 import { readCommand, writeCommand } from './client-commands.ts';
 import { NETWORK_ACTIONS } from './network-actions.ts';
+import { ADD_VOTER } from './node-actions.ts';
 
 export const STAGE_ACTIONS = {
   write: { label: ({ story }) => story.acts.write, command: request(writeCommand) },
@@ -19,6 +20,7 @@ export const STAGE_ACTIONS = {
       return down && { type: 'restart', node: down.id };
     },
   },
+  join: { label: ADD_VOTER.label, command: (context) => ADD_VOTER.command({ ...context, node: newcomersOf(context.frame).at(-1) }) },
   partition: NETWORK_ACTIONS.lasso,
   heal: NETWORK_ACTIONS.healAll,
 } satisfies Record<StageAct, Action>;

@@ -5,21 +5,26 @@ import { isMoving, loadedPreset } from '#session';
 import type { Point } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { isFirstVisit } from '../state/first-visit.ts';
-import { roadNow, usePresetBeats } from '../state/preset-beats.ts';
+import { usePresenting } from '../state/presenting.ts';
+import { roadNow, scenesNow, usePresetBeats } from '../state/preset-beats.ts';
 import { notedScenes, setScenes } from '../state/scene.ts';
 import { useShowScene, useStageScene } from '../state/stage-scene.ts';
 
 export function SceneLoader() {
   const session = useSession();
   const { name } = useSessionState(() => session.scenario());
-  useSessionState((state) => state.bookmarks);
+  const bookmarks = useSessionState((state) => state.bookmarks);
   usePresetBeats();
-  const { beats, tells } = roadNow(session);
-  const key = JSON.stringify([name, beats, tells]);
+  const road = roadNow(session);
+  const { beats, tells } = usePresenting() ? road : scenesNow(session);
+  // The step buttons also stop at a bookmark that is not a scene.
+  const otherStops = road.beats.filter(({ frame }) => beats.every((beat) => beat.frame !== frame));
+  const stops = [...beats, ...otherStops].sort((a, b) => a.frame - b.frame);
+  const key = JSON.stringify([name, beats, otherStops, tells]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
   useLayoutEffect(() => {
     setScenes(session, { scenes: beats, tells, openingView: loadedPreset(name)?.head().view });
-    session.setPlay({ from: beats[0]?.frame ?? 0, scenes: beats });
+    session.setPlay({ from: beats[0]?.frame ?? 0, scenes: stops });
   }, [session, key]);
   // A lesson tells and marks its own scenes.
   const isLesson = useStageScene((scene) => scene.isLesson);
@@ -27,7 +32,9 @@ export function SceneLoader() {
   const hasOwnNarration = useSessionState((state) => isFirstVisit(state) || state.versus !== null) || isLesson;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the scenes.
   useLayoutEffect(() => {
-    session.setPlay({ notedScenes: hasOwnNarration ? [] : notedScenes(beats) });
+    // A preset that the user has changed goes on with the user's commands.
+    const isComplete = tells === Number.MAX_SAFE_INTEGER || bookmarks.some(({ note }) => note);
+    session.setPlay({ notedScenes: hasOwnNarration ? [] : notedScenes(beats, isComplete) });
   }, [session, key, hasOwnNarration]);
   const points = useSessionState((state) => (isMoving(state) ? undefined : beats.find(({ frame }) => frame === state.cursor)?.points));
   return !isLesson && points !== undefined ? <PointedParts points={points} /> : null;

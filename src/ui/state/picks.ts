@@ -14,10 +14,6 @@ export function togglePick(session: Session, node: NodeId): void {
   picks.set(session, { nodes: nodes.includes(node) ? nodes.filter((id) => id !== node) : [...nodes, node].sort((a, b) => a - b) });
 }
 
-export function pickOnly(session: Session, node: NodeId): void {
-  picks.set(session, { nodes: [node] });
-}
-
 export function clearPicks(session: Session): void {
   picks.set(session, { nodes: [] });
 }

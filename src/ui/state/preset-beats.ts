@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { type Bookmark, bookmarksOf, loadRunOptions, type Scenario } from '#scenario';
 import { lastCommonFrame, loadPreset, type Session, whenIdle } from '#session';
-import { type Road, roadOf } from '#view/time';
+import { laboratoryScenes, type Road, roadOf } from '#view/time';
 import { features } from '../installed-features.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { freePlayStart } from './free-play.ts';
@@ -73,12 +73,25 @@ export function onPresetBeats(session: Session, listener: () => void): () => voi
   return store.subscribe(session, listener);
 }
 
+/** Returns the stops of a presentation. */
 export function roadNow(session: Session): Road {
-  const { preset } = store.get(session);
   const { bookmarks } = session.store.getState();
-  // In free play, the user's own scenes describe the run only as far as it is unchanged.
+  // A comparison changes a slide from its start, although it replaces no command.
   const changedAt = freePlayStart(session);
   if (changedAt !== undefined && bookmarks.length > 0) return roadOf([], bookmarks, changedAt);
+  return roadWithPreset(session, bookmarks);
+}
+
+/** Returns the scenes that the page tells outside a presentation. */
+export function scenesNow(session: Session): Pick<Road, 'beats' | 'tells'> {
+  if (freePlayStart(session) !== undefined) return roadNow(session);
+  const { bookmarks } = session.store.getState();
+  const nextCommand = session.scenario().acts.find(({ after }) => after >= (bookmarks.at(-1)?.frame ?? 0));
+  return laboratoryScenes(bookmarks, roadWithPreset(session, []), nextCommand?.after);
+}
+
+function roadWithPreset(session: Session, bookmarks: readonly Bookmark[]): Road {
+  const { preset } = store.get(session);
   const common = preset === undefined ? -1 : lastCommonFrame(preset.scenario, session.scenario());
   return roadOf(bookmarks, preset?.beats ?? [], common);
 }

@@ -64,7 +64,12 @@ export function useScene(frame: FrameNumber): ScenePosition {
 /** `pending` resolves when the scenes of the open preset are known. */
 export const sceneLoading = sessionState<{ readonly pending: Promise<void> | undefined }>({ pending: undefined });
 
-/** Returns the scenes at which Auto speed holds, with the lengths of their texts. */
-export function notedScenes(scenes: readonly Bookmark[]): readonly NotedScene[] {
-  return scenes.flatMap(({ frame, name, note }) => (note ? { frame, letters: lettersOf(name + note) } : []));
+/** Returns the scenes at which Auto speed holds, with the lengths of their texts. `isComplete`: the last of them ends the story. */
+export function notedScenes(scenes: readonly Bookmark[], isComplete: boolean): readonly NotedScene[] {
+  const noted = scenes.filter(({ note }) => note);
+  return noted.map(({ frame, name, note }) => ({
+    frame,
+    letters: lettersOf(name + note),
+    isConclusion: isComplete && frame === noted.at(-1)?.frame,
+  }));
 }

@@ -8,6 +8,7 @@ import { opText } from '../log/request-text.ts';
 import { groupsOf } from '../network/partition.ts';
 import { majorityText } from '../network/partition-text.ts';
 import type { MemberChange } from '../text/en/events.ts';
+import { newcomersOf } from './configurations/newcomers.ts';
 import type { Clauses, Context } from './context.ts';
 import { factOf, isFigure2, say, sentences } from './context.ts';
 import { narrateCampaign } from './elections/campaign.ts';
@@ -56,6 +57,7 @@ const SO: Partial<Record<Command['type'], (context: Context) => string | undefin
   'heal-all': ({ t, frame }) => t.healAllSo(frame.flights.some(({ status }) => status === 'lost')),
   'write-every': ({ frame, text }) => (frame.steady?.every ? text.steady.switchedSo : undefined),
   drop: dropSo,
+  'add-machine': ({ t, frame }) => (newcomersOf(frame).includes(frame.nodes.length) ? t.notYetMember(frame.nodes.length) : undefined),
   request: requestSo,
 
   snapshot: (context) => {
@@ -71,6 +73,7 @@ function filterSo({ frame, text }: Context): string | undefined {
 function dropSo({ frame: { event, flights }, t }: Context): string | undefined {
   const id = event.type === 'command' && 'message' in event.command ? event.command.message : 0;
   const message = flights.find((flight) => flight.id === id)?.message;
+  if (message?.type === 'MsgVoteResp' && !message.reject) return t.droppedVoteSo(message.to);
   return message && t.dropSo(message.to, message.type === 'MsgApp' && message.entries.length > 0);
 }
 

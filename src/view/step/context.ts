@@ -1,14 +1,13 @@
 /** The event that a topic describes, and the phrases that several topics share. */
 
-import { decodeRequest } from '#node';
 import type { Index, Message, NodeId } from '#raft';
 import type { ChangeId, ClusterSetup, Command, Frame, MomentType, NodeView } from '#sim';
-import { type ClientCall, entryAt, lastIndexOf, nodeIn, nodeOf } from '#sim';
+import { type ClientCall, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import type { AnyFact, FactOf } from '../frame/fact-types.ts';
-import { commandName } from '../log/cell-text.ts';
 import type { Catalogue, EventText } from '../text/catalogue.ts';
 import type { EntryRange } from '../text/en/events.ts';
 import { narratedChange, textUnderRules } from './changed-rules.ts';
+import { committedText, rangeName } from './entry-names.ts';
 
 /** The parts from which a step's headline and reason are composed: the event, its cause, and its further effects. */
 export interface Clauses {
@@ -90,24 +89,20 @@ export function commitText(context: Context): string | undefined {
   const { before, after, t } = context;
   if (before === undefined || after === undefined || after.commit <= before.commit) return undefined;
   const from = before.commit + 1;
-  const write = writeName(context, from, after.commit);
-  return committedAsLeader(context)
-    ? t.commits(from, after.commit, write)
-    : t.learnsCommit(from, after.commit, after.applied >= after.commit, write);
+  if (committedAsLeader(context)) return committedText(context.frame, after, from, after.commit, context.text);
+  return t.learnsCommit(from, after.commit, after.applied >= after.commit, entriesName(context, from, after.commit));
 }
 
-/** Returns a name such as `x=7` if these entries of the node's log are exactly one write. */
-export function writeName({ after, text }: Context, from: Index, to: Index): string | undefined {
-  const entry = from === to && after !== undefined ? entryAt(after.log, to) : undefined;
-  const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
-  return op?.type === 'put' ? commandName(text, op) : undefined;
+/** Returns a name such as `x=7` for these entries of the node's log; undefined if only their indexes can name them. */
+export function entriesName({ after, text }: Context, from: Index, to: Index): string | undefined {
+  return after && rangeName(after, from, to, text);
 }
 
 /** Returns the entries that the node has sent in these messages; undefined if the messages differ. */
 export function sentRange(context: Context, messages: readonly Message[]): EntryRange | undefined {
   const [from = 0, to = 0] = [messages[0]?.entries[0]?.index, messages[0]?.entries.at(-1)?.index];
   const areSame = messages.every(({ entries }) => entries[0]?.index === from && entries.at(-1)?.index === to);
-  return areSame ? [from, to, writeName(context, from, to)] : undefined;
+  return areSame ? [from, to, entriesName(context, from, to)] : undefined;
 }
 
 /** Returns the subject of a sentence about a leader: "The leader", or its number if another node also claims to lead. */

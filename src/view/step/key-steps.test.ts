@@ -184,7 +184,7 @@ test('a crash during the wait makes the decision a stop, without changing its te
 
 /** For each part of a node's state: its value, and the words that mention a change of it. */
 const STATE = {
-  role: [({ state }) => state, /candidate|follower|becomes leader|steps down|pre-vote/],
+  role: [({ state }) => state, /candidate|follower|becomes leader|wins term|steps down|pre-vote/],
   term: [({ term }) => term, /[Tt]erm \d|(its|their) votes?/],
   vote: [({ vote }) => vote, /vote|[Tt]erm \d/],
   log: [({ log }) => JSON.stringify(lastIdOf(log)), /appends|overwrites|snapshot|writing (its copy|their copies)/],

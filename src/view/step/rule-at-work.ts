@@ -8,7 +8,7 @@ import { hasNewerTerm } from './elections/newer-term.ts';
 import type { NarratedRun } from './run.ts';
 
 const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>(['candidate', 'vote', 'refusal', 'split-vote', 'win']);
-const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit', 'term-commit', 'waiting']);
+const OF_WRITES: ReadonlySet<MomentType> = new Set<MomentType>(['write', 'store', 'commit', 'waiting']);
 
 /** Returns undefined unless the sentence is true of this run, which must follow Raft's rules. */
 export function ruleAtWork(run: NarratedRun, moment: Moment, text: Catalogue): string | undefined {
@@ -18,10 +18,17 @@ export function ruleAtWork(run: NarratedRun, moment: Moment, text: Catalogue): s
   if (moment.type === 'crash') return leavesNoLeader(moment, frame) ? text.story.rule.timers : undefined;
   if (moment.type === 'partition') return sidesOf(frame.nodes.length, frame.links).length > 1 ? text.story.rule.partition : undefined;
   if (moment.type === 'step-down') return hasNewerTerm(run, moment.parts[0] as Happening) ? text.story.rule.newerTerm : undefined;
+  if (moment.type === 'term-commit') return beginsTerm(moment.parts[0] as Happening, frame) ? text.story.rule.noOp : undefined;
   if (moment.type === 'mismatch') return text.story.rule.consistency;
   if (moment.type === 'repair') return text.story.rule.conflict;
   if (moment.parts[0]?.op?.type === 'get') return awaitsConfirmation(moment, frame) ? text.story.rule.readWaits : undefined;
   return majorityRule(run, moment, text);
+}
+
+/** etcd also turns a refused membership change into a no-op, later in a term. */
+function beginsTerm({ node, index, term }: Happening, { nodes }: Frame): boolean {
+  const log = nodeOf(nodes, node)?.log;
+  return log !== undefined && (entryAt(log, index - 1) ?? log.snapshot).term < term;
 }
 
 function awaitsConfirmation({ parts: [first] }: Moment, { nodes }: Frame): boolean {

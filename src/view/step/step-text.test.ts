@@ -41,6 +41,11 @@ const CLAIMS = [
     ({ node }, [id, term]) => node(id).state === 'StateLeader' && node(id).term === term,
   ],
   [
+    /^Two leaders: node (\d+) wins term (\d+), while node (\d+) is still in term (\d+)/,
+    ({ node }, [id, term, stale, staleTerm]) =>
+      [id, stale].every((each) => node(each).state === 'StateLeader') && node(id).term === term && node(stale).term === staleTerm,
+  ],
+  [
     /^Node (\d+), the stale leader of term (\d+), still/,
     ({ node, frame }, [id, term]) => node(id).state === 'StateLeader' && node(id).term === term && leaderOf(frame).term > term,
   ],
@@ -141,15 +146,26 @@ const CLAIMS = [
   [/^Node \d+ can serve the read once entry (\d+)/, ({ message }, [index]) => message.index === index],
 ];
 
-/** Returns the headline with numbers in place of "The leader" and a write's name: once for each entry of that name. */
+const NAMED_ENTRIES =
+  /[Tt]he no-op of term (\d+)|(\S+=\S*[^\s.])(?: and (?:(\S+=\S*[^\s.])|a (no-op)|(another) entry|(\d+) other entries))?/;
+
+/** Returns the headline with numbers in place of "The leader" and the names of entries: once for each range that the names fit. */
 function readings(shown, frame) {
   const node = nodeOf(frame.nodes, nodeIn(frame));
-  const text = shown.replace(/^The leader (?=[a-z])/, `Node ${leaderOf(frame)?.id} `);
-  const name = /\S+=[^\s]*[^\s.]/.exec(text)?.[0];
-  const entries = name && node ? entriesOf(node.log).filter((entry) => entryName(EN, entry) === name) : [];
-  return entries.length === 0
-    ? [text]
-    : entries.map(({ index }) => text.replace(name, `${text.startsWith(name) ? 'E' : 'e'}ntry ${index}`));
+  const text = shown
+    .replace(/^The leader (?=[a-z])/, `Node ${leaderOf(frame)?.id} `)
+    .replace(`Node ${node?.id}’s entr`, 'Entr')
+    .replace('is committed along with the no-op', 'and a no-op are committed');
+  const [phrase, term, write = 'no-op', secondWrite, noOp, another, others] = NAMED_ENTRIES.exec(text) ?? [];
+  const names = [write, secondWrite, noOp].filter(Boolean);
+  const length = names.length + Number(others ?? Boolean(another));
+  const log = phrase && node ? entriesOf(node.log) : [];
+  const fits = (range) =>
+    range.length === length &&
+    names.every((name) => range.some((entry) => entryName(EN, entry) === name && entry.term === Number(term ?? entry.term)));
+  const ranges = log.map((_, start) => log.slice(start, start + length)).filter(fits);
+  const indexes = ([{ index }]) => (length === 1 ? `entry ${index}` : `entries ${index} to ${index + length - 1}`);
+  return ranges.length === 0 ? [text] : ranges.map((range) => text.replace(phrase, indexes(range)).replace(/^e/, 'E'));
 }
 
 function expectTrue(frame, previous, seen) {
@@ -169,6 +185,7 @@ function expectTrue(frame, previous, seen) {
     message?.from,
     ...frame.flights.filter(({ sentIn }) => sentIn === frame.number).map((flight) => flight.message.to),
     frame.event.peer,
+    ...(/^Two leaders/.test(shown) ? frame.nodes.filter(({ state }) => state === 'StateLeader').map(({ id }) => id) : []),
     context.node(id)?.vote,
     ...frame.facts.map((fact) => fact.node),
     // A violation's headline can name the node whose log or leadership conflicts.
@@ -303,7 +320,7 @@ test.each([undefined, 'paper'])(
     expect(texts.map(({ headline: text }) => text)).toEqual(['x=7 is discarded.', 'x=7 被丢弃。']);
     expect(texts[0].reason).toMatch(/^It was never committed\. Its client is still waiting\./);
     const late = await loseWrite(algorithm, 0, true);
-    expect(late.texts[0].reason).toMatch(/^It was never committed\. Its client never got an acknowledgement\./);
+    expect(late.texts[0].reason).toMatch(/^It was never committed\. Its client got no response\./);
     expect(shownRequests(late.frame.calls).map(requestState)).toEqual(['unknown']);
   },
 );

@@ -1,9 +1,10 @@
 /** Invites a newcomer to try something on a healthy cluster. What is wrong with any other is the subject of its outcome. */
 import { type Command, type Frame, leaderOf, type NodeView } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
+import { newcomersOf } from './configurations/newcomers.ts';
 
-/** The commands that are always on the stage. */
-export type StageAct = 'write' | 'read' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart';
+/** The commands that the stage offers at one press. */
+export type StageAct = 'write' | 'read' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart' | 'join';
 
 export interface Invitation {
   /** Undefined once the user has tried everything. */
@@ -21,13 +22,21 @@ export function invitation({ story }: Catalogue, frame: Frame, done: readonly Co
   const write: Invitation | undefined = has('request', 'write-every') ? undefined : { act: 'write', text: words.write };
   if (frame.links.some(({ cut }) => cut)) return write ?? { act: 'heal', text: words.heal };
   if (down !== undefined) return { act: 'restart', text: words.restart(down.id) };
-  if (!has('crash')) return { act: 'crash', text: words.crash, offersCourse: done.length === 0 };
+  if (!has('crash')) return { act: 'crash', text: done.length === 0 ? words.crash : words.crashNext, offersCourse: done.length === 0 };
   if (frame.nodes.length > 1 && !has('partition', 'topology', 'cut')) return { act: 'isolate', text: words.isolate };
   return write ?? { act: undefined, text: words.more, offersCourse: true };
 }
 
+/** Offers to make the latest new node a member. That needs a leader. */
+export function joinInvitation({ events }: Catalogue, frame: Frame): Invitation | undefined {
+  const newcomer = newcomersOf(frame).at(-1);
+  if (newcomer === undefined || leaderOf(frame) === undefined) return undefined;
+  return { act: 'join', text: events.notYetMember(newcomer) };
+}
+
 /** What the button of an act says. */
-export function actText({ story, views }: Catalogue, act: StageAct, { nodes }: Frame): string {
+export function actText({ story, views, top }: Catalogue, act: StageAct, { nodes }: Frame): string {
+  if (act === 'join') return top.command.addVoter;
   if (act === 'isolate') return views.isolate;
   if (act !== 'restart') return story.acts[act];
   const down = nodes.find(isDown);

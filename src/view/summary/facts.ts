@@ -42,6 +42,13 @@ export interface LostCampaigns extends AtNode {
   readonly denial: Denial | undefined;
 }
 
+/** Both fields are unset if the client gave up for another reason. */
+export interface Abandonment extends AtStep {
+  readonly hasTimedOut?: boolean;
+  /** The node that was asked, if it has crashed at this step. */
+  readonly crashed?: NodeId | undefined;
+}
+
 export type RequestKind =
   | { readonly type: 'write' | 'read'; readonly op: ClientOp }
   | { readonly type: 'change'; readonly changes: readonly ConfChangeSingle[] }
@@ -80,7 +87,7 @@ export interface RequestFate extends AtNode {
   /** Its client still waits, and asks again if it gets no response. A dropped attempt is therefore not its end. */
   readonly isRetrying: boolean;
   /** Its client stopped waiting without a response. */
-  readonly abandoned: AtStep | undefined;
+  readonly abandoned: Abandonment | undefined;
   /** A node dropped it, and it has no entry; or a committed change was cancelled; or a transfer failed. */
   readonly refused: Refusal | undefined;
   /** A conflicting entry was committed. */

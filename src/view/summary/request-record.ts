@@ -1,6 +1,15 @@
 /** A request with all that has become of it so far, and its fate as of any step. */
 import type { Frame, FrameNumber } from '#sim';
-import { type Answer, type AtNode, type AtStep, knownAt, type Refusal, type RequestFate, type RequestKind } from './facts.ts';
+import {
+  type Abandonment,
+  type Answer,
+  type AtNode,
+  type AtStep,
+  knownAt,
+  type Refusal,
+  type RequestFate,
+  type RequestKind,
+} from './facts.ts';
 import { type EntryContent, hasEntry } from './node-change.ts';
 
 /** One entry of a request. A client that retries can cause several. */
@@ -24,7 +33,7 @@ export interface RequestRecord extends AtNode {
   /** The term of the node in `committed`. */
   committedInTerm?: number;
   answered?: Answer;
-  abandoned?: AtStep;
+  abandoned?: Abandonment;
   refused?: Refusal;
   missed?: AtNode;
   overwritten?: AtNode;

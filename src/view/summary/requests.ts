@@ -175,12 +175,13 @@ export class Requests {
 
   #addResponses(current: Frame): void {
     const { calls, event, number: frame } = current;
+    const crashed = event.type === 'command' && event.command.type === 'crash' ? event.command.node : undefined;
     for (const [call, request] of this.#awaited) {
       const shown = calls.findLast((each) => each.call === call);
       // A frame lists only the latest calls.
       const hasTimedOut = event.type === 'call-timeout' && event.call === call;
       if ((shown?.status ?? 'pending') === 'pending' && !hasTimedOut) continue;
-      if (shown?.result === undefined) request.abandoned = { frame };
+      if (shown?.result === undefined) request.abandoned = { frame, hasTimedOut, crashed };
       else request.answered = { frame, result: shown.result, isStale: staleReadsIn(current).includes(call) };
       this.#awaited.delete(call);
     }

@@ -33,6 +33,7 @@ const CAMPAIGNS = [
   { node: 1, terms: [2, 3], preVotes: 2, denial: 'outdated-log' },
   { node: 2, terms: [2], preVotes: 0 },
 ] as const;
+const NAMED_WRITE = { write: ['x=7', 'y=8'] } as const;
 const BOTH = [true, false] as const;
 const WORDS = ['甲', '乙'] as const;
 
@@ -129,6 +130,13 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
 
 /** What stands by name in a table of its own text. */
 const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown, unknown]>>>> = {
+  'events.commitsWithNoOp': NAMED_WRITE,
+  'events.entryNames.withNoOp': NAMED_WRITE,
+  'events.entryNames.withOthers': NAMED_WRITE,
+  'story.headline.resent': NAMED_WRITE,
+  'story.reason.inherited': NAMED_WRITE,
+  'story.reason.unsaved': NAMED_WRITE,
+  'story.reason.rival': NAMED_WRITE,
   'outcome.votes': {
     votes: [
       [2, 2],

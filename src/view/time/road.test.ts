@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { roadOf } from './road.ts';
+import { laboratoryScenes, roadOf } from './road.ts';
 
 const beats = [10, 20, 30].map((frame) => ({ frame, name: `${frame}` }));
 const FOR_EVER = Number.MAX_SAFE_INTEGER;
@@ -24,4 +24,11 @@ describe('the way through a demonstration', () => {
     expect(roadOf([], beats, 9)).toEqual({ beats: [], tells: -1, until: -1 });
     expect(roadOf([], [], FOR_EVER)).toEqual({ beats: [], tells: -1, until: -1 });
   });
+});
+
+test('in the laboratory, only a bookmark with a note replaces the scenes of the preset', () => {
+  const framesWith = (bookmark) => laboratoryScenes([bookmark], roadOf([], beats, FOR_EVER)).beats.map(({ frame }) => frame);
+  expect(framesWith({ frame: 15, name: '' })).toEqual([10, 20, 30]);
+  expect(framesWith({ frame: 15, name: 'Mine' })).toEqual([10, 15, 20, 30]);
+  expect(framesWith({ frame: 15, name: 'Mine', note: 'A note.' })).toEqual([15]);
 });

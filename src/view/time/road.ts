@@ -23,3 +23,15 @@ export function roadOf(own: readonly Beat[], preset: readonly Beat[], common: Fr
   const last = beats.at(-1)?.frame ?? -1;
   return { beats, tells: last < 0 ? last : common, until: last >= 0 && common === FOR_EVER ? FOR_EVER : last };
 }
+
+/**
+ * Returns the scenes of the laboratory. Bookmarks replace the preset's scenes only if one of them has a note. Otherwise, those with a
+ * name join them. `nextCommand` is the frame after which a command follows the last bookmark, and ends that scene.
+ */
+export function laboratoryScenes(own: readonly Beat[], ofPreset: Road, nextCommand: FrameNumber = FOR_EVER): Pick<Road, 'beats' | 'tells'> {
+  if (own.length === 0) return ofPreset;
+  if (ofPreset.beats.length === 0 || own.some(({ note }) => note)) return { beats: own, tells: nextCommand };
+  const named = own.filter(({ name, frame }) => name !== '' && ofPreset.beats.every((beat) => beat.frame !== frame));
+  const beats = [...ofPreset.beats, ...named].sort((a, b) => a.frame - b.frame);
+  return { beats, tells: Math.max(ofPreset.tells, named.at(-1)?.frame ?? -1) };
+}

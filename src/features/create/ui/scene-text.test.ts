@@ -41,7 +41,7 @@ test('the words of every step fit a scene, and are read back from its source', (
 test('a scene with the words of its step does not tell its event twice', () => {
   const scene = { frame: 116, ...sceneTextAt(run, 116, EN) };
   const { headline, event } = stepAt({ ...run, scenes: [scene] }, 116).sentences(EN);
-  expect([headline.text, event]).toEqual(['Node 2 appends entry 4.', undefined]);
+  expect([headline.text, event]).toEqual(['Node 2 appends the no-op of term 2.', undefined]);
 });
 
 test('a question removes the suggested text of its scene, and keeps what the author wrote', () => {

@@ -23,6 +23,6 @@ function turnSide(session: Session, direction: 1 | -1): boolean {
 /** Starts playback, as the user's Play does. A rule's story plays only up to its next scene. */
 export function playOn(session: Session): void {
   const comparison = storyOf(session)?.comparison;
-  if (comparison?.adjacentScene(1) === undefined) session.play();
+  if (comparison?.adjacentScene(1) === undefined) session.play(undefined, { isByUser: true });
   else if (!turnSide(session, 1)) void comparison.turnScene(1, true);
 }

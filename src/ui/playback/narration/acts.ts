@@ -5,6 +5,7 @@ import type { StageAct } from '#view/step';
 import { type Action, isEnabled, runAction } from '../../actions/action.ts';
 import { actionContext } from '../../actions/context.ts';
 import { dropDrawingTool } from '../../actions/drawing-tool.ts';
+import { perform } from '../../actions/perform.ts';
 import { STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 
 export function doAct(session: Session, act: StageAct, playsOn = true): void {
@@ -17,5 +18,5 @@ export function runAndPlay(session: Session, action: Action, playsOn: boolean): 
   if (!('command' in action) || !isEnabled(action, context)) return runAction(action, context);
   dropDrawingTool(session);
   const startsPlayback = playsOn && !context.state.isStepping && context.frame.manual === undefined;
-  void session.act(action.command(context) as Command).then(() => startsPlayback && session.play());
+  void perform(session, action.command(context) as Command).then(() => startsPlayback && session.play());
 }

@@ -1,9 +1,10 @@
 /** Decides when playback invites the user to try something. */
 import type { Session, SessionState } from '#session';
 import { type Frame, leaderOf } from '#sim';
-import { type Invitation, invitation, type NarratedRun, type OutcomeText } from '#view/step';
+import { type Invitation, invitation, joinInvitation, type NarratedRun, type OutcomeText } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { headlineStep } from '../../state/playback-headline.ts';
+import type { ShownNarration } from './use-narration.ts';
 
 /** True once playback has nothing more to announce. The headline of an event keeps its own sentence. */
 export function hasRoomToInvite(run: NarratedRun, state: SessionState, outcome: OutcomeText | undefined): boolean {
@@ -19,5 +20,16 @@ export function invitationAt(session: Session, frame: Frame, outcome: OutcomeTex
   // A new command is in the scenario before the playhead reaches it.
   const done = session.scenario().acts.filter(({ after }) => after < frame.number);
   const commands = done.map(({ command }) => command);
-  return invitation(text, frame, commands);
+  return joinInvitation(text, frame) ?? invitation(text, frame, commands);
+}
+
+/**
+ * Offers the second half of "Add a node" without waiting for calm, for as long as that is the run's last command. During playback, the
+ * headline of any other event keeps its own sentence.
+ */
+export function offerToJoin(session: Session, frame: Frame, { step }: ShownNarration, text: Catalogue): Invitation | undefined {
+  const last = session.scenario().acts.at(-1);
+  if (last?.command.type !== 'add-machine' || last.after >= frame.number) return undefined;
+  const isOtherEvent = step > 0 && session.frame(step).event.type !== 'command';
+  return isOtherEvent && session.store.getState().playing ? undefined : joinInvitation(text, frame);
 }

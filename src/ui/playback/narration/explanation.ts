@@ -10,8 +10,12 @@ export function explanationOf({ reason, outcome }: ShownNarration, idea: Invitat
   return gist?.text ?? reason;
 }
 
-/** Returns the sentence about the step's own event, where the headline is about something else. At a violation, that is its cause. */
-export function eventOf({ reason, event, outcome }: ShownNarration): Sentence | undefined {
+/**
+ * Returns the sentence about the step's own event, where the headline is about something else. At a violation, that is its cause.
+ * An outcome needs this line for its own sentence, and leaves its last event to Summary, except with More detail.
+ */
+export function eventOf({ reason, event, outcome }: ShownNarration, isDetailed: boolean = false): Sentence | undefined {
   const isCause = outcome?.gist !== undefined && reason !== outcome.now;
-  return isCause ? reason : event;
+  if (isCause) return reason;
+  return outcome?.gist === undefined || isDetailed ? event : undefined;
 }

@@ -38,12 +38,12 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const { screen, layout, story } = useText();
   const narration = useNarration();
   const { headline, outcome } = narration;
-  const idea = useInvitation(outcome);
+  const idea = useInvitation(narration);
   const playing = useSessionState((state) => state.playing);
   const { scene, place, of } = useScene(useFrame().number);
   const isAtScene = scene?.name === headline.text && idea === undefined;
   const introduction = useIntroduction()?.sentence;
-  const reason = explanationOf(narration, idea);
+  const reason = explanationOf(narration, idea?.act === 'join' && !playing && outcome === undefined ? undefined : idea);
   const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
   // A phone has room for a scene's note, but not for its event too.
   const event = !useIsUprightPhone() && hasNotes && isAtScene ? eventOf(narration) : undefined;

@@ -1,14 +1,24 @@
 /** Chooses the text that playback shows at Auto speed. */
 import type { SessionState } from '#session';
 import { type Frame, leaderOf } from '#sim';
-import { failureReason, lostWriteHeadline, lostWriteIn, momentHeadline, type NarratedRun, ruleAtWork, stateText } from '#view/step';
+import {
+  failureReason,
+  lostWriteHeadline,
+  lostWriteIn,
+  lostWriteReason,
+  momentHeadline,
+  type NarratedRun,
+  particularReason,
+  ruleAtWork,
+  stateText,
+} from '#view/step';
 import { type Catalogue, sentenceOf, withReferences } from '#view/text';
 import { isHeadlineOver } from '../../state/playback-headline.ts';
 import type { ShownNarration } from './use-narration.ts';
 
-/** Returns the text for a frame that has no outcome. Its reason is that of a failed request, or the rule at work if one is true of this run. */
+/** Returns the text for a frame that has no outcome. Its reason says what is unusual about the event, or else states the rule at work. */
 export function playbackNarration(run: NarratedRun, telling: SessionState['telling'], frame: Frame, text: Catalogue): ShownNarration {
-  const { moment, isPrelude, comingScene } = telling;
+  const { moment, isPrelude, isBetweenScenes, comingScene } = telling;
   if (isPrelude) return { headline: sentenceOf(text.story.state.prelude), step: 0 };
   if (comingScene !== null) {
     const name = run.scenes?.find((scene) => scene.frame === comingScene.frame)?.name ?? '';
@@ -20,12 +30,14 @@ export function playbackNarration(run: NarratedRun, telling: SessionState['telli
   if (moment === null || isHeadlineOver(telling, frame, run)) return { headline: sentenceOf(stateText(text, frame)), step: 0 };
   const loss = lostWriteIn(run, moment, frame.number);
   const headline = loss === undefined ? momentHeadline(run, moment, withReferences(text)) : lostWriteHeadline(run, loss, text);
-  const failure = failureReason(run, moment, text);
-  const reason = failure ?? ruleAtWork(run, moment, text);
+  const failure = loss === undefined ? failureReason(run, moment, text) : lostWriteReason(run, loss, text);
+  // Between scenes, the notes do the explaining, and a headline leaves too soon for a rule to be read.
+  const particular = failure ?? (isBetweenScenes ? undefined : particularReason(run, moment, text));
+  const reason = particular ?? (isBetweenScenes ? undefined : ruleAtWork(run, moment, text));
   return {
     headline: sentenceOf(headline),
     reason: reason === undefined ? undefined : sentenceOf(reason),
-    waitsForReason: failure !== undefined || loss !== undefined,
+    waitsForReason: particular !== undefined || loss !== undefined,
     // A wait is no event that "Why?" could explain.
     step: moment.type === 'waiting' ? 0 : (loss ?? moment.frame),
   };

@@ -6,7 +6,7 @@ import { actText, OUTCOMES, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { isQuiet } from '../../state/playback-headline.ts';
 import { notedScenes } from '../../state/scene.ts';
-import { hasRoomToInvite, invitationAt } from './choose-invitation.ts';
+import { hasRoomToInvite, invitationAt, offerToJoin } from './choose-invitation.ts';
 import { explanationOf } from './explanation.ts';
 import { introductionAt } from './introduction.ts';
 import { playbackNarration } from './playback-narration.ts';
@@ -32,8 +32,8 @@ function textOf(run, { telling, cursor }) {
 }
 
 /** Gives the session its scenes, as the page does. */
-export function tellScenes(session, scenes) {
-  session.setPlay({ byMeaning: true, from: scenes[0]?.frame ?? 0, scenes, notedScenes: notedScenes(scenes) });
+export function tellScenes(session, scenes, isComplete = true) {
+  session.setPlay({ byMeaning: true, from: scenes[0]?.frame ?? 0, scenes, notedScenes: notedScenes(scenes, isComplete) });
 }
 
 /** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. It ends early at a headline that matches `until`. */
@@ -59,7 +59,8 @@ export async function playHeadlines(
     if (!playing) break;
     if (known.telling !== telling || known.cursor !== cursor) known = { ...textOf(run, state), telling, cursor };
     const { headline, reason, step, waitsForReason, outcome } = known;
-    const idea = hasRoomToInvite(run, state, outcome) ? invitationAt(session, run.frame(cursor), outcome, EN) : undefined;
+    const calmIdea = hasRoomToInvite(run, state, outcome) ? invitationAt(session, run.frame(cursor), outcome, EN) : undefined;
+    const idea = offerToJoin(session, run.frame(cursor), known, EN) ?? calmIdea;
     const button = idea?.act ? actText(EN, idea.act, run.frame(cursor)) : outcome?.remedy?.label;
     const introduction = isFirstVisit && !telling.calm ? introductionAt(telling.moment, EN) : undefined;
     const sentenceLetters = introduction?.letters ?? (waitsForReason ? lettersOf(reason?.text ?? '') : 0);

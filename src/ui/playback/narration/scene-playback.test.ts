@@ -41,7 +41,8 @@ test.each([...new Set(['two-regions', 'paper-figure-13', ...sampleOf(PRESETS, 3)
 test('between scenes, a win and a step-down have headlines, but routine and a fault that its scene tells do not', async () => {
   const shown = await headlinesUpToLastScene('read-index');
   const ofEvents = shown.filter(({ telling }) => telling.scene === null).map(({ headline }) => headline);
-  expect(ofEvents).toEqual(['Node 2 wins and leads term 2', 'Node 3 sees term 2 and steps down']);
+  expect(ofEvents).toEqual(['Two leaders: node 2 wins and has the higher term', 'Node 3 sees term 2 and steps down']);
+  expect(shown.filter(({ telling, sentence }) => telling.scene === null && sentence !== undefined)).toEqual([]);
 });
 
 test('Pause stays at the scene, and Play then goes on without repeating it', async () => {
@@ -68,8 +69,34 @@ test('Next scene ends a hold at once, and stops at the next scene', async () => 
   session.play();
   await pass(500);
   session.play(scenes[1].frame);
-  await pass(3_500);
+  await pass(7_500);
   expect(state()).toMatchObject({ playing: false, cursor: scenes[1].frame });
+});
+
+test('the user’s Play moves at once, stops at the last scene, and goes on from there when it is pressed again', async () => {
+  const { session, pass, scenes, state } = await openPreset('leader-crash');
+  const start = session.now();
+  session.play(undefined, { isByUser: true });
+  await pass(200);
+  expect(session.now()).toBeGreaterThan(start);
+  await pass(120_000);
+  expect(state()).toMatchObject({ playing: false, cursor: scenes.at(-1).frame });
+  session.play(undefined, { isByUser: true });
+  expect(state().telling).toMatchObject({ scene: null, heldSince: null });
+  await pass(5_000);
+  expect(state().cursor).toBeGreaterThan(scenes.at(-1).frame);
+});
+
+test('playback that a program starts runs on after the last scene, and so does a story that the user has changed', async () => {
+  const { session, pass, scenes, state } = await openPreset('calm-election');
+  session.play();
+  await pass(90_000);
+  expect(state().playing).toBe(true);
+  tellScenes(session, scenes, false);
+  session.seek(scenes.at(-2).frame);
+  session.play(undefined, { isByUser: true });
+  await pass(30_000);
+  expect(state().cursor).toBeGreaterThan(scenes.at(-1).frame);
 });
 
 test('a fixed speed does not hold at scenes', async () => {

@@ -19,6 +19,7 @@ import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
 import { Upcoming } from './upcoming.tsx';
+import { useIsAtConclusion } from './use-conclusion.ts';
 import { useInvitation } from './use-invitation.ts';
 import { useManualHint } from './use-manual-hint.ts';
 import { isHolding, type ShownNarration, useIntroduction, useNarration } from './use-narration.ts';
@@ -34,7 +35,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const playing = useSessionState(isMoving);
   const narration = useNarration();
   const { outcome, step } = narration;
-  const idea = useInvitation(outcome);
+  const idea = useInvitation(narration);
   const isAtScene = useScene(frame.number).scene?.frame === frame.number && !playing;
   // The remedy follows the sentence that suggests it, except on a phone, which has no room there.
   const isPhone = useIsUprightPhone();
@@ -102,19 +103,20 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
   const manualHint = useManualHint();
   const skipped = manualHint ?? (since === undefined || frame.manual !== undefined ? narration.skipped : undefined);
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
-  const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration);
+  const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration, isDetailed);
   const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, playing || since !== undefined ? idea : undefined);
   const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
   const showsSkipped = !playing && idea === undefined && skipped !== undefined;
+  const isAtEnd = useIsAtConclusion();
   const inside = useInside();
   const where = useCountsSubsteps() ? views.insideNode(inside) : scene && story.scene(place, of);
-  const position = [where, showsSkipped ? skipped : since, isLeaping && story.state.fastForward];
+  const position = [where, isAtEnd && story.state.end, showsSkipped ? skipped : since, isLeaping && story.state.fastForward];
   return (
     <>
       <p className={styles.scene} data-sentence={showsSkipped}>
         {position.filter(Boolean).join(' · ')}
-        <SceneCountdown />
+        <SceneCountdown hasLabel />
       </p>
       <h2
         className={styles.headline}

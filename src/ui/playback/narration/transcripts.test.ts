@@ -22,7 +22,7 @@ const until = (pattern: RegExp, move: Move): Move => ({ ...move, until: pattern 
 const atOnce = (move: Move): Move => until(/./, move);
 const give = (label: string, command: Command): Move => ({ label, command: () => command });
 const write = (value: number, node?: number): Move => ({
-  label: `Write x=${value}`,
+  label: `Write x=${value} at ${node === undefined ? 'the leader' : `node ${node}`}`,
   command: (frame) => ({ type: 'request', node: node ?? leader(frame), op: { type: 'put', key: 'x', value: `${value}` } }),
 });
 const drop = (label: string, type: string): Move => ({

@@ -1,14 +1,15 @@
 /** The invitation to a newcomer, while a healthy cluster plays on, and at the last scene of the first election. */
-import type { Invitation, OutcomeText } from '#view/step';
+import type { Invitation } from '#view/step';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { isUntouchedOpening } from '../../state/first-visit.ts';
 import { randomFaults } from '../../state/random-faults.ts';
 import { useScene } from '../../state/scene.ts';
 import { narratedRun } from '../../state/step.ts';
-import { hasRoomToInvite, invitationAt } from './choose-invitation.ts';
+import { hasRoomToInvite, invitationAt, offerToJoin } from './choose-invitation.ts';
+import type { ShownNarration } from './use-narration.ts';
 
-/** `outcome` is the one that the narration shows. */
-export function useInvitation(outcome: OutcomeText | undefined): Invitation | undefined {
+export function useInvitation(narration: ShownNarration): Invitation | undefined {
+  const { outcome } = narration;
   const session = useSession();
   const text = useText();
   const frame = useFrame();
@@ -17,6 +18,8 @@ export function useInvitation(outcome: OutcomeText | undefined): Invitation | un
   const { scene, next } = useScene(frame.number);
   const isOpening = useSessionState((state) => isUntouchedOpening(state) && state.byMeaning);
   const isAtEnd = isOpening && scene?.frame === frame.number && next === undefined;
+  const join = offerToJoin(session, frame, narration, text);
+  if (join !== undefined) return join;
   if (!(isCalm || isAtEnd) || hasRandomFaults) return undefined;
   const idea = invitationAt(session, frame, outcome, text);
   // The introduction ends here, while heartbeats are all that moves.

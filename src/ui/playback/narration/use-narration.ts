@@ -18,7 +18,7 @@ import { playbackNarration } from './playback-narration.ts';
 export interface ShownNarration extends StepSentences {
   /** The step that "Why?" explains; 0 if the text is about no event. */
   readonly step: FrameNumber;
-  /** Playback leaves time to read the reason too, because it explains a failure. */
+  /** Playback leaves time to read the reason too, because it explains something unusual. */
   readonly waitsForReason?: boolean;
 }
 

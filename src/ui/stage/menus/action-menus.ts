@@ -1,11 +1,12 @@
 /** The menus of a node and of a message, generated from their actions. */
 import type { NodeId } from '#raft';
 import { namedType } from '#view/frame';
+import { newcomersOf } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { type Action, type ActionContext, isEnabled, runAction } from '../../actions/action.ts';
 import { useActionContext } from '../../actions/context.ts';
 import { MESSAGE_MENU, selectedFlight } from '../../actions/network-actions.ts';
-import { NODE_MENU } from '../../actions/node-actions.ts';
+import { ADD_VOTER, NODE_MENU } from '../../actions/node-actions.ts';
 import type { MenuItem } from '../../controls/context-menu.tsx';
 import { useText } from '../../session-context.tsx';
 
@@ -18,7 +19,9 @@ export interface ObjectMenu {
 
 export function useNodeMenu(id: NodeId): ObjectMenu {
   const text = useText();
-  return { title: text.network.menu.node(id), items: itemsOf(NODE_MENU, text, useActionContext(id)) };
+  const context = useActionContext(id);
+  const sections = newcomersOf(context.frame).includes(id) ? [[ADD_VOTER], ...NODE_MENU] : NODE_MENU;
+  return { title: text.network.menu.node(id), items: itemsOf(sections, text, context) };
 }
 
 /** Returns the menu of the selected message. */

@@ -4,6 +4,7 @@ import type { NodeView } from '#sim';
 import { decides, type Half, halvesOf, TICK_PER_MILLE } from '#sim';
 import type { Clauses, Context } from '../context.ts';
 import { appended, factOf, isFigure2, say, sentences, sentNow } from '../context.ts';
+import { staleLeaderBeside } from './rivals.ts';
 
 /** The frame began an election (by timer, by hand, by a leader's hand-over), or could not; undefined when it did neither. */
 export function narrateCampaign(context: Context): Clauses | undefined {
@@ -42,10 +43,13 @@ export function narrateWin(context: Context, voter: NodeId): Clauses {
   const noOp = appended(context);
   const effect = isFigure2(context) ? (isAlone ? undefined : t.announces()) : noOp && t.winsSo(isAlone, noOp.from);
   const emptyEntry = context.change === 'no-op-on-election' ? noOp && text.rulebook.changed.emptyEntry(noOp.from) : undefined;
+  const term = after?.term ?? 0;
+  const stale = after && staleLeaderBeside(context.frame, after);
+  const { headline } = text.story;
   return {
-    ...say(t.wins(id, after?.term ?? 0), isAlone ? t.standsAlone() : reason),
+    ...say(stale ? t.winsBeside(id, term, stale.id, stale.term) : t.wins(id, term), isAlone ? t.standsAlone() : reason),
     effect: sentences(context, emptyEntry, effect),
-    briefs: { win: text.story.headline.win(id, after?.term ?? 0) },
+    briefs: { win: stale ? headline.twoLeaders(id) : headline.win(id, term) },
   };
 }
 

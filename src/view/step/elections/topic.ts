@@ -7,6 +7,7 @@ import { isTraced } from '../programs/trace.ts';
 import type { StepGroup, Topic } from '../topic.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
 import { electionMarks } from './marks.ts';
+import { failedCandidates } from './rivals.ts';
 import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
 import { narrateVoteAnswer, narrateVoteRequest } from './votes.ts';
 
@@ -34,17 +35,25 @@ export const ELECTIONS: Topic = {
   },
   marks: electionMarks,
   summaries: {
-    candidate: ({ headline, ids }) => (ids.length > 1 ? headline.candidate(ids) : undefined),
+    candidate: candidatesSummary,
+    // The step at which the reply leaves may be about the disk write that released it.
+    vote: ({ text, first: { node, other, term } }) => text.events.votes(node, other, term),
     'split-vote': ({ headline, first }) => headline.splitVote(first.term),
     'no-majority': failedElectionsSummary,
   },
 };
+
+function candidatesSummary({ run, headline, ids, last: { term, frame } }: StepGroup): string | undefined {
+  if (failedCandidates(run, term - 1, frame).length > 0) return headline.nextTerm(ids, term);
+  return ids.length > 1 ? headline.candidate(ids) : undefined;
+}
 
 /** A leader can also step down in an event whose headline is a commit or a discarded write. */
 function stepDownText(context: Context): string | undefined {
   const { before, after, id, t, text } = context;
   if (before?.state !== 'StateLeader' || after?.health !== 'up' || after.state === 'StateLeader') return undefined;
   if (after.term > before.term) return t.stepsDown(id, after.term);
+  if (factOf(context, 'ConfApplied') && !after.conf.voters.includes(id)) return text.story.headline.noLongerVoter(id);
   return factOf(context, 'QuorumLost') ? text.story.headline.noQuorum(id) : t.stepsDownNoQuorum(id);
 }
 

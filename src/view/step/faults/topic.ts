@@ -3,6 +3,7 @@
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { nodeOf, TICK_PER_MILLE } from '#sim';
+import { linkBetween } from '../../network/channels.ts';
 import { groupsOf, sidesOf } from '../../network/partition.ts';
 import { type Clauses, type Context, factOf, say, withBrief } from '../context.ts';
 import { propertyLabel } from '../harm.ts';
@@ -57,17 +58,27 @@ function withFaultBriefs(context: Context, clauses: Clauses): Clauses {
 }
 
 const MAX_LISTED_NODES = 9;
+const MAX_LISTED_CUTS = 4;
 
 /** Sums up the cuts after several commands, or after one that lists many links or nodes. */
-function cutsSummary({ run, parts, last, headline, text }: StepGroup): string | undefined {
+function cutsSummary({ run, parts, first, last, headline, text }: StepGroup): string | undefined {
   const { nodes, links } = run.frame(last.frame);
   const sides = sidesOf(nodes.length, links);
-  if (sides.length > 1 && nodes.length > MAX_LISTED_NODES) return headline.sides(sides.length);
+  const earlier = run.frame(first.frame - 1).links;
+  // Links can also be cut or restored within one side of a partition.
+  const hasNewSides = sides.length > 1 && sides.join(' ') !== sidesOf(nodes.length, earlier).join(' ');
+  if (hasNewSides && nodes.length > MAX_LISTED_NODES) return headline.sides(sides.length);
   if (parts.length === 1 && last.command?.type !== 'topology') return undefined;
-  if (sides.length > 1) return text.events.partition(sides);
+  if (hasNewSides) return text.events.partition(sides);
   const cuts = links.filter(({ cut }) => cut);
   if (cuts.length === 0) return text.events.healAll();
   if (last.type === 'heal') return headline.someHealed;
+  if (sides.length > 1) {
+    const added = cuts.filter(({ from, to }) => !linkBetween(earlier, from, to)?.cut);
+    return added.length > 0 && added.length <= MAX_LISTED_CUTS
+      ? text.events.moreCuts(added.map(({ from, to }) => [from, to]))
+      : headline.cuts(false);
+  }
   const isOneWay = cuts.every(({ from, to }) => !cuts.some((other) => other.from === to && other.to === from));
   return headline.cuts(isOneWay);
 }

@@ -7,7 +7,7 @@ import { type Sentence, sentenceOf, withReferences } from '../../text/references
 import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
 import { type Gist, gistOf } from './gist.ts';
-import { headlineOf, MANY } from './headline.ts';
+import { type Headline, headlineOf, MANY } from './headline.ts';
 import {
   electionsLine,
   faultsLine,
@@ -67,7 +67,7 @@ export function describeOutcome(
   const frame = run.frame(to);
   const summary = summarize(run, from, to);
   const isBrief = state !== undefined && (state.isInterim === true || isUneventful(summary));
-  const headline = isBrief ? { text: undefined } : headlineOf(run, summary, state, text);
+  const headline: Headline = isBrief ? { text: undefined } : headlineOf(run, summary, state, text);
   const ownHeadline = state === undefined ? leaderText(frame, text) : stateParts(state, frame, text).headline;
   // The copies of a write that the headline names need no second subject.
   const isNamed = headline.text === undefined || (state?.type === 'uncommitted' && headline.request?.entry?.index === state.index);
@@ -82,7 +82,8 @@ export function describeOutcome(
     now === undefined ? undefined : ({ key: 'now', label: text.summary.label.now, text: now, step: to, rank: 'now' } as const),
   ];
   const shown = isBrief && !isWhole ? [] : lines.filter((line) => line !== undefined);
-  const failed = headline.request && !hasSucceeded(statusOf(headline.request, frame)) ? headline.request : undefined;
+  const { request, lacksResponse } = headline;
+  const failed = request && (lacksResponse || !hasSucceeded(statusOf(request, frame))) ? request : undefined;
   const isTroubled = state !== undefined && state.type !== 'healthy' && (failed === undefined || blocks(state, failed, frame));
   return {
     headline: sentenceOf(headline.text ?? ownHeadline),

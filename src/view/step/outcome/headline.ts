@@ -8,6 +8,7 @@ import { isRunning } from '../../network/channels.ts';
 import { type Leadership, lastChangeOf, type RequestFate, type Summary } from '../../summary/facts.ts';
 import { summarize } from '../../summary/summary.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
+import { newcomersOf } from '../configurations/newcomers.ts';
 import { harmSentence, mainViolation } from '../harm.ts';
 import type { NarratedRun } from '../run.ts';
 import type { Outcome, SettledState } from './outcome.ts';
@@ -26,6 +27,8 @@ export interface Headline {
   readonly text: string | undefined;
   /** The request that it names. */
   readonly request?: RequestFate | undefined;
+  /** It says that the client of a committed write got no response. */
+  readonly lacksResponse?: boolean;
 }
 
 interface Scope {
@@ -41,7 +44,7 @@ interface Scope {
 export function headlineOf(run: NarratedRun, summary: Summary, state: SettledState | undefined, text: Catalogue): Headline {
   const frame = run.frame(summary.to);
   const scope = { run, summary, state, frame, since: latestCommand(run, summary), text };
-  return violation(scope) ?? failedRequest(scope) ?? changeOfLeader(scope) ?? survival(scope);
+  return violation(scope) ?? failedRequest(scope) ?? unconfirmedWrite(scope) ?? changeOfLeader(scope) ?? survival(scope);
 }
 
 /** Returns the entry of the discarded write that the outcome's headline names, if it names one. */
@@ -86,11 +89,25 @@ function failedRequest(scope: Scope): Headline | undefined {
   const { frame, since, text } = scope;
   const request = mainFailure(scope);
   if (request === undefined) return undefined;
-  const leader = newLeaderClause(scope, Math.min(since, request.frame)) ?? replacementClause(scope);
+  const news = latestWriteClause(scope) ?? newLeaderClause(scope, Math.min(since, request.frame)) ?? replacementClause(scope);
   return {
-    text: text.summary.headline.sentence([...(leader === undefined ? [] : [leader]), requestClause(request, frame, text)]),
+    text: text.summary.headline.sentence([...(news === undefined ? [] : [news]), requestClause(request, frame, text)]),
     request,
   };
+}
+
+/** If the latest command was a write that has succeeded, a headline that named only an earlier failure would seem to deny that. */
+function latestWriteClause({ summary, frame, since, text }: Scope): string | undefined {
+  const write = summary.requests.findLast((fate) => fate.frame === since && fate.kind.type === 'write');
+  return write !== undefined && statusOf(write, frame) === 'done' ? requestClause(write, frame, text) : undefined;
+}
+
+/** The latest request is a write that has just been committed, although its client does not know that. */
+function unconfirmedWrite({ summary, frame, since, text }: Scope): Headline | undefined {
+  const request = summary.requests.at(-1);
+  if (request?.committed === undefined || request.committed.frame < since) return undefined;
+  if (statusOf(request, frame) !== 'unconfirmed' || !hasLeader(frame)) return undefined;
+  return { text: text.summary.headline.sentence([requestClause(request, frame, text)]), request, lacksResponse: true };
 }
 
 function changeOfLeader(scope: Scope): Headline | undefined {
@@ -155,6 +172,9 @@ function survival(scope: Scope): Headline {
     return { text: words.sentence([...(isServing ? [leader] : []), requestClause(request, frame, text)]), request };
   const returned = returnClause(scope);
   if (returned !== undefined) return { text: words.sentence([leader, returned]) };
+  const { event } = scope.run.frame(since);
+  const newcomers = event.type === 'command' && event.command.type === 'add-machine' ? newcomersOf(frame) : [];
+  if (newcomers.length > 0) return { text: words.sentence([words.notMembers(newcomers)]) };
   if (summary.steady?.acknowledged) return { text: words.withWrites(leader, steadyCount(summary.steady, frame, text)) };
   const winners = summary.leaders.filter((each) => each.frame >= since).map(({ node }) => node);
   const rivals = summary.campaigns

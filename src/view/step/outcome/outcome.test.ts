@@ -43,15 +43,15 @@ describe.each([{}, PAPER])('%o', (options) => {
       .wait(1_200_000);
     const successor = run.world.head.nodes.findLast(({ state }) => state === 'StateLeader').id;
     expect(linesAtOutcome(run.write('8'))).toEqual([
-      `Node ${successor} has taken over, and x=7 is not committed.`,
+      'x=8 is committed, and x=7 is not committed.',
       `Leaders: Node 1 (term 1), then node ${successor} (term 2).`,
-      'put x=7: Only on nodes 1 and 2, and can never commit. The client got no answer.',
+      'put x=7: Only on nodes 1 and 2, and can never commit. The client got no response before its timeout.',
       `put x=8: Committed by node ${successor}, and acknowledged.`,
       'Faults: Partition 1, 2 | 3, 4, 5.',
       `Now: Node 1 is a stale leader, still in term 1. Node ${successor} can commit. To make the old leader step down, heal the network. That discards x=7.`,
     ]);
     expect(linesAtOutcome(run.give({ type: 'heal-all' }))).toContain(
-      'put x=7: Never committed, and now discarded. The client got no answer.',
+      'put x=7: Never committed, and now discarded. The client got no response before its timeout.',
     );
   });
 

@@ -110,7 +110,9 @@ function clientText({ isAwaited, abandoned, answered }: RequestFate, { summary }
   // Under a changed rule, a node can apply and acknowledge an entry that no leader has committed.
   if (answered?.result.ok) return summary.fate.wronglyAcknowledged;
   if (isAwaited) return summary.fate.waiting;
-  return abandoned === undefined ? undefined : summary.fate.unanswered;
+  if (abandoned === undefined) return undefined;
+  if (abandoned.crashed !== undefined) return summary.fate.askedCrashed(abandoned.crashed);
+  return abandoned.hasTimedOut ? summary.fate.timedOut : summary.fate.unanswered;
 }
 
 /** Returns true if no committed write can have been lost: no property is violated, and every disk has kept what it confirmed. */

@@ -3,7 +3,7 @@ import { entryAt, lastIndexOf } from '#sim';
 import type { FactOf } from '../../frame/fact-types.ts';
 import { namedType } from '../../frame/looks.ts';
 import type { Clauses, Context } from '../context.ts';
-import { appended, commitText, factOf, isFigure2, say, sentences, sentNow, writeName } from '../context.ts';
+import { appended, commitText, entriesName, factOf, isFigure2, say, sentences, sentNow } from '../context.ts';
 import { narrateHigherTerm } from '../terms.ts';
 
 /** MsgApp. */
@@ -75,7 +75,7 @@ function narrateNewEntries(context: Context, { from }: Message, fits: string): C
     return { what: t.replaces(id, conflict.index, from), because, so, effect, briefs: { repair: text.story.headline.repair([id]) } };
   }
   const fresh = appended(context);
-  return fresh && { what: t.appends(id, fresh.from, fresh.to, writeName(context, fresh.from, fresh.to)), because: fits, so, effect };
+  return fresh && { what: t.appends(id, fresh.from, fresh.to, entriesName(context, fresh.from, fresh.to)), because: fits, so, effect };
 }
 
 /** Narrates a message without new entries that brings a commit index or announces a leader; undefined if it does neither. */
@@ -85,7 +85,7 @@ function narrateNews(context: Context, message: Message): Clauses | undefined {
   if (before === undefined || after === undefined) return undefined;
   if (after.commit > before.commit) {
     const first = before.commit + 1;
-    const what = t.nodeLearnsCommit(id, first, after.commit, after.applied >= after.commit, writeName(context, first, after.commit));
+    const what = t.nodeLearnsCommit(id, first, after.commit, after.applied >= after.commit, entriesName(context, first, after.commit));
     return say(what, text.reasons.followerCommit(commit, after.commit));
   }
   // Figure 2 takes the minimum of leaderCommit and the last new entry, which can be lower than the old commit index.

@@ -1,7 +1,7 @@
 /** Narrates the end of a disk write. */
 
 import type { Frame } from '#sim';
-import { type Clauses, type Context, commitText, committedAsLeader, factOf, say, sentences, sentNow, writeName } from '../context.ts';
+import { type Clauses, type Context, commitText, committedAsLeader, entriesName, factOf, say, sentences, sentNow } from '../context.ts';
 import { commitReason } from './replies.ts';
 
 /** Storage work is done: a flush, or applying with asynchronous storage writes. */
@@ -39,7 +39,7 @@ function storedText(context: Context, was: Durable, disk: Durable): string {
   const first = was.last.index + 1;
   const { index } = disk.snapshot;
   if (index > was.snapshot.index && disk.last.index <= Math.max(index, was.last.index)) return t.storedSnapshot(id, index);
-  if (disk.last.index > was.last.index) return t.storedEntries(id, first, disk.last.index, writeName(context, first, disk.last.index));
+  if (disk.last.index > was.last.index) return t.storedEntries(id, first, disk.last.index, entriesName(context, first, disk.last.index));
   if (disk.last.term !== was.last.term) return t.storedEntries(id, disk.last.index, disk.last.index);
   if (disk.vote !== 0 && (disk.vote !== was.vote || disk.term !== was.term)) return t.storedVote(id, disk.vote, disk.term);
   return disk.term === was.term ? t.stored(id) : t.storedTerm(id, disk.term);

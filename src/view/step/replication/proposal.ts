@@ -7,13 +7,13 @@ import {
   type Clauses,
   type Context,
   commitText,
+  entriesName,
   factOf,
   isFigure2,
   leaderName,
   say,
   sentences,
   sentNow,
-  writeName,
 } from '../context.ts';
 
 /** Returns undefined if the node has appended nothing. */
@@ -28,7 +28,7 @@ export function proposalResult(context: Context): Pick<Clauses, 'result' | 'effe
   const isCut = (peer: number): boolean => frame.links.some(({ from, to, cut }) => cut && from === id && to === peer);
   const lost = sent.filter(({ lostBy }) => lostBy === 'cut').map(({ message }) => message.to);
   const blocked = lost.length === 0 ? [] : [...lost, ...probed.map((peer) => peer.id).filter(isCut)].sort((a, b) => a - b);
-  const write = writeName(context, fresh.from, fresh.to);
+  const write = entriesName(context, fresh.from, fresh.to);
   return {
     result: t.proposes(
       leaderName(context),

@@ -7,7 +7,7 @@ import { decides, entryAt, lastIndexOf, quorumIndex, storedOn } from '#sim';
 import { namedType } from '../../frame/looks.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Clauses, Context } from '../context.ts';
-import { commitText, factOf, isFigure2, leaderName, say, sentences, sentNow, sentRange, writeName } from '../context.ts';
+import { commitText, entriesName, factOf, isFigure2, leaderName, say, sentences, sentNow, sentRange } from '../context.ts';
 import { narrateInstallReply } from '../snapshots/paper.ts';
 import { narrateHigherTerm } from '../terms.ts';
 
@@ -34,7 +34,7 @@ export function narrateAppendAnswer(context: Context, message: Message): Clauses
   }
   const old = matchOf(before, message.from);
   if (message.index <= old) return { ...say(received, reasons.ackNothingNew(message.from, old)), effect };
-  const what = t.acked(leaderName(context), message.from, message.index, writeName(context, message.index, message.index));
+  const what = t.acked(leaderName(context), message.from, message.index, entriesName(context, message.index, message.index));
   return { ...say(what, notCommitted(text, after, message.index), match), effect };
 }
 

@@ -5,8 +5,9 @@ import { lastIndexOf } from '#sim';
 import { waitsForDisk } from '../../frame/news.ts';
 import { committedAsLeader, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
+import { writeIn } from '../entry-names.ts';
 import { type Mark, marksOf, note, tag } from '../mark.ts';
-import type { MarkContext, Topic } from '../topic.ts';
+import type { MarkContext, StepGroup, Topic } from '../topic.ts';
 import { narrateAppend, narrateHeartbeat } from './append.ts';
 import { checkMarks } from './append-check.ts';
 import { copyTallies } from './copies.ts';
@@ -17,6 +18,7 @@ import { lostMarks } from './lost-entries.ts';
 import { progressMarks } from './progress.ts';
 import { narrateProposal } from './proposal.ts';
 import { narrateAppendAnswer, narrateHeartbeatAnswer } from './replies.ts';
+import { resendOf } from './resent.ts';
 
 const MESSAGES: MessageNarrators = {
   MsgApp: narrateAppend,
@@ -45,6 +47,7 @@ export const REPLICATION: Topic = {
   ],
   summaries: {
     writes: ({ headline, first }) => (first.type === 'printed' ? headline.commands : headline.writes),
+    store: resentSummary,
     repair: ({ run, parts, text, headline, ids }) =>
       discardedHeadline(
         text,
@@ -52,6 +55,12 @@ export const REPLICATION: Topic = {
       ) ?? (ids.length > 1 ? headline.repair(ids) : undefined),
   },
 };
+
+function resentSummary({ run, first, headline, text }: StepGroup): string | undefined {
+  const resend = resendOf(run, first);
+  const write = resend?.wasLost && resend.request.entries.length === 1 ? writeIn(resend.request.entries[0], text) : undefined;
+  return write && headline.resent(first.node, first.index, write);
+}
 
 /** A step that overwrites entries is about their loss, so it omits the tally that explains why older entries wait. */
 function talliesAndLosses(context: MarkContext): readonly Mark[] {

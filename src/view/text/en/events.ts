@@ -6,7 +6,7 @@ import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
 
-/** `write`: the name of a single entry, such as `x=7`. */
+/** `write`: the name of what the entries hold, such as `x=7`. */
 const entries = (from: Index, to: Index, write?: string): string =>
   referToEntries(from, to, write ?? (from === to ? `entry ${from}` : `entries ${from} to ${to}`));
 const upTo = (index: Index): string => referToEntries(1, index, index === 1 ? 'entry 1' : `entries up to ${index}`);
@@ -110,6 +110,8 @@ export const EVENTS_EN = {
   refusalCounted: (node: NodeId, from: NodeId, pre: boolean) =>
     `${ref.Node(node)} learns that ${ref.node(from)} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `${ref.Node(node)} wins the election and becomes leader of term ${term}.`,
+  winsBeside: (node: NodeId, term: Term, stale: NodeId, staleTerm: Term): string =>
+    `Two leaders: ${ref.node(node)} wins term ${term}, while ${ref.node(stale)} is still in term ${staleTerm}.`,
   winsSo: (isAlone: boolean, index: Index) =>
     `It appends${isAlone ? '' : ' and sends'} an empty ${ref.entry(index)} (a no-op)${index === 1 ? ', as every etcd leader does' : '. Committing it also commits all earlier entries'}.`,
   announces: () => 'It announces itself with heartbeats.',
@@ -145,6 +147,18 @@ export const EVENTS_EN = {
     `${subject} learns that ${ref.node(from)} has ${write === undefined ? upTo(index) : entries(index, index, write)}.`,
   commits: (from: Index, to: Index, write?: string) =>
     `${referToEntries(from, to, from === to ? (write ?? `Entry ${from}`) : `Entries ${from} to ${to}`)} ${from === to ? 'is' : 'are'} committed.`,
+  commitsNoOp: (index: Index, term: Term): string => `${entries(index, index, 'The no-op')} of term ${term} is committed.`,
+  commitsWithNoOp: (index: Index, write: string): string =>
+    `${entries(index, index, write)} is committed along with ${entries(index + 1, index + 1, 'the no-op')}.`,
+  /** Another log has different entries at these indexes. */
+  commitsOwn: (leader: NodeId, from: Index, to: Index): string =>
+    `${ref.Node(leader)}’s ${entries(from, to)} ${from === to ? 'is' : 'are'} committed.`,
+  entryNames: {
+    noOp: (term: Term): string => `the no-op of term ${term}`,
+    pair: (first: string, second: string): string => `${first} and ${second}`,
+    withNoOp: (write: string): string => `${write} and a no-op`,
+    withOthers: (write: string, count: number): string => `${write} and ${count === 1 ? 'another entry' : `${count} other entries`}`,
+  },
   lowersCommit: (node: NodeId, index: Index) => `${ref.Node(node)} lowers its commit index to ${index}.`,
   nodeLearnsCommit: (node: NodeId, from: Index, to: Index, applied: boolean, write?: string) =>
     `${ref.Node(node)} ${learns(from, to, applied, write)}`,
@@ -297,6 +311,8 @@ export const EVENTS_EN = {
   muteFeedback: (node: NodeId, on: boolean) =>
     on ? `${ref.Node(node)} no longer receives snapshot status reports.` : `${ref.Node(node)} receives snapshot status reports again.`,
   addMachine: (node: NodeId) => `A new node is added: ${ref.node(node)}.`,
+  notYetMember: (node: NodeId): string =>
+    `${ref.Node(node)} gets no entries and has no vote until a membership change adds it to the cluster.`,
   campaign: (node: NodeId) => `${ref.Node(node)}’s election timeout is triggered.`,
   transfer: (node: NodeId, to: NodeId) => `${ref.Node(node)} is asked to transfer leadership to ${ref.node(to)}.`,
   split: (node: NodeId, key: string) => `${ref.Node(node)} is asked to split the region at ${key}.`,
@@ -328,10 +344,12 @@ export const EVENTS_EN = {
   },
   topology: (cut: readonly (readonly [NodeId, NodeId])[]) =>
     cut.length === 0 ? 'The network heals.' : `Links are cut: ${linksText(cut)}. All others are open.`,
+  moreCuts: (cut: readonly (readonly [NodeId, NodeId])[]): string => `More links are cut: ${linksText(cut)}.`,
   holdAll: (on: boolean) => (on ? 'From now on every message is held.' : 'All held messages are released.'),
   healAllSo: (hasLost: boolean) => `No link is cut any more.${hasLost ? ' Messages that were already lost stay lost.' : ''}`,
   dropSo: (to: NodeId, hasEntries: boolean) =>
     `It never reaches ${ref.node(to)}.${hasEntries ? ' A leader sends entries again until the follower acknowledges them.' : ''}`,
+  droppedVoteSo: (to: NodeId): string => `It never reaches ${ref.node(to)}, and a candidate counts only the votes that it receives.`,
   healAll: () => 'The network heals.',
   /** Only what is set is said. */
   link: (from: NodeId, to: NodeId, both: boolean, settings: LinkSettings) => {

@@ -343,7 +343,7 @@ export const REASONS_EN = {
   discarded: {
     uncommitted: (writes: number) => (writes === 1 ? 'It was never committed.' : 'They were never committed.'),
     waiting: (writes: number) => (writes === 1 ? 'Its client is still waiting.' : 'No client has an acknowledgement.'),
-    unacknowledged: (writes: number) => (writes === 1 ? 'Its client never got an acknowledgement.' : 'No client got an acknowledgement.'),
+    unacknowledged: (writes: number) => (writes === 1 ? 'Its client got no response.' : 'No client got an acknowledgement.'),
     acknowledged: (writes: number) => `${writes === 1 ? 'Its' : 'A'} client had got an acknowledgement, so an acknowledged write is lost.`,
   },
   applied: () => 'Committed entries are applied to the state machine.',

@@ -1,6 +1,6 @@
 /** English: playback's short headlines and summaries, and what to try next. */
 
-import type { NodeId, Term } from '#raft';
+import type { Index, NodeId, Term } from '#raft';
 import type { PropertyName } from '#sim';
 import { refer } from '../references.ts';
 import { ref } from './names.ts';
@@ -44,6 +44,11 @@ export const STORY_EN = {
     leaderCrash: (node: NodeId) => `The leader, ${ref.node(node)}, crashes`,
     candidate: (ids: readonly NodeId[]) => nodes(ids, 'becomes a candidate', 'become candidates'),
     splitVote: (term: Term) => `Split vote: no candidate wins term ${term}`,
+    nextTerm: (ids: readonly NodeId[], term: Term): string => `Nobody won term ${term - 1}. ${nodes(ids, 'starts', 'start')} term ${term}`,
+    twoLeaders: (node: NodeId): string => `Two leaders: ${ref.node(node)} wins and has the higher term`,
+    noLongerVoter: (node: NodeId): string => `${ref.Node(node)} is no longer a voter, and steps down`,
+    resent: (node: NodeId, index: Index, write: string): string =>
+      `${refer('entry', [index], write)} is sent again, and ${ref.node(node)} appends it`,
     noQuorum: (node: NodeId) => `${ref.Node(node)} loses its quorum and steps down`,
     typed: (node: NodeId, line: string) => `At ${ref.node(node)}: ${line}`,
     printed: (node: NodeId, line: string) => `${ref.Node(node)} responds: ${line}`,
@@ -93,6 +98,7 @@ export const STORY_EN = {
     prelude: 'Setting up the scenario',
     nextScene: (name: string) => (name === '' ? 'Playing to the next scene' : `Next: ${name}`),
     continues: 'Playback continues shortly',
+    end: 'End of the scenario',
     silence: 'No heartbeats: election timers are running',
     leads: (node: NodeId) => `${ref.Node(node)} is the leader.`,
     severalLead: (count: number) => `There are ${count} leaders in the same term.`,
@@ -106,12 +112,35 @@ export const STORY_EN = {
       `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
     commit: (needed: number, of: number, isEveryone: boolean) =>
       `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
+    noOp: 'A no-op is an empty entry that a new leader appends. A majority has now stored it.',
     readWaits: 'A leader serves a read only after a majority has confirmed that it still leads.',
     timers: 'Without a leader’s heartbeats, the followers’ election timers run down.',
     partition: 'Only a side with a majority of the voters can elect a leader or commit entries.',
     newerTerm: 'A node that sees a newer term becomes a follower.',
     consistency: 'A follower accepts entries only if its log has the entry that precedes them.',
     conflict: 'Where a follower’s log conflicts with the leader’s, the leader’s entries replace its own.',
+  },
+  /** What is unusual about an event, under its headline. */
+  reason: {
+    noWinner: (ids: readonly NodeId[], term: Term): string =>
+      ids.length === 1
+        ? `${ref.Node(ids[0] ?? 0)} did not receive the votes of a majority in term ${term}.`
+        : `${nodes(ids, 'split', 'split')} the vote in term ${term}, and ${ids.length === 2 ? 'neither' : 'none'} received a majority.`,
+    outdatedLog: (node: NodeId): string => `${ref.Node(node)} cannot win, because a majority of the voters have a more up-to-date log.`,
+    unsaved: (node: NodeId, write: string, isOnItsWay: boolean): string =>
+      `${ref.Node(node)} loses its copy of ${write}, which was not on disk yet.${isOnItsWay ? ' The copies that it sent are still on their way.' : ''}`,
+    tooFewCopies: (node: NodeId, count: number, needed: number): string =>
+      `So far, ${ref.node(node)} knows of ${count} ${count === 1 ? 'copy' : 'copies'} of the entry, and it needs ${needed} to commit it.`,
+    staleLeader: (node: NodeId, staleTerm: Term, term: Term): string =>
+      `${ref.Node(node)} still acts as the leader of term ${staleTerm}, but a majority has moved on to term ${term}.`,
+    rejected: (node: NodeId, name: string): string =>
+      `${ref.Node(node)} rejected an earlier ${name} that did not fit its log, so the leader sent what was missing.`,
+    resent: 'The earlier message was lost. A leader sends entries again until the follower acknowledges them.',
+    inherited: (write: string, leader: NodeId): string =>
+      `${ref.Node(leader)} already had ${write} when it won. Committing its own entry commits all earlier ones.`,
+    rival: (write: string, index: Index): string =>
+      `This is the new leader’s empty entry. The other entry at index ${index}, ${write}, is not committed.`,
+    discarded: 'An entry that was never committed is replaced when it conflicts with the leader’s log.',
   },
   introduction: {
     purpose: 'Raft keeps the same log on several servers, so that a service survives if some fail.',
@@ -121,6 +150,7 @@ export const STORY_EN = {
   },
   try: {
     crash: 'The cluster has elected a leader. Try crashing it.',
+    crashNext: 'Now try crashing the leader.',
     isolate: 'The cluster survived the crash. Now cut the leader off from the others.',
     write: 'Now write a value and watch it replicate.',
     heal: 'Some links are cut. Heal the network.',

@@ -17,9 +17,9 @@ const linksText = (cut: readonly (readonly [NodeId, NodeId])[]): string => {
   return shown.map(([from, to]) => `${from} ${has(to, from) ? '⇄' : '→'} ${to}`).join('、');
 };
 
-/** Entries after a Chinese word. `write` names a single one, such as `x=7`. */
+/** Entries after a Chinese word. `write` names what they hold, such as `x=7`. */
 const named = (from: Index, to: Index, write?: string): string =>
-  write === undefined ? entries(from, to) : ` ${referToEntries(from, to, write)}`;
+  write === undefined ? entries(from, to) : `${/^\p{Script=Han}/u.test(write) ? '' : ' '}${referToEntries(from, to, write)}`;
 
 const PLACEMENT = {
   on: '调度器正常工作。',
@@ -80,6 +80,8 @@ const ELECTIONS = {
   voteCounted: (node, from, pre) => `${ref.node(node)} 收到${ref.node(from)} 的${pre ? '预投票' : '选票'}。`,
   refusalCounted: (node, from, pre) => `${ref.node(node)} 得知${ref.node(from)} 拒绝了它的${pre ? '预投票' : '投票'}请求。`,
   wins: (node, term) => `${ref.node(node)} 赢得选举，成为任期 ${term} 的领导者。`,
+  winsBeside: (node, term, stale, staleTerm) =>
+    `两个领导者：${ref.node(node)} 赢得任期 ${term}，而${ref.node(stale)} 仍在任期 ${staleTerm}。`,
   winsSo: (isAlone, index) =>
     `它追加${isAlone ? '' : '并复制'}空操作（no-op）${ref.entry(index)}${index === 1 ? '，etcd 的每个领导者都如此' : '：提交它也就提交了之前的条目'}。`,
   announces: () => '它发送心跳，宣告自己当选。',
@@ -109,6 +111,15 @@ const REPLICATION = {
   learnsRejection: (node, from, index) => `${ref.node(node)} 得知${ref.node(from)} 的日志中没有匹配的${ref.entry(index)}。`,
   acked: (subject, from, index, write) => `${subject}得知${ref.node(from)} 已有${named(write === undefined ? 1 : index, index, write)}。`,
   commits: (from, to, write) => `${named(from, to, write).trimStart()} 已提交。`,
+  commitsNoOp: (index, term) => `任期 ${term} 的${named(index, index, 'no-op')} 已提交。`,
+  commitsWithNoOp: (index, write) => `${referToEntries(index, index, write)} 随${named(index + 1, index + 1, 'no-op')} 一同提交。`,
+  commitsOwn: (leader, from, to) => `${ref.node(leader)} 的${entries(from, to)} 已提交。`,
+  entryNames: {
+    noOp: (term) => `任期 ${term} 的 no-op`,
+    pair: (first, second) => `${first} 和 ${second}`,
+    withNoOp: (write) => `${write} 和一个 no-op`,
+    withOthers: (write, count) => `${count} 个其他条目和 ${write}`,
+  },
   lowersCommit: (node, index) => `${ref.node(node)} 将提交索引降为 ${index}。`,
   nodeLearnsCommit: (node, from, to, applied, write) =>
     `${ref.node(node)} 得知${named(from, to, write)} 已提交，${applied ? '并将其应用' : '稍后将应用'}。`,
@@ -237,6 +248,7 @@ const ACTS = {
   interrupt: (node) => `在${ref.node(node)} 按下 Ctrl-C。`,
   muteFeedback: (node, on) => (on ? `${ref.node(node)} 不再收到快照状态报告。` : `${ref.node(node)} 恢复接收快照状态报告。`),
   addMachine: (node) => `新增一个节点：${ref.node(node)}。`,
+  notYetMember: (node) => `在成员变更把${ref.node(node)} 加入集群之前，它收不到日志条目，也没有投票权。`,
   campaign: (node) => `触发${ref.node(node)} 的选举超时。`,
   transfer: (node, to) => `请求${ref.node(node)} 把领导权转移给${ref.node(to)}。`,
   placement: (reach, leaving) =>
@@ -263,9 +275,11 @@ const ACTS = {
       .map((group) => `{${idRanges(group).join(', ')}}`)
       .join(' 与 ')}。`,
   topology: (cut) => (cut.length === 0 ? '网络恢复。' : `链路被切断：${linksText(cut)}。其他链路正常。`),
+  moreCuts: (cut) => `又有链路被切断：${linksText(cut)}。`,
   holdAll: (on) => (on ? '从现在起拦截所有消息。' : '放行所有被拦截的消息。'),
   healAllSo: (hasLost) => `不再有断开的链路。${hasLost ? '此前已丢失的消息不会恢复。' : ''}`,
   dropSo: (to, hasEntries) => `它不会到达${ref.node(to)}。${hasEntries ? '领导者会重发条目，直到跟随者确认为止。' : ''}`,
+  droppedVoteSo: (to) => `它不会到达${ref.node(to)}，而候选人只统计自己收到的选票。`,
   healAll: () => '网络恢复。',
   link: (from, to, both, settings) => {
     const { latency, jitter, loss, duplicate, reorder, hold } = settings;

@@ -269,7 +269,7 @@ const REQUESTS = {
   discarded: {
     uncommitted: (writes) => (writes === 1 ? '它从未提交。' : '它们从未提交。'),
     waiting: (writes) => (writes === 1 ? '它的客户端没有收到确认，仍在等待。' : '没有客户端收到确认。'),
-    unacknowledged: (writes) => (writes === 1 ? '它的客户端从未收到确认。' : '没有客户端收到过确认。'),
+    unacknowledged: (writes) => (writes === 1 ? '它的客户端没有得到响应。' : '没有客户端收到过确认。'),
     acknowledged: (writes) => `${writes === 1 ? '它的' : '有'}客户端已收到确认，因此已确认的写入丢失了。`,
   },
   applied: () => '已提交的条目被应用到状态机。',

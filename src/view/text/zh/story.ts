@@ -6,6 +6,7 @@ import type { Words } from '../catalogue.ts';
 import type { STORY_EN } from '../en/story.ts';
 import { refer } from '../references.ts';
 import { ref } from './names.ts';
+import { tight } from './words.ts';
 
 const list = (ids: readonly NodeId[]): string => ids.join('、');
 const nodes = (ids: readonly NodeId[]): string => (ids.length > 3 ? `${ids.length} 个节点` : `${refer('node', ids, `节点 ${list(ids)}`)} `);
@@ -37,6 +38,10 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     leaderCrash: (node) => `领导者${ref.node(node)} 宕机`,
     candidate: (ids) => `${nodes(ids)}成为候选人`,
     splitVote: (term) => `选票瓜分：任期 ${term} 无人当选`,
+    nextTerm: (ids, term) => `任期 ${term - 1} 无人当选，${nodes(ids)}开始任期 ${term}`,
+    twoLeaders: (node) => `两个领导者：${ref.node(node)} 当选，任期更高`,
+    noLongerVoter: (node) => `${ref.node(node)} 已不是投票成员，因此退位`,
+    resent: (node, index, write) => `${refer('entry', [index], write)} 被重发，${ref.node(node)} 将其追加`,
     noQuorum: (node) => `${ref.node(node)} 失去多数派并退位`,
     discarded: (what, others) => (others === 0 ? `${what} 被丢弃` : `${what} 和另外 ${others} 个写入被丢弃`),
     repair: (ids) => `${nodes(ids)}覆盖冲突的条目`,
@@ -84,6 +89,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     prelude: '正在准备场景',
     nextScene: (name) => (name === '' ? '正在播放到下一幕' : `下一幕：${name}`),
     continues: '稍后继续播放',
+    end: '场景结束',
     silence: '没有心跳：选举计时器正在倒计时',
     leads: (node) => `${ref.node(node)} 是领导者。`,
     severalLead: (count) => `同一任期内有 ${count} 个领导者。`,
@@ -96,12 +102,27 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
       `候选人要成为领导者，需要多数派的选票：${of} 个${isEveryone ? '节点' : '投票成员'}中的 ${needed} 个。`,
     commit: (needed, of, isEveryone) =>
       `领导者得知 ${of} 个${isEveryone ? '节点' : '投票成员'}中有 ${needed} 个已存储新条目后，就会提交它。`,
+    noOp: 'no-op 是新领导者追加的空条目，现在多数派已经存储了它。',
     readWaits: '多数派确认它仍是领导者之后，领导者才会响应读请求。',
     timers: '收不到领导者的心跳，跟随者的选举计时器就会逐渐走完。',
     partition: '只有拥有多数投票成员的一侧才能选出领导者或提交条目。',
     newerTerm: '节点看到更新的任期后，就会成为跟随者。',
     consistency: '只有日志中已有前一个条目，跟随者才会接受新的条目。',
     conflict: '跟随者的日志与领导者的日志冲突时，以领导者的条目为准。',
+  },
+  reason: {
+    noWinner: (ids, term) =>
+      ids.length === 1 ? `${nodes(ids)}在任期 ${term} 没有收到多数派的选票。` : `${nodes(ids)}瓜分了任期 ${term} 的选票，都没有获得多数。`,
+    outdatedLog: (node) => `${ref.node(node)} 无法当选，因为多数投票成员的日志比它的更新。`,
+    unsaved: (node, write, isOnItsWay) =>
+      `${ref.node(node)} 上的 ${write} 尚未写入磁盘，因此丢失。${isOnItsWay ? '它已发出的副本仍在途中。' : ''}`,
+    tooFewCopies: (node, count, needed) => `到目前为止，${ref.node(node)} 只知道该条目有 ${count} 个副本，而提交需要 ${needed} 个。`,
+    staleLeader: (node, staleTerm, term) => `${ref.node(node)} 仍以任期 ${staleTerm} 的领导者自居，但多数派已进入任期 ${term}。`,
+    rejected: (node, name) => tight(`${ref.node(node)} 拒绝了与其日志衔接不上的 ${name}，于是领导者补发了缺少的条目。`),
+    resent: '先前的消息丢失了。领导者会重发条目，直到跟随者确认为止。',
+    inherited: (write, leader) => `${ref.node(leader)} 当选时已有 ${write}。它提交自己的条目，也就提交了之前的所有条目。`,
+    rival: (write, index) => `这是新领导者的空条目。索引 ${index} 处的另一个条目 ${write} 并未提交。`,
+    discarded: '从未提交的条目与领导者的日志冲突时，就会被替换。',
   },
   introduction: {
     purpose: 'Raft 让多台服务器保存同一份命令日志，这样即使其中一些发生故障，服务也能继续。',
@@ -111,6 +132,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
   },
   try: {
     crash: '集群已选出领导者。试着让它宕机。',
+    crashNext: '现在试着让领导者宕机。',
     isolate: '宕机后集群仍可用。接下来切断领导者与其他节点的联系。',
     write: '现在写入一个值，观察日志复制。',
     heal: '部分链路已切断。请恢复网络。',

@@ -91,16 +91,17 @@ export const SUMMARY_EN = {
     ledThroughout: (node: NodeId): string => `${ref.Node(node)} led throughout`,
     leads: (node: NodeId): string => `${ref.Node(node)} leads`,
     notElected: (ids: readonly NodeId[]): string => `${some(ids)} did not win`,
+    notMembers: (ids: readonly NodeId[]): string => `${some(ids)} ${verb(ids, 'has', 'have')} yet to join the cluster`,
     survives: (write: string): string => `${write} survives`,
   },
   clause: {
     committed: (name: string): string => `${name} is committed`,
-    unconfirmed: (name: string): string => `${name} is committed, but not acknowledged`,
+    unconfirmed: (name: string): string => `${name} is committed, but the client got no response`,
     uncommitted: (name: string): string => `${name} is not committed`,
     discarded: (name: string): string => `${name} was discarded`,
     refused: (name: string): string => `${name} was refused`,
     mismatch: (name: string): string => `${name} failed its comparison`,
-    unanswered: (name: string): string => `${name} has no answer`,
+    unanswered: (name: string): string => `${name} got no response`,
     returned: (name: string, value: string | null, isStale: boolean): string => `${name} returned ${valueText(value, isStale)}`,
     transfer: {
       done: (name: string): string => `${name} succeeded`,
@@ -129,7 +130,9 @@ export const SUMMARY_EN = {
       return `${place}, ${isDoomed ? 'and can never commit' : 'not committed'}.`;
     },
     waiting: 'The client is still waiting.',
-    unanswered: 'The client got no answer.',
+    unanswered: 'The client got no response.',
+    timedOut: 'The client got no response before its timeout.',
+    askedCrashed: (node: NodeId): string => `The client got no response, because ${ref.node(node)} crashed before it could reply.`,
     askedAt: (node: NodeId): string => `Sent to ${ref.node(node)}.`,
     returned: (node: NodeId, value: string | null, isStale: boolean): string =>
       `Sent to ${ref.node(node)}, and returned ${valueText(value, isStale)}.`,

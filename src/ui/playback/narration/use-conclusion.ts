@@ -1,0 +1,9 @@
+import { useSessionState } from '../../session-context.tsx';
+import { useScenes } from '../../state/scene.ts';
+
+/** True while the run is paused at the last of several scenes, if that has a note and the user has not continued the run after it. */
+export function useIsAtConclusion(): boolean {
+  const { scenes, tells } = useScenes();
+  const last = scenes.length > 1 && tells === Number.MAX_SAFE_INTEGER ? scenes.at(-1) : undefined;
+  return useSessionState(({ playing, cursor }) => !playing && last?.frame === cursor && Boolean(last.note));
+}

@@ -1,0 +1,117 @@
+/** The sentence under a headline of playback that says what is unusual about its event. An ordinary event gets the rule at work instead. */
+import { type NodeId, RULES } from '#raft';
+import {
+  decides,
+  entriesOf,
+  entryAt,
+  type Frame,
+  type FrameNumber,
+  followsRaft,
+  type Happening,
+  halvesOf,
+  lastIdOf,
+  type Moment,
+  nodeOf,
+  storedOn,
+} from '#sim';
+import { commandName } from '../log/cell-text.ts';
+import type { Catalogue } from '../text/catalogue.ts';
+import { failedCandidates, staleLeaderBeside } from './elections/rivals.ts';
+import { isNoOp, rivalEntries, writeIn } from './entry-names.ts';
+import { keepsCommits } from './outcome/request-text.ts';
+import { removedEntries } from './replication/discarded.ts';
+import { resendOf } from './replication/resent.ts';
+import type { NarratedRun } from './run.ts';
+import { stepClauses } from './step-text.ts';
+
+export function particularReason(run: NarratedRun, { type, frame, parts }: Moment, text: Catalogue): string | undefined {
+  const event = parts.find((part) => part.frame === frame);
+  if (event === undefined || !isSound(run, frame)) return undefined;
+  if (type === 'machine' || event.command?.type === 'drop') return stepClauses(run, frame, text).so;
+  if (type === 'crash') return unsavedWriteReason(run, event, text);
+  if (type === 'waiting') return missingCopiesReason(run, event, text);
+  if (type === 'candidate') return failedTermReason(run, event, text);
+  if (type === 'win') return staleLeaderReason(run, event, text);
+  if (type === 'step-down') return removalReason(run, event, text);
+  if (type === 'store') return resendReason(run, event, text);
+  return type === 'commit' || type === 'term-commit' ? commitReason(run, event, text) : undefined;
+}
+
+/** Says why Raft may discard a write at this step. Returns undefined if the run may have lost a committed one. */
+export function lostWriteReason(run: NarratedRun, step: FrameNumber, { story }: Catalogue): string | undefined {
+  return isSound(run, step) ? story.reason.discarded : undefined;
+}
+
+/** These sentences rely on Raft's rules, and on knowing the nodes' whole state. */
+function isSound(run: NarratedRun, step: FrameNumber): boolean {
+  const setup = run.setup();
+  return followsRaft(setup) && setup.logs === undefined && keepsCommits(run.frame(step));
+}
+
+function failedTermReason(run: NarratedRun, { term, frame }: Happening, { story }: Catalogue): string | undefined {
+  const candidates = failedCandidates(run, term - 1, frame);
+  const [first, second] = candidates;
+  if (first === undefined) return undefined;
+  if (second === undefined && isBehindMajority(run.frame(frame), first)) return story.reason.outdatedLog(first);
+  return story.reason.noWinner(candidates, term - 1);
+}
+
+function isBehindMajority({ nodes }: Frame, id: NodeId): boolean {
+  const candidate = nodeOf(nodes, id);
+  if (candidate === undefined) return false;
+  const own = lastIdOf(candidate.log);
+  const ahead = nodes.filter(({ log }) => !RULES.isUpToDate(own.term, own.index, lastIdOf(log).term, lastIdOf(log).index));
+  return decides(halvesOf(candidate.conf, (voter) => ahead.some((node) => node.id === voter)));
+}
+
+function unsavedWriteReason(run: NarratedRun, { frame: step, node }: Happening, text: Catalogue): string | undefined {
+  const frame = run.frame(step);
+  const lost = removedEntries(frame, run.frame(step - 1)).find((entry) => writeIn(entry, text) !== undefined);
+  const write = writeIn(lost, text);
+  if (lost === undefined || write === undefined) return undefined;
+  const travelling = frame.flights.flatMap(({ status, message }) => (status === 'flying' && message.from === node ? message.entries : []));
+  const isOnItsWay = travelling.some(({ index, term }) => index === lost.index && term === lost.term);
+  return text.story.reason.unsaved(node, write, isOnItsWay);
+}
+
+function missingCopiesReason(run: NarratedRun, { frame, node, op }: Happening, text: Catalogue): string | undefined {
+  const leader = nodeOf(run.frame(frame).nodes, node);
+  if (op === undefined || leader?.state !== 'StateLeader') return undefined;
+  const entry = entriesOf(leader.log).find((each) => each.index > leader.commit && writeIn(each, text) === commandName(text, op));
+  const [half, otherHalf] = entry === undefined ? [] : storedOn(leader, entry.index);
+  if (half === undefined || otherHalf !== undefined || half.have.length >= half.needed) return undefined;
+  return text.story.reason.tooFewCopies(node, half.have.length, half.needed);
+}
+
+function staleLeaderReason(run: NarratedRun, { frame, node, term }: Happening, { story }: Catalogue): string | undefined {
+  const winner = nodeOf(run.frame(frame).nodes, node);
+  const stale = winner && staleLeaderBeside(run.frame(frame), winner);
+  return stale && story.reason.staleLeader(stale.id, stale.term, term);
+}
+
+function removalReason(run: NarratedRun, { frame, node }: Happening, { reasons }: Catalogue): string | undefined {
+  const { nodes, facts } = run.frame(frame);
+  const conf = nodeOf(nodes, node)?.conf;
+  const isRemoved = conf !== undefined && !conf.voters.includes(node) && facts.some(({ type }) => type === 'ConfApplied');
+  return isRemoved ? reasons.membership.inForce(conf, false) : undefined;
+}
+
+function resendReason(run: NarratedRun, event: Happening, { story, messageName }: Catalogue): string | undefined {
+  const resend = resendOf(run, event);
+  if (resend === undefined) return undefined;
+  return resend.wasRejected ? story.reason.rejected(event.node, messageName('MsgApp')) : story.reason.resent;
+}
+
+/** Tells a committed entry from a write at the same index, or says how a write of an earlier term came to be committed. */
+function commitReason(run: NarratedRun, { frame: step, node, index }: Happening, text: Catalogue): string | undefined {
+  const frame = run.frame(step);
+  const leader = nodeOf(frame.nodes, node);
+  const entry = leader && entryAt(leader.log, index);
+  if (leader === undefined || entry === undefined) return undefined;
+  const write = writeIn(entry, text);
+  if (write !== undefined && entry.term < leader.term) return text.story.reason.inherited(write, node);
+  // A client that retries can have its write committed through another entry.
+  const mayHaveTwin = run.setup().clientRetries > 0;
+  const rival = isNoOp(entry) && !mayHaveTwin ? writeIn(rivalEntries(frame, leader, index, index)[0], text) : undefined;
+  return rival && text.story.reason.rival(rival, index);
+}
