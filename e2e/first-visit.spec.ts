@@ -99,7 +99,7 @@ const DESK = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 664 };
 
 test('a newcomer is carried from the first election to a healed partition in six clicks, on a desk and on a phone', {
-  tag: '@guide-tour',
+  tag: '@guide-first-visit',
 }, async ({ page }) => {
   await page.setViewportSize(DESK);
   await page.goto('./');

@@ -150,7 +150,7 @@ function lessonSource(run: Director, decisions: readonly Decision[], topic: Roun
   // A round that asks about the restart must not give its answer away.
   const mentionsRestart = losesCommit && decisions.every(({ kind }) => kind !== 'restart');
   const intro = words.sentences([
-    words.intro(run.you, decisions.length),
+    words.intro(decisions.length),
     ...(mentionsRestart ? [words.restarts] : []),
     ...(VOTING_TOPICS.includes(topic) ? [words.lateVotes] : []),
   ]);

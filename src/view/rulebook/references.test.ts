@@ -93,3 +93,13 @@ test('every frame of every preset has a ground: at most three, none twice, and e
     expect.arrayContaining([...decisive, 'isStale', 'adoptsTerm', 'followerCommit', 'waitsForDisk', 'isNewerSnapshot']),
   );
 });
+
+test('a step cites the function that has counted its majority', () => {
+  const { frames } = playedOnce(presetScenario('calm-election'), 60);
+  const cited = ['MsgVoteResp', 'MsgAppResp'].map((type) => {
+    const frame = frames.find(({ event }) => event.flight?.message.type === type);
+    return groundsOf(frame, frames[frame.number - 1]).find(({ rule }) => rule === 'quorumSize');
+  });
+  expect(cited.map(({ code }) => code)).toEqual(['majorityVote', 'majorityIndex']);
+  expect(bodyOf(cited[0])).toContain('rules.quorumSize(');
+});

@@ -107,6 +107,9 @@ export const RULE_REFERENCES: Readonly<Record<RuleName, Reference>> = {
   newNumber: at('node/groups/region-table.ts:changeMembers', TIKV_PEER),
 };
 
+/** `quorumSize` is consulted in two places. This one counts votes, and the one above counts copies. */
+export const VOTE_QUORUM: Reference = at('members/quorum.ts:majorityVote', ELECTION);
+
 /** Where the core, and the machine around it, report each fact. */
 export const FACT_REFERENCES: Readonly<Record<FactType | MachineFactType, Reference>> = {
   SwitchedConfig: at('step/membership.ts:applyConfChange', MEMBERSHIP),

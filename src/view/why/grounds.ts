@@ -8,7 +8,7 @@ import { differenceAt } from '../differences/differences.ts';
 import { machineOf } from '../frame/causality.ts';
 import { namedType } from '../frame/looks.ts';
 import type { Reference, Source } from '../rulebook/references.ts';
-import { EVENT_REFERENCES, FACT_REFERENCES, MESSAGE_REFERENCES, RULE_REFERENCES } from '../rulebook/references.ts';
+import { EVENT_REFERENCES, FACT_REFERENCES, MESSAGE_REFERENCES, RULE_REFERENCES, VOTE_QUORUM } from '../rulebook/references.ts';
 
 export interface Ground extends Source {
   /** Undefined where the core only does its work: then the place in the code is all there is to name. */
@@ -32,7 +32,8 @@ export function groundsOf(frame: Frame, previous: Frame | undefined): readonly G
   const own = etcdOnlyGround(frame, previous);
   if (own !== undefined) return [own];
   const rules = [...new Set(rulesOf(frame, previous))];
-  if (rules.length > 0) return rules.slice(0, MOST).map(groundOfRule);
+  const countsVotes = frame.facts.some(({ type }) => type === 'VotesCounted' || type === 'BecameLeader');
+  if (rules.length > 0) return rules.slice(0, MOST).map((rule) => groundOfRule(rule, countsVotes));
   const place = placeOf(frame);
   return place === undefined ? [] : [{ ...place, rule: undefined }];
 }
@@ -40,7 +41,7 @@ export function groundsOf(frame: Frame, previous: Frame | undefined): readonly G
 /** Returns the rules of the paper that decided a call of the paper's algorithm. */
 export function paperGroundsOf(frame: Frame, previous: Frame | undefined): readonly Ground[] {
   const rules = [...new Set(rulesOf(frame, previous))].filter((rule) => FIGURE_2_RULES.has(rule));
-  return [...snapshotRules(frame), ...rules].slice(0, MOST).map(groundOfRule);
+  return [...snapshotRules(frame), ...rules].slice(0, MOST).map((rule) => groundOfRule(rule));
 }
 
 function snapshotRules({ handled }: Frame): readonly RuleName[] {
@@ -69,8 +70,9 @@ function etcdOnlyGround(frame: Frame, previous: Frame | undefined): Ground | und
   return { etcd: true, rule: undefined, file, code };
 }
 
-export function groundOfRule(rule: RuleName): Ground {
-  return { ...RULE_REFERENCES[rule], rule };
+export function groundOfRule(rule: RuleName, countsVotes: boolean = false): Ground {
+  const reference = rule === 'quorumSize' && countsVotes ? VOTE_QUORUM : RULE_REFERENCES[rule];
+  return { ...reference, rule };
 }
 
 function rulesOf(frame: Frame, previous: Frame | undefined): readonly RuleName[] {

@@ -179,8 +179,8 @@ export const DECISION_EN = {
   mastered: (count: number, of: number): string => `Right at the first try: ${count} of ${of} kinds.`,
   isMastered: 'right at the first try',
   opening: (node: number): string => `You are node ${node}`,
-  intro: (node: number, count: number): string =>
-    `You are node ${node}. The run stops ${count} times for you to decide by the rules of Figure 2 of the Raft paper. Your node does the rest by itself.`,
+  intro: (count: number): string =>
+    `The run stops ${count} times for you to decide by the rules of Figure 2 of the Raft paper. Your node does the rest by itself.`,
   restarts: 'It also crashes and restarts, which resets its commit index to 0.',
   lateVotes: 'A vote is valid for one term only. If the candidate that you voted for repeats its request, grant it again.',
   question: 'What do you do?',

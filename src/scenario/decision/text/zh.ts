@@ -131,7 +131,7 @@ export const DECISION_ZH: DecisionWords = {
   mastered: (count, of) => `${of} 类决定中，已有 ${count} 类一次答对。`,
   isMastered: '已一次答对',
   opening: (node) => `你是节点 ${node}`,
-  intro: (node, count) => `你是节点 ${node}。运行会暂停 ${count} 次，由你按 Raft 论文图 2 的规则做决定。其余的事由你的节点自动完成。`,
+  intro: (count) => `运行会暂停 ${count} 次，由你按 Raft 论文图 2 的规则做决定。其余的事由你的节点自动完成。`,
   restarts: '它还会宕机并重启，提交索引会因此归零。',
   lateVotes: '选票只在一个任期内有效。如果你投过票的候选人重复发来请求，就再次同意。',
   question: '你会怎么做？',

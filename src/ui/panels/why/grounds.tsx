@@ -1,4 +1,4 @@
-/** By which rules the core decided: name, sections, place in the code. */
+/** The rules that decided a step: each in words, and then its sections and its place in the code. */
 import type { Frame } from '#sim';
 import type { Ground } from '#view/why';
 import { groundsOf, paperGroundsOf } from '#view/why';
@@ -11,7 +11,7 @@ interface GroundsProps {
 }
 
 export function Grounds({ frame, previous }: GroundsProps) {
-  const { why } = useText();
+  const { why, rulebook, story } = useText();
   const grounds = (useSetup().algorithm === undefined ? groundsOf : paperGroundsOf)(frame, previous);
   if (grounds.length === 0) return null;
   return (
@@ -20,7 +20,12 @@ export function Grounds({ frame, previous }: GroundsProps) {
       <ul className={styles.grounds}>
         {grounds.map((ground) => (
           <li key={ground.rule ?? ground.code}>
-            <SourceText ground={ground} />
+            {ground.rule !== undefined && (
+              <p>
+                <strong>{story.sentence(rulebook.rule[ground.rule].title)}</strong> {rulebook.rule[ground.rule].says}
+              </p>
+            )}
+            <SourceText ground={ground} isTitled />
           </li>
         ))}
       </ul>
@@ -28,12 +33,21 @@ export function Grounds({ frame, previous }: GroundsProps) {
   );
 }
 
+interface SourceTextProps {
+  readonly ground: Ground;
+  /** The rule's title stands above it. */
+  readonly isTitled?: boolean;
+}
+
 /** Names a rule and its sources. The paper's algorithm gets the rule's title and the paper's section, without etcd's code. */
-export function SourceText({ ground }: { readonly ground: Ground }) {
+export function SourceText({ ground, isTitled = false }: SourceTextProps) {
   const { why, rulebook } = useText();
   const { rule, paper, thesis, etcd, tikv, code, file } = ground;
   if (useSetup().algorithm !== undefined) {
-    return rule && paper && <span className={styles.source}>{`${rulebook.rule[rule].title} · ${why.paper(paper)}`}</span>;
+    return (
+      rule &&
+      paper && <span className={styles.source}>{isTitled ? why.paper(paper) : `${rulebook.rule[rule].title} · ${why.paper(paper)}`}</span>
+    );
   }
   const parts = [
     paper === undefined ? undefined : why.paper(paper),

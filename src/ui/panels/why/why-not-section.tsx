@@ -102,7 +102,7 @@ function CheckRow({ check }: { readonly check: Check }) {
         </p>
         {rule !== undefined && (
           <p className={styles.detail}>
-            <SourceText ground={groundOfRule(rule)} />
+            <SourceText ground={groundOfRule(rule, check.reason === 'votes')} />
           </p>
         )}
       </div>
