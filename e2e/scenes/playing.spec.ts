@@ -1,4 +1,4 @@
-/** What Play tells and shows: the scenes of a run that has changed, its conclusion, and the subject of a headline. */
+/** Tests Play with the scenes of a run that has changed, its conclusion, and the subject of a headline. */
 import { ClusterPage } from '../support/cluster-page.ts';
 import { transport } from '../support/controls.ts';
 import { letFall } from '../support/handing.ts';

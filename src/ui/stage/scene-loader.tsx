@@ -5,7 +5,6 @@ import { isMoving, loadedPreset } from '#session';
 import type { Point } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { isFirstVisit } from '../state/first-visit.ts';
-import { usePresenting } from '../state/presenting.ts';
 import { roadNow, scenesNow, usePresetBeats } from '../state/preset-beats.ts';
 import { notedScenes, setScenes } from '../state/scene.ts';
 import { useShowScene, useStageScene } from '../state/stage-scene.ts';
@@ -16,7 +15,8 @@ export function SceneLoader() {
   const bookmarks = useSessionState((state) => state.bookmarks);
   usePresetBeats();
   const road = roadNow(session);
-  const { beats, tells } = usePresenting() ? road : scenesNow(session);
+  const isSlide = useSessionState(({ slidePlace }) => slidePlace !== null);
+  const { beats, tells } = isSlide ? road : scenesNow(session);
   // The step buttons also stop at a bookmark that is not a scene.
   const otherStops = road.beats.filter(({ frame }) => beats.every((beat) => beat.frame !== frame));
   const stops = [...beats, ...otherStops].sort((a, b) => a.frame - b.frame);

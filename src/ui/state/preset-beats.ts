@@ -82,9 +82,8 @@ export function roadNow(session: Session): Road {
   return roadWithPreset(session, bookmarks);
 }
 
-/** Returns the scenes that the page tells outside a presentation. */
+/** Returns the scenes that the page tells outside a presentation or a lesson. */
 export function scenesNow(session: Session): Pick<Road, 'beats' | 'tells'> {
-  if (freePlayStart(session) !== undefined) return roadNow(session);
   const { bookmarks } = session.store.getState();
   const nextCommand = session.scenario().acts.find(({ after }) => after >= (bookmarks.at(-1)?.frame ?? 0));
   return laboratoryScenes(bookmarks, roadWithPreset(session, []), nextCommand?.after);

@@ -120,7 +120,7 @@ export const STORY_EN = {
     consistency: 'A follower accepts entries only if its log has the entry that precedes them.',
     conflict: 'Where a follower’s log conflicts with the leader’s, the leader’s entries replace its own.',
   },
-  /** What is unusual about an event, under its headline. */
+  /** The sentences under the headlines of unusual events. */
   reason: {
     noWinner: (ids: readonly NodeId[], term: Term): string =>
       ids.length === 1

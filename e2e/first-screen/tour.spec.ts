@@ -1,11 +1,11 @@
 /** Follows docs/tour.md from start to end. The addresses and the names of the controls are checked against its text. */
 import { readFileSync } from 'node:fs';
 import { EN } from '#view/text';
-import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, learn, transport } from './support/controls.ts';
-import { expect, type Locator, type Page, test } from './support/test.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, learn, transport } from '../support/controls.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
 
-const SECTIONS = readFileSync(new URL('../docs/tour.md', import.meta.url), 'utf8').split(/^## /m);
+const SECTIONS = readFileSync(new URL('../../docs/tour.md', import.meta.url), 'utf8').split(/^## /m);
 /** Playback at Auto speed takes its time. */
 const PLAYED = { timeout: 90_000 };
 
