@@ -26,7 +26,7 @@ test('in Present, the key skips to the outcome of a crash', async ({ page }) => 
   await cluster.settled();
   const leader = await cluster.leaderId();
   for (const key of [`${leader}`, 'k', 'u']) await page.keyboard.press(key);
-  await expect(narration(page)).toContainText(/Node \d has taken over/);
+  await expect(narration(page)).toContainText('x=7 is committed, but the client got no response.');
   await cluster.button('Summary').click();
   await expect(summary(page)).toContainText(`Node ${leader} (term 1, crashed), then node`);
 });

@@ -242,3 +242,10 @@ test('a spare column of tags gives way only to a log that would scroll', () => {
   const hasMembers = (columns) => 'members' in logGeometry('main', { width: 660, height: 400 }, content(columns, 5, more)).tags;
   expect([6, 60].map(hasMembers)).toEqual([true, false]);
 });
+
+test('in cramped logs, the values make room for a second named entry', () => {
+  const more = { tags: { values: 36 }, spareTags: ['values'], hasHeads: true, prefersWhole: true, named: [5, 4] };
+  const geometry = logGeometry('main', { width: 130, height: 400 }, content(6, 7, more));
+  expect([geometry.showsCommands, isFolded(geometry, 4), isFolded(geometry, 5)]).toEqual([true, false, false]);
+  expect(scrollTarget(geometry, 130, more.named)).toBeLessThanOrEqual(columnOffset(geometry, 4));
+});

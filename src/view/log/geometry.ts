@@ -200,7 +200,11 @@ function fitGrid(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const isLegible = (geometry: LogGeometry): boolean => showsNamed(geometry, content);
   if (whole.width <= box.width) return isLegible(whole) ? whole : (fittingReductions(place, box, content).find(isLegible) ?? whole);
   const spare = content.spareTags?.find((column) => content.tags[column] !== undefined);
-  if (spare !== undefined) return fitGrid(place, box, { ...content, tags: { ...content.tags, [spare]: undefined } });
+  if (spare !== undefined) {
+    // The room of the values goes to the commands, even if bare terms would now fit without scrolling.
+    const prefersWhole = content.prefersWhole === true && spare !== 'values';
+    return fitGrid(place, box, { ...content, prefersWhole, tags: { ...content.tags, [spare]: undefined } });
+  }
   const reduced = content.showsEveryEntry ? fittingReductions(place, box, content) : [];
   const fitting = reduced.find(isLegible) ?? reduced[0];
   if (fitting !== undefined) return fitting;
