@@ -211,7 +211,7 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   await expect(real.getByRole('button', { name: 'm1: crashed, term 2' })).toBeVisible();
   await expect(real, 'how far a log is committed is unknown').not.toContainText('c0/0');
   await page.keyboard.press('ArrowRight');
-  await expect(said).toContainText('m3 has not heard from a leader and starts an election.');
+  await expect(said).toContainText('m3 starts an election.');
   await page.keyboard.press('f');
   await expect(real.getByRole('alert')).toContainText('it cannot be changed');
   await tabTo(page, page.getByRole('link', { name: 'Back to Report' }));

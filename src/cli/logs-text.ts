@@ -77,9 +77,9 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
 }
 
 /** One line for each file that was read or skipped. */
-export function accountLines({ accounts, skipped, isLab }: Report): readonly string[] {
+export function accountLines({ accounts, skipped, isLab, isYearGuessed }: Report): readonly string[] {
   const read = accounts.map((account) => {
-    const [path, lines, understood, writer, period] = accountCells(TEXT, account, isLab);
+    const [path, lines, understood, writer, period] = accountCells(TEXT, account, { isLab, isYearGuessed });
     return `${path}: ${[`${lines} ${account.lines === 1 ? 'line' : 'lines'} read`, `${understood} understood`, writer, period].filter(Boolean).join(', ')}`;
   });
   return [...read, ...skipped.map((each) => skippedText(TEXT, each))];

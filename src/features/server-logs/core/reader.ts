@@ -366,6 +366,7 @@ function merged(streams: readonly Stream[], writer: string, isReversed: boolean)
     warnings: streams.flatMap(({ warnings }) => warnings),
     moments: streams.flatMap(({ moments }) => moments).sort((a, b) => a - b),
     hasZone: streams.some(({ hasZone }) => hasZone),
+    isYearGuessed: streams.every(({ isYearGuessed }) => isYearGuessed),
     isEtcd: true,
   };
 }

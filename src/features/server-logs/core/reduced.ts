@@ -34,7 +34,7 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
     return known;
   };
   const used = [...new Set(streams.map(({ file }) => file))];
-  const written = streams.map(({ file, writer, hasZone, isEtcd, facts, moments, warnings }) => {
+  const written = streams.map(({ file, writer, hasZone, isYearGuessed, isEtcd, facts, moments, warnings }) => {
     let before = 0;
     const since = (at: Micros) => {
       const gone = at - before;
@@ -44,7 +44,8 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
     return [
       used.indexOf(file),
       writer,
-      hasZone,
+      // Null stands for times with neither a zone nor a year. Earlier releases read it as false.
+      isYearGuessed ? null : hasZone,
       facts.map((fact) => [since(fact.at), ...factParts(fact, place)]),
       moments.map(since),
       isEtcd,
@@ -142,6 +143,7 @@ function streamOf(value: unknown, texts: readonly string[], files: number): Stre
     file: numberOf(file),
     writer: textOf(writer),
     hasZone: hasZone === true,
+    isYearGuessed: hasZone === null,
     isEtcd: isEtcd === true,
     facts: own,
     moments: listOf(moments, LIMITS.moments).map(then),

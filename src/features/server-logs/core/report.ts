@@ -80,6 +80,8 @@ export interface Report {
   readonly to: Micros;
   /** The zone of the times is known; they are in UTC. */
   readonly hasZone: boolean;
+  /** No line gives the year. */
+  readonly isYearGuessed: boolean;
   /** Times count from the beginning of a test. */
   readonly isLab: boolean;
   /** None: no line was written by etcd or a lab. */
@@ -129,6 +131,7 @@ export function reportOf(
     from,
     to,
     hasZone: written.some(({ hasZone }) => hasZone),
+    isYearGuessed: logs.streams.every(({ isYearGuessed }) => isYearGuessed),
     isLab: to > 0 && to < DAY,
     members: shownMembers(run).map((member) => {
       const place = members.all.indexOf(member);

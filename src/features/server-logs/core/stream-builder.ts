@@ -16,6 +16,8 @@ export interface Stream {
   readonly moments: readonly Micros[];
   /** Its times name their zone, so they can be trusted. */
   readonly hasZone: boolean;
+  /** Its lines have times, but none of them has a year. */
+  readonly isYearGuessed: boolean;
   /** Some line is etcd's, though none may state a fact. */
   readonly isEtcd: boolean;
 }
@@ -84,6 +86,7 @@ export class StreamBuilder {
   #lastTime = Number.NaN;
   #lastTerm = Number.NaN;
   #hasZone = false;
+  #hasYear = false;
   #hasOwnMicroseconds = true;
 
   constructor(file: number, writer: string) {
@@ -98,6 +101,7 @@ export class StreamBuilder {
     if (Number.isNaN(at)) return;
     const isExact = line.precision < SECOND;
     this.#hasZone ||= line.hasZone;
+    this.#hasYear ||= line.hasYear;
     if (!Number.isNaN(line.wrapperOffset)) this.#wrapperOffset = line.wrapperOffset;
     const step = Math.floor(at / SECOND) - Math.floor(this.#lastTime / SECOND);
     if (step !== 0) this.trend[0] += Math.sign(step) || 0;
@@ -169,7 +173,8 @@ export class StreamBuilder {
     // Exports sort by a coarser time than etcd's own, and leave ties in any order.
     if (isNewestFirst && this.#hasOwnMicroseconds) facts.sort((a, b) => a.at - b.at);
     const warnings = this.complaints.finish(this.file, this.#wrapperOffset);
-    return { file: this.file, writer: this.writer, facts, warnings, moments, hasZone: this.#hasZone, isEtcd: this.isEtcd };
+    const isYearGuessed = !this.#hasYear && !this.#hasZone && !Number.isNaN(this.#lastTime);
+    return { file: this.file, writer: this.writer, facts, warnings, moments, hasZone: this.#hasZone, isYearGuessed, isEtcd: this.isEtcd };
   }
 
   /** A line without a time was written with the line before it, and one with whole seconds not before that line. */

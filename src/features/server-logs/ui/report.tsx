@@ -10,7 +10,19 @@ import { Box, Crumbs, Note, Page, Row, Section } from '#ui/kit/pages.ts';
 import { NotKeptNote } from '#ui/kit/recording.ts';
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { caveats, clockNotes, clockOf, dateText, endText, eventText, findingText, markdownOf, noFindingText } from '../view/index.ts';
+import {
+  caveats,
+  clockNotes,
+  clockOf,
+  dateText,
+  endText,
+  eventText,
+  findingText,
+  hasTimeline,
+  markdownOf,
+  memberNames,
+  noFindingText,
+} from '../view/index.ts';
 import { useExampleLabel } from './crumbs.tsx';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
@@ -56,7 +68,7 @@ export function ReportPage({ report }: { readonly report: Report }) {
           {words.sentences(notes)}
         </p>
       )}
-      <Timeline report={report} onChoose={showMoment} />
+      {hasTimeline(report) && <Timeline report={report} onChoose={showMoment} />}
       <Actions report={report} />
       {main !== undefined && main.proof.length > 0 && (
         <Section title={words.evidence}>
@@ -79,7 +91,14 @@ export function ReportPage({ report }: { readonly report: Report }) {
       <Accounts report={report} />
       {isKept === false && <NotKeptNote />}
       <Note>
-        {words.scope(words.and(members.map(({ label }) => label)), lines)} · {words.privacy}
+        {words.scope(
+          memberNames(
+            text,
+            members.map(({ label }) => label),
+          ),
+          lines,
+        )}{' '}
+        · {words.privacy}
       </Note>
     </Page>
   );

@@ -33,7 +33,7 @@ export function Accounts({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { input: words } = text.serverLogs;
   const accounts = report.accounts.toSorted((a, b) => Math.sign(b.recognized) - Math.sign(a.recognized));
-  const rows = accounts.slice(0, MAX_ROWS).map((account) => accountCells(text, account, report.isLab));
+  const rows = accounts.slice(0, MAX_ROWS).map((account) => accountCells(text, account, report));
   const hidden = Math.max(0, accounts.length - MAX_ROWS) + Math.max(0, report.skipped.length - MAX_ROWS);
   if (accounts.length + report.skipped.length === 0) return null;
   return (

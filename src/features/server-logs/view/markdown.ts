@@ -36,7 +36,7 @@ export function markdownOf(text: IncidentText, report: Report, recordAt: (place:
     ];
   };
   const [main, ...others] = report.findings;
-  const accounts = report.accounts.map((account) => accountCells(text, account, report.isLab));
+  const accounts = report.accounts.map((account) => accountCells(text, account, report));
   const blocks = [
     `# ${words.markdown.title}`,
     dateText(text, report),

@@ -2,7 +2,7 @@
 import { INPUT_WORDS } from '#input';
 import { type FileAccount, isoTime, type Micros, type Report, type Skipped } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import { clockOf, lengthText, withNames } from './sentences.ts';
+import { clockOf, lengthText, memberNames, withNames } from './sentences.ts';
 
 /** Why there is no report. Undefined if there is one. */
 export function refusalText(text: IncidentText, report: Report): string | undefined {
@@ -14,7 +14,8 @@ export function refusalText(text: IncidentText, report: Report): string | undefi
 }
 
 /** The opening of a report: the leader and the members when the logs end. */
-export function endText({ serverLogs: { end: words, and, sentences } }: IncidentText, report: Report, clock = clockOf(report)): string {
+export function endText(text: IncidentText, report: Report, clock = clockOf(report)): string {
+  const { end: words, and, sentences } = text.serverLogs;
   const { state, leaders, since } = report.end;
   const leader =
     state === 'leader'
@@ -23,7 +24,7 @@ export function endText({ serverLogs: { end: words, and, sentences } }: Incident
         ? words.unsure
         : words.none(since ? clock(since) : '');
   const lists = (['running', 'down', 'unknown'] as const).filter((status) => report.end[status].length > 0);
-  return sentences([leader, ...lists.map((status) => words[status](and(report.end[status])))]);
+  return sentences([leader, ...lists.map((status) => words[status](memberNames(text, report.end[status])))]);
 }
 
 /** The headline of a report without findings. */
@@ -78,15 +79,17 @@ export function unexplainedRows(text: IncidentText, report: Report, clock = cloc
   const { unexplained: words, input } = text.serverLogs;
   return report.unexplained.map(({ level, member, count, from, to, message }) => [
     words.levels[level],
-    member ?? input.unknownMember,
+    member === undefined ? input.unknownMember : memberNames(text, [member]),
     count.toLocaleString('en'),
     [...new Set([clock(from), clock(to)])].join(' – '),
     withNames(message, report.members) || words.unlisted,
   ]);
 }
 
-/** `2026-05-12 03:10:00 – 03:11:00`; the second date only if it differs. */
-export function periodText(from: Micros | undefined, to: Micros | undefined, isLab: boolean): string {
+type Calendar = Pick<Report, 'isLab' | 'isYearGuessed'>;
+
+/** `2026-05-12 03:10:00 – 03:11:00`; the second date only if it differs, and the year only if the lines give it. */
+export function periodText(from: Micros | undefined, to: Micros | undefined, { isLab, isYearGuessed }: Calendar): string {
   if (from === undefined || to === undefined || to === 0) return '';
   if (isLab) return `${(from / 1e6).toFixed(1)} s – ${(to / 1e6).toFixed(1)} s`;
   const [first = '', last = ''] = [from, to].map((at) =>
@@ -94,26 +97,28 @@ export function periodText(from: Micros | undefined, to: Micros | undefined, isL
       .slice(0, 19)
       .replace('T', ' '),
   );
-  return `${first} – ${last.slice(first.slice(0, 10) === last.slice(0, 10) ? 11 : 0)}`;
+  const start = isYearGuessed ? 'YYYY-'.length : 0;
+  return `${first.slice(start)} – ${last.slice(first.slice(0, 10) === last.slice(0, 10) ? 11 : start)}`;
 }
 
 /** The date and time span of the logs, with the time zone as far as they name it. */
-export function dateText({ serverLogs: words }: IncidentText, { from, to, isLab, hasZone }: Report): string {
-  const period = periodText(from, to, isLab);
+export function dateText({ serverLogs: words }: IncidentText, report: Report): string {
+  const { from, to, isLab, hasZone } = report;
+  const period = periodText(from, to, report);
   return period === '' || isLab ? period : `${period} ${hasZone ? words.utc : words.localTime}`;
 }
 
 /** One row per file: its name, lines read, records understood, members and time span. */
-export function accountCells(text: IncidentText, account: FileAccount, isLab: boolean): readonly string[] {
-  const { input, pasted, and } = text.serverLogs;
+export function accountCells(text: IncidentText, account: FileAccount, calendar: Calendar): readonly string[] {
+  const { input, pasted } = text.serverLogs;
   const { path, lines, recognized, understood, members, program, from, to } = account;
-  const writer = recognized === 0 ? (program ?? input.notEtcd) : and(members) || input.unknownMember;
+  const writer = recognized === 0 ? (program ?? input.notEtcd) : memberNames(text, members) || input.unknownMember;
   return [
     path || pasted,
     lines.toLocaleString('en'),
     understood.toLocaleString('en'),
     lines === 0 ? input.empty : writer,
-    periodText(from, to, isLab),
+    periodText(from, to, calendar),
   ];
 }
 

@@ -46,6 +46,19 @@ export function withNames(line: string, members: Report['members']): string {
   return line.replace(ID, (id) => members.find(({ ids }) => ids.includes(id))?.label ?? id);
 }
 
+/** The label of the writer of pasted lines that name no member. */
+const NAMELESS = 'file 1';
+
+/** Lists members by their labels, for use in a sentence. */
+export function memberNames({ serverLogs: { and, thisMember } }: IncidentText, labels: readonly string[]): string {
+  return and(labels.map((label) => (label === NAMELESS ? thisMember : label)));
+}
+
+/** Capitalizes "this member" at the beginning of a sentence. A real name keeps its spelling. */
+function capitalized({ serverLogs: { thisMember } }: IncidentText, sentence: string): string {
+  return sentence.startsWith(thisMember) ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
+}
+
 const GUIDE = 'https://etcd.io/docs/v3.6/op-guide/';
 const FAILED_MEMBER = 'runtime-configuration/#replace-a-failed-machine';
 /** Where `flotilla serve` shows the page. */
@@ -102,12 +115,13 @@ export interface FindingText {
 /** `page`: the address of the page that has the exercise. */
 export function findingText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>, clock: Clock, page = LOCAL_PAGE): FindingText {
   const { code, from, onset, range, to, members, count = 0, outage, wouldTell, explained = 0 } = finding;
-  const { certainty: words, repair, time, and, sentences } = text.serverLogs;
-  const wording = text.serverLogs.findings[code];
+  const { certainty: words, repair, time, sentences } = text.serverLogs;
+  const variant = text.serverLogs.findings[`${code}/${finding.detail}`];
+  const wording = variant ?? text.serverLogs.findings[code];
   const values = {
     ...finding,
-    who: and(members),
-    first: members[0] ?? '',
+    who: memberNames(text, members),
+    first: memberNames(text, members.slice(0, 1)),
     second: members[1] ?? '',
     isAll: members.length === finding.count,
     at: onset === undefined ? timeText(text, clock, from, range) : time.notAfter(clock(onset)),
@@ -119,12 +133,12 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     outage: lengthText(text, outage && outage.to - outage.from),
     count,
     isLikely: finding.certainty === 'likely',
-    others: and(finding.others),
-    wouldTell: and(wouldTell),
+    others: memberNames(text, finding.others),
+    wouldTell: memberNames(text, wouldTell),
   };
-  const says = wording?.says(values) ?? code;
+  const says = capitalized(text, wording?.says(values) ?? code);
   const checks = finding.isOver ? words.over : typeof wording?.advice === 'function' ? wording.advice(values) : wording?.advice;
-  const section = finding.isOver ? undefined : SECTIONS[code];
+  const section = finding.isOver || variant !== undefined ? undefined : SECTIONS[code];
   const steps = [...(checks?.split('\n') ?? []), ...(section === undefined ? [] : [repair.copyFirst])];
   const links =
     section === undefined
@@ -150,8 +164,9 @@ const AT_ONCE = 100_000;
 export function eventText(text: IncidentText, event: ReportedEvent, clock: Clock = fineClockOf({ isLab: false })): string {
   const { sentences, time, event: words } = text.serverLogs;
   const { at, range } = event;
-  if (range === undefined || at === 0) return plainEventText(text, event);
-  const what = event.type === 'no-leader' ? words.leaderLost : plainEventText(text, event);
+  const plain = capitalized(text, plainEventText(text, { ...event, member: memberNames(text, [event.member]) }));
+  if (range === undefined || at === 0) return plain;
+  const what = event.type === 'no-leader' ? words.leaderLost : plain;
   return sentences([what, time.inexact(timeText(text, clock, at, range))]);
 }
 

@@ -116,3 +116,9 @@ function breaksOf(axis: Axis): readonly number[] {
   const usual = gaps.map(({ pace }) => pace).sort((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0;
   return gaps.filter(({ pace, width }) => pace > 4 * usual && width > 2 * LEAST).map(({ middle }) => middle);
 }
+
+/** False if the lines show no role, leader, partition or alarm, so that the timeline would be empty. */
+export function hasTimeline({ members, leading, partitions, events }: Report): boolean {
+  const hasRole = members.some(({ spans }) => spans.some(({ is }) => is !== 'unknown'));
+  return hasRole || leading.some(({ isUnknown }) => !isUnknown) || partitions.length > 0 || events.some(({ type }) => type === 'alarm');
+}

@@ -22,8 +22,10 @@ export type Change = 'removed' | 'added' | 'learner' | 'promoted' | 'voter' | 'r
  * `behind`: the others had a leader while the member was away. `timers`: its heartbeat interval exceeds another member's election timeout.
  * `test`: the test of a lab disconnected it. `probed`: only probes show that two clocks differ.
  * `alone`: one member has the same trouble with all of `others`, so the fault is likely its own.
+ * `signal`: a signal stopped the only member, which is still down. `timeouts`: the connections to all of `members` timed out.
  */
-export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes' | 'behind' | 'timers' | 'test' | 'probed' | 'alone';
+export type Detail =
+  keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes' | 'behind' | 'timers' | 'test' | 'probed' | 'alone' | 'signal' | 'timeouts';
 
 /** `shown`: the lines leave no other explanation. `likely`: they fit this one best, and more logs could overturn it. */
 export type Certainty = 'shown' | 'likely';
@@ -52,6 +54,8 @@ export interface Finding {
   readonly members: readonly Member[];
   /** How often, how many entries, or which term: as the code needs it. */
   readonly count?: number | undefined;
+  /** With the detail `signal`, the number of times that the member was stopped. */
+  readonly stops?: number | undefined;
   /** How long, how late, or how far apart. */
   readonly span?: Micros | undefined;
   /** The election timeout with which `span` is compared. */

@@ -97,7 +97,8 @@ function completed(run: ObservedRun, code: Code, { isLikely, onset, leaderOnsets
   const wouldTell = finding.wouldTell ?? (isUnexplained ? [first] : isLikely ? unseenAt(run, from) : []);
   const isUntimed = proof[0]?.precision === UNTIMED && proof[0].at === from;
   const range = (ENDS.has(code) ? rangeAt(run, from) : undefined) ?? (isUntimed ? { from, to: undefined } : undefined);
-  const isLast = ENDS.has(code) && isAtEnd(run, finding);
+  // People often end an excerpt at the failure, so a lost quorum counts even in the last line.
+  const isLast = ENDS.has(code) && code !== 'quorum-lost' && isAtEnd(run, finding);
   const isFoundOnReturn = code === 'member-died' ? isEndFoundOnReturn : isLeaderFoundOnReturn;
   const isEndUndated = ENDS.has(code) && isFoundOnReturn(run, from, finding.to);
   return {

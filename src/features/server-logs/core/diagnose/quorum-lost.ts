@@ -106,8 +106,23 @@ function* gone(run: ObservedRun): Generator<Diagnosed> {
     const isShown = (member: Member) => livesOf(run, member).some((life) => life.to !== undefined && isEndShown(run, member, life));
     const isLikely = cuts.length === 0 && !away.every(isShown);
     reported = back ?? Number.POSITIVE_INFINITY;
-    yield { from: at, to: back, members: away, count: voters.length, isLikely, proof: ended.flatMap(({ proof }) => proof.slice(0, 1)) };
+    const proof = ended.flatMap((life) => life.proof.slice(0, 1));
+    const signals = back === undefined ? signalsToOnlyMember(run, voters, at) : undefined;
+    yield { from: at, to: back, members: away, count: voters.length, isLikely, proof, ...signals };
   }
+}
+
+/** Describes the stops of a cluster's only voter, if a signal ended its last process at that moment. */
+function signalsToOnlyMember(
+  run: ObservedRun,
+  voters: readonly Member[],
+  at: Micros,
+): Pick<Diagnosed, 'detail' | 'stops' | 'proof'> | undefined {
+  const lives = voters.flatMap((voter) => livesOf(run, voter));
+  const last = lives.at(-1);
+  if (voters.length !== 1 || last?.how !== 'stopped' || last.to !== at) return undefined;
+  const stops = lives.filter(({ how }) => how === 'stopped').reverse();
+  return { detail: 'signal', stops: stops.length, proof: stops.flatMap(({ proof }) => proof.slice(0, 1)) };
 }
 
 /** Some were gone when the leader stood still, and too few were left to elect another one. */
@@ -176,6 +191,10 @@ const unanswered: Diagnosis = (run, found) => {
     const isStarting = member.facts.some(({ type }) => type === 'unpublished' || type === 'raft-start');
     const hasFollowed = member.facts.some(({ type, at }) => type === 'follows' && at <= from + MINUTE);
     if (isHeard || !isStarting || hasFollowed || silent.length === 0 || silent.some((voter) => hasLogAt(run, voter, from))) continue;
+    const failures = factsOf(member, 'link-failed');
+    const timeouts = silent
+      .flatMap((voter) => failures.findLast(({ peer }) => run.members.of(peer) === voter) ?? [])
+      .filter(({ why }) => why === 'silence');
     return {
       from,
       members: silent,
@@ -183,6 +202,7 @@ const unanswered: Diagnosis = (run, found) => {
       count: voters.length,
       isLikely: true,
       proof: [fact, ...factsOf(member, 'asked').slice(0, 4)],
+      ...(timeouts.length === silent.length && { detail: 'timeouts', proof: [...timeouts, fact] }),
     };
   }
   return undefined;

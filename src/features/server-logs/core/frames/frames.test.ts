@@ -18,10 +18,10 @@ const run = runOf({
   'm3.log': [zap(0, `${C} became follower at term 1`), zap(5, `${C} became follower at term 2`)],
 });
 
-test('a frame a fact: roles, terms, votes, and requests on their way or lost', () => {
+test('a frame a fact: roles, terms, votes, and requests whose arrival a line records', () => {
   const { frames } = observedFrames(run);
   const numberOf = (id: string) => 1 + run.members.all.findIndex(({ ids }) => ids.includes(id));
-  const [a, b, c] = [A, B, C].map(numberOf);
+  const [a, b] = [A, B].map(numberOf);
   const elected = frames.find(({ nodes }) => nodes.some(({ state }) => state === 'StateLeader'));
   expect(elected?.nodes.find(({ id }) => id === a)).toMatchObject({
     health: 'up',
@@ -34,11 +34,9 @@ test('a frame a fact: roles, terms, votes, and requests on their way or lost', (
   expect(elected?.says).toEqual({ what: 'leader', who: 'm1', other: '', term: 2 });
   expect(elected?.nodes.find(({ id }) => id === b)).toMatchObject({ vote: a, term: 2 });
 
-  const asked = frames.find(({ flights }) => flights.length === 2);
+  const asked = frames.find(({ says }) => says.what === 'unheard');
   expect(asked?.flights.map(({ message, status, sentAt, due }) => [message.type, message.to, status, sentAt, due])).toEqual([
     ['MsgVote', b, 'flying', 0, 0.05 * SECOND],
-    // The third member's log goes on, and has no line of it.
-    ['MsgVote', c, 'lost', 0, SECOND],
   ]);
   expect(asked?.says).toMatchObject({ what: 'unheard', who: 'm1', other: 'm3' });
   const answer = frames.find(({ event }) => event.type === 'deliver' && event.node === a);
@@ -87,4 +85,17 @@ test('a leader without a log is known by those who follow it; a follower without
   expect(health(0)).toEqual(Array.from({ length: 3 }, () => ['down', 'StateFollower', 0]));
   const led = frames.findIndex(({ says }) => says.what === 'follows');
   expect(health(led)?.filter(([own, state]) => own === 'up' && state === 'StateLeader')).toHaveLength(1);
+});
+
+test.each([
+  ['lower-term', `[term: 5] ignored a MsgVote message with lower term from ${A} [term: 4]`],
+  ['ignored', `[logterm: 1, index: 3, vote: 0] ignored MsgVote from ${A} [logterm: 1, index: 3] at term 3: lease is not expired`],
+])('a request that its receiver ignores has arrived (%s)', (what, line) => {
+  const ignored = runOf({
+    'm1.log': [zap(0, `${A} [logterm: 1, index: 3] sent MsgVote request to ${B} at term 4`)],
+    'm2.log': [zap(-5, `${B} became follower at term 3`), zap(0.1, `${B} ${line}`), zap(9, `${B} became follower at term 6`)],
+  });
+  const { frames } = observedFrames(ignored);
+  expect(frames.map(({ says }) => says.what)).not.toContain('unheard');
+  expect(frames.find(({ event }) => event.type === 'deliver')?.says).toMatchObject({ what, who: 'm2', other: 'm1' });
 });

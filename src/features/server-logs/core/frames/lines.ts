@@ -62,9 +62,7 @@ class Cast {
       case 'campaign':
         return step('campaign');
       case 'asked':
-        return ways === undefined
-          ? undefined
-          : step(ways.sends?.[0]?.flight.status === 'lost' ? 'unheard' : 'asked', undefined, of(fact.to));
+        return ways === undefined ? undefined : step(ways.sends === undefined ? 'unheard' : 'asked', undefined, of(fact.to));
       case 'answered': {
         const candidate = of(fact.candidate);
         const isVote = fact.answer === 'cast' && !fact.pre;
@@ -117,9 +115,13 @@ class Cast {
     const note = (fact: Fact, part: Ways) => ways.set(fact, { ...ways.get(fact), ...part });
     for (const request of requests) {
       const { asked, answered, heard } = request;
+      // A missing line shows neither an arrival nor a loss, so no message is drawn.
+      if (answered === undefined) {
+        note(asked, {});
+        continue;
+      }
       const there = this.#wayOf(request, asked, answered);
       note(asked, { sends: [there] });
-      if (answered === undefined) continue;
       note(answered, { ends: there });
       if (heard === undefined) continue;
       const back = this.#wayOf(request, answered, heard);
@@ -129,13 +131,13 @@ class Cast {
     return ways;
   }
 
-  #wayOf({ from, to, asked }: Request, sent: Fact, arrived: Fact | undefined): Way {
+  #wayOf({ from, to, asked }: Request, sent: Fact, arrived: Fact): Way {
     const [candidate, voter] = [this.#node(from), this.#node(to)];
     const isAnswer = sent !== asked;
     const kind = asked.pre ? 'MsgPreVote' : 'MsgVote';
     const fields = isAnswer
-      ? { from: voter, to: candidate, term: asked.term, reject: arrived?.type === 'heard' && !arrived.granted }
+      ? { from: voter, to: candidate, term: asked.term, reject: arrived.type === 'heard' && !arrived.granted }
       : { from: candidate, to: voter, term: asked.term, logTerm: asked.last.term, index: asked.last.index };
-    return wayOf(isAnswer ? `${kind}Resp` : kind, fields, { sentAt: sent.at, arrivedAt: arrived?.at, seenFor: SECOND });
+    return wayOf(isAnswer ? `${kind}Resp` : kind, fields, { sentAt: sent.at, arrivedAt: arrived.at, seenFor: SECOND });
   }
 }

@@ -1,4 +1,4 @@
-/** Requests for votes on their way between members: where two lines meet, or where the other side's log proves that none came. */
+/** Pairs each request for a vote with the lines that record its arrival and its response. */
 import type { Fact, FactOf } from '../facts.ts';
 import { between, groupsBy, latestAt } from '../lists.ts';
 import type { Member } from '../members.ts';
@@ -9,8 +9,8 @@ export interface Request {
   readonly from: Member;
   readonly to: Member;
   readonly asked: FactOf<'asked'>;
-  /** The line at the other side; undefined: it is lost, which that side's log proves by going on without one. */
-  readonly answered: FactOf<'answered'> | undefined;
+  /** The receiver's line. Undefined if its log has none, which does not prove that the request was lost. */
+  readonly answered: FactOf<'answered' | 'lower-term'> | undefined;
   /** The answer's arrival, as far as there is a line. */
   readonly heard: FactOf<'heard'> | undefined;
 }
@@ -18,10 +18,19 @@ export interface Request {
 /** What two clocks may still differ by. */
 const SLACK = 0.05 * SECOND;
 
+/** A member that ignores a request because it has a leader logs its own term, and not the term of the request. */
+const UNKNOWN_TERM = -1;
+
 /** In the order of the questions. Requests of which nothing is known but that they were made are left out. */
 export function requestsOf(run: ObservedRun): readonly Request[] {
   const { members, lives } = run;
-  const answers = groupsBy(written(run, 'answered'), ({ member, fact }) => keyOf(members.of(fact.candidate), member, fact));
+  const answers = groupsBy(written(run, 'answered'), ({ member, fact }) =>
+    keyOf(members.of(fact.candidate), member, fact.answer === 'ignored' ? { ...fact, term: UNKNOWN_TERM } : fact),
+  );
+  const stale = groupsBy(
+    written(run, 'lower-term').filter(({ fact }) => fact.message === 'MsgVote'),
+    ({ member, fact }) => keyOf(members.of(fact.from), member, { term: fact.term, pre: false }),
+  );
   const hearings = groupsBy(written(run, 'heard'), ({ member, fact }) => keyOf(member, members.of(fact.from), fact));
   const used = new Set<Fact>();
   const take = <F extends Fact>(facts: readonly { readonly fact: F }[] | undefined, from: Micros, to: Micros): F | undefined => {
@@ -34,13 +43,15 @@ export function requestsOf(run: ObservedRun): readonly Request[] {
     const to = members.of(asked.to);
     if (from === undefined || to === undefined || to.files.length === 0) return [];
     const key = keyOf(from, to, asked);
+    const later = all.slice(i + 1, i + 50).filter(({ member, fact }) => member === from && fact.to === asked.to);
     // Pre-votes are asked again in the same term.
-    const next = all
-      .slice(i + 1, i + 50)
-      .find((later) => later.member === from && later.fact.to === asked.to && keyOf(from, to, later.fact) === key);
+    const next = later.find(({ fact }) => keyOf(from, to, fact) === key);
     const until = next?.fact.at ?? Number.POSITIVE_INFINITY;
     // Lines with whole seconds may seem to come before their cause.
-    const answered = take(answers.get(key), asked.at - (asked.precision >= SECOND ? SECOND : 0), until);
+    const since = asked.at - (asked.precision >= SECOND ? SECOND : 0);
+    const ignored = answers.get(keyOf(from, to, { ...asked, term: UNKNOWN_TERM }));
+    const answered =
+      take(answers.get(key), since, until) ?? take(stale.get(key), since, until) ?? take(ignored, since, later[0]?.fact.at ?? until);
     // Its answer came, so it had arrived, whatever the other side's log says.
     if (answered === undefined && take(hearings.get(key), asked.at, until) !== undefined) return [];
     const heard = answered === undefined ? undefined : take(hearings.get(key), answered.at, until);

@@ -3,7 +3,7 @@
 import type { Detail, ReportedFinding, TlsProblem } from '../../core/index.ts';
 
 /** The fields of a `Finding`, formatted for a sentence. Texts are empty and numbers 0 where the lines do not tell. */
-export interface Told extends Pick<ReportedFinding, 'how' | 'isHarmless' | 'problem' | 'detail' | 'reason' | 'hasUnexplained'> {
+export interface Told extends Pick<ReportedFinding, 'how' | 'isHarmless' | 'problem' | 'detail' | 'reason' | 'stops' | 'hasUnexplained'> {
   /** The members that it is about: `m1`, or `m1 and m2`. */
   readonly who: string;
   /** The first of them, and the second. */
@@ -108,6 +108,7 @@ const checkMount = ({ who, others }: Told, check = COMPARE): string =>
   `Check --data-dir and its mount, for example with \`findmnt\`. The earlier data may still exist, with writes that are missing now.\n${check}${mayHold(others, who)}`;
 const was = (second: string): string => (second === '' ? 'was' : 'were');
 
+/** A key of the form `code/detail` replaces the words of its code, and offers no repair. */
 export const FINDINGS: Readonly<Record<string, Said>> = {
   'data-inconsistent': {
     says: ({ who, at }) =>
@@ -199,6 +200,16 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         ? `Check whether etcd runs on ${who} and can be reached at the peer URL${how === 'added' ? ' that was added' : ''}.\n${COMPARE} A member that is down may hold acknowledged writes that the others lack.`
         : 'They were paused: look for paused VMs or CPU starvation.',
   },
+  'quorum-lost/signal': {
+    says: ({ who, at, stops = 1 }) =>
+      `${who} was stopped by a signal ${stops > 1 ? `${stops} times, most recently ` : ''}at ${at}, and is down.`,
+    advice: 'The lines do not show who sent the signal. Look at the log of the service manager, such as systemd or the kubelet.',
+  },
+  'quorum-lost/timeouts': {
+    says: ({ who, at, others }) => `${others} could not reach the other members at ${at}: its connections to ${who} timed out.`,
+    advice: ({ who }) =>
+      `Check that the hosts of ${who} are up, and that no firewall blocks the peer port (2380 by default). The other members may have a leader.`,
+  },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
       `The disk of ${subject(who, 'a member')} was ${isHarmless ? 'slow' : 'too slow'} from ${at}: ${count === 1 ? `one write took ${span}` : `${count} writes took up to ${span} each`}.${isHarmless ? '' : ' A member that waits for its disk sends no messages, which causes elections.'}`,
@@ -266,7 +277,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
       `The disk of ${who} lost persisted state: at ${at} it restarted with a term below ${count} or a shorter log. It may vote twice.`,
     advice: checkMount,
   },
-  'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
+  'planned-restart': { says: ({ who, second, at }) => `${who} ${was(second)} stopped by a signal and started again, beginning at ${at}.` },
   'leadership-transferred': { says: ({ first, second, at }) => `${first} was asked to transfer its leadership to ${second} at ${at}.` },
   'membership-changed': {
     says: ({ who, first, second, at, until, how }) =>

@@ -130,6 +130,15 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         ? `检查 etcd 是否在 ${told.who} 上运行，以及能否通过其 peer URL 访问。\n${COMPARE}未运行的成员可能有其他成员缺少的已确认写入。`
         : '它们曾停顿：检查虚拟机是否被暂停，或 CPU 资源是否不足。',
   },
+  'quorum-lost/signal': {
+    says: ({ who, at, stops = 1 }) =>
+      `${who} ${stops > 1 ? `被信号终止了 ${stops} 次，最近一次在 ${at}` : `在 ${at} 被信号终止`}，目前未运行。`,
+    advice: '这些日志行没有显示是谁发送了信号。请查看服务管理器（如 systemd 或 kubelet）的日志。',
+  },
+  'quorum-lost/timeouts': {
+    says: ({ who, at, others }) => `${others} 在 ${at} 无法连接其他成员：它到 ${who} 的连接均已超时。`,
+    advice: ({ who }) => `检查 ${who} 的主机是否在运行，以及防火墙是否拦截了 peer 端口（默认为 2380）。其他成员可能仍有领导者。`,
+  },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
       `自 ${at} 起${subject(who)}的磁盘${isHarmless ? '较慢' : '太慢'}：${count === 1 ? `一次写入耗时 ${span}` : `${count} 次写入，每次最长 ${span}`}。${isHarmless ? '' : '等待磁盘的成员不发送消息，从而引发选举。'}`,
@@ -190,7 +199,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     says: ({ who, at, count }) => `${who} 的磁盘丢失了已持久化的状态：在 ${at} 重启时，任期低于 ${count} 或日志变短。它可能重复投票。`,
     advice: checkMount,
   },
-  'planned-restart': { says: ({ who, at }) => `计划内的重启，自 ${at} 起：${who}。` },
+  'planned-restart': { says: ({ who, at }) => `自 ${at} 起，${who} 被信号终止，随后再次启动。` },
   'leadership-transferred': { says: ({ first, second, at }) => `${at}，${first} 被要求将领导权转移给 ${second}。` },
   'membership-changed': {
     says: ({ who, first, second, at, until, how }) =>
