@@ -2,7 +2,7 @@
 import { isChinese, normalizeQuery } from '../../controls/search/terms.ts';
 import type { Match, TextSearch } from '../../controls/search/text-search.ts';
 import type { Answer } from '../../course/search/answer-list.ts';
-import { isAboutPage, isNamedBy, isQuestion } from '../../course/search/answers.ts';
+import { definitionOf, isAboutPage, isNamedBy, isQuestion } from '../../course/search/answers.ts';
 
 export interface CommandRow {
   readonly name: string;
@@ -33,6 +33,7 @@ export function isUnasked({ name, imperative }: CommandRow, query: string): bool
 /**
  * An answer whose title is the query comes first, and then a command that the query asks for, so that "crash" and Enter crashes a node
  * but "leader crash" does not. A command is listed near the top for one node only, and for the other nodes at the end.
+ * The sections that define the query wait for only one of those rows.
  */
 export function mergedResults<Row extends CommandRow>(
   query: string,
@@ -53,9 +54,11 @@ export function mergedResults<Row extends CommandRow>(
     .filter(({ isLiteral, isPartial }) => wantsAnswer || (isLiteral && !isPartial));
   // A whole phrase, such as "send the link to a friend", has words that no command has.
   const nearest = wantsAnswer || commands.length > 0 || answers.length === 0 ? undefined : matches.find(({ hasMostWords }) => hasMostWords);
+  const exact = [...answers.filter(({ item }) => isNamedBy(item, query)), ...askedFor];
   const ordered = [
-    ...answers.filter(({ item }) => isNamedBy(item, query)),
-    ...askedFor,
+    ...exact.slice(0, 1),
+    ...answers.filter(({ item }) => definitionOf(item, query) !== undefined),
+    ...exact,
     ...(askedFor.some(({ item }) => item.imperative !== undefined) ? inTitle : []),
     ...(nearest === undefined ? [] : [...answers.slice(0, LEADING_ANSWERS - 1), nearest]),
     ...leadingAnswers.filter(mayLead),

@@ -27,6 +27,12 @@ export function matchingSentence(text: string, query: string): string | undefine
   return best.count === 0 ? undefined : excerpt(best.sentence, best.spelling);
 }
 
+/** Returns the first sentence that contains exactly this piece of Markdown, as plain text. */
+export function sentenceWith(text: string, piece: string): string {
+  const sentence = text.split(SENTENCE_END).find((each) => each.includes(piece)) ?? piece;
+  return excerpt(withoutMarkup(sentence).trim(), withoutMarkup(piece).toLowerCase());
+}
+
 function excerpt(sentence: string, word: string): string {
   if (sentence.length <= MAX_LENGTH) return sentence;
   const start = sentence.lastIndexOf(' ', sentence.toLowerCase().indexOf(word) - LEAD) + 1;

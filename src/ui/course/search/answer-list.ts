@@ -8,6 +8,7 @@ import { courseEntries } from '../../files/editing/course-entries.ts';
 import { listedScenarios } from '../../state/library.ts';
 import { ALL_CHAPTERS, chapterNumber, isEtcdChapter, listedEditionOf } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
+import { definitionsIn } from './definitions.ts';
 import { isForUsers, type ManualSection } from './manual-sections.ts';
 
 export interface Answer extends Searchable {
@@ -19,6 +20,8 @@ export interface Answer extends Searchable {
   readonly chapterTitle?: string | undefined;
   /** The answer belongs to the course Inside etcd. */
   readonly isAdvanced?: boolean;
+  /** The sentences in which a section defines its terms, by `termKey`. */
+  readonly definitions?: ReadonlyMap<string, string>;
   /** The feature's entry, if the answer is an identifier. */
   readonly entry?: SearchEntry;
 }
@@ -91,6 +94,7 @@ function sections({ course: words, language }: Catalogue): readonly Answer[] {
           about,
           keywords,
           sentences,
+          definitions: definitionsIn(sentences),
           chapterTitle: position === 0 ? chapterTitle : undefined,
           isAdvanced: isEtcdChapter(chapter),
         };

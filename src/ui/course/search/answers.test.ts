@@ -3,7 +3,7 @@ import { EN, fetchChinese } from '#view/text';
 
 import { ALL_CHAPTERS } from '../content/chapters/chapters.ts';
 import { allAnswers } from './answer-list.ts';
-import { findAnswers, fullAnswersTo, withKindFirst } from './answers.ts';
+import { answerDetail, findAnswers, fullAnswersTo, withKindFirst } from './answers.ts';
 
 const ZH = await fetchChinese();
 
@@ -104,4 +104,15 @@ test('only the beginning of a very long query is searched', () => {
 
 test('Compare lists the rule of the consistency check before its section', () => {
   expect(withKindFirst(findAnswers('consistency check', EN), 'rule')[0].item).toMatchObject({ kind: 'rule', id: 'consistency-check' });
+});
+
+test.each([EN, ZH])('every bold term finds its section among the first three answers, with its sentence, in $language', (text) => {
+  for (const { id, sentences } of allAnswers(text, []).filter(({ kind }) => kind === 'section')) {
+    const terms = [...sentences.matchAll(/\*\*(.+?)[.:]?\*\*/g)].map(([, term]) => term);
+    for (const term of terms.filter((each) => !/the source|Flotilla|源码|Step by step/.test(each))) {
+      const first = fullAnswersTo(term, text).slice(0, 3);
+      const section = first.find((answer) => answer.kind === 'section' && answer.id === id);
+      expect.soft(section ? answerDetail(section, term) : '', `${term} in ${id}`).toContain(term);
+    }
+  }
 });

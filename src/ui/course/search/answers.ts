@@ -6,6 +6,7 @@ import { normalizeQuery, withoutStopWords } from '../../controls/search/terms.ts
 import { type Match, TextSearch } from '../../controls/search/text-search.ts';
 import type { SearchEntry } from '../../feature.ts';
 import { type Answer, allAnswers } from './answer-list.ts';
+import { termKey } from './definitions.ts';
 import type { ManualSection } from './manual-sections.ts';
 
 /** An answer that lacks a word of the query is listed if its score is at least this share of the best score. */
@@ -23,6 +24,7 @@ const KIND_BOOSTS: Readonly<Record<Answer['kind'], number>> = {
   identifier: 0.85,
   manual: 0.6,
 };
+const WHOLE_MATCH = { isPartial: false, isComplete: true, hasMostWords: true, isLiteral: true, isInTitle: false };
 const NO_ENTRIES: readonly SearchEntry[] = [];
 const NO_MANUAL: readonly ManualSection[] = [];
 
@@ -36,23 +38,22 @@ const INTENT_BOOSTS = { advanced: 0.65, manual: 2.5 };
 interface Index {
   readonly entries: readonly SearchEntry[];
   readonly manual: readonly ManualSection[];
+  readonly answers: readonly Answer[];
   readonly search: TextSearch<Answer>;
 }
 
 const indexes = new WeakMap<Catalogue, readonly Index[]>();
 
 /** An index is built at the first query that needs it. Only the header's search includes the manual. */
-function indexFor(text: Catalogue, entries: readonly SearchEntry[], manual: readonly ManualSection[]): TextSearch<Answer> {
+function indexFor(text: Catalogue, entries: readonly SearchEntry[], manual: readonly ManualSection[]): Index {
   const built = indexes.get(text) ?? [];
   const known = built.find((index) => index.entries === entries && index.manual === manual);
-  if (known !== undefined) return known.search;
-  const search = new TextSearch(
-    allAnswers(text, entries, manual),
-    (answer) => ({ ...answer, boost: KIND_BOOSTS[answer.kind] }),
-    text.top.synonyms,
-  );
-  indexes.set(text, [...built, { entries, manual, search }]);
-  return search;
+  if (known !== undefined) return known;
+  const answers = allAnswers(text, entries, manual);
+  const search = new TextSearch(answers, (answer) => ({ ...answer, boost: KIND_BOOSTS[answer.kind] }), text.top.synonyms);
+  const index = { entries, manual, answers, search };
+  indexes.set(text, [...built, index]);
+  return index;
 }
 
 function intentBoost({ item, isComplete, isInTitle }: Match<Answer>, query: string): number {
@@ -72,11 +73,17 @@ export function isQuestion(query: string): boolean {
   return /^\s*(why|what|when|how (does|is|are))\s+\S+|为什么.|为何|什么是|是什么/i.test(query);
 }
 
-/** Returns the matches, the best first. An answer whose title, name or alias is the whole query comes before all others. */
+/** Returns the sentence in which the answer defines the query, if it does. */
+export function definitionOf({ definitions }: Answer, query: string): string | undefined {
+  return definitions?.get(termKey(query));
+}
+
+/** Returns the matches, the best first. An answer whose title, name or alias is the query leads, followed by the query's definitions. */
 export function findAnswers(typed: string, text: Catalogue, entries = NO_ENTRIES, manual = NO_MANUAL): readonly Match<Answer>[] {
   const query = normalizeQuery(typed);
   if (query === '') return [];
-  const matches = indexFor(text, entries, manual)
+  const { answers, search } = indexFor(text, entries, manual);
+  const matches = search
     .search(query)
     .map((match) => ({ ...match, score: match.score * intentBoost(match, query) }))
     .sort((a, b) => b.score - a.score);
@@ -85,7 +92,19 @@ export function findAnswers(typed: string, text: Catalogue, entries = NO_ENTRIES
     .filter(({ item }) => isNamedBy(item, query))
     .sort((a, b) => Number(b.item.entry?.name === query) - Number(a.item.entry?.name === query));
   const aliased = matches.filter(({ item }) => aliasFor(item, query) !== undefined);
-  const listed = [...new Set([...named, ...aliased, ...matches.filter(({ score, isComplete }) => isComplete || score >= minScore)])];
+  const exact = [...named, ...aliased];
+  // The index leaves out very common words, such as "node", which the course defines too.
+  const defining = answers
+    .filter((answer) => definitionOf(answer, query) !== undefined)
+    .map((item) => matches.find((match) => match.item === item) ?? { ...WHOLE_MATCH, item, score: minScore });
+  const listed = [
+    ...new Set([
+      ...exact.slice(0, 1),
+      ...defining,
+      ...exact,
+      ...matches.filter(({ score, isComplete }) => isComplete || score >= minScore),
+    ]),
+  ];
   return listed.filter(
     ({ item }, place) => listed.slice(0, place).filter((each) => each.item.kind === item.kind).length < MAX_ANSWERS_OF_KIND,
   );
@@ -114,11 +133,12 @@ export function isNamedBy({ kind, title, chapterTitle }: Answer, query: string):
 }
 
 /** Returns the line under an answer's title. A section shows where it is, and the sentence that matches. */
-export function answerDetail({ kind, title, about, sentences }: Answer, query: string): string {
+export function answerDetail(answer: Answer, query: string): string {
+  const { kind, title, about, sentences } = answer;
   const isSection = kind === 'section' || kind === 'manual';
   if (!isSection)
     return kind === 'identifier' || matchingSentence(`${title} ${about}`, query) ? about : (matchingSentence(sentences, query) ?? about);
-  const sentence = matchingSentence(sentences, query);
+  const sentence = definitionOf(answer, query) ?? matchingSentence(sentences, query);
   return sentence === undefined ? about : `${about} · ${sentence}`;
 }
 

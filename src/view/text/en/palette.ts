@@ -3,7 +3,7 @@ export const PALETTE_EN = {
   title: 'Search',
   tooltip: (key: string): string => `Search scenarios, rules, the course, the manual and commands${key === '' ? '' : ` (${key})`}`,
   find: 'Search for',
-  example: 'A question, a term or a command',
+  example: 'A term or a command',
   nothing: 'No results',
   count: (count: number): string => (count === 1 ? '1 result' : `${count} results`),
   choose: 'These commands change the run. Choose one with ↓, or click it.',

@@ -6,7 +6,7 @@ export const PALETTE_ZH: Words<typeof PALETTE_EN> = {
   title: '搜索',
   tooltip: (key) => `搜索场景、规则、课程、手册和命令${key === '' ? '' : `（${key}）`}`,
   find: '搜索内容',
-  example: '输入问题、术语或命令',
+  example: '输入术语或命令',
   nothing: '没有找到结果',
   count: (count) => `${count} 个结果`,
   choose: '这些命令会改变运行。请用 ↓ 选择，或直接点击。',
