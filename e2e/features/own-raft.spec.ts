@@ -52,13 +52,15 @@ test.beforeEach(() => test.setTimeout(600_000));
 
 test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab' }, async ({ page, browser }) => {
   const cluster = await open(page);
+  await expect(page.getByRole('region', { name: 'The task' })).toBeVisible();
+  await lab(page).results.getByText('The run', { exact: true }).click();
   await expect(lab(page).results).toContainText('This run uses the built-in Raft');
   await button(page, 'Election not checked').click();
   await expect(page.getByRole('region', { name: 'The task' })).toContainText('Elect one leader');
   await editor(page).press('ControlOrMeta+End');
   const column = await page.locator('.cm-scroller').boundingBox();
   await button(page, 'Check').click();
-  await expect(verdict(page)).toContainText('Node 1 has no election timer', SLOW);
+  await expect(verdict(page)).toContainText('Node 1 is left without an election timer', SLOW);
   expect(await page.locator('.cm-scroller').boundingBox()).toEqual(column);
   await page.keyboard.insertText('// The cursor stayed.');
   await expect(page.locator('.cm-line').last()).toHaveText('// The cursor stayed.');

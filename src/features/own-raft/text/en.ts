@@ -55,6 +55,19 @@ export const OWN_EN = {
     source: (box: string, section: string): string => `Figure 2, ${box}; section ${section}`,
     values: (field: string, found: string, expected: string): string => `${field}: found ${found}, expected ${expected}`,
   },
+  /** These replace the words of the rule `election-timer` once the program has set its first timer. */
+  firedTimer: {
+    noElection: {
+      mistake: 'starts no election when its timer fires',
+      advice:
+        'The timer fired, but onTimer started no election. There, increment currentTerm, become a candidate, vote for yourself, send RequestVote to the other nodes, and set the timer again.',
+    },
+    notSetAgain: {
+      mistake: 'does not set its election timer again',
+      advice:
+        "A timer fires only once, and this election may have no winner. Set the timer again in onTimer: this.env.setTimer('election', 150, 300).",
+    },
+  },
   guide: {
     title: 'What each stage requires',
     goals: {

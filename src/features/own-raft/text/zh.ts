@@ -55,6 +55,17 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     source: (box, section) => `图 2，${box}；第 ${section} 节`,
     values: (field, found, expected) => `${field}：实际为 ${found}，应为 ${expected}`,
   },
+  firedTimer: {
+    noElection: {
+      mistake: '在计时器触发时没有发起选举',
+      advice:
+        '计时器已触发，但 onTimer 没有发起选举。请在其中递增 currentTerm，成为候选人，投票给自己，向其他节点发送 RequestVote，并重新设置计时器。',
+    },
+    notSetAgain: {
+      mistake: '没有重新设置选举计时器',
+      advice: "计时器只触发一次，而这次选举可能选不出领导者。请在 onTimer 中重新设置计时器：this.env.setTimer('election', 150, 300)。",
+    },
+  },
   guide: {
     title: '各阶段的要求',
     goals: {

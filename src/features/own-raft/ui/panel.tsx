@@ -100,7 +100,7 @@ export function CodeScreen(): ReactNode {
         </div>
         <Row className={styles.spread}>
           <p className={styles.origin} data-origin={origin}>
-            {words.origins[origin]}
+            {shown !== 'task' && words.origins[origin]}
           </p>
           {setup.code?.recording !== undefined && problem === undefined && origin !== 'other' && <RepeatButton />}
           {views.length > 1 && (
@@ -125,18 +125,20 @@ export function CodeScreen(): ReactNode {
 
 type Shown = 'task' | 'cluster' | 'handler';
 
-/** The views beside the code. The task gives way to the run when Run or Check begins and ends. */
+/** The views beside the code. The task gives way to the run when Run or Check has one to show. */
 function useViews(): { readonly views: readonly Shown[]; readonly shown: Shown; readonly setShown: (shown: Shown) => void } {
   const { code, algorithm } = useSetup();
   const { attempt, selected } = useWorkbench();
-  const [chosen, setShown] = useState<Shown>('cluster');
+  const [chosen, setShown] = useState<Shown>();
+  // Until the student's code has run, the stage has only an unrelated run.
+  const wanted = chosen ?? (code === undefined && selected === OWN ? 'task' : 'cluster');
   const isBusy = attempt?.isBusy;
   useEffect(() => {
-    if (isBusy !== undefined) setShown((now) => (now === 'task' ? 'cluster' : now));
+    if (isBusy !== undefined) setShown((now) => (now === 'task' ? undefined : now));
   }, [isBusy]);
   const views: Shown[] = isPaperVariant(selected) ? ['cluster'] : ['task', 'cluster'];
   if (code !== undefined || algorithm !== undefined) views.push('handler');
-  return { views, shown: views.includes(chosen) ? chosen : 'cluster', setShown };
+  return { views, shown: views.includes(wanted) ? wanted : 'cluster', setShown };
 }
 
 /** Returns the problem of the open run, unless it is another program's or a later result has replaced it. `blamed` is the call to fix. */

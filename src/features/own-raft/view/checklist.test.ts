@@ -13,9 +13,9 @@ const reportOf = (source) => finish(check(native(source), { shrinks: false, stag
 test('the skeleton’s problems begin with their cause, and name no rule by its id', () => {
   const report = reportOf(SKELETON);
   const problems = problemsOf(report).map(({ verdict, scenario }) => problemText(TEXT, verdict, recordedFrames(scenario).at(-1), false));
-  expect(problems.map(({ title }) => title)).toEqual(['Node 1 has no election timer', 'The cluster makes no progress']);
+  expect(problems.map(({ title }) => title)).toEqual(['Node 1 is left without an election timer', 'The cluster makes no progress']);
   expect(problems[0].rule).toContain("this.env.setTimer('election', 150, 300)");
-  expect(problems[1].rule).toMatch(/The likely cause is that node 1 has no election timer\.$/);
+  expect(problems[1].rule).toMatch(/The likely cause is that node 1 is left without an election timer\.$/);
   expect(verdictsOf(TEXT, report)).toEqual(['Safe and live: failed.', 'Follows Figure 2: failed.']);
   expect(report.stages.map(stageState)).toEqual(['failed']);
 });
@@ -41,4 +41,21 @@ test.each([
 ])('a check with the stages %j says how far it came', (outcomes, expected) => {
   const stages = outcomes.map((passed, index) => ({ stage: index + 1, passed }));
   expect(reachedText(TEXT, { stages })).toBe(expected);
+});
+
+test.each([
+  ['', /^Node \d starts no election when its timer fires$/],
+  ["this.currentTerm++; this.role = 'candidate'; this.votedFor = this.env.id;", /^Node \d does not set its election timer again$/],
+])('the advice moves on once the first timer is set, and onTimer is {%s}', (body, title) => {
+  const source = SKELETON.replace('// Begin here: ', '').replace('onTimer(name: string): void {}', `onTimer(name: string): void {${body}}`);
+  const { verdict, scenario } = problemsOf(reportOf(source)).find((problem) => problem.verdict.rule === 'election-timer');
+  expect(problemText(TEXT, verdict, recordedFrames(scenario).at(-1), false).title).toMatch(title);
+});
+
+test.each([
+  ['undefined', 'found x=1, expected undefined'],
+  ['[1,2,2,"put","x","1"]', 'found [1,1,1,"put","x","1"], expected [1,2,2,"put","x","1"]'],
+])('a write is printed as in the picture, unless that hides its difference from %s', (expected, values) => {
+  const verdict = { rule: 'apply-committed', node: 1, frame: 9, field: 'apply(1, command)', found: '[1,1,1,"put","x","1"]', expected };
+  expect(problemText(TEXT, verdict, { nodes: [] }, false).values).toContain(values);
 });

@@ -41,9 +41,25 @@ export function mistakeTitle({ own }: OwnCatalogue, { node, rule }: Verdict): st
   return isKeyOf(own.mistakes, rule) ? own.panel.mistake(node, own.mistakes[rule]) : undefined;
 }
 
+/** Shows an encoded write as the picture does, for example as x=1. */
+function withPlainWrites(value: string): string {
+  return value.replace(/\[\d+,\d+,\d+,"put","([^"\\]*)","([^"\\]*)"\]/g, '$1=$2');
+}
+
+/** Says what `onTimer` left undone. Returns undefined unless the frame's call is the timer of a follower or a candidate. */
+function firedTimerText({ own }: OwnCatalogue, frame: Frame): { readonly mistake: string; readonly advice: string } | undefined {
+  const call = frame.handled?.at(-1);
+  if (call === undefined || call.problem !== undefined || call.input.type !== 'timer' || call.before.role === 'leader') return undefined;
+  return call.after.currentTerm > call.before.currentTerm ? own.firedTimer.notSetAgain : own.firedTimer.noElection;
+}
+
 export function problemText(text: OwnCatalogue, { cause, ...verdict }: Verdict, frame: Frame, isChangedRule: boolean): VerdictText {
   const { mistakes, panel } = text.own;
-  const full = verdictText(text, verdict, frame, isChangedRule, true);
+  const values = { found: withPlainWrites(verdict.found), expected: withPlainWrites(verdict.expected) };
+  // Two writes of the same value differ only in their raw form.
+  const full = verdictText(text, values.found === values.expected ? verdict : { ...verdict, ...values }, frame, isChangedRule, true);
+  const fired = verdict.rule === 'election-timer' ? firedTimerText(text, frame) : undefined;
+  if (fired !== undefined) return { ...full, title: panel.mistake(verdict.node, fired.mistake), rule: fired.advice };
   const causes = cause !== undefined && isKeyOf(mistakes, cause.rule) ? [panel.cause(cause.node, mistakes[cause.rule])] : [];
   // The rules also serve programs in other languages. In the editor, their example must work when it is copied.
   const rule = verdict.rule === 'election-timer' ? full.rule.replace('setTimer(', 'this.env.setTimer(') : full.rule;

@@ -2,7 +2,7 @@
 import type { RuleId } from '../../core/referee/rules.ts';
 
 export const RULES_EN: Readonly<Record<RuleId, string>> = {
-  'start-state': 'A node starts and restarts as a follower, with commitIndex 0.',
+  'start-state': 'A node starts and restarts as a follower. Its commitIndex is 0, unless it has a snapshot.',
   restore: 'A node starts with the currentTerm, votedFor and log that it saved.',
   'persist-vote': 'A node saves currentTerm and votedFor before it sends a message that depends on them. Call persist().',
   'persist-log': 'A node saves entries before it acknowledges them or counts its own copy toward a majority. Call persist().',
@@ -44,14 +44,16 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
     'A denied vote or a request from a stale leader does not restart the election timeout. Otherwise a node that cannot win delays those that can.',
   'follower-log': 'The log of a follower or candidate changes only through requests from the current leader, or by taking a snapshot.',
   'start-election': 'To start an election, a node increments currentTerm, becomes a candidate and votes for itself.',
-  'request-votes': 'A new candidate sends RequestVote to every other node at once: within a twelfth of its election timeout.',
+  'request-votes':
+    'A new candidate sends RequestVote to every other node at once. The check tolerates a delay of a twelfth of the election timeout.',
   'needs-majority':
     'Only a candidate with votes from a majority becomes leader. Each node counts once, and only for the term in which its vote was requested.',
   'wins-election':
-    'A candidate becomes leader once it has votes from a majority, its own included, or within a quarter of its election timeout. In a cluster of one, its own vote is enough.',
+    'A candidate becomes leader once it has votes from a majority, its own included. In a cluster of one, its own vote is enough. The check tolerates a delay of a quarter of the election timeout.',
   'accept-leader':
     'A candidate that receives AppendEntries or InstallSnapshot of its own term becomes a follower, even if the log check fails.',
-  'first-heartbeat': 'A new leader sends AppendEntries to every other node at once: within a twelfth of its election timeout.',
+  'first-heartbeat':
+    'A new leader sends AppendEntries to every other node at once. The check tolerates a delay of a twelfth of the election timeout.',
   'heartbeat-timer':
     'A leader repeats its heartbeats, so it always needs a running timer. A timer fires only once; set it again each time.',
   'leader-timeout': 'A leader does not start an election. Clear its election timer, or ignore it.',
@@ -157,7 +159,7 @@ export const MISTAKES_EN: Readonly<Record<RuleId, string>> = {
   'keep-entries': 'does not keep its log intact',
   'store-entries': 'does not store the leader’s entries correctly',
   'follower-commit': 'has a wrong commit index',
-  'election-timer': 'has no election timer',
+  'election-timer': 'is left without an election timer',
   'reset-timer': 'does not restart its election timer',
   'keep-timer': 'restarts its election timer when it should not',
   'follower-log': 'changes its log without a leader’s request',

@@ -4,7 +4,7 @@ import type { RuleId } from '../../core/referee/rules.ts';
 import type { OutcomeTexts, RULES_EN } from '../en/rules.ts';
 
 export const RULES_ZH: typeof RULES_EN = {
-  'start-state': '节点启动和重启时都是跟随者，commitIndex 为 0。',
+  'start-state': '节点启动和重启时都是跟随者。除非它有快照，否则 commitIndex 为 0。',
   restore: '节点以它保存的 currentTerm、votedFor 和 log 启动。',
   'persist-vote': '节点在发送依赖 currentTerm 和 votedFor 的消息之前必须保存它们。请调用 persist()。',
   'persist-log': '节点在确认条目或把自己的副本计入多数之前必须保存这些条目。请调用 persist()。',
@@ -37,11 +37,12 @@ export const RULES_ZH: typeof RULES_EN = {
   'keep-timer': '拒绝投票或收到过期领导者的请求不会重置选举超时。否则无法获胜的节点会拖延能够获胜的节点。',
   'follower-log': '跟随者或候选人的日志只会因当前领导者的请求或自己生成快照而改变。',
   'start-election': '发起选举时，节点把 currentTerm 加 1，成为候选人并投票给自己。',
-  'request-votes': '新的候选人立即向其他每个节点发送 RequestVote：最迟在选举超时的十二分之一以内。',
+  'request-votes': '新的候选人立即向其他每个节点发送 RequestVote。检查允许的延迟为选举超时的十二分之一。',
   'needs-majority': '只有获得多数选票的候选人才能成为领导者。每个节点只计一次，且只计入请求该选票的任期。',
-  'wins-election': '候选人一旦获得多数选票（包括自己的一票）就成为领导者，最迟在选举超时的四分之一以内。在单节点集群中，自己的一票就足够。',
+  'wins-election':
+    '候选人一旦获得多数选票（包括自己的一票）就成为领导者。在单节点集群中，自己的一票就足够。检查允许的延迟为选举超时的四分之一。',
   'accept-leader': '候选人收到本任期的 AppendEntries 或 InstallSnapshot 时成为跟随者，即使日志检查失败也是如此。',
-  'first-heartbeat': '新领导者立即向其他每个节点发送 AppendEntries：最迟在选举超时的十二分之一以内。',
+  'first-heartbeat': '新领导者立即向其他每个节点发送 AppendEntries。检查允许的延迟为选举超时的十二分之一。',
   'heartbeat-timer': '领导者要重复发送心跳，因此总需要一个正在运行的计时器。计时器只触发一次，每次都要重新设置。',
   'leader-timeout': '领导者不发起选举。请清除或忽略它的选举计时器。',
   'leader-sends': '只有领导者发送 AppendEntries。退位之后心跳计时器仍可能触发。',
@@ -114,7 +115,7 @@ export const MISTAKES_ZH: Readonly<Record<RuleId, string>> = {
   'keep-entries': '改动了本应保留的日志',
   'store-entries': '没有正确存储领导者的条目',
   'follower-commit': '的提交索引不对',
-  'election-timer': '没有选举计时器',
+  'election-timer': '没有仍在运行的选举计时器',
   'reset-timer': '没有重置选举计时器',
   'keep-timer': '在不该重置时重置了选举计时器',
   'follower-log': '在没有领导者请求时改动了日志',
