@@ -217,7 +217,8 @@ test('a table keeps one line per row and scrolls sideways, and the prompt and th
     .click();
   await expect(parts[0]).toBeFocused();
   const terminals = new Terminals(page);
-  await terminals.type('etcdctl endpoint status --cluster -w table', 'DOWNGRADE ENABLED');
+  await terminals.type('etcdctl endpoint status --cluster -w table', 'IS LEADER');
+  await page.getByRole('button', { name: /^Show \d+ more columns/ }).click();
   const table = await terminals.log.getByText('IS LEADER').evaluate((box) => ({
     lines: Math.round(box.clientHeight / Number.parseFloat(getComputedStyle(box).lineHeight)),
     scrolls: box.scrollWidth > box.clientWidth,

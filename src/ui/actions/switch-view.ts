@@ -1,12 +1,14 @@
 /** Switches the main view of the stage. It knows only the views' names, so a view may offer the actions that call it. */
+import type { NodeId } from '#raft';
 import { isFigureView, isNodeView, VIEW_NAMES, type ViewName } from '#scenario';
 import type { Session } from '#session';
 import { canShowView, chooseView, currentView, scriptedView, supportsNodeViews } from '../current-view.ts';
-import { lookInside, nodeToLookInto } from '../state/inside.ts';
+import { defaultNode, lookInside, nodeToLookInto } from '../state/inside.ts';
 
-export function switchView(session: Session, name: ViewName): void {
-  if (name === 'inside') lookInside(session, nodeToLookInto(session));
-  else if (name === 'disk') chooseView(session, { name, target: nodeToLookInto(session) });
+/** `nodeOf` chooses the node of Inside and Disk. */
+export function switchView(session: Session, name: ViewName, nodeOf: (session: Session) => NodeId = defaultNode): void {
+  if (name === 'inside') lookInside(session, nodeOf(session));
+  else if (name === 'disk') chooseView(session, { name, target: nodeOf(session) });
   else chooseView(session, { name });
 }
 
@@ -15,5 +17,5 @@ export function switchToNextView(session: Session): void {
   const isListed = (name: ViewName): boolean => name !== 'logs' && (!isFigureView(name) || name === scriptedView(session).name);
   const names = VIEW_NAMES.filter((name) => isListed(name) && (isNodeView(name) ? supportsNodeViews(session) : canShowView(session, name)));
   const { name } = currentView(session);
-  switchView(session, names[(names.indexOf(name === 'logs' ? 'cluster' : name) + 1) % names.length] ?? 'cluster');
+  switchView(session, names[(names.indexOf(name === 'logs' ? 'cluster' : name) + 1) % names.length] ?? 'cluster', nodeToLookInto);
 }

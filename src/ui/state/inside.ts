@@ -8,6 +8,7 @@ import { chooseView, currentView, useView } from '../current-view.ts';
 import { useSessionState } from '../session-context.tsx';
 import { runState, sessionState } from './run-state.ts';
 import { useStageScene } from './stage-scene.ts';
+import { describeStep } from './step.ts';
 
 /** A small step that a lesson explains. */
 export type InsideStep = NonNullable<LessonStep['inside']>;
@@ -61,15 +62,26 @@ export function leaveInside(session: Session): void {
   outside.set(session, { view: { name: 'cluster' } });
 }
 
-/** Returns the node that Inside or Disk already shows, else the selected node, the leader, the node of the current event, or the first. */
-export function nodeToLookInto(session: Session): NodeId {
-  const { cursor, selection } = session.store.getState();
+/** Returns the node that Inside or Disk already shows, or else the selected node. */
+function chosenNode(session: Session): NodeId | undefined {
+  const { selection } = session.store.getState();
   const { name, target } = currentView(session);
   if (isNodeView(name) && target !== undefined) return target;
-  if (selection?.type === 'node') return selection.node;
-  const frame = session.frame(cursor);
+  return selection?.type === 'node' ? selection.node : undefined;
+}
+
+/** Returns the node that an address without one means: the chosen node, the leader, the node of the current event, or the first. */
+export function defaultNode(session: Session): NodeId {
+  const frame = session.frame(session.store.getState().cursor);
   const nodeOfEvent = frame.event.type === 'origin' ? 0 : frame.event.node;
-  return leaderOf(frame)?.id ?? (nodeOfEvent || 1);
+  return chosenNode(session) ?? leaderOf(frame)?.id ?? (nodeOfEvent || 1);
+}
+
+/** Returns the node at which the user opens Inside or Disk. In a paused run without a chosen node, it is the one that the step is about. */
+export function nodeToLookInto(session: Session): NodeId {
+  const { cursor, playing } = session.store.getState();
+  const nodeOfStep = playing ? undefined : describeStep(session, cursor).subject.nodes[0];
+  return chosenNode(session) ?? nodeOfStep ?? defaultNode(session);
 }
 
 /** Registers the handler of the arrow keys. Returns a function that removes it. */

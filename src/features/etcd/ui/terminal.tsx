@@ -1,5 +1,5 @@
 /** The terminal of a member: what was typed and printed up to the frame shown. Tables scroll sideways; other lines wrap. */
-import { type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
@@ -164,17 +164,21 @@ function PartText({ kind, text, frame }: TerminalPart) {
   );
 }
 
-/** A table that a scene prints starts folded, so that it fits on a slide. A table that the user asked for starts as etcdctl prints it. */
+/** A table starts folded if it is wider than the terminal, or if a scene prints it. */
 function Table({ text, frame }: { readonly text: string; readonly frame: FrameNumber }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const { scenes, tells } = useScenes();
   const [choice, setChoice] = useState<boolean>();
   const folded = useMemo(() => foldTable(text), [text]);
+  const box = useRef<HTMLPreElement>(null);
+  useLayoutEffect(() => {
+    if (box.current !== null && box.current.scrollWidth > box.current.clientWidth) setChoice(true);
+  }, []);
   const isFolded = choice ?? (frame <= tells && scenes.some((scene) => scene.frame >= frame));
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard. */}
-      <pre data-kind="table" tabIndex={0}>
+      <pre ref={box} data-kind="table" tabIndex={0}>
         {isFolded ? (folded?.text ?? text) : text}
       </pre>
       {folded !== undefined && (

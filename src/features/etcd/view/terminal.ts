@@ -26,12 +26,36 @@ export interface TerminalView {
 /** Parts that are shown; older ones have scrolled away. */
 const MOST = 300;
 
+interface JobPart extends TerminalPart {
+  /** The line that started its job. */
+  readonly command?: TerminalPart | undefined;
+}
+
+/** Moves everything that a job has printed directly under its command. */
+function gatherUnder(command: TerminalPart, parts: JobPart[]): void {
+  const later = parts.splice(parts.lastIndexOf(command) + 1);
+  for (const part of later) if (part.command === command) parts.push(part);
+  for (const part of later) if (part.command !== command) parts.push(part);
+}
+
+/** Names the command of any output that follows the lines of another command. */
+function withSources(parts: readonly JobPart[]): readonly TerminalPart[] {
+  let previous: TerminalPart | undefined;
+  return parts.map((each) => {
+    const { command, ...part } = each;
+    if (part.kind === 'command') previous = each;
+    if (command === undefined || command === previous || part.kind === 'input') return part;
+    previous = command;
+    return { ...part, source: command.text };
+  });
+}
+
+/** A finished command has its output under it. A running one, such as a watch, prints at the end. */
 export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNumber): TerminalView {
-  const parts: TerminalPart[] = [];
+  const parts: JobPart[] = [];
   let running: readonly number[] = [];
   const reading = new Set<number>();
-  const lines = new Map<number, string>();
-  let lastJob: number | undefined;
+  const commands = new Map<number, TerminalPart>();
   for (const { frame, node, fact } of told) {
     if (frame > until) break;
     if (node !== member) continue;
@@ -41,25 +65,26 @@ export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNu
       if (parts.length > 0 && parts.at(-1)?.kind !== 'restart') parts.push({ kind: 'restart', text: '', frame });
     } else if (fact.type === 'JobStarted') {
       running = [...running, fact.job];
-      parts.push({ kind: 'command', text: fact.line, frame });
-      lines.set(fact.job, fact.line);
-      lastJob = fact.job;
+      const command: TerminalPart = { kind: 'command', text: fact.line, frame };
+      parts.push(command);
+      commands.set(fact.job, command);
     } else if (fact.type === 'Printed') {
       const kind = !fact.isError ? 'output' : fact.text.startsWith(NOTE_PREFIX) ? 'note' : 'error';
-      const source = fact.job === lastJob ? undefined : lines.get(fact.job);
-      parts.push({ kind, text: fact.text, frame, ...(source !== undefined && { source }) });
-      lastJob = fact.job;
+      parts.push({ kind, text: fact.text, frame, command: commands.get(fact.job) });
     } else if (fact.type === 'JobWaits') reading.add(fact.job);
     else if (fact.type === 'JobInput') {
       reading.delete(fact.job);
-      parts.push({ kind: 'input', text: fact.line, frame });
+      parts.push({ kind: 'input', text: fact.line, frame, command: commands.get(fact.job) });
     } else if (fact.type === 'JobEnded') {
       reading.delete(fact.job);
       running = running.filter((job) => job !== fact.job);
-      if (fact.exit !== 0) parts.push({ kind: fact.exit < 0 ? 'interrupted' : 'exit', text: `${fact.exit}`, frame });
+      const command = commands.get(fact.job);
+      if (fact.exit < 0) parts.push({ kind: 'interrupted', text: `${fact.exit}`, frame });
+      if (fact.exit > 0) parts.push({ kind: 'exit', text: `${fact.exit}`, frame, command });
+      if (fact.exit >= 0 && command !== undefined) gatherUnder(command, parts);
     }
   }
-  return { parts: parts.slice(-MOST), running, isReading: reading.size > 0 };
+  return { parts: withSources(parts.slice(-MOST)), running, isReading: reading.size > 0 };
 }
 
 /** A command, and all that its terminal printed before the next one. */

@@ -5,6 +5,7 @@ import { switchView } from '../../actions/switch-view.ts';
 import { Segmented } from '../../controls/segmented.tsx';
 import { scriptedView, supportsNodeViews, useView } from '../../current-view.ts';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { nodeToLookInto } from '../../state/inside.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { availableViews, mainView } from './view-list.ts';
 
@@ -25,7 +26,7 @@ export function ViewSwitch(): ReactNode {
   const choose = (name: ViewName): void => {
     if (name === current) return;
     if (name === 'disk' && name === scripted) session.chooseView(null);
-    else switchView(session, name);
+    else switchView(session, name, nodeToLookInto);
   };
   if (use(HasViewList))
     return (
