@@ -166,7 +166,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expectNoViolation(page, ['light', 'dark'], 'opened log');
   await log.getByRole('button', { name: 'Revision 4', exact: true }).click();
   await expect(log).toContainText('Store after entry 7, at revision 4');
-  await expect(log.getByRole('button', { name: /^m1/ })).toBeVisible();
+  await expect(log.getByRole('row', { name: /^7 2 Put/ })).toBeInViewport();
   await expect(log).toContainText('Entry 7, term 2: Put city = Paris. Proposed by m1');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await dialogs(log).copyLink.click();

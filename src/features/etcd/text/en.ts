@@ -125,13 +125,11 @@ export const REAL_LOG_EN = {
   proposedBy: (member: string) => `Proposed by ${member}`,
   voted: (member: string, to: string, term: number) =>
     member === to ? `In term ${term} ${member} voted for itself.` : `In term ${term} ${member} voted for ${to}.`,
-  noRoles: 'One member’s log does not record who was the leader or what the other members stored.',
   copyLink: 'Copy link',
   copied: 'The link contains the whole log.',
   notCopied: 'The browser did not allow copying.',
   tooLong: 'This log is too large for a link. Save it as a file.',
   save: 'Save as file',
-  refusedHere: 'This log comes from a real cluster and is read-only.',
 
   member: (member: string, count: number) => `Member ${member}, ${count === 1 ? 'one entry' : `${count} entries`}`,
   entry: 'Entry',

@@ -112,13 +112,11 @@ export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   close: '关闭日志',
   proposedBy: (member) => `由 ${member} 提议`,
   voted: (member, to, term) => (member === to ? `任期 ${term} 中 ${member} 投票给自己。` : `任期 ${term} 中 ${member} 投票给 ${to}。`),
-  noRoles: '单个成员的日志不记录谁是领导者，也不记录其他成员存储了什么。',
   copyLink: '复制链接',
   copied: '链接包含整份日志。',
   notCopied: '浏览器不允许复制。',
   tooLong: '这份日志太大，无法放入链接。请保存为文件。',
   save: '保存为文件',
-  refusedHere: '这份日志来自真实集群，只能查看。',
 
   member: (member, count) => `成员 ${member}，${count} 个条目`,
   entry: '条目',

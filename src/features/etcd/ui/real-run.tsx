@@ -1,4 +1,4 @@
-/** The opened log of a real member: its cluster on the stage, its entries as the timeline, and the store with each. */
+/** The opened log of a real member: its entries, beside the store after the chosen entry. */
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
@@ -86,8 +86,7 @@ function Screen({ session, files, log, from, choose }: ScreenProps): ReactNode {
     <RecordingScreen
       session={session}
       label={words.title}
-      refusal={words.refusedHere}
-      showsDetailsFirst
+      hasTables
       head={
         <RecordingHead above={<FilesCrumbs />} title={title}>
           <LogWays log={log} index={step.index} hasDatabase={files.database !== undefined} />
@@ -102,15 +101,20 @@ function Screen({ session, files, log, from, choose }: ScreenProps): ReactNode {
             isKnown={log.base !== undefined && step.index > log.base}
             isCommitted={step.index <= Math.max(log.commit, log.base ?? 0)}
           />
-          <p className={styles.hint}>{[votedOf(words, log, place), words.noRoles].filter(Boolean).join(' ')}</p>
+          <p className={styles.hint}>{votedOf(words, log, place)}</p>
           <Announcer text={told} step={place} />
         </>
       }
       timeline={<Timeline log={log} place={place} choose={choose} />}
+      stage={
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
+        <div className={`${styles.store} ${styles.entries}`} tabIndex={0}>
+          <Entries steps={log.steps} place={place} onChoose={choose} />
+        </div>
+      }
       details={
         <div className={styles.store}>
           <Warnings files={files} />
-          <Entries steps={log.steps} place={place} onChoose={choose} />
           {log.isWhole && <StoreAfter log={log} step={step} onChoose={(index) => choose(index - first)} />}
           <StoredKeys files={files} log={log} step={step} />
           <Skipped />

@@ -38,9 +38,9 @@ test('every entry says what it asks for', async () => {
     ),
   ).toEqual([]);
   expect([0, 7, 15].map((place) => listedAround(steps, place).map(({ index }) => index))).toEqual([
-    [1, 2, 3, 4, 5],
-    [6, 7, 8, 9, 10],
-    [12, 13, 14, 15, 16],
+    [1, 2, 3, 4, 5, 6, 7, 8, 9],
+    [4, 5, 6, 7, 8, 9, 10, 11, 12],
+    [8, 9, 10, 11, 12, 13, 14, 15, 16],
   ]);
 });
 

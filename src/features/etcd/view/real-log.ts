@@ -4,7 +4,7 @@ import type { RealLogText } from '../text/index.ts';
 import { clipped, MOST, readAt, type StoreScene, storeScene } from './scene.ts';
 
 /** Entries that are listed at once, the chosen one among them. */
-const LISTED = 5;
+const LISTED = 9;
 
 type Request = Extract<Asked, { readonly type: 'request' }>['request'];
 

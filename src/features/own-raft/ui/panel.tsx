@@ -99,8 +99,8 @@ export function CodeScreen(): ReactNode {
           {problem && <ProblemCard {...problem} isEdited={origin === 'earlier'} />}
         </div>
         <Row className={styles.spread}>
-          <p className={styles.origin} data-origin={origin}>
-            {shown !== 'task' && words.origins[origin]}
+          <p className={styles.origin} data-origin={origin} style={shown === 'task' ? { visibility: 'hidden' } : undefined}>
+            {words.origins[origin]}
           </p>
           {setup.code?.recording !== undefined && problem === undefined && origin !== 'other' && <RepeatButton />}
           {views.length > 1 && (

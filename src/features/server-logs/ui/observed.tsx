@@ -5,15 +5,14 @@ import { currentRoute, type Route, setRouteParameters, useRoute } from '#page/ro
 import type { RecordedSession, Recording } from '#session';
 import { Announcer } from '#ui/controls/notices/announcer.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { RecordingHead, RecordingScreen, RecordingViews, useRecordedSession } from '#ui/kit/recording.ts';
+import { RecordedStage, RecordingHead, RecordingScreen, RecordingViews, useRecordedSession } from '#ui/kit/recording.ts';
 import { useFrame, useSessionState } from '#ui/session-context.tsx';
 import type { ObservedFrames, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockOf, findingText, fineClockOf, recordingOf, saidText } from '../view/index.ts';
+import { fineClockOf, recordingOf, saidText } from '../view/index.ts';
 import { ReportCrumbs } from './crumbs.tsx';
 import { Evidence } from './evidence.tsx';
 import { lineName, loadFrames, useIncident } from './incident.ts';
-import { WithMoments } from './moment.tsx';
 import styles from './observed.module.css';
 import { Timeline } from './timeline.tsx';
 
@@ -41,21 +40,24 @@ interface ScreenProps {
 function Screen({ session, report, observed, at }: ScreenProps): ReactNode {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
-  const [main] = report.findings;
   const now = observed.begin + useStore(session.store, ({ cursor }) => session.frame(cursor).time);
+  // The ring shows the members, so the timeline needs no row for them.
+  const leaderRow = useMemo(() => ({ ...report, members: [], partitions: [] }), [report]);
   useMomentInRoute(session, observed, at);
-  const title = main && (
-    <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.onset ?? main.from} line={main.proof[0]} report={report} />
-  );
   return (
     <RecordingScreen
       session={session}
       label={words.stage.name}
-      refusal={words.stage.recorded}
-      head={<RecordingHead above={<ReportCrumbs title={words.stage.name} />} title={title ?? words.stage.name} />}
+      stage={<RecordedStage refusal={words.stage.recorded} />}
+      head={<RecordingHead above={<ReportCrumbs title={words.stage.name} />} title={words.stage.name} isTitleHidden />}
       caption={<Caption report={report} observed={observed} />}
-      timeline={<Timeline report={report} now={now} onChoose={(time) => session.seek(session.frameAt(time - observed.begin))} />}
-      details={<RecordingViews label={text.serverLogs.stage.views} />}
+      timeline={<Timeline report={leaderRow} now={now} onChoose={(time) => session.seek(session.frameAt(time - observed.begin))} />}
+      details={
+        <div className={styles.details}>
+          <RecordingViews label={words.stage.views} />
+          <p className={styles.unknown}>{observed.isTrace ? words.stage.unknownInTrace : words.stage.unknown}</p>
+        </div>
+      }
     />
   );
 }
@@ -91,7 +93,6 @@ function useMomentInRoute(session: RecordedSession, observed: ObservedFrames, at
 /** Shows the log line of the frame and its explanation. */
 function Caption({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>): ReactNode {
   const text = useWords(LOGS_WORDS);
-  const { stage } = text.serverLogs;
   const { number } = useFrame();
   const playing = useSessionState((state) => state.playing);
   const frame = observed.frames[number];
@@ -103,7 +104,6 @@ function Caption({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>)
         <time className={styles.clock}>{fineClockOf(report)(observed.begin + frame.time)}</time> {sentence}
       </p>
       {!playing && frame.line !== undefined && <Evidence key={number} places={[frame.line]} files={report.files} />}
-      <p className={styles.unknown}>{observed.isTrace ? stage.unknownInTrace : stage.unknown}</p>
       <Announcer text={sentence} step={number} />
     </>
   );

@@ -34,11 +34,14 @@ import { Share } from './share.tsx';
 import { Accounts, UnexplainedTable } from './tables.tsx';
 import { Timeline } from './timeline.tsx';
 
+const SENTENCE_END = /(?<=\.) |(?<=。)/;
+
 export function ReportPage({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
   const { members, findings, lines } = report;
   const [main, ...others] = findings;
+  const afterHeadline = main === undefined ? [] : findingText(text, main, clockOf(report)).says.split(SENTENCE_END).slice(1);
   const isKept = useIncident((state) => state.isKept);
   const unread =
     report.accounts.filter(({ recognized }) => recognized === 0).length +
@@ -59,16 +62,17 @@ export function ReportPage({ report }: { readonly report: Report }) {
     >
       {main !== undefined && (
         <Box className={own.finding}>
+          {afterHeadline.length > 0 && <p className={styles.advice}>{withWholeFlags(words.sentences(afterHeadline))}</p>}
           <Finding finding={main} report={report} />
         </Box>
       )}
+      {hasTimeline(report) && <Timeline report={report} onChoose={showMoment} />}
       {notes.length > 0 && (
         <p className={styles.missing}>
           <Icon name="alert" size={16} />
           {words.sentences(notes)}
         </p>
       )}
-      {hasTimeline(report) && <Timeline report={report} onChoose={showMoment} />}
       <Actions report={report} />
       {main !== undefined && main.proof.length > 0 && (
         <Section title={words.evidence}>
@@ -108,9 +112,8 @@ function Headline({ report }: { readonly report: Report }): ReactNode {
   const text = useWords(LOGS_WORDS);
   const [main] = report.findings;
   if (main === undefined) return noFindingText(text, report);
-  return (
-    <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.onset ?? main.from} line={main.proof[0]} report={report} />
-  );
+  const [headline = ''] = findingText(text, main, clockOf(report)).says.split(SENTENCE_END);
+  return <WithMoments text={headline} at={main.onset ?? main.from} line={main.proof[0]} report={report} />;
 }
 
 function Actions({ report }: { readonly report: Report }) {

@@ -113,7 +113,7 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
                   </text>
                 ),
             )}
-            <Alarms alarms={drawing.alarms} width={width} clock={clock} />
+            {lanes.length > 0 && <Alarms alarms={drawing.alarms} width={width} clock={clock} />}
             {leading.length === 0 && (
               <text className={styles.noLog} x={width / 2} y={LEADING / 2}>
                 {words.is.unknown}
@@ -131,7 +131,7 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
           </svg>
         )}
       </div>
-      <Legend drawing={drawing} hasZone={report.hasZone} />
+      {lanes.length > 0 && <Legend drawing={drawing} hasZone={report.hasZone} />}
     </section>
   );
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { LEADER_KILLED } from '../core/incident.testkit.ts';
 import { observedFrames, reportOf } from '../core/index.ts';
 import { logsOf, runOf } from '../core/lines.testkit.ts';
 import { LEADER_CRASHED } from '../core/read/trace.testkit.ts';
@@ -29,4 +30,13 @@ test('a trace is told with what came of each step, and shows how far each log is
   expect(en?.frames[6]?.told).toBe('12:00:01.001 1 votes for 2 in term 2. 1 is a follower in term 2.');
   expect(zh?.frames[6]?.told).toBe('12:00:01.001 1 在任期 2 中投票给 2。1 在任期 2 中是跟随者。');
   expect(en?.frames[6]?.nodes[0]).toMatchObject({ term: 2, commit: 3, log: { length: 3 } });
+});
+
+test('a partition cuts the links of its side until the first message crosses it', () => {
+  const report = reportOf(logsOf(LEADER_KILLED));
+  const partitions = [{ members: ['m1'], from: report.from, to: report.to, peer: undefined }];
+  const { frames } = recordingOf(LOGS_WORDS.en, { ...report, partitions }, observedFrames(runOf(LEADER_KILLED)));
+  const crossing = frames.findIndex(({ flights }) => flights.length > 0);
+  expect(frames[crossing - 1].links.map(({ from, to }) => `${from}>${to}`)).toEqual(['1>2', '1>3', '2>1', '3>1']);
+  expect(frames.slice(crossing).flatMap(({ links }) => links)).toEqual([]);
 });

@@ -20,6 +20,27 @@ function sentenceOf({ serverLogs: { line, trace, event, entries } }: IncidentTex
   return line[what as keyof typeof line](who, other, term);
 }
 
+interface Cut {
+  readonly links: Frame['links'];
+  readonly frames: ReadonlySet<ObservedFrame>;
+}
+
+/** Returns the links and the frames of each partition. Its times are estimates, so it ends at the first message that crosses it. */
+function cutsOf({ members, partitions }: Report, begin: Micros, frames: readonly ObservedFrame[]): readonly Cut[] {
+  // The picture says what each side can do, which only the logs of all members show.
+  if (members.some(({ isMissing }) => isMissing)) return [];
+  const labels = members.map(({ label }) => label);
+  return partitions.map(({ members: side, peer, from, to }) => {
+    const farSide = peer === undefined ? labels.filter((label) => !side.includes(label)) : [peer];
+    const areApart = (a: string, b: string): boolean =>
+      (side.includes(a) && farSide.includes(b)) || (side.includes(b) && farSide.includes(a));
+    const links = labels.flatMap((a, i) => labels.flatMap((b, k) => (areApart(a, b) ? { ...CUT, from: i + 1, to: k + 1 } : [])));
+    const during = frames.filter(({ time }) => begin + time >= from && begin + time < to);
+    const crossing = during.findIndex(({ says }) => says.what !== 'unheard' && areApart(says.who, says.other));
+    return { links, frames: new Set(crossing < 0 ? during : during.slice(0, crossing)) };
+  });
+}
+
 /** `begin`: the moment at which time is 0. */
 export function recordingOf(
   text: IncidentText,
@@ -29,6 +50,7 @@ export function recordingOf(
   const { stage } = text.serverLogs;
   const clock = fineClockOf(report);
   const members = report.members.map(({ label, isMissing }) => (isMissing ? stage.noLog(label) : label));
+  const cuts = cutsOf(report, begin, frames);
   return {
     name: stage.name,
     setup: {
@@ -46,9 +68,14 @@ export function recordingOf(
         tick: (time) => clock(begin + time).slice(report.isLab ? 0 : 6),
       },
     },
-    frames: frames.map((frame) => ({ ...frame, told: `${clock(begin + frame.time)} ${saidText(text, frame)}` })),
+    frames: frames.map((frame) => ({
+      ...frame,
+      links: cuts.flatMap((cut) => (cut.frames.has(frame) ? cut.links : [])),
+      told: `${clock(begin + frame.time)} ${saidText(text, frame)}`,
+    })),
   };
 }
 
 /** A usual one in a data centre: it only sets the pace of play. */
 const FLIGHT: Micros = 1_000;
+const CUT = { cut: true, hold: false, latency: FLIGHT, jitter: 0, loss: 0, duplicate: 0, reorder: false, drops: [], holds: [] };

@@ -5,7 +5,6 @@ import { useKeys } from '../../actions/keys/shortcut-listener.ts';
 import { ScreenPage } from '../../controls/screens/screen-page.tsx';
 import { Steps } from '../../playback/timeline/steps.tsx';
 import { SessionContext, useSessionState, useText } from '../../session-context.tsx';
-import { RecordedStage } from './recorded-stage.tsx';
 import { pressInRecording } from './recording-keys.ts';
 import styles from './recording-screen.module.css';
 
@@ -39,15 +38,15 @@ interface RecordingScreenProps {
   readonly label: string;
   /** A `RecordingHead`. */
   readonly head: ReactNode;
-  /** The message for a user who tries to change the run. */
-  readonly refusal: string;
+  /** A `RecordedStage`, or other content in the grid area `stage`. */
+  readonly stage: ReactNode;
   /** What happens in the frame shown. */
   readonly caption: ReactNode;
   readonly timeline: ReactNode;
   /** The column beside the stage. */
   readonly details: ReactNode;
-  /** On a phone, whether the details come before the stage. */
-  readonly showsDetailsFirst?: boolean;
+  /** Both columns hold tables. They are equally wide, and on a phone as tall as their content. */
+  readonly hasTables?: boolean;
 }
 
 /** All parts are rendered with the recorded session as their session. */
@@ -55,21 +54,21 @@ export function RecordingScreen({
   session,
   label,
   head,
-  refusal,
+  stage,
   caption,
   timeline,
   details,
-  showsDetailsFirst = false,
+  hasTables = false,
 }: RecordingScreenProps): ReactNode {
   const { narration } = useText().screen;
   return (
     <SessionContext value={session}>
-      <ScreenPage label={label} className={styles.screen} data-details-first={showsDetailsFirst}>
+      <ScreenPage label={label} className={styles.screen} data-tables={hasTables}>
         {head}
-        <RecordedStage refusal={refusal} />
         <section className={styles.caption} aria-label={narration.label}>
           {caption}
         </section>
+        {stage}
         <div className={styles.time}>
           {timeline}
           <Position />
@@ -84,16 +83,18 @@ interface RecordingHeadProps {
   /** The way back. */
   readonly above: ReactNode;
   readonly title: ReactNode;
+  /** Only screen readers get the title, because the way back already shows it. */
+  readonly isTitleHidden?: boolean;
   /** The buttons. */
   readonly children?: ReactNode;
 }
 
-export function RecordingHead({ above, title, children }: RecordingHeadProps): ReactNode {
+export function RecordingHead({ above, title, isTitleHidden, children }: RecordingHeadProps): ReactNode {
   return (
     <div className={styles.head}>
       <div className={styles.titles}>
         {above}
-        <h1>{title}</h1>
+        <h1 className={isTitleHidden ? 'hidden-text' : undefined}>{title}</h1>
       </div>
       {children}
     </div>

@@ -1,3 +1,4 @@
+import '#testkit/page-features';
 import { expect, test } from 'vitest';
 import { openDesk } from '#testkit/session/session';
 import { defaultNode, nodeToLookInto } from './inside.ts';
