@@ -196,3 +196,17 @@ test('after Esc, Space plays if Search was clicked, and the keyboard returns to 
   await page.keyboard.press('Space');
   await expect(transport(page).pause).toBeVisible();
 });
+
+test('the search shows the definition of a bold term among its first three rows', async ({ page }) => {
+  await new ClusterPage(page).open();
+  await page.keyboard.press('Control+k');
+  const search = page.locator('[data-part="search"]');
+  for (const [term, sentence] of [
+    ['consensus', 'Getting several servers to agree'],
+    ['Quorum', 'A group that is large enough to decide'],
+    ['consistent index', 'This is the consistent index'],
+  ]) {
+    await search.getByRole('combobox').fill(term);
+    await expect.poll(async () => (await search.getByRole('option').allInnerTexts()).slice(0, 3).join()).toContain(sentence);
+  }
+});

@@ -92,12 +92,3 @@ test.each([
   const { rows, needsChoice } = search(typed);
   expect([rows[0].name, needsChoice]).toEqual([name, true]);
 });
-
-test.each([
-  ['consensus', 'Getting several servers to agree'],
-  ['Quorum', 'A group that is large enough to decide'],
-  ['consistent index', 'This is the consistent index'],
-])('%j shows its definition among the first three rows', (term, sentence) => {
-  const details = search(term).rows.map(({ detail }) => detail);
-  expect(details.slice(0, 3)).toContainEqual(expect.stringContaining(sentence));
-});
