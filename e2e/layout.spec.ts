@@ -166,6 +166,7 @@ for (const [width, height, address] of [
     await page.setViewportSize({ width, height });
     const cluster = new ClusterPage(page);
     await cluster.open(address, 'learn');
+    if (address.includes('screen=code')) await page.getByText('The run', { exact: true }).click();
     if (address.includes('lesson')) await expect(cluster.button('Show the rules')).toBeVisible();
     await page.waitForLoadState('networkidle');
     const ring = page.locator('[data-part="ring"]');

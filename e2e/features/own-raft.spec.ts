@@ -192,3 +192,14 @@ test('Check and Run work in Firefox', async ({ baseURL }) => {
     await browser.close();
   }
 });
+
+test('the task gives way to the run when it plays', async ({ page }) => {
+  await page.goto('./#?screen=code');
+  const task = page.getByRole('region', { name: 'The task' });
+  await expect(task).toBeVisible();
+  await page
+    .getByRole('button', { name: /^Play\b/ })
+    .first()
+    .click();
+  await expect(task).toBeHidden();
+});

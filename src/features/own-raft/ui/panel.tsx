@@ -136,6 +136,14 @@ function useViews(): { readonly views: readonly Shown[]; readonly shown: Shown; 
   useEffect(() => {
     if (isBusy !== undefined) setShown((now) => (now === 'task' ? undefined : now));
   }, [isBusy]);
+  // The playback controls stay in view, and the task must not cover their effect.
+  const { store } = useSession();
+  useEffect(() => {
+    if (wanted !== 'task') return undefined;
+    return store.subscribe(({ playing }, before) => {
+      if (playing && !before.playing) setShown('cluster');
+    });
+  }, [store, wanted]);
   const views: Shown[] = isPaperVariant(selected) ? ['cluster'] : ['task', 'cluster'];
   if (code !== undefined || algorithm !== undefined) views.push('handler');
   return { views, shown: views.includes(wanted) ? wanted : 'cluster', setShown };
