@@ -35,7 +35,7 @@ for (const { device, hasTouch, sizes } of SCREENS) {
       await expect(async () => {
         const first = await circles(placeholder, '#first-picture i');
         const drawn = await circles(page, '[data-node] > g[data-role] > circle');
-        const zoom = await page.evaluate(() => Number(getComputedStyle(document.documentElement).zoom));
+        const zoom = await page.evaluate(() => Number(getComputedStyle(document.documentElement).getPropertyValue('--grow')));
         expect(drawn).toHaveLength(5);
         for (const [i, node] of drawn.entries()) {
           const { x = 0, y = 0, width: diameter = 0 } = first[i] ?? {};

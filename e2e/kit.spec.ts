@@ -30,7 +30,7 @@ for (const viewport of sampleOf(VIEWPORTS, 2)) {
     await new ClusterPage(page).open('#leader-crash?step=60', 'learn');
     const buttons = await page.locator('button[aria-haspopup="dialog"][aria-expanded]').all();
     expect(buttons.length).toBeGreaterThanOrEqual(viewport.width < 900 ? 4 : 5);
-    const gap = 8 * (await page.evaluate(() => Number(getComputedStyle(document.documentElement).zoom)));
+    const gap = 8;
     for (const button of buttons) {
       await button.click();
       await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });

@@ -4,7 +4,7 @@ import { commitAt } from '../../summary/summary.ts';
 import { consequenceAt } from '../manual/consequence.ts';
 import { lostWriteOf } from './headline.ts';
 import { outcomeAt, standingOutcomeStep } from './outcome-at.ts';
-import { outcomeSearch } from './search.ts';
+import { hasEnded, outcomeSearch } from './search.ts';
 import { withOutcome } from './with-outcome.ts';
 
 export const OUTCOMES = {
@@ -12,6 +12,7 @@ export const OUTCOMES = {
   addTo: withOutcome,
   standingStep: standingOutcomeStep,
   search: outcomeSearch,
+  hasEnded,
   lostWrite: lostWriteOf,
   commitAt,
   consequenceAt,

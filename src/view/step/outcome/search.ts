@@ -1,6 +1,7 @@
-/** The search behind "Skip to the outcome". */
-import type { Frame, FrameNumber, VirtualTime } from '#sim';
+/** Searches a run for its outcome, as "Skip to the outcome" does. */
+import { type Frame, type FrameNumber, paceOf, type VirtualTime } from '#sim';
 import type { NarratedRun } from '../run.ts';
+import { hasOutcomes } from './outcome.ts';
 import { deadlineOf, isFinalOutcome } from './outcome-at.ts';
 
 /** The time that the scenes after a scenario's last command may take. */
@@ -21,4 +22,20 @@ export function outcomeSearch(run: NarratedRun, lastCommand: FrameNumber): Outco
       return frame.manual === undefined ? isFinalOutcome(run, frame) : frame.manual !== 'busy';
     },
   };
+}
+
+/** A kind of cluster without outcomes gets this many minimum election timeouts, which is enough for a new leader. */
+const TIMEOUTS_WITHOUT_OUTCOME = 4;
+
+/** Returns true if the run reaches an outcome between two steps, inclusive. */
+export function hasEnded(run: NarratedRun, from: FrameNumber, to: FrameNumber): boolean {
+  if (to < from) return false;
+  if (!hasOutcomes(run.setup())) {
+    const elapsed = run.frame(to).time - run.frame(from).time;
+    return elapsed >= TIMEOUTS_WITHOUT_OUTCOME * paceOf(run.setup()).election;
+  }
+  for (let step = to; step >= Math.max(1, from); step = run.keyEvents().stopBefore(step)) {
+    if (isFinalOutcome(run, run.frame(step))) return true;
+  }
+  return false;
 }

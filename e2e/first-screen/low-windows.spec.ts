@@ -1,7 +1,7 @@
 /** A browser's window is lower than its screen. In such windows, the next thing to press is in sight. */
-import { ClusterPage } from './support/cluster-page.ts';
-import { learn, teach, transport } from './support/controls.ts';
-import { expect, type Locator, type Page, test } from './support/test.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { learn, teach, transport } from '../support/controls.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
 
 const WINDOWS = [
   { width: 760, height: 730 },
