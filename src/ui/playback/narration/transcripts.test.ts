@@ -74,6 +74,12 @@ const RUNS: Record<string, readonly [string, ...Move[]]> = {
     changeMember('Add as a voter', 'ConfChangeAddNode', 6),
     write(8),
   ],
+  'add-node-twice': [
+    ELECTED,
+    give('Add a node', { type: 'add-machine' }),
+    atOnce(changeMember('Add as a voter', 'ConfChangeAddNode', 6)),
+    changeMember('Add as a voter again', 'ConfChangeAddNode', 6),
+  ],
   'remove-leader': [ELECTED, changeMember('Remove node 3', 'ConfChangeRemoveNode', 3)],
 };
 

@@ -43,7 +43,7 @@ interface Scope {
 
 export function headlineOf(run: NarratedRun, summary: Summary, state: SettledState | undefined, text: Catalogue): Headline {
   const frame = run.frame(summary.to);
-  const scope = { run, summary, state, frame, since: latestCommand(run, summary), text };
+  const scope = { run, summary: withoutRepeatedChanges(summary), state, frame, since: latestCommand(run, summary), text };
   return violation(scope) ?? failedRequest(scope) ?? unconfirmedWrite(scope) ?? changeOfLeader(scope) ?? survival(scope);
 }
 
@@ -51,8 +51,18 @@ export function headlineOf(run: NarratedRun, summary: Summary, state: SettledSta
 export function lostWriteOf(run: NarratedRun, { from, to, state }: Outcome): EntryId | undefined {
   if (state === undefined || state.isInterim) return undefined;
   const summary = summarize(run, from, to);
-  const request = mainFailure({ summary, frame: run.frame(to), since: latestCommand(run, summary) });
+  const request = mainFailure({ summary: withoutRepeatedChanges(summary), frame: run.frame(to), since: latestCommand(run, summary) });
   return request?.discarded && request.entry;
+}
+
+/** A membership change that is requested twice is refused the second time. A headline about that refusal would deny the change. */
+function withoutRepeatedChanges(summary: Summary): Summary {
+  const isRepeat = ({ kind, refused }: RequestFate, index: number): boolean => {
+    if (kind.type !== 'change' || refused === undefined) return false;
+    const accepted = summary.requests.slice(0, index).findLast((fate) => fate.kind.type === 'change' && fate.refused === undefined);
+    return accepted?.committed !== undefined && JSON.stringify(accepted.kind) === JSON.stringify(kind);
+  };
+  return { ...summary, requests: summary.requests.filter((fate, index) => !isRepeat(fate, index)) };
 }
 
 function latestCommand(run: NarratedRun, { commands, from }: Summary): FrameNumber {
