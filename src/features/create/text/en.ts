@@ -112,6 +112,8 @@ export const CREATE_EN = {
     differs: 'Your lesson in Teach differs from the lecture’s copy.',
     update: 'Use the edited lesson',
     removeStory: (title: string): string => `Remove the closing story: ${title}`,
+    plainQuestion: (text: string): string =>
+      `The lecture asks a simpler question instead: “${text}” If you change this question or the run before it, the lecture asks your question, with choices that are computed from the run.`,
     partGone: 'The lecture no longer has this part, so your changes are saved only in Teach.',
     partBehind: 'The lecture has another version of this lesson. Go back to the lecture, and choose “Use the edited lesson”.',
     editLesson: 'Edit the lesson',

@@ -108,6 +108,8 @@ export const CREATE_ZH: CreateWords = {
     differs: '“教学”中的这节课程与讲座里的副本不同。',
     update: '改用修改后的课程',
     removeStory: (title) => `移除结尾的演示：${title}`,
+    plainQuestion: (text) =>
+      `讲座会改问一个更简单的问题：“${text}”如果你修改这个问题或它之前的运行，讲座就会提出你的问题，选项根据运行计算得出。`,
     partGone: '讲座中已经没有这个部分，因此你的修改只保存在“教学”中。',
     partBehind: '讲座里是这节课程的另一个版本。请返回讲座，并选择“改用修改后的课程”。',
     editLesson: '编辑课程',

@@ -21,6 +21,7 @@ import { CREATE_WORDS } from '../text/index.ts';
 import { problemOf, validPart } from './card-problems.ts';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
+import { PlainQuestionNote } from './lecture/plain-question-note.tsx';
 import { TextField } from './text-field.tsx';
 
 interface CardFormProps {
@@ -87,7 +88,7 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
         isLong
         onChange={(value) => change({ note: value })}
       />
-      <Row>
+      <Row className={styles.done}>
         <Button type="submit" disabled={problem !== undefined}>
           {words.done}
         </Button>
@@ -127,6 +128,7 @@ function QuestionFields({ question, correctRules, onChange }: QuestionFieldsProp
         isLong
         onChange={(value) => onChange({ ...question, text: value })}
       />
+      <PlainQuestionNote question={text} />
       {condition !== undefined ? (
         !DECISION_CONDITION.test(condition) && (
           <TextField label={words.nodeReply} value={otherReply} max={LESSON_TEXT_LIMITS.reply} onChange={setOtherReply} />

@@ -3,7 +3,7 @@ import { questionsOf, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { builtInSource } from '../../lesson/course-content.ts';
 import { ALL_CHAPTERS } from '../chapters/chapters.ts';
-import { PLAIN_QUESTIONS, plainQuestion, withPlainQuestions } from './plain-questions.ts';
+import { PLAIN_QUESTIONS, plainQuestion, plainTextFor, withPlainQuestions } from './plain-questions.ts';
 
 test('every decision in a watched run has a plain question about what the node really does', () => {
   const runs = ALL_CHAPTERS.flatMap(({ parts }) => parts).filter(({ kind, isExercise }) => kind === 'lessons' && !isExercise);
@@ -38,4 +38,12 @@ test.each([
   const source = builtInSource('unit-election');
   expect(source).toContain(before);
   expect(questionsIn(source.replaceAll(before, after))[0].decision?.kind).toBe(decision);
+});
+
+test('the editor learns which question each edition asks instead', () => {
+  const written = 'The network heals. Node 2 has x = 7, and gets x = 9. What does it do?';
+  expect(plainTextFor(written, 'en', '1.7')).toMatch(/^When the network heals/);
+  expect(plainTextFor(written, 'en', '1.6')).toMatch(/^Once the network heals/);
+  expect(plainTextFor(written, 'en', '1.0')).toBeUndefined();
+  expect(plainTextFor('Who leads?', 'en', '1.7')).toBeUndefined();
 });

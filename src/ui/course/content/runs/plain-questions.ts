@@ -67,3 +67,10 @@ export function withPlainQuestions<Run extends CourseRun>(run: Run, language: La
   });
   return { ...run, steps };
 }
+
+/** Returns the words that a lecture asks in place of a question in a built-in run's file, if it replaces that question. */
+export function plainTextFor(written: string, language: Language, edition: QuestionEdition): string | undefined {
+  const [run = ''] = Object.entries(QUESTIONS_EN).find(([, { replaces }]) => replaces === written) ?? [];
+  const wording = edition === '1.0' ? undefined : WORDINGS[language][run];
+  return wording?.earlierTexts?.[edition] ?? wording?.text;
+}
