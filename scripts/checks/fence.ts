@@ -66,7 +66,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^ui\/stage\/given\/history-worker\.ts$/, may: ['#scenario/possible', '#sim'] },
   { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
-  { of: /^features\/create\/ui\/lecture\/question-edition\.ts$/, may: ['@noble/hashes/sha2.js', '@noble/hashes/utils.js'] },
+  { of: /^features\/create\/ui\/lecture\/question-edition\.ts$/, may: ['@noble/hashes/sha2.js', '@noble/hashes/utils.js', ...KIT_IMPORTS] },
   { of: /^features\/etcd\/core\/real\/database\.ts$/, may: ['@noble/hashes/sha2.js'] },
   { of: /^features\/etcd\/core\/replica\/ids\.ts$/, may: ['@noble/hashes/legacy.js'] },
   { of: /^features\/homework\/core\/(?:format|documents)\.ts$/, may: ['#scenario', '#sim', 'valibot'] },

@@ -44,7 +44,7 @@ export const STORY_EN = {
     leaderCrash: (node: NodeId) => `The leader, ${ref.node(node)}, crashes`,
     candidate: (ids: readonly NodeId[]) => nodes(ids, 'becomes a candidate', 'become candidates'),
     splitVote: (term: Term) => `Split vote: no candidate wins term ${term}`,
-    nextTerm: (ids: readonly NodeId[], term: Term): string => `Nobody won term ${term - 1}. ${nodes(ids, 'starts', 'start')} term ${term}`,
+    nextTerm: (ids: readonly NodeId[], term: Term): string => `No node won term ${term - 1}. ${nodes(ids, 'starts', 'start')} term ${term}`,
     twoLeaders: (node: NodeId): string => `Two leaders: ${ref.node(node)} wins and has the higher term`,
     noLongerVoter: (node: NodeId): string => `${ref.Node(node)} is no longer a voter, and steps down`,
     resent: (node: NodeId, index: Index, write: string): string =>
@@ -128,7 +128,7 @@ export const STORY_EN = {
         : `${nodes(ids, 'split', 'split')} the vote in term ${term}, and ${ids.length === 2 ? 'neither' : 'none'} received a majority.`,
     outdatedLog: (node: NodeId): string => `${ref.Node(node)} cannot win, because a majority of the voters have a more up-to-date log.`,
     unsaved: (node: NodeId, write: string, isOnItsWay: boolean): string =>
-      `${ref.Node(node)} loses its copy of ${write}, which was not on disk yet.${isOnItsWay ? ' The copies that it sent are still on their way.' : ''}`,
+      `${ref.Node(node)} loses its copy of ${write}, which was not on disk yet.${isOnItsWay ? ' The copies that it sent are still in flight.' : ''}`,
     tooFewCopies: (node: NodeId, count: number, needed: number): string =>
       `So far, ${ref.node(node)} knows of ${count} ${count === 1 ? 'copy' : 'copies'} of the entry, and it needs ${needed} to commit it.`,
     staleLeader: (node: NodeId, staleTerm: Term, term: Term): string =>
