@@ -8,6 +8,7 @@ import { sampleOf } from '#testkit/sample';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, test } from '../support/test.ts';
 import { ENGINES, type Engine, MISSING, type Place, type Screen } from './engines.ts';
+import { testGeometry, WINDOWS } from './geometry.ts';
 import { Journey } from './journey.ts';
 
 /** Frames played of each scenario that is compared. */
@@ -45,6 +46,8 @@ for (const name of MISSING) {
 }
 
 for (const engine of ENGINES) test.describe(engine.name, () => journeys(engine));
+// The tests of one file run in turn, so that two slow browsers never compete for the processor.
+for (const window of WINDOWS) testGeometry(window);
 
 function journeys(engine: Engine): void {
   let screen: Screen;

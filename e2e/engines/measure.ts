@@ -35,13 +35,41 @@ export function linksAcrossPartition(): string[] {
   return [...document.querySelectorAll<SVGGElement>('[data-link][data-across="true"]')].map(({ dataset }) => dataset.link).sort();
 }
 
-/** Returns the box in which an image is painted, in widths of the window. Returns null until the image has loaded. */
-export function imageBox(selector: string): { x: number; y: number; width: number; height: number } | null {
+/** The page's policy forbids fetching a blob's address, so the blobs are kept for `imageData`. */
+export function keepBlobs(): void {
+  const create = URL.createObjectURL;
+  globalThis.keptBlobs = new Map();
+  URL.createObjectURL = (blob) => {
+    const address = create(blob);
+    globalThis.keptBlobs.set(address, blob);
+    return address;
+  };
+}
+
+/** Returns an image as a data URL, which is empty until the image has loaded. */
+export async function imageData(selector: string): Promise<string> {
   const image = document.querySelector<HTMLImageElement>(selector);
-  if (!image?.complete || image.naturalWidth === 0) return null;
-  const box = image.getBoundingClientRect();
-  const scale = Math.min(box.width / image.naturalWidth, box.height / image.naturalHeight);
-  const [width, height] = [image.naturalWidth * scale, image.naturalHeight * scale];
-  const [x, y] = [box.x + (box.width - width) / 2, box.y + (box.height - height) / 2];
-  return { x: x / innerWidth, y: y / innerWidth, width: width / innerWidth, height: height / innerWidth };
+  if (!image?.complete || image.naturalWidth === 0) return '';
+  if (image.src.startsWith('data:')) return image.src;
+  const reader = new FileReader();
+  reader.readAsDataURL(globalThis.keptBlobs.get(image.src));
+  return new Promise((resolve) => reader.addEventListener('load', () => resolve(reader.result as string)));
+}
+
+/** Returns the share of the first image's ink that lies elsewhere in the second. Both are blurred, so a shift by a pixel hardly counts. */
+export async function displacedShare(images: readonly [string, string]): Promise<number> {
+  const side = 600;
+  const inkOf = async (src: string): Promise<number[]> => {
+    const image = Object.assign(new Image(), { src });
+    await image.decode();
+    const context = new OffscreenCanvas(side, side).getContext('2d');
+    context.fillStyle = 'white';
+    context.fillRect(0, 0, side, side);
+    context.filter = 'blur(20px)';
+    context.drawImage(image, 0, 0, side, side);
+    return Array.from(context.getImageData(0, 0, side, side).data, (value) => 255 - value);
+  };
+  const [expected, actual] = await Promise.all(images.map(inkOf));
+  const sum = (values: number[]) => values.reduce((a, b) => a + b);
+  return sum(actual.map((value, at) => Math.abs(value - expected[at]))) / sum(expected);
 }
