@@ -6,7 +6,7 @@ export const LOOKS = { intervals: [150] };
 
 const numberOf = (node = '') => Number(/^Node (\d+)/.exec(node)?.[1]);
 
-/** What a person does and sees, in whichever engine. */
+/** The steps that a user takes, in any engine. */
 export class Journey {
   readonly #screen: Screen;
 
@@ -22,7 +22,8 @@ export class Journey {
   }
 
   async settled(): Promise<void> {
-    await expect.poll(async () => (await this.#screen.marks()).settled, LOOKS).toBe('true');
+    // This includes loading the page and restoring its workers, so it gets as long as an action does.
+    await expect.poll(async () => (await this.#screen.marks()).settled, { ...LOOKS, timeout: 60_000 }).toBe('true');
   }
 
   async moment(): Promise<{ readonly frame: string; readonly hash: string }> {
