@@ -86,7 +86,7 @@ const ELECTIONS = [
   [`${NODE} sees term (\\d+) and steps down`, (at, id, term) => stepsDown(at, id) && at.message.term === +term],
   [`${NODE} loses its quorum and steps down`, (at, id) => stepsDown(at, id) && at.hasFact('QuorumLost')],
   [
-    `nobody won term (\\d+)\\. ${NODES} starts? term (\\d+)`,
+    `no node won term (\\d+)\\. ${NODES} starts? term (\\d+)`,
     (at, failed, nodes, term) =>
       at.past.every((frame) => !frame.nodes.some((node) => leads(node) && node.term === +failed)) &&
       at.each(nodes, ({ id }) => hasCampaigned(at, id, term - 1)),
