@@ -1,6 +1,6 @@
 /**
- * The core journey and 50 scenarios in the other engines that are found here; one that is not found is reported as skipped. In Chromium
- * phone.spec.ts and accessibility.spec.ts walk that journey, and session/workers/same-everywhere.browser.test.ts compares 200 scenarios.
+ * End-to-end tests of the main job, of 50 scenarios and of the pictures in Firefox and WebKit. A missing engine is skipped, except in CI.
+ * In Chromium, phone.spec.ts tests the main job, and session/workers/same-everywhere.browser.test.ts compares 200 scenarios.
  */
 import { decodeLink, encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import type { RunOptions } from '#sim';

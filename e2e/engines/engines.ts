@@ -49,7 +49,6 @@ export interface Screen {
   resize(width: number, height: number): Promise<void>;
   /** Zooms in by one step, as the browser's own key does. Only WebKit needs it, because zoom in the others only changes the pixel ratio. */
   zoomIn?(): Promise<void>;
-  screenshot(): Promise<Buffer>;
   valueOf(name: RegExp): Promise<string>;
   /** What pages of this screen did that no page may do, as far as its driver can tell. */
   breaches(): Promise<readonly string[]>;

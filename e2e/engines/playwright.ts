@@ -25,7 +25,6 @@ export async function openPlaywright(browser: Browser): Promise<Screen> {
     },
     evaluate: (inPage, argument) => page.evaluate(inPage, argument),
     resize: (width, height) => page.setViewportSize({ width, height }),
-    screenshot: () => page.screenshot(),
     valueOf: (name) => control('textbox', name).inputValue(),
     // support/test.ts watches every browser that Playwright drives.
     breaches: async () => [],

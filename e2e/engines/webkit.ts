@@ -129,7 +129,6 @@ function screenOf(driver: WebDriver, display: string): Omit<Screen, 'close'> {
       await driver.wait(async () => (await width()) < before, TIME_TO_START, 'The browser did not zoom in.');
       zoom *= before / (await width());
     },
-    screenshot: async () => Buffer.from(await driver.takeScreenshot(), 'base64'),
     valueOf: (name) => surely(async () => (await (await theControl('textbox', name)).getAttribute('value')) ?? ''),
     breaches: breachesSoFar,
   };
