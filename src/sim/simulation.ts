@@ -121,12 +121,11 @@ export class Simulation extends SimulationBase implements World {
     const time = timeOfCommand(cluster, waiting);
     // A message that reaches a crashed or paused node makes no event. Deal with those that arrive before this command.
     cluster.agenda.passUntil(time);
-    const commandPlan = plan(waiting.command, {
-      ...circumstancesOf(cluster),
+    const circumstances = circumstancesOf(cluster, {
       isMember: (node) => this.isMember(node),
       modeObstacle: (command) => this.#modes.obstacleTo(command),
     });
-    return commandEvent(cluster, waiting.command, commandPlan, time);
+    return commandEvent(cluster, waiting.command, plan(waiting.command, circumstances), time);
   }
 
   #settleCommand({ event, time }: SimEvent): void {
