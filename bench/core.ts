@@ -121,6 +121,7 @@ const WORKLOADS: readonly { readonly name: string; readonly make: () => Workload
   { name: 'committed index of 7 voters', make: () => committedIndexes(7) },
 ];
 
+const WARM_UP_ROUNDS = 20;
 const ROUNDS = 9;
 
 function nanoseconds(workload: Workload, count: number): number {
@@ -129,9 +130,11 @@ function nanoseconds(workload: Workload, count: number): number {
   return (cpuMillis() - start) * 1e6;
 }
 
-/** Returns nanoseconds per operation in the median round. Each round lasts at least about `roundNanos`; finding its size also warms up. */
+/** Returns nanoseconds per operation in the median round. Each round lasts at least about `roundNanos`. */
 function timeOf(workload: Workload, roundNanos: number): number {
   let count = 100;
+  // Warm up first. Otherwise compilation makes a few operations look like a whole round, and all rounds end before the code is optimised.
+  for (let spent = 0; spent < WARM_UP_ROUNDS * roundNanos; ) spent += nanoseconds(workload, count);
   while (nanoseconds(workload, count / 2) < roundNanos / 2) count *= 2;
   const rounds = Array.from({ length: ROUNDS }, () => nanoseconds(workload, count) / count).sort((a, b) => a - b);
   return rounds[ROUNDS >>> 1] as number;
