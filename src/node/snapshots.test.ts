@@ -66,6 +66,18 @@ describe('taking', () => {
     expect(handle(TAKE).facts).toEqual([]);
   });
 
+  test.each([
+    { removed: 'another node', nodeId: 3, snapshots: 1 },
+    { removed: 'itself', nodeId: 1, snapshots: 0 },
+  ])('a raftexample node takes $snapshots due snapshots after it has removed $removed', ({ nodeId, snapshots }) => {
+    const { handle, acknowledge } = leader({ raftexample: true, snapshotEvery: 2 });
+    const changes = [{ type: 'ConfChangeRemoveNode', nodeId }] as const;
+    handle({ type: 'admin', ticks: 0, op: { type: 'conf-change', changes, transition: 'ConfChangeTransitionAuto', v1: true } });
+    const output = acknowledge();
+    expect(ofType(output, 'ConfApplied')).toMatchObject([{ index: 2 }]);
+    expect(ofType(output, 'SnapshotTaken')).toHaveLength(snapshots);
+  });
+
   test('a restart begins at the snapshot, and says what it found', () => {
     const { commit, handle } = leader();
     commit();
