@@ -1,24 +1,21 @@
 /** The head of the log grid: the indexes, and the titles of the columns after them. */
 
 import { memo, type ReactNode } from 'react';
-import type { Index, NodeId } from '#raft';
+import type { Index } from '#raft';
 import { isFolded } from '#view/log';
 import { TextButton } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useText } from '../../session-context.tsx';
 import { inColumn } from './in-column.ts';
 import styles from './log-grid.module.css';
-import { RowEndTitles } from './row-end.tsx';
+import { type ProgressOwner, RowEndTitles } from './row-end.tsx';
 import type { GridPlace } from './row-marks.tsx';
 
-interface IndexRowProps {
+interface IndexRowProps extends ProgressOwner {
   readonly grid: GridPlace;
   /** The index that the view names, or whose copies are counted. */
   readonly pointed: Index | undefined;
   readonly hasMembers: boolean;
-  /** The leader whose progress is shown, and whether another node leads too. */
-  readonly leader: NodeId | undefined;
-  readonly hasRival: boolean;
   /** Present while the user has scrolled away. */
   readonly onFollow: (() => void) | undefined;
   /** Given if the stage has arranged the rows. */
@@ -28,7 +25,7 @@ interface IndexRowProps {
 /** The narrowest first column with room for the word "index". */
 const NAMED_FROM = 54;
 
-export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, leader, hasRival, onFollow, top }: IndexRowProps): ReactNode {
+export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, onFollow, top, ...owner }: IndexRowProps): ReactNode {
   const { screen, stage } = useText();
   const { geometry, columns, slots } = grid;
   const { labelEvery, showsCommands } = geometry;
@@ -77,7 +74,7 @@ export const IndexRow = memo(function IndexRow({ grid, pointed, hasMembers, lead
           )}
         </span>
       ))}
-      <RowEndTitles geometry={geometry} hasMembers={hasMembers} leader={leader} hasRival={hasRival} />
+      <RowEndTitles geometry={geometry} hasMembers={hasMembers} {...owner} />
     </div>
   );
 });

@@ -37,6 +37,7 @@ import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
 import { Tallies } from './log-tallies.tsx';
 import { useHeadlineIndexes, useNamedIndexes } from './named-indexes.ts';
+import type { ProgressOwner } from './row-end.tsx';
 import { ComparisonLine, type GridPlace } from './row-marks.tsx';
 import { rowSignature } from './row-signature.ts';
 import { useProgressNews, useRailedFollowers } from './shown-progress.ts';
@@ -121,8 +122,7 @@ function LogSheet({ box, step, playing, ofHeadline, allMarks, lit, ...room }: Lo
           grid={grid}
           pointed={pointed ?? tallies.find(({ majority }) => majority.of === 'copies')?.majority.index}
           hasMembers={marksOf(marks, 'tag').some(({ column }) => column === 'members')}
-          leader={leader?.id}
-          hasRival={leadersOf(frame).length > 1}
+          {...progressOwner(frame)}
           onFollow={resume}
           top={plan?.indexTop}
         />
@@ -154,6 +154,12 @@ function LogSheet({ box, step, playing, ofHeadline, allMarks, lit, ...room }: Lo
       {axis.columns === 0 && tallies.length === 0 && <EmptyNote width={size.width} plan={plan} />}
     </div>
   );
+}
+
+function progressOwner(frame: Frame): ProgressOwner {
+  const leader = leaderOf(frame);
+  const isStale = leader !== undefined && supersedingTerm(frame, leader) !== undefined;
+  return { leader: leader?.id, hasRival: leadersOf(frame).length > 1, isStale };
 }
 
 function attributesOf(geometry: LogGeometry): Readonly<Record<`data-${string}`, string | number | boolean>> {

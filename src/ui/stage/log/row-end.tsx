@@ -74,20 +74,26 @@ const NARROW_LETTERS = 0.92;
 /** The narrowest column of progress states with room for its full title. */
 const LONG_TITLE_FROM = 100;
 
-interface RowEndTitlesProps {
-  readonly geometry: LogGeometry;
-  readonly hasMembers: boolean;
+export interface ProgressOwner {
   /** The leader whose progress is shown, and whether another node leads too. */
   readonly leader: NodeId | undefined;
   readonly hasRival: boolean;
+  /** A later term has superseded that leader. */
+  readonly isStale: boolean;
 }
 
-export function RowEndTitles({ geometry, hasMembers, leader, hasRival }: RowEndTitlesProps): ReactNode {
+interface RowEndTitlesProps extends ProgressOwner {
+  readonly geometry: LogGeometry;
+  readonly hasMembers: boolean;
+}
+
+export function RowEndTitles({ geometry, hasMembers, leader, hasRival, isStale }: RowEndTitlesProps): ReactNode {
   const { marks, views } = useText();
   const { tags, numbers } = geometry;
   const isShort = (tags.state ?? 0) < LONG_TITLE_FROM;
-  const isNamed = leader !== undefined && (hasRival || !isShort);
-  const state = isNamed ? marks.progressOf[isShort ? 'short' : 'long'](leader) : marks.columns.status;
+  const isNamed = leader !== undefined && (hasRival || isStale || !isShort);
+  const wordings = isStale ? marks.staleProgressOf : marks.progressOf;
+  const state = isNamed ? wordings[isShort ? 'short' : 'long'](leader) : marks.columns.status;
   const titles = { values: marks.columns.values, members: hasMembers && marks.columns.members, state };
   return (
     <span className={`${styles.end} ${styles.titles}`} aria-hidden="true">

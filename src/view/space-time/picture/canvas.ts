@@ -23,8 +23,8 @@ export interface Canvas extends Layout {
   readonly labels: Shape[];
   /** For each lane, the spans that its marks cover, ascending. */
   readonly covered: readonly Span[][];
-  /** The starts of leaders and candidates whose names have not fitted on their lanes. */
-  readonly unnamed: { readonly role: Role; readonly along: number; readonly across: number }[];
+  /** The stretches of leaders and candidates whose names have not fitted on their lanes. */
+  readonly unnamed: { readonly role: Role; readonly span: Span; readonly across: number }[];
   /** The distances from the lane's centre at which an event's arrows end: towards the first lane, and towards the last. */
   readonly radii: Map<DiagramEvent, readonly [near: number, far: number]>;
   /** For an event that responds to a write, the position of that write's entry among its marks. */

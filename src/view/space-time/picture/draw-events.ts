@@ -4,7 +4,21 @@ import { type Shape, stroke } from '../../drawing/shapes.ts';
 import { type Call, type DiagramEvent, hasContent, laneOf, type Mark } from '../model/diagram.ts';
 import { arrange, reachOf, stacksOverwritten } from './arrangement.ts';
 import { type Canvas, isNear, positionOf, type Sprite } from './canvas.ts';
-import { BAND, boxAround, boxBetween, centreOf, fitted, type Grid, LINE, label, laneCentre, linePath, pointAt, widthOf } from './grid.ts';
+import {
+  BAND,
+  boxAround,
+  boxBetween,
+  centreOf,
+  clamp,
+  fitted,
+  type Grid,
+  LINE,
+  label,
+  laneCentre,
+  linePath,
+  pointAt,
+  widthOf,
+} from './grid.ts';
 import { arrowShapes, markShapes, smallMarkShapes, TONE_INKS } from './looks.ts';
 import { cachedShapes } from './shape-cache.ts';
 import { acrossOf, alongOf, callLines, callShift, callSize, marksOf } from './sizes.ts';
@@ -145,24 +159,45 @@ export function clientLane({ grid, window, end }: Canvas): readonly Shape[] {
   return [stroke(linePath(pointAt(grid, window[0], client), pointAt(grid, Math.min(end, window[1]), client)), 'line', 1)];
 }
 
-/** A note stands above or below the marks that it names. It may cross arrows only if it reports a commit or a loss. */
+/** A note stands above or below the marks that it names, or is omitted. It may cross arrows only if it reports a commit or a loss. */
 export function drawNotes(canvas: Canvas, events: readonly Sprite<DiagramEvent>[], isUrgent: boolean): void {
   const { space, labels, grid } = canvas;
   for (const { subject, box } of events) {
     const { note } = subject;
     if (note === undefined || (note.tone !== 'plain') !== isUrgent) continue;
     const words = note.text;
-    const places = placesAround(box, widthOf(words), namedMarks(subject, grid), grid.isDown);
+    const named = namedMarks(subject, grid);
+    const rivals = events.filter((other) => other.subject !== subject && isRival(other.subject, named));
+    const places = placesAround(box, widthOf(words), named, grid.isDown).filter((each) => belongsTo(each, box, rivals));
     const place = space.claim(places, isUrgent ? Number.POSITIVE_INFINITY : 0);
     const centre = place && centreOf(place);
     if (centre !== undefined) labels.push(label(centre, words, TONE_INKS[note.tone], { bold: note.tone !== 'plain', rim: 'surface' }));
   }
 }
 
+/** Whether a note could be mistaken for one about this other event. */
+function isRival({ marks }: DiagramEvent, named: NamedMarks): boolean {
+  // The layout reserves the row beside an overwritten entry for its note.
+  if (named === 'upper') return false;
+  // A note such as "restarted" begins at its event, and may extend over the replies that follow.
+  return marks.some(({ type }) => named !== 'none' || type !== 'word');
+}
+
+/** A reader takes a note to be about the marks that are nearest to its centre. */
+function belongsTo(note: Box, own: Box, rivals: readonly Sprite<DiagramEvent>[]): boolean {
+  const centre = centreOf(note);
+  const distanceTo = ({ x, y, width, height }: Box): number =>
+    Math.hypot(centre.x - clamp(centre.x, x, x + width), centre.y - clamp(centre.y, y, y + height));
+  const ownDistance = distanceTo(own);
+  return rivals.every(({ box }) => distanceTo(box) > ownDistance);
+}
+
 /** The marks of an event that its note is about. */
-type NamedMarks = 'all' | 'first' | 'last' | 'upper';
+type NamedMarks = 'none' | 'all' | 'first' | 'last' | 'upper';
 
 function namedMarks({ marks, note }: DiagramEvent, grid: Grid): NamedMarks {
+  if (marks.length === 0) return 'none';
+  if (note?.tone === 'good' && marks.some((mark) => mark.type === 'cell' && mark.cell.state !== 'committed')) return 'first';
   if (note?.tone !== 'bad') return 'all';
   if (!marks.some(({ isOverwritten }) => isOverwritten)) return 'last';
   return stacksOverwritten(grid) ? 'upper' : 'first';
@@ -178,6 +213,11 @@ function placesAround(box: Box, width: number, named: NamedMarks, isDown: boolea
   if (isDown) return beside;
   if (named === 'upper') return [...beside.slice(0, 1), ...at([centre - width / 2], box.y - height - 1), ...beside.slice(1)];
   // A note that ends before its marks' centre would seem to name the earlier marks.
-  const lefts = { all: [centre - width / 2, centre + 4], first: [box.x + 30 - width, box.x], last: [right - 30, right - width] }[named];
+  const lefts = {
+    none: [centre - width / 2, box.x],
+    all: [centre - width / 2, centre + 4],
+    first: [box.x + 30 - width, box.x],
+    last: [right - 30, right - width],
+  }[named];
   return [...at(lefts, box.y - height - 1), ...at(lefts, bottom + 1)];
 }

@@ -5,7 +5,7 @@ import { termLook } from '../../frame/looks.ts';
 import type { Point } from '../../stage/index.ts';
 import type { LaneState } from '../model/diagram.ts';
 import { type Canvas, positionOf, type Span } from './canvas.ts';
-import { BAND, boxAround, boxBetween, centreOf, LINE, label, laneCentre, pointAt, widthOf } from './grid.ts';
+import { BAND, boxAround, boxBetween, centreOf, clamp, LINE, label, laneCentre, pointAt, widthOf } from './grid.ts';
 import { laneShapes } from './looks.ts';
 import { STATE_PADDING, stateWordings } from './sizes.ts';
 
@@ -74,7 +74,8 @@ function nameStretch(canvas: Canvas, lane: number, { state, before, span }: Stre
   const words =
     wordings.find((each) => near.some((gap) => fits(each, gap))) ?? wordings.find((each) => gaps.some((gap) => fits(each, gap)));
   const first = words === undefined ? undefined : gaps.find((gap) => fits(words, gap));
-  if (isActive(state) && words !== full && start < span[1] && !grid.isDown) canvas.unnamed.push({ role: state.role, along: start, across });
+  if (isActive(state) && words !== full && start < span[1] && !grid.isDown)
+    canvas.unnamed.push({ role: state.role, span: [start, span[1]], across });
   if (words === undefined || first === undefined) return;
   add(words, first[0]);
   if (state.role !== 'leader') return;
@@ -122,15 +123,18 @@ function addName({ labels, space, grid }: Canvas, { role, term, isPaused }: Lane
   } else labels.push(label(centre, words, 'ink-muted', { bold: true, rim: 'surface' }));
 }
 
-/** A leader or a candidate whose lane has room only for its term is named beside the lane. */
+/** A leader or a candidate whose lane has room only for its term is named beside the lane. The name's centre stays within its stretch. */
 export function nameRoles({ unnamed, space, labels, text }: Canvas): void {
-  for (const { role, along, across } of [...unnamed].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))) {
+  for (const {
+    role,
+    span: [start, end],
+    across,
+  } of [...unnamed].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))) {
     const words = text.screen.role[role];
     const width = widthOf(words);
     const offsets = [-1, 1].flatMap((side) => [BAND / 2 + 8, BAND / 2 + 14].map((offset) => side * offset));
-    const places = offsets.flatMap((offset) =>
-      [0, 22 - width].map((shift) => boxAround({ x: along + shift + width / 2, y: across + offset }, width, LINE - 1)),
-    );
+    const centres = [start + width / 2, start + 22 - width / 2].map((x) => clamp(x, start, (start + end) / 2));
+    const places = offsets.flatMap((offset) => centres.map((x) => boxAround({ x, y: across + offset }, width, LINE - 1)));
     const place = space.claim(places);
     if (place !== undefined) labels.push(label(centreOf(place), words, 'ink', { bold: true, rim: 'surface' }));
   }

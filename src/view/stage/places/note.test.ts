@@ -24,13 +24,13 @@ test.each([1, 2])('with %i lines, a second item neither moves nor covers the fir
 });
 
 test('long words take both lines before they are cut', () => {
-  const long = words('news', 'transfer to 3 aborted');
+  const long = words('trigger', 'transfer to 3 aborted');
   expect(placeNote(linesOf(90, 2), [long], SIZES)[0].lines).toEqual(['transfer to 3', 'aborted']);
   expect(placeNote(linesOf(90, 1), [long], SIZES)[0].lines).toEqual([expect.stringMatching(/^transfer.*…$/)]);
 });
 
-test('news is left out where only a stump of it would fit', () => {
-  expect(placeNote(linesOf(44, 1), [words('news', 'was leader')], SIZES)).toEqual([]);
+test.each([44, 60])('news is left out where only a part of it would fit (%i px)', (width) => {
+  expect(placeNote(linesOf(width, 1), [words('news', 'was leader')], SIZES)).toEqual([]);
 });
 
 test('a cause makes way along its line for a fault, but not for a lesser fact', () => {

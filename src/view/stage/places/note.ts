@@ -29,8 +29,6 @@ export type PlacedNoteItem = Area & Form;
 
 type SizedForm = Form & { readonly width: number };
 
-const STUMP_LETTERS = 5;
-
 export function isAmber(tone: NoteTone): boolean {
   return tone === 'message' || tone === 'trigger';
 }
@@ -73,7 +71,7 @@ function firstFitting(slots: readonly Slot[], forms: readonly SizedForm[]): Plac
   return undefined;
 }
 
-/** Words that fit no line take both lines, or are cut. A mere fact is left out instead. */
+/** Words that fit no line take both lines. Failing that, only a cause or a fault is cut, because its colour still identifies it. */
 function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: LabelSizes): PlacedNoteItem | undefined {
   if (first === undefined || item.type !== 'words') return undefined;
   const { tone } = item;
@@ -82,10 +80,8 @@ function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: Label
   const both = second && joined(first, second);
   const lines = both && wrapText(words, roomIn(both), sizes.font);
   if (both !== undefined && lines?.length === 2) return placeIn(both, wordsForm(tone, lines, sizes));
-  if (tone === 'fact' || roomIn(first) < 3 * sizes.font) return undefined;
+  if (tone === 'fact' || tone === 'news' || roomIn(first) < 3 * sizes.font) return undefined;
   const cut = fitText(words, roomIn(first), sizes.font);
-  // A stump such as "was…" says nothing, but a cause or a fault is recognised by its colour.
-  if (tone === 'news' && 2 * cut.length < words.length && cut.length <= STUMP_LETTERS) return undefined;
   return placeIn(first, wordsForm(tone, [cut], sizes));
 }
 

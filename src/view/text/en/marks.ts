@@ -89,6 +89,7 @@ export const MARKS_EN = {
   columns: { values: 'values', members: 'voters', status: 'progress' },
   /** The title of the progress column. A narrow one names its leader only where two nodes lead. */
   progressOf: { short: (leader: NodeId) => `leader ${leader}`, long: (leader: NodeId) => `Leader ${leader}’s view` },
+  staleProgressOf: { short: (_leader: NodeId) => 'stale view', long: (leader: NodeId) => `Stale leader ${leader}’s view` },
   /** The labels of the marks under a row. */
   rail: { match: 'match', next: 'next' },
   key: {

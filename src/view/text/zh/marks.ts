@@ -83,6 +83,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   inFlightRange: (from, to) => `，条目 ${from === to ? from : `${from} 到 ${to}`} 在途`,
   columns: { values: '值', members: '所用配置', status: '复制进度' },
   progressOf: { short: (leader) => `领导者 ${leader}`, long: (leader) => `领导者 ${leader} 所知` },
+  staleProgressOf: { short: (_leader) => '过时进度', long: (leader) => `旧领导者 ${leader} 所知` },
   rail: { match: '匹配', next: '下一条' },
   key: {
     title: '日志图例',

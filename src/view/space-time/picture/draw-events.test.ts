@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { randomRun } from '../../summary/random-run.testkit.ts';
+import { EN } from '../../text/en.ts';
+import { diagramOf, gridOf, gridShape, layOut, pictureOf } from '../index.ts';
+
+test.each(['natural', 'tightest'])(
+  'in %s diagrams of random runs, no note stands directly above or below another event’s entries',
+  (density) => {
+    const notes = Object.values(EN.spaceTime.note);
+    let checked = 0;
+    for (let seed = 1; seed <= 40; seed += 1) {
+      const { run, world } = randomRun(seed);
+      const diagram = diagramOf(run, 0, world.head.number, EN);
+      const grid = gridOf({ ...gridShape(diagram, 'order', false), room: 500 });
+      const { events, labels } = pictureOf(layOut(diagram, grid, EN, { axis: 'order', density, stretch: 1 }));
+      const entries = events.filter(({ subject }) => subject.marks.some(({ type }) => type === 'cell'));
+      for (const { word, x, y } of labels.filter(({ word }) => notes.includes(word))) {
+        const touched = entries.filter(({ box }) => x > box.x && x < box.x + box.width && y > box.y - 6 && y < box.y + box.height + 14);
+        for (const { subject } of touched) expect(subject.note?.text, `seed ${seed}, step ${subject.step}`).toBe(word);
+        checked += touched.length;
+      }
+    }
+    expect(checked).toBeGreaterThan(20);
+  },
+);
