@@ -39,7 +39,8 @@ export function chooseControl(dice: Dice): Control | undefined {
     return points.find(({ x, y }) => {
       const hit = document.elementFromPoint(x, y);
       const inner = hit?.closest('a[href]');
-      return element.contains(hit) && (!inner || isUsable(inner));
+      const target = element.matches('[type="range"]') ? (element.closest('label') ?? element) : element;
+      return target.contains(hit) && (!inner || isUsable(inner));
     });
   };
   const kindOf = (element: Element): Control['kind'] => {

@@ -18,7 +18,7 @@ import { useAllMarks } from '../playback/timeline/scrubber-marks.ts';
 import { useFrame, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { CompleteLogs } from '../stage/log/complete-logs.tsx';
 import { useDiagramDrawing } from '../stage/space-time/use-drawing.ts';
-import { useRunIndex } from '../state/run-index.ts';
+import { useRunIndex, useTimelineScale } from '../state/run-index.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
 
 const VIEWS = ['stage', 'space-time', 'logs', 'timeline'] as const;
@@ -134,8 +134,11 @@ function TimelinePicture(take: TakeProps) {
   const drawn = useDrawn();
   const frame = useFrame();
   const run = useRunIndex();
+  const scale = useTimelineScale();
   const marks = useAllMarks();
   const { picture } = text.exports;
   const title = picture.over(picture.views.timeline, 0, run.last.number);
-  return <TakeButtons {...take} place={`${frame.number}`} make={() => drawn(timelineDrawing(run, marks, frame.number, text, title))} />;
+  return (
+    <TakeButtons {...take} place={`${frame.number}`} make={() => drawn(timelineDrawing(run, scale, marks, frame.number, text, title))} />
+  );
 }

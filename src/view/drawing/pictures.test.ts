@@ -4,6 +4,7 @@ import { settledRun } from '#testkit/sim/run';
 import { EN } from '../text/en.ts';
 import { timelineDrawing } from '../timeline/picture.ts';
 import { extendRunIndex } from '../timeline/run-index.ts';
+import { timelineScale } from '../timeline/scale.ts';
 import { expectInside, wordsOf } from './drawing.testkit.ts';
 import { hatching, headed, layer, stamped } from './drawing.ts';
 import { filled, word } from './shapes.ts';
@@ -27,7 +28,7 @@ test('timeline: every lane by name, the terms, marks that fit, and where the pla
   const head = world.head.number;
   const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, head, world.setup);
   const marks = [0, 100, 200].map((frame) => ({ type: 'leader' as const, frame, label: 'elected' }));
-  const drawing = timelineDrawing(index, marks, 100, EN, 'Timeline');
+  const drawing = timelineDrawing(index, timelineScale({ at: () => ({}) }, head), marks, 100, EN, 'Timeline');
   expectInside(drawing);
   const { term, roles, faults, clients } = EN.timeline.lanes;
   expect(wordsOf(drawing)).toEqual(expect.arrayContaining(['Timeline', term, roles, faults, clients, 'elected', `Step 100 of ${head}`]));

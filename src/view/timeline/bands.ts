@@ -4,7 +4,7 @@ import type { Term } from '#raft';
 import type { FrameNumber } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
 import type { Catalogue } from '../text/catalogue.ts';
-import type { Span } from './marks.ts';
+import type { Span } from './place-marks.ts';
 import type { RunIndex, Win } from './run-index.ts';
 import type { TapePiece } from './timeline.ts';
 

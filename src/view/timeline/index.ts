@@ -2,12 +2,14 @@
 
 export { bandNameSpans, bandWordings, fittingWording, labelChanges, termBands } from './bands.ts';
 export type { LanePath } from './lane-paths.ts';
-export { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, lineEnd, ROLE_ROWS, ROW, rolePaths } from './lane-paths.ts';
+export { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, ROLE_ROWS, ROW, rolePaths } from './lane-paths.ts';
 export type { CallBar, FaultSpan, FaultType, Lanes, RolePiece } from './lanes.ts';
 export { stackSpans } from './lanes.ts';
-export { markOf, type PlacedMark, placeMarks, type TimelineMark } from './marks.ts';
+export { markOf, type TimelineMark } from './marks.ts';
 export { timelineDrawing } from './picture.ts';
+export { type PlacedMark, placeMarks } from './place-marks.ts';
 export type { RunIndex } from './run-index.ts';
-export { extendRunIndex, isQuiet, placeAtMost } from './run-index.ts';
+export { extendRunIndex, placeAtMost } from './run-index.ts';
+export { type TimelineScale, timelineScale } from './scale.ts';
 export type { TapePiece } from './timeline.ts';
-export { extendTape, frameScale, tapePiece } from './timeline.ts';
+export { extendTape, tapePiece } from './timeline.ts';

@@ -1,17 +1,9 @@
 import { expect, test } from 'vitest';
-import { callPaths, faultPaths, lineEnd, rolePaths } from './lane-paths.ts';
+import { callPaths, faultPaths, rolePaths } from './lane-paths.ts';
 import type { Lanes } from './lanes.ts';
+import { timelineScale } from './scale.ts';
 
-const LINE = { width: 100, head: 100, end: 100 };
-
-test('the line ends beyond the head, by an eighth at most, and moves seldom', () => {
-  const ends = Array.from({ length: 20_000 }, (_, head) => lineEnd(head));
-  for (const [head, end] of ends.entries()) {
-    expect(end).toBeGreaterThanOrEqual(head);
-    if (head > 24) expect(end).toBeLessThanOrEqual(Math.ceil(head * 1.125));
-  }
-  expect(new Set(ends).size).toBeLessThan(70);
-});
+const LINE = { width: 100, head: 100, scale: timelineScale({ at: () => ({}) }, 100) };
 
 test('each role is one path, whose bars begin and end where the role does', () => {
   const lanes: Lanes = {

@@ -1,8 +1,9 @@
-/** The timeline's lanes as a few paths: one for each look, however long the run. Places across by frame number. */
+/** The timeline's lanes as a few paths: one for each look, however long the run. */
 import type { CallStatus, FrameNumber } from '#sim';
 import { type Role, termColour } from '../frame/looks.ts';
 import type { CallBar, FaultSpan, FaultType, Lanes, RolePiece } from './lanes.ts';
 import { stackSpans } from './lanes.ts';
+import type { TimelineScale } from './scale.ts';
 import type { TapePiece } from './timeline.ts';
 
 /** All that look the same, as one path; heights are rows of ROW units. */
@@ -43,15 +44,14 @@ interface Line {
   readonly width: number;
   /** The last frame that exists. */
   readonly head: FrameNumber;
-  /** The frame at the right end. */
-  readonly end: FrameNumber;
+  readonly scale: TimelineScale;
 }
 
 const round = (value: number): number => Math.round(value * 10) / 10;
 
-function bar({ width, end }: Line, from: FrameNumber, to: FrameNumber, row: number, height: number): string {
-  const x = (from / end) * width;
-  const wide = Math.max(LEAST, (to / end) * width - x);
+function bar({ width, scale }: Line, from: FrameNumber, to: FrameNumber, row: number, height: number): string {
+  const x = scale.positionOf(from) * width;
+  const wide = Math.max(LEAST, scale.positionOf(to) * width - x);
   const y = row * ROW + (ROW - height) / 2;
   return `M${round(x)} ${round(y)}h${round(wide)}v${height}h${-round(wide)}Z`;
 }
@@ -89,22 +89,15 @@ export function faultPaths(faults: readonly FaultSpan[], line: Line): readonly L
 }
 
 /** How far the bar of an unknown result goes on after the client gave up, as a part of the line: what it asked may still take effect. */
-const OPEN_END = 40;
+const OPEN_END = 1 / 40;
 
 /** From question to answer. A question that waits goes on to the head; one without an answer stays open at its end. */
 export function callPaths(calls: readonly CallBar[], line: Line): readonly LanePath<CallStatus>[] {
   const rows = stackSpans(calls, CALL_ROWS);
   return byLook(
     calls.map(({ from, to = line.head, status }, i) => {
-      const until = status === 'unknown' ? Math.min(line.head, to + line.end / OPEN_END) : to;
+      const until = status === 'unknown' ? line.scale.frameAt(line.scale.positionOf(to) + OPEN_END) : to;
       return { look: status, d: bar(line, from, until, rows[i] ?? 0, ROW - 2) };
     }),
   );
-}
-
-/** Where the line ends: a little beyond the head, in steps, so that nothing moves with every event while the run grows. */
-export function lineEnd(head: FrameNumber): FrameNumber {
-  let end = 24;
-  while (end < head) end = Math.ceil(end * 1.125);
-  return end;
 }

@@ -7,10 +7,11 @@ import { filled, stroke, word } from '../drawing/shapes.ts';
 import { termLook } from '../frame/looks.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { bandWordings, fittingWording, termBands } from './bands.ts';
-import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, type LanePath, lineEnd, ROLE_ROWS, ROW, rolePaths } from './lane-paths.ts';
-import { type MarkType, type PlacedMark, placeMarks, type TimelineMark } from './marks.ts';
+import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, type LanePath, ROLE_ROWS, ROW, rolePaths } from './lane-paths.ts';
+import type { MarkType, TimelineMark } from './marks.ts';
+import { type PlacedMark, placeMarks } from './place-marks.ts';
 import type { RunIndex } from './run-index.ts';
-import { frameScale } from './timeline.ts';
+import type { TimelineScale } from './scale.ts';
 
 /** Pixels: of the line, of a mark, of the tape of terms, between lanes, of the place shown below, and of a tick. */
 const LINE = 1_040;
@@ -46,24 +47,23 @@ const LOOKS: Record<string, Partial<PathShape>> = {
 
 export function timelineDrawing(
   run: RunIndex,
+  scale: TimelineScale,
   marks: readonly TimelineMark[],
   shown: FrameNumber,
   text: Catalogue,
   title: string,
 ): Drawing {
   const { lanes, tape, last } = run;
-  const end = lineEnd(last.number);
-  const line = { width: LINE, head: last.number, end };
+  const line = { width: LINE, head: last.number, scale };
   const { lanes: words } = text.timeline;
   const roles = lanes.roles.length > ROLE_ROWS ? 1 : lanes.roles.length;
   const rows = [
-    { name: words.term, height: TAPE, shapes: bandShapes(run, shown, text) },
+    { name: words.term, height: TAPE, shapes: bandShapes(run, scale, shown, text) },
     { name: words.roles, height: roles * ROW, shapes: laneShapes(rolePaths(lanes, tape, line)) },
     { name: words.faults, height: FAULT_ROWS * ROW, shapes: laneShapes(faultPaths(lanes.faults, line)) },
     { name: words.clients, height: CALL_ROWS * ROW, shapes: laneShapes(callPaths(lanes.calls, line)) },
   ];
   const left = MARGIN + Math.max(...rows.map(({ name }) => widthOf(name))) + 8;
-  const scale = frameScale(end);
   let top = MARK + BETWEEN;
   const drawn = rows.map(({ name, height, shapes }) => {
     const ground = filled(rectangle({ x: 0, y: 0, width: LINE, height }), 'surface-sunk');
@@ -72,15 +72,15 @@ export function timelineDrawing(
     top += height + BETWEEN;
     return made;
   });
-  const signs = placeMarks(marks, end, LINE, MARK).map((placed) => layer(markShapes(placed), left + Math.round(placed.at * LINE)));
-  const here = layer(playhead(scale(shown) * LINE, top, text.screen.transport.position(shown, last.number)), left);
+  const signs = placeMarks(marks, scale, LINE).map((placed) => layer(markShapes(placed), left + Math.round(placed.x)));
+  const here = layer(playhead(scale.positionOf(shown) * LINE, top, text.screen.transport.position(shown, last.number)), left);
   return headed(title, left + LINE + MARGIN, top + FOOT, [...drawn, ...signs, here]);
 }
 
-function markShapes({ mark, labelShift }: PlacedMark<TimelineMark>): readonly Shape[] {
+function markShapes({ mark, x, label }: PlacedMark<TimelineMark>): readonly Shape[] {
   const ink = MARK_INKS[mark.type] ?? 'ink-muted';
   const tick = stroke(`M0 ${MARK + BETWEEN}v-${TICK}`, ink, 1.5);
-  return labelShift === undefined ? [tick] : [tick, word(Math.round(labelShift), MARK - 3, mark.label, ink)];
+  return label === undefined ? [tick] : [tick, word(Math.round((label.left + label.right) / 2 - x), MARK - 3, label.text, ink)];
 }
 
 function laneShapes(paths: readonly LanePath<string>[]): readonly Shape[] {
@@ -88,16 +88,16 @@ function laneShapes(paths: readonly LanePath<string>[]): readonly Shape[] {
 }
 
 /** A band is paler where its term has no leader. */
-function bandShapes(run: RunIndex, shown: FrameNumber, text: Catalogue): readonly Shape[] {
-  const scale = frameScale(lineEnd(run.last.number));
+function bandShapes(run: RunIndex, { positionOf }: TimelineScale, shown: FrameNumber, text: Catalogue): readonly Shape[] {
   return termBands(run, run.last.number).flatMap((band) => {
     const tinted = (from: FrameNumber, to: FrameNumber, opacity: number): Shape => {
-      const box = { x: scale(from) * LINE, y: 0, width: (scale(to) - scale(from)) * LINE, height: TAPE };
+      const box = { x: positionOf(from) * LINE, y: 0, width: (positionOf(to) - positionOf(from)) * LINE, height: TAPE };
       return filled(rectangle(box), `term-${termLook(band.lastTerm).slot}`, { stroke: 'surface', width: 1, opacity });
     };
     const wordings = bandWordings(band, shown, run.gaps.before(band.lastTerm), text);
-    const label = fittingWording(wordings, (scale(band.to) - scale(band.from)) * LINE);
-    const words = label === undefined ? [] : [word(scale(band.from) * LINE + 5, TAPE - 5, label, 'ink', { anchor: 'start', bold: true })];
+    const label = fittingWording(wordings, (positionOf(band.to) - positionOf(band.from)) * LINE);
+    const words =
+      label === undefined ? [] : [word(positionOf(band.from) * LINE + 5, TAPE - 5, label, 'ink', { anchor: 'start', bold: true })];
     return [tinted(band.from, band.to, 0.1), ...band.led.map(({ from, to }) => tinted(from, to, 0.22)), ...words];
   });
 }

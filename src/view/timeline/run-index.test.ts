@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SETUP, type Frame } from '#sim';
 import { settledRun } from '#testkit/sim/run';
-import { extendRunIndex as extend, isQuiet, placeAtMost } from './run-index.ts';
+import { extendRunIndex as extend, placeAtMost } from './run-index.ts';
 
 const extendRunIndex = (index, frameAt, head) => extend(index, frameAt, head, DEFAULT_SETUP);
 
@@ -18,18 +18,6 @@ test('an index that grows with the run equals one made at the end', () => {
   grown = extendRunIndex(grown, read, world.head.number);
   expect(grown).toEqual(extendRunIndex(undefined, read, world.head.number));
   expect(extendRunIndex(grown, read, world.head.number)).toBe(grown);
-});
-
-test('heartbeats are left out of what is told, and everything that changes a commit index is in', () => {
-  const { world } = settledRun();
-  world.runTo(world.head.number + 300);
-  const { told } = extendRunIndex(undefined, reader(world.frames), world.head.number);
-  expect(told.length).toBeLessThan(world.frames.length / 2);
-  for (const frame of world.frames.slice(1)) {
-    const before = world.frames[frame.number - 1] as Frame;
-    const commits = frame.nodes.some((node, i) => node.commit !== before.nodes[i]?.commit);
-    if (commits) expect(isQuiet(frame, before)).toBe(false);
-  }
 });
 
 test('a run that was cut and went another way is indexed anew', () => {

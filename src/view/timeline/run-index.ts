@@ -1,8 +1,8 @@
-/** What the event list and the timeline need to know of every frame, found once a frame and added to as the run grows. */
+/** The terms, wins and lanes of a run. Each frame is read once, as the run grows. */
 
 import type { NodeId, Term } from '#raft';
 import type { ClusterSetup, Frame, FrameNumber, NodeView } from '#sim';
-import { LeaderGaps, lastAtMost, nodeOf, stillTrue } from '#sim';
+import { LeaderGaps, lastAtMost, stillTrue } from '#sim';
 import type { Lanes } from './lanes.ts';
 import { addToLanes, emptyLanes } from './lanes.ts';
 import type { TapePiece } from './timeline.ts';
@@ -18,8 +18,6 @@ export interface Win {
 export interface RunIndex {
   /** The last frame that is in the index. */
   readonly last: Frame;
-  /** Frames that are more than a heartbeat, ascending. Shared by the indexes of one run and only ever added to. */
-  readonly told: readonly FrameNumber[];
   /** Terms and leaders. */
   readonly tape: readonly TapePiece[];
   /** Ascending by frame. Unlike the tape, it includes a win that comes after a higher term has begun. */
@@ -28,17 +26,6 @@ export interface RunIndex {
   readonly gaps: LeaderGaps;
   /** Roles, faults and clients. */
   readonly lanes: Lanes;
-}
-
-/** True for the heartbeat's round, and for other regions: it changes nothing that people want to read about line by line. */
-export function isQuiet(frame: Frame, previous: Frame): boolean {
-  const { event, facts } = frame;
-  if (facts.length > 0) return false;
-  if (event.type === 'timer' || event.type === 'elsewhere') return true;
-  if (event.type !== 'deliver') return false;
-  const { type } = event.flight.message;
-  if (type !== 'MsgHeartbeat' && type !== 'MsgHeartbeatResp') return false;
-  return nodeOf(frame.nodes, event.node)?.commit === nodeOf(previous.nodes, event.node)?.commit;
 }
 
 /**
@@ -54,7 +41,6 @@ export function extendRunIndex(
   const end = frameAt(head);
   const known = stillTrue(index, frameAt, end);
   if (known?.last === end) return known;
-  const told = known === undefined ? [0] : (known.told as FrameNumber[]);
   let last = known?.last ?? frameAt(0);
   let tape = known?.tape ?? extendTape([], last);
   let wins = known?.wins ?? winsIn(last, undefined);
@@ -63,7 +49,6 @@ export function extendRunIndex(
   if (known === undefined) addToLanes(lanes, last, undefined, setup);
   for (let number = last.number + 1; number <= end.number; number++) {
     const frame = frameAt(number);
-    if (!isQuiet(frame, last)) told.push(number);
     tape = extendTape(tape, frame);
     const newWins = winsIn(frame, last);
     if (newWins.length > 0) wins = [...wins, ...newWins];
@@ -71,7 +56,7 @@ export function extendRunIndex(
     gaps.add(frame);
     last = frame;
   }
-  return { last, told, tape, wins, gaps, lanes };
+  return { last, tape, wins, gaps, lanes };
 }
 
 function winsIn({ number, nodes }: Frame, previous: Frame | undefined): readonly Win[] {

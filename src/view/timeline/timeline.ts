@@ -1,14 +1,8 @@
-/** The run as a line: its scale, and a tape of terms and leaders by frame number. */
+/** The run as a line: a tape of terms and leaders by frame number. */
 
 import type { NodeId, Term } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
 import { leaderOf } from '#sim';
-import { partOf } from '../drawing/part.ts';
-
-/** The part of the line at which a frame stands. */
-export function frameScale(head: FrameNumber): (frame: FrameNumber) => number {
-  return (frame) => partOf(frame, 0, Math.max(1, head));
-}
 
 /** A stretch of frames with the same highest term and the same leader (0 = nobody leads). */
 export interface TapePiece {

@@ -1,36 +1,34 @@
 /** The lanes under the marks: terms, roles, faults, clients. A few paths in all, whatever the run's length. */
 
-import { memo, useMemo } from 'react';
+import { memo } from 'react';
 import type { LanePath } from '#view/timeline';
-import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
+import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
 import { useText } from '../../session-context.tsx';
-import { useRunIndex } from '../../state/run-index.ts';
+import { useMoreDetail } from '../../state/layout.ts';
+import { useRunIndex, useTimelineScale } from '../../state/run-index.ts';
 import styles from './scrubber-lanes.module.css';
 import { type SharedLabels, Tape } from './tape.tsx';
 
 interface LanesProps {
-  /** The frame at the right end. */
-  readonly end: number;
   /** Pixels. */
   readonly width: number;
   readonly sharedWith?: SharedLabels;
 }
 
-export const ScrubberLanes = memo(function ScrubberLanes({ end, width, sharedWith }: LanesProps) {
+export const ScrubberLanes = memo(function ScrubberLanes({ width, sharedWith }: LanesProps) {
   const { lanes: words } = useText().timeline;
   const run = useRunIndex();
   const { lanes, tape, last } = run;
-  const paths = useMemo(() => {
-    const line = { width, head: last.number, end };
-    return { roles: rolePaths(lanes, tape, line), faults: faultPaths(lanes.faults, line), calls: callPaths(lanes.calls, line) };
-  }, [lanes, tape, last, width, end]);
+  const scale = useTimelineScale();
+  const isDetailed = useMoreDetail();
+  const line = { width, head: last.number, scale };
   const rows = Math.min(lanes.roles.length, ROLE_ROWS + 1) > ROLE_ROWS ? 1 : lanes.roles.length;
   return (
     <div className={styles.lanes} aria-hidden="true">
-      <Tape run={run} scale={frameScale(end)} width={width} sharedWith={sharedWith} />
-      <Lane name="roles" word={words.roles} paths={paths.roles} rows={rows} width={width} />
-      <Lane name="faults" word={words.faults} paths={paths.faults} rows={FAULT_ROWS} width={width} />
-      <Lane name="clients" word={words.clients} paths={paths.calls} rows={CALL_ROWS} width={width} />
+      <Tape run={run} scale={scale.positionOf} width={width} sharedWith={sharedWith} />
+      {isDetailed && <Lane name="roles" word={words.roles} paths={rolePaths(lanes, tape, line)} rows={rows} width={width} />}
+      <Lane name="faults" word={words.faults} paths={faultPaths(lanes.faults, line)} rows={FAULT_ROWS} width={width} />
+      {isDetailed && <Lane name="clients" word={words.clients} paths={callPaths(lanes.calls, line)} rows={CALL_ROWS} width={width} />}
     </div>
   );
 });

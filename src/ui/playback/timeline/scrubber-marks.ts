@@ -8,9 +8,11 @@ import type { FrameNumber } from '#sim';
 import { momentHeadline } from '#view/step';
 import { markOf, type TimelineMark } from '#view/timeline';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useScenes } from '../../state/scene.ts';
 import { narratedRun } from '../../state/step.ts';
 
-export type AnyMark = TimelineMark & { readonly name: string };
+/** A long run has many more marks than fit on the line, so a name is computed only when it is needed. */
+export type AnyMark = TimelineMark & { readonly name: () => string };
 
 export function useAllMarks(): readonly AnyMark[] {
   const session = useSession();
@@ -18,24 +20,33 @@ export function useAllMarks(): readonly AnyMark[] {
   const { timeline } = text;
   const moments = useStore(session.store, () => session.moments());
   const bookmarks = useSessionState((state) => state.bookmarks);
+  const { scenes, tells } = useScenes();
+  const preparedUntil = Math.min(tells, scenes.at(-1)?.frame ?? -1);
   const stops = useStops();
   // In the lesson editor, the bookmarks are the draft's scenes.
   const areScenes = useRoute().screen === 'create';
   return useMemo(() => {
     const happened = moments.flatMap((moment) => {
       const mark = markOf(moment, session.frame(moment.frame), text);
-      return mark === undefined ? [] : [{ ...mark, name: momentHeadline(narratedRun(session), moment, text) }];
+      return mark === undefined
+        ? []
+        : [{ ...mark, isPrepared: mark.frame <= preparedUntil, name: () => momentHeadline(narratedRun(session), moment, text) }];
     });
     const words = timeline.marks;
     const own = bookmarks.map(({ frame, name }) => ({
       type: 'bookmark' as const,
       frame,
       label: areScenes ? words.scene : words.bookmark,
-      name: areScenes ? name || words.scene : timeline.bookmark(name),
+      name: () => (areScenes ? name || words.scene : timeline.bookmark(name)),
     }));
-    const stopped = stops.map((frame) => ({ type: 'breakpoint' as const, frame, label: words.breakpoint, name: timeline.breakpoint }));
+    const stopped = stops.map((frame) => ({
+      type: 'breakpoint' as const,
+      frame,
+      label: words.breakpoint,
+      name: () => timeline.breakpoint,
+    }));
     return [...happened, ...own, ...stopped];
-  }, [moments, bookmarks, areScenes, stops, text, timeline, session]);
+  }, [moments, preparedUntil, bookmarks, areScenes, stops, text, timeline, session]);
 }
 
 function hitsOf({ breakpoints }: SessionState): number {

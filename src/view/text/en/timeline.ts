@@ -15,7 +15,7 @@ export const TIMELINE_EN = {
   marks: {
     win: 'elected',
     /** `node` is undefined if the mark stands for several nodes. */
-    crash: (node: number | undefined) => (node === undefined ? 'nodes crash' : `node ${node} crashes`),
+    crash: (node: number | undefined) => (node === undefined ? 'crashes' : `crash ${node}`),
     stop: (node: number | undefined) => (node === undefined ? 'nodes stop' : `node ${node} stops`),
     violation: 'violation',
     restart: 'restart',
@@ -25,6 +25,10 @@ export const TIMELINE_EN = {
     heal: 'heal',
     write: 'write',
     writes: 'writes',
+    read: 'read',
+    typed: 'command',
+    timeout: 'timeout',
+    snapshot: 'snapshot',
     fault: 'fault',
     split: 'split',
     pause: 'pause',
