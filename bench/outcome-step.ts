@@ -1,5 +1,5 @@
 /** The cost of describing the last stops of a run, outcomes included, after 10,000 events and after 100,000. */
-import { type ClusterSetup, type Command, type Frame, LocalRun, Moments, NEW_CLUSTER } from '#sim';
+import { type ClusterSetup, type Command, type Frame, LocalRun, leaderOf, Moments, NEW_CLUSTER } from '#sim';
 import { describeOutcome, type NarratedRun, OUTCOMES, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
@@ -7,22 +7,42 @@ import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 const STOPS = 200;
 const ROUNDS = 9;
 
-const RUNS: Readonly<Record<string, readonly Command[]>> = {
-  'steady writes': [{ type: 'write-every', micros: 50_000 }],
-  'endless elections': [1, 2, 4, 5].map((from) => ({ type: 'cut', from, to: 3, both: false })),
+/** With a command after so many events, the long run has the most commands that a run allows. */
+const EVENTS_PER_COMMAND = 50;
+
+/** Returns the command that follows a frame, if one does. */
+type Script = (frame: Frame) => Command | undefined;
+
+const atStart =
+  (commands: readonly Command[]): Script =>
+  ({ number }) =>
+    commands[number];
+
+const RUNS: Readonly<Record<string, Script>> = {
+  'steady writes': atStart([{ type: 'write-every', micros: 50_000 }]),
+  'endless elections': atStart([1, 2, 4, 5].map((from) => ({ type: 'cut', from, to: 3, both: false }))),
+  'the most commands': (frame) => {
+    const op = { type: 'put', key: 'x', value: `${frame.number}` } as const;
+    return frame.number % EVENTS_PER_COMMAND === 0 ? { type: 'request', node: leaderOf(frame)?.id ?? 1, op } : undefined;
+  },
 };
 
-function play(setup: ClusterSetup, commands: readonly Command[], events: number): readonly [NarratedRun, number] {
+function play(setup: ClusterSetup, script: Script, events: number): readonly [NarratedRun, number] {
   const world = new LocalRun(setup, 1);
   const moments = new Moments(setup);
-  for (const command of commands) moments.add(world.head, world.act(command));
-  while (world.head.number < events) moments.add(world.head, world.step() as Frame);
+  const acts: { after: number; command: Command }[] = [];
+  while (world.head.number < events) {
+    const command = script(world.head);
+    if (command !== undefined) acts.push({ after: world.head.number, command });
+    moments.add(world.head, command === undefined ? (world.step() as Frame) : world.act(command));
+  }
   const run: NarratedRun = {
     frame: (number) => world.frames[number] as Frame,
     keyEvents: () => moments.keyEvents,
     moments: () => moments.all(),
     setup: () => setup,
     outcomes: OUTCOMES,
+    ownCommands: { after: 0, acts: () => acts, head: () => events },
   };
   return [run, events];
 }
@@ -43,8 +63,8 @@ export function benchmark({ isSmoke }: Context): readonly Figure[] {
   const events = isSmoke ? 100 : 10_000;
   const step = (run: NarratedRun, at: number): unknown => stepAt(run, at).sentences(EN);
   const summary = (run: NarratedRun, to: number): unknown => describeOutcome(run, { from: 0, to, state: undefined }, EN);
-  return Object.entries(RUNS).flatMap(([name, commands]) => {
-    const [short, long] = [play(NEW_CLUSTER, commands, events), play(NEW_CLUSTER, commands, 10 * events)];
+  return Object.entries(RUNS).flatMap(([name, script]) => {
+    const [short, long] = [play(NEW_CLUSTER, script, events), play(NEW_CLUSTER, script, 10 * events)];
     return Object.entries({ 'a step': step, 'a summary of the whole run': summary }).flatMap(([what, describe]) => {
       // The first measurement only warms up.
       const [, before = 0, after = 0] = [short, short, long].map((run) => costOf(run, describe, isSmoke ? 1 : ROUNDS));

@@ -10,12 +10,17 @@ import { expect, test } from './support/test.ts';
 const narration = (page) => transport(page).narration;
 const summary = (page) => page.getByRole('tabpanel').locator('[data-part="outcome"]');
 
+async function openSummary(cluster) {
+  await cluster.button('All scenes').click();
+  await cluster.page.getByText('Leaders, requests and faults').click();
+}
+
 test('the button skips to the outcome of an isolated leader', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   await cluster.choose('faults', 'Isolate the leader');
   await cluster.button('Skip to the outcome').click();
-  await expect(narration(page)).toContainText(/Node \d is a stale leader/);
+  await expect(narration(page)).toContainText(/Node \d still acts as the leader/);
 });
 
 test('in Present, the key skips to the outcome of a crash', async ({ page }) => {
@@ -26,7 +31,7 @@ test('in Present, the key skips to the outcome of a crash', async ({ page }) => 
   await cluster.settled();
   const leader = await cluster.leaderId();
   for (const key of [`${leader}`, 'k', 'u']) await page.keyboard.press(key);
-  await expect(narration(page)).toContainText('x=7 is committed, but the client got no response.');
+  await expect(narration(page)).toContainText(/x=7 is committed\..*The client got no response/);
   await cluster.button('Summary').click();
   await expect(summary(page)).toContainText(`Node ${leader} (term 1, crashed), then node`);
 });
@@ -39,10 +44,10 @@ test('with both switches on, writes are acknowledged, a fault comes, and a reloa
   await cluster.choose('faults', 'Random faults');
   await expect(page.locator('[data-lane="faults"] [data-look]').first()).toBeAttached({ timeout: 60_000 });
   await page.keyboard.press('u');
-  await expect(cluster.button('Summary')).toBeVisible();
+  await expect(cluster.button('All scenes')).toBeVisible();
   await cluster.settled();
   await expect(page.locator('[data-part="run-status"]')).toContainText(/Acknowledged writes: [1-9]\d*\. Lost: 0\./);
-  await cluster.button('Summary').click();
+  await openSummary(cluster);
   await expect(summary(page)).toContainText(/\d+ writes? acknowledged, none lost/);
   const hash = await cluster.hash();
   await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}\\b`));
@@ -71,14 +76,14 @@ async function strandWrite(page) {
   await cluster.choose('faults', 'Isolate the leader');
   await cluster.button('Write a value').click();
   await cluster.button('Skip to the outcome').click();
-  await expect(narration(page).getByRole('heading')).toHaveText(/^Node \d has taken over, and x=7 is not committed\.$/);
+  await expect(narration(page).getByRole('heading')).toHaveText(/^Node \d has taken over, and x=7 cannot be committed\.$/);
   return { cluster, stage };
 }
 
 test('an outcome leaves the stage in place, and a line of its summary leads to its step', async ({ page }) => {
   const { cluster, stage } = await strandWrite(page);
   expect(await page.locator('[data-part="picture"]').boundingBox()).toEqual(stage);
-  await cluster.button('Summary').click();
+  await openSummary(cluster);
   await summary(page)
     .getByRole('button', { name: /^Leaders/ })
     .click();
@@ -113,23 +118,26 @@ test('playback states the outcome, and its button performs the remedy', async ({
   await expect(cluster.node(1)).not.toHaveAccessibleName(/paused/);
 });
 
-test('a kept slide opens in Create with its outcome, and a lecture offers it', async ({ page }) => {
+test('Make a lesson opens the editor with the scenes, and a lecture offers it', async ({ page }) => {
   const { cluster } = await strandWrite(page);
   const hash = await cluster.hash();
-  for (const name of ['Summary', 'Keep as a slide']) await cluster.button(name).click();
-  await cluster.button('Kept. Edit the slide').click();
+  for (const name of ['All scenes', 'Make a lesson']) await cluster.button(name).click();
   await expect(page).toHaveURL(/screen=create|#create/);
+  await page
+    .getByText(/has taken over, and x=7 cannot be committed/)
+    .first()
+    .click();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
-  await expect(page.getByText(/put x=7: Only on node 3/).first()).toBeVisible();
+  await expect(page.getByText(/Node 3 still acts as the leader/).first()).toBeVisible();
   await header(cluster.page).teach.click();
   await teach(cluster.page).newLecture.click();
   await teach(cluster.page).addPart.click();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /has taken over, and x=7 is not committed/ })
+    .getByRole('button', { name: /Leader election \(changed\)/ })
     .click();
   await page.keyboard.press('Escape');
-  await expect(page.getByText(/has taken over, and x=7 is not committed/).first()).toBeVisible();
+  await expect(page.getByRole('main').getByText('Leader election (changed)').first()).toBeVisible();
 });
 
 test('at Figure 8(c), the entry on a majority can still be lost', async ({ page }) => {

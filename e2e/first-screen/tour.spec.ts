@@ -109,6 +109,9 @@ const STEPS: readonly ((reader: Reader, page: Page) => Promise<void>)[] = [
     await expect(page.getByText('No violation', { exact: true })).toBeVisible();
   },
   async function goBackAndShare(reader, page) {
+    await reader.press('Details → Scenes');
+    await page.getByRole('button', { name: /Write x=7.*x=7 is committed/ }).click();
+    await expect(reader.headline).toHaveText('x=7 is committed.');
     await page.getByRole('slider').first().fill('60');
     await reader.press('Crash the leader');
     await reader.press('Details → Breakpoints and branches');
@@ -132,8 +135,8 @@ const STEPS: readonly ((reader: Reader, page: Page) => Promise<void>)[] = [
     await reader.key('Control+z');
     await reader.key('Control+z');
     await reader.elects(2);
-    await expect(reader.headline).toHaveText('Node 2 has taken over, and x=7 is not committed.');
-    for (const name of ['Why?', 'Summary']) await expect(reader.narration.getByText(name, { exact: true })).toBeInViewport({ ratio: 1 });
+    await expect(reader.headline).toHaveText('Node 2 has taken over, and x=7 cannot be committed.');
+    for (const name of ['Why?', 'All scenes']) await expect(reader.narration.getByText(name, { exact: true })).toBeInViewport({ ratio: 1 });
     expect(await page.locator('[data-part="stage"]').boundingBox()).toEqual(stage);
   },
   async function beTheNode(reader, page) {

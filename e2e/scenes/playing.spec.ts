@@ -54,7 +54,7 @@ test('a file’s later scene is not told after a command, and after Undo, Play e
   const cluster = await openFile(page, NOTES, 'The leader crashes');
   const { narration, play } = transport(page);
   await cluster.button('Write a value').click();
-  await expect(narration).toContainText(/led throughout, and x=\d is committed/, PLAYED);
+  await expect(narration).toContainText(/x=\d is committed\./, PLAYED);
   await expect(cluster.button('Next scene')).toBeDisabled();
   await cluster.pause();
   await page.keyboard.press('Control+z');

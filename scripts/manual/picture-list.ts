@@ -1,5 +1,6 @@
 /** What each picture of the manual shows, and how a user gets there. */
 import type { Page } from 'playwright';
+import { DEMONSTRATION } from '../../src/ui/playback/narration/scenes/demonstrations.testkit.ts';
 
 interface Picture {
   readonly address: string;
@@ -118,6 +119,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, 'Start') },
   'figure-8': { address: '?embed=1#paper-figure-8?step=37' },
   'figure-8-zh': { address: '?embed=1&lang=zh#paper-figure-8?step=37' },
+  scenes: { address: `${DEMONSTRATION}&title=Lecture%205:%20faults`, prepare: (page) => click(page, 'All scenes') },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
   compare: { address: COMPARISON, crop: '[data-part="stage"]', window: [1280, 800], prepare: waitForHarm },
   'compare-zh': { address: `?lang=zh${COMPARISON}`, crop: '[data-part="stage"]', window: [1280, 800], prepare: waitForHarm },

@@ -11,8 +11,9 @@ const NO_CLAIM =
 
 test('every kind of sentence in outcomes and comparisons has a check', () => {
   const { summary, outcome, compare, harm } = EN;
-  const kinds = pathsOf({ summary, outcome, harm, compare: { absent: compare.absent, leaderless: compare.leaderless } }).map((path) =>
-    path.join('.'),
+  const scenes = { clause: EN.scenes.clause, reason: EN.scenes.reason };
+  const kinds = pathsOf({ summary, outcome, harm, scenes, compare: { absent: compare.absent, leaderless: compare.leaderless } }).map(
+    (path) => path.join('.'),
   );
   const checked = new Set(CHECKS.flatMap(({ keys }) => keys));
   expect(kinds.filter((kind) => !NO_CLAIM.test(kind) && !checked.has(kind))).toEqual([]);

@@ -6,25 +6,26 @@ import { hasCommitted, isSame, lastEntryOf, leads, requestIn, runs } from './evi
 import { exactlyNodes, NAME, NODE, NODES, NUMBER } from './patterns.testkit.ts';
 
 const isOk = (run, request) => run.callOf(request)?.result?.ok === true;
-const isCommitted = (run, request) => run.commitsOf(request).length > 0;
+export const isCommitted = (run, request) => run.commitsOf(request).length > 0;
 const isMismatch = (run, request) => run.callOf(request)?.result?.reason === 'cas-mismatch';
 const hasNoAnswer = (run, request) => run.callOf(request)?.result === undefined;
 const isCommittedBy = (run, request, id) => run.commitsOf(request).some(({ node }) => node === +id);
 /** Two requests for one membership change cannot be told apart in a log. */
-const hasTwin = (run, request) => request.call === undefined && run.requests.filter(({ label }) => label === request.label).length > 1;
-const isUncommitted = (run, request) => hasTwin(run, request) || !isCommitted(run, request);
-const isInNoLog = (run, request) => hasTwin(run, request) || run.holdersOf(request).length === 0;
+export const hasTwin = (run, request) =>
+  request.call === undefined && run.requests.filter(({ label }) => label === request.label).length > 1;
+export const isUncommitted = (run, request) => hasTwin(run, request) || !isCommitted(run, request);
+export const isInNoLog = (run, request) => hasTwin(run, request) || run.holdersOf(request).length === 0;
 const isInMessage = (run, request) =>
   run.last.flights.some(
     ({ status, message }) =>
       status !== 'lost' && message.type === 'MsgApp' && message.entries.some((entry) => run.isEntryOf(request, entry)),
   );
 
-const isDiscarded = (run, request) =>
+export const isDiscarded = (run, request) =>
   hasTwin(run, request) ||
   (isUncommitted(run, request) && isInNoLog(run, request) && !isInMessage(run, request) && !run.willRetry(request));
 
-function isRefused(run, request) {
+export function isRefused(run, request) {
   const isCancelled = request.kind.type === 'change' && run.factsOf('ConfCancelled').length > 0;
   return isCancelled || hasTwin(run, request) || (!isOk(run, request) && !run.wasEverStored(request) && !run.willRetry(request));
 }
@@ -57,7 +58,7 @@ export function entriesNamed({ last }, name) {
 export const isEntryCommitted = (run, entry) => run.commits.some((each) => each.byLeader && isSame(each.entry, entry));
 
 /** Makes a check of the request that the first captured words name. */
-const named =
+export const named =
   (passes) =>
   (run, name, ...words) =>
     run.requests.some((request) => request.name.toLowerCase().endsWith(name.toLowerCase()) && passes(run, request, ...words));
@@ -84,7 +85,7 @@ const timedOut =
     });
 
 /** The reasons after "Refused:" and "Failed:". */
-const REASONS = [
+export const REASONS = [
   ['not-running', `${NODE} was not running`, (_, request, id) => request.node === +id && /^node-is-(down|paused)$/.test(request.note)],
   ['no-leader', `${NODE} knew no leader`, (run, request, id) => wasAt(run, request, id, ({ lead }) => lead === 0)],
   ['not-leader', `${NODE} was not the leader`, (run, request, id) => wasAt(run, request, id, (node) => !leads(node))],
@@ -135,11 +136,12 @@ function counts(run, type, total, ...tallies) {
 }
 
 const steadyCalls = (run) => [...run.calls.values()].filter(({ askedIn }) => run.frames[askedIn].event.by === 'client');
-function isSteadyCount(run, count) {
+export function isSteadyCount(run, count) {
   const earlier = run.frames[run.from].steady?.acknowledged ?? 0;
   return steadyCalls(run).filter(({ result }) => result?.ok).length - earlier === +count;
 }
-const steadyRequests = (run) => steadyCalls(run).map(({ call, askedIn, op }) => ({ call, step: askedIn, kind: { type: 'write', op } }));
+export const steadyRequests = (run) =>
+  steadyCalls(run).map(({ call, askedIn, op }) => ({ call, step: askedIn, kind: { type: 'write', op } }));
 
 const TRANSFER = String.raw`(the transfer to node \d+)`;
 

@@ -8,10 +8,11 @@ import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { HISTORY_CHECKS } from './history-checks.testkit.ts';
 import { REQUEST_CHECKS } from './request-checks.testkit.ts';
+import { SCENE_CHECKS } from './scene-checks.testkit.ts';
 import { STATE_CHECKS } from './state-checks.testkit.ts';
 import { VIOLATION_CHECKS } from './violation-checks.testkit.ts';
 
-export const CHECKS = [...REQUEST_CHECKS, ...HISTORY_CHECKS, ...STATE_CHECKS, ...CONTRAST_CHECKS, ...VIOLATION_CHECKS].map(
+export const CHECKS = [...REQUEST_CHECKS, ...HISTORY_CHECKS, ...STATE_CHECKS, ...CONTRAST_CHECKS, ...VIOLATION_CHECKS, ...SCENE_CHECKS].map(
   ([keys, pattern, passes]) => ({
     keys: keys.split(' '),
     pattern: new RegExp(`^${pattern}$`, 'i'),

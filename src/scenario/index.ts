@@ -120,6 +120,7 @@ export { decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS } from './link/code
 export type { LinkedLesson } from './link/lesson-link.ts';
 export { encodeLessonLink } from './link/lesson-link.ts';
 export { fragmentParameters, RUN_PARAMETERS, repairFragment, repairSearch } from './link/repair.ts';
+export { RUN_TITLE_LENGTH, runTitleOf } from './link/title.ts';
 export { deflate, inflate } from './pack/deflate.ts';
 export { plainOf } from './plain-text.ts';
 export type { ChapterName, Preset } from './presets/library.ts';

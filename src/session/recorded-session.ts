@@ -158,6 +158,8 @@ export class RecordedSession implements AnySession {
   /** A recorded run has no address. */
   setLesson(): void {}
 
+  setTitle(): void {}
+
   dismissNotice(): void {
     this.store.setState({ notice: null });
   }

@@ -7,7 +7,7 @@
 import { loadOfferedProgram } from '#compat';
 import type { DirectoryFile, Program } from '#node';
 import type { NodeId } from '#raft';
-import { type LinkedLesson, openingScenario, type Scenario, type StageView, type Transfer } from '#scenario';
+import { type LinkedLesson, openingScenario, runTitleOf, type Scenario, type StageView, type Transfer } from '#scenario';
 import type { ClusterSetup, Command, Frame, FrameNumber, StopEvents, VirtualTime } from '#sim';
 import type { SessionEdges } from './edges.ts';
 import type { Branch } from './history/branches.ts';
@@ -20,7 +20,7 @@ import { Opener, type OpenOptions } from './opening/opener.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
 import { RunLookahead } from './playback/lookahead.ts';
 import { Pacer } from './playback/pacer.ts';
-import { Player, type PlayOptions } from './playback/player.ts';
+import { Player, type PlayOptions, type StartOptions } from './playback/player.ts';
 import type { SessionParts } from './playback/session-parts.ts';
 import { showRegion } from './playback/shown-region.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
@@ -117,9 +117,9 @@ export class Session extends RunQueries {
     return this.#player.now();
   }
 
-  /** `until`: the frame at which it stops by itself. The user's own Play leaves the scene shown at once, and stops at the last scene. */
-  play(until?: FrameNumber, { isByUser = false }: { readonly isByUser?: boolean } = {}): void {
-    this.#player.play(until, isByUser);
+  /** `until`: the frame at which it stops by itself. */
+  play(until?: FrameNumber, options?: StartOptions): void {
+    this.#player.play(until, options);
   }
 
   /** Cancels a slow opening, at the user's explicit request. The steps computed so far become the run. */
@@ -149,7 +149,7 @@ export class Session extends RunQueries {
 
   /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
   setPlay(options: PlayOptions): void {
-    const { from: _from, notedScenes: _notedScenes, scenes, ...play } = options;
+    const { from: _from, notedScenes: _notedScenes, sceneSource: _sceneSource, scenes, ...play } = options;
     this.#player.setScenes(options);
     this.store.setState(play);
     if (scenes !== undefined) showRegion(this.run, this.#player, this.store);
@@ -217,6 +217,7 @@ export class Session extends RunQueries {
       const context = { run: this.run, player: this.#player, history: this.#history, store: this.store, publish: () => this.#publish() };
       isGiven = await giveCommands(context, [command, ...others]);
       if (!isGiven) return;
+      this.#player.endReplay();
       await this.#player.finishManualCommand();
       if (command.type === 'request') this.#followRequest(this.run.inRegion(command).region ?? 1);
       this.#player.show(this.run.head(), this.run.frames().last().time, this.store.getState().isStepping ? cursor : null);
@@ -354,9 +355,9 @@ export class Session extends RunQueries {
     });
   }
 
-  /** The fragment (with `#`) that opens this scenario at the frame shown, with its breakpoints and bookmarks; those with their notes, or without. */
-  share(notes = true): Promise<string> {
-    return this.#links.encodeLink({ ...linkContentOf(this, this.#player.cursor(), notes), scenario: this.portableScenario() });
+  /** The fragment (with `#`) that opens this scenario at a step, with its breakpoints and bookmarks; those with their notes, or without. */
+  share(notes = true, step: FrameNumber = this.#player.cursor()): Promise<string> {
+    return this.#links.encodeLink({ ...linkContentOf(this, step, notes), scenario: this.portableScenario() });
   }
 
   select(selection: Selection | null): void {
@@ -385,6 +386,12 @@ export class Session extends RunQueries {
   /** Sets the user's lesson that the address carries, so that a reload or a copy of the address opens it again. */
   setLesson(lesson: LinkedLesson | null): void {
     this.store.setState({ lesson });
+    this.#publish();
+  }
+
+  /** Sets the title that the run's links carry. An empty one removes it. */
+  setTitle(title: string): void {
+    this.store.setState({ title: runTitleOf(title) });
     this.#publish();
   }
 
@@ -449,7 +456,7 @@ export class Session extends RunQueries {
     const cursor = this.#player.cursor();
     this.store.batch(() => {
       showRegion(this.run, this.#player, this.store);
-      const history = { canUndo: this.#history.canUndo(), canRedo: this.#history.canRedo() };
+      const history = { canUndo: this.#history.canUndo(), canRedo: this.#history.canRedo(), isChanged: this.#history.isChanged() };
       update(this.store, { isAtStart: this.#opener.trackStart(), cursor, head, ...history, name, seed, acts: acts.length });
     });
     this.#keep();

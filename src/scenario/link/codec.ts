@@ -4,6 +4,7 @@
  *   #leader-crash?seed=7&step=120     a preset as it is in the library
  *   #v1/<payload>?step=120            any other run; payload = base64url(deflate-raw(JSON))
  *   #lesson/v1/<payload>              a user's lesson or challenge; see lesson-link.ts
+ *   …&title=Lecture%205               the title that the sender has given the run
  *   …&region=2                        of many Raft groups the one that is shown at every step
  *   …&view=logs                       the view that the user has chosen, in place of the scene's
  *   …&versus=preVote+on               a comparison, as in a file; `versus-step` is the second run's step, if not the usual one
@@ -25,6 +26,7 @@ import { formatView, isViewAvailable, parseView, type StageView } from '../stage
 import { readBookmarks, writeBookmarks } from './bookmarks.ts';
 import { decodeLessonPath, encodeLessonLink, LESSON_PATH, type LinkedLesson } from './lesson-link.ts';
 import { repairFragment } from './repair.ts';
+import { readTitle, writeTitle } from './title.ts';
 
 /**
  * UTF-16 units of a fragment. A run of acts alone stays far below 64 Ki, what chat and mail carry; a disk that was loaded into the run
@@ -50,6 +52,8 @@ export interface LinkContent {
   readonly scenario: Scenario;
   /** The frame to show; undefined = where the scenario opens by itself. */
   readonly step: number | undefined;
+  /** Absent or empty: the scenario's own. */
+  readonly title?: string | undefined;
   /** The substep of the Inside view, from 1. */
   readonly substep?: number | undefined;
   /** Of many Raft groups on the same nodes the one to show, from 1; absent: the first. */
@@ -65,7 +69,7 @@ export interface LinkContent {
   readonly bookmarks?: readonly Bookmark[];
   /** The user's lesson or challenge that the run belongs to. */
   readonly lesson?: LinkedLesson | undefined;
-  /** The view, the region, or some breakpoints or bookmarks of the link could not be read and are left out. */
+  /** The title, the view, the region, or some breakpoints or bookmarks of the link could not be read and are left out. */
   readonly leftOut?: boolean;
   /** The link names a step that is no number or out of range. `step` is then undefined. */
   readonly hasBadStep?: boolean;
@@ -77,6 +81,7 @@ export type PresetLookup = (id: string, seed: number | undefined) => Scenario | 
 export async function encodeLink(content: LinkContent, presets: PresetLookup): Promise<string> {
   const { scenario, step, substep, region, view } = content;
   const shown = [
+    ...writeTitle(content.title),
     ...(step === undefined ? [] : [`step=${step}`]),
     ...(substep === undefined ? [] : [`substep=${substep}`]),
     ...(region === undefined || (region === 1 && scenario.cluster.regions.length === 0) ? [] : [`region=${region}`]),
@@ -114,7 +119,14 @@ export function decodeLink(fragment: string, presets: PresetLookup, limits: Link
   if (!scenario.ok) return scenario;
   const view = readView(parameters.get('view'), scenario.value);
   const lesson = linked && { lesson: linked.value.lesson };
-  const place = { ...position, ...readSubstep(parameters), ...shown, ...view, ...readVersus(parameters) };
+  const place = {
+    ...position,
+    ...readSubstep(parameters),
+    ...shown,
+    ...view,
+    ...readVersus(parameters),
+    ...readTitle(parameters.get('title')),
+  };
   return { ok: true, value: { scenario: scenario.value, ...readAids(parameters), ...place, ...lesson } };
 }
 

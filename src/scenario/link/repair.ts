@@ -17,12 +17,13 @@ export const RUN_PARAMETERS: readonly string[] = [
   'run',
   'versus',
   'versus-step',
+  'title',
 ];
 
 /** The parameters whose values are free text, in which spaces and punctuation are content. */
-const FREE_TEXT = /^(?:mark|bp|versus)$/;
+const FREE_TEXT = /^(?:mark|bp|versus|title)$/;
 /** A hand-written free text may contain a `?` that does not start a parameter. */
-const SEGMENT = /(?:mark|bp|versus)=(?:[^&?]|\?(?![\w-]+=))*|[^&?]+/g;
+const SEGMENT = /(?:mark|bp|versus|title)=(?:[^&?]|\?(?![\w-]+=))*|[^&?]+/g;
 /** White space and invisible characters, with the `>` that quoted mail puts after a line break. */
 const BREAKS = /[\s+\u00ad\u200b-\u200f\u2060][\s>]*/g;
 const LINE_BREAKS = /(?:%0D%0A|%0A|\r?\n)(?:(?:%3E|>)(?:%20| )?)*/gi;

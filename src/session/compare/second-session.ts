@@ -22,7 +22,7 @@ const SHARED = [
   ...(['play', 'pause', 'stopOpening', 'next', 'previous', 'stepToKeyEvent', 'nextMoment', 'previousMoment', 'setSpeed'] as const),
   ...(['runUntil', 'runBack', 'undo', 'redo', 'fork', 'switchTo', 'framesOf', 'backToSlide', 'changeCluster', 'reseed'] as const),
   ...(['openPreset', 'openLink', 'openScenario', 'openAsChange', 'openProgram', 'takeCopy', 'share', 'setVersus'] as const),
-  ...(['chooseView', 'setLesson', 'setSlidePlace', 'setOriginal', 'amendVersus', 'idle', 'settled'] as const),
+  ...(['chooseView', 'setLesson', 'setTitle', 'setSlidePlace', 'setOriginal', 'amendVersus', 'idle', 'settled'] as const),
   ...(['forNewRun', 'lastChangedRun'] as const),
 ] satisfies readonly (keyof Session)[];
 

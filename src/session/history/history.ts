@@ -34,9 +34,10 @@ export class History {
 
   /** Returns the current scenario and position. */
   current(): Revision {
-    const { runId, bookmarks, original, versus, replacedCommands, firstReplaced } = this.#store.getState();
+    const { runId, title, bookmarks, original, versus, replacedCommands, firstReplaced } = this.#store.getState();
     return {
       runId,
+      title,
       scenario: this.#run.scenario(),
       head: this.#run.head(),
       cursor: this.#player.cursor(),
@@ -201,7 +202,10 @@ export class History {
       this.#revisions = step.revisions;
       this.#restored = step.target;
       update(this.#store, { original, versus, versusStep: null, replacedCommands, firstReplaced, bookmarks });
-      if (runId !== this.#store.getState().runId) enterRun(this.#store, runId);
+      if (runId !== this.#store.getState().runId) {
+        update(this.#store, { title: step.target.title });
+        enterRun(this.#store, runId);
+      }
       onArrival?.();
       this.#player.show(cursor, now);
     });

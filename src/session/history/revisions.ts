@@ -9,6 +9,7 @@ import { ownBookmarks } from './scene-rule.ts';
 /** Where a person was: enough to make it again. */
 export interface Revision {
   readonly runId: number;
+  readonly title: string;
   readonly scenario: Scenario;
   readonly head: FrameNumber;
   readonly cursor: FrameNumber;

@@ -13,6 +13,7 @@ export interface Place {
   readonly scenario: Scenario;
   /** The region that the user has chosen. */
   readonly region: number | undefined;
+  readonly title?: string;
   readonly view?: StageView | undefined;
   readonly versus?: string | undefined;
   readonly versusStep?: FrameNumber | undefined;
@@ -182,13 +183,13 @@ export class Keeper {
   }
 
   async #encode(place: Place): Promise<void> {
-    const { scenario, region, view, versus, breakpoints, bookmarks, lesson } = place;
+    const { scenario, region, view, versus, breakpoints, bookmarks, lesson, title } = place;
     const followed = this.#followed;
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const [original] = place.original ? await this.#links.encodeBranches([place.original]).catch(() => []) : [];
     const at = this.#turns(place) ? '' : (followed ?? this.#link?.fragment ?? this.#address.read());
     const fragment = await this.#links
-      .encodeAddress({ scenario, step: undefined, region, view, versus, breakpoints, bookmarks, lesson }, this.#slot.runs, at)
+      .encodeAddress({ scenario, step: undefined, region, view, versus, breakpoints, bookmarks, lesson, title }, this.#slot.runs, at)
       .catch(() => {
         void this.#links
           .whenAvailable(scenario.name)
@@ -236,6 +237,7 @@ function sameLink(a: Place, b: Place): boolean {
     a.scenario === b.scenario &&
     a.region === b.region &&
     a.view === b.view &&
+    a.title === b.title &&
     a.versus === b.versus &&
     a.lesson === b.lesson &&
     a.original === b.original &&

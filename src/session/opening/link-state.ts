@@ -30,8 +30,20 @@ export function placeOf(state: SessionState, cursor: FrameNumber): Omit<Place, '
   return { speed, breakpoints, bookmarks, original, ...position, ...choicesOf(state) };
 }
 
-function choicesOf({ chosenRegion, view, versus, versusStep }: SessionState): Pick<Place, 'region' | 'view' | 'versus' | 'versusStep'> {
-  return { region: chosenRegion ?? undefined, view: view ?? undefined, versus: versus ?? undefined, versusStep: versusStep ?? undefined };
+function choicesOf({
+  chosenRegion,
+  view,
+  versus,
+  versusStep,
+  title,
+}: SessionState): Pick<Place, 'region' | 'view' | 'versus' | 'versusStep' | 'title'> {
+  return {
+    title,
+    region: chosenRegion ?? undefined,
+    view: view ?? undefined,
+    versus: versus ?? undefined,
+    versusStep: versusStep ?? undefined,
+  };
 }
 
 /** Returns the substep, from 1, that the address should name at this frame. Playback and views other than Inside have none. */
@@ -50,12 +62,13 @@ export function applyLinkContent(session: LinkTarget, content: LinkContent): voi
     lesson = null,
     versus = null,
     versusStep = null,
+    title = '',
     leftOut,
     hasBadStep,
   } = content;
   const frame = content.step ?? session.store.getState().cursor;
   const substep = content.substep === undefined ? null : { frame, at: content.substep - 1 };
-  update(session.store, { view: view ?? null, substep, lesson, versus, versusStep });
+  update(session.store, { view: view ?? null, substep, lesson, versus, versusStep, title });
   session.chooseRegion(region);
   if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);
   session.bookmarks.replace(bookmarks);

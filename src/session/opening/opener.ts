@@ -42,6 +42,7 @@ export interface OpenOptions {
 interface ReplaceOptions extends OpenOptions {
   /** The new run is a change of the open one, so a slide keeps its original. */
   readonly isChange?: boolean;
+  readonly keepsTitle?: boolean;
   /** Runs before the new run is published. */
   readonly onOpen?: () => void;
 }
@@ -159,7 +160,7 @@ export class Opener {
       const { original } = session.store.getState();
       if (original === null) return;
       const onOpen = (): void => session.bookmarks.replace(original.bookmarks);
-      await this.#replace(original.scenario, original.step, { addsBrowserEntry: false, versus: original.versus, onOpen });
+      await this.#replace(original.scenario, original.step, { addsBrowserEntry: false, keepsTitle: true, versus: original.versus, onOpen });
     });
   }
 
@@ -335,7 +336,7 @@ export class Opener {
   /** Replaces the open run as one undo step. */
   async #replace(scenario: Scenario, step: FrameNumber | undefined, options: ReplaceOptions = {}): Promise<void> {
     const { session, keeper, run, history } = this.#context;
-    const { addsBrowserEntry = true, isChange = false, versus = null, onOpen } = options;
+    const { addsBrowserEntry = true, isChange = false, keepsTitle = false, versus = null, onOpen } = options;
     session.store.setState({ playing: false, notice: null });
     const before = history.current();
     const isOtherScenario = scenario.name !== run.scenario().name;
@@ -347,6 +348,7 @@ export class Opener {
         // The same scenario with another seed keeps the chosen speed and view.
         const defaults = isOtherScenario && { speed: SPEED.initial, tempo: 1, view: null };
         session.store.setState({ chosenRegion: null, bookmarks: [], original: null, versus, versusStep: null, ...defaults });
+        if (!isChange && !keepsTitle) session.store.setState({ title: '' });
         run.restLocally();
         if (isChange) history.recordChange(before);
         else history.record(before);

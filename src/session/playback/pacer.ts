@@ -1,7 +1,7 @@
 /**
  * Decides how far the playhead moves in one animation frame, so that every headline can be read. Playback is slow near a moment and fast
  * between moments. It stands still at each decisive event, and does not reach the next moment before the current headline has been shown
- * for its minimum time. Up to the last scene with a note, `ScenePacer` decides instead.
+ * for its minimum time. Up to the last scene with a note, `ScenePacer` decides instead. `ReplayPacer` adds the user's own scenes.
  */
 
 import { crossing, type FrameNumber, lastAtMost, type Moment, speedAt, type VirtualTime } from '#sim';
@@ -10,6 +10,7 @@ import { HeadlineAge } from './headline-age.ts';
 import { Holds, JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
 import { readingSeconds, type ShownText } from './reading-time.ts';
+import { type ReplayedScene, ReplayPacer } from './replay-pacer.ts';
 import { type NotedScene, type Reach, ScenePacer } from './scene-pacer.ts';
 
 /** The top speed before the first moment, in minimum election timeouts per second. It is low so that the timers can be watched. */
@@ -64,15 +65,21 @@ export class Pacer {
   readonly #age = new HeadlineAge();
   readonly #holds = new Holds();
   readonly #scenes: ScenePacer;
+  readonly replay: ReplayPacer;
+  /** The scene whose first command is being announced. */
+  #announced: ReplayedScene | undefined;
 
   constructor(lookahead: Lookahead, millis: () => number = () => 0) {
     this.#lookahead = lookahead;
     this.#scenes = new ScenePacer(lookahead, millis);
+    this.replay = new ReplayPacer(lookahead);
   }
 
   /** Restarts the headline after a seek or a command. */
   begin(cursor: FrameNumber, now: VirtualTime): void {
     this.#scenes.begin(cursor, now);
+    this.replay.begin(cursor);
+    this.#announced = undefined;
     this.#began = now;
     this.#leap = { micros: 0, left: 0 };
     this.#moment = this.#at(cursor);
@@ -91,6 +98,7 @@ export class Pacer {
   /** Call it when playback starts after a pause. `hasRead`: the user has asked to go on from the text on the screen. */
   resume(cursor: FrameNumber, now: VirtualTime, hasRead: boolean): void {
     this.#scenes.resume();
+    this.replay.resume(cursor);
     this.#holds.forgetRepetition();
     if (hasRead) this.#scenes.markAsRead(cursor);
     if (hasRead && this.#scenes.isLast(cursor)) this.#leaveLastScene(cursor, now);
@@ -126,6 +134,7 @@ export class Pacer {
   /** A user who asks for a later frame, such as the next scene, has finished reading. */
   setHasDestination(hasDestination: boolean, cursor: FrameNumber, now: VirtualTime): void {
     this.#hasDestination = hasDestination;
+    this.#scenes.visit(undefined);
     if (hasDestination) this.#scenes.moveOn(cursor, now);
   }
 
@@ -137,6 +146,9 @@ export class Pacer {
       const time = now + (prelude / PRELUDE.seconds) * seconds;
       return { ...NO_NARRATION, time, most: this.#firstScene, leap: prelude, isPast: true, isPrelude: true };
     }
+    this.#followReplay(cursor);
+    if (this.#announced !== undefined)
+      return { ...this.replay.approach(this.#announced, now, seconds), ...announcementOf(this.#announced) };
     if (this.#scenes.isInCharge(cursor)) return this.#throughScenes(cursor, now, seconds, shownText);
     const moment = this.#at(cursor);
     const [next, after] = this.#comingAfter(cursor);
@@ -164,7 +176,7 @@ export class Pacer {
     const time = Math.max(now + speed * seconds, unread === 0 ? this.#throughSilence(cursor, now, seconds) : now);
     const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
     const end = (unread > 0 ? next : after)?.frame ?? Number.MAX_SAFE_INTEGER;
-    const most = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome));
+    const most = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome), this.#lastFrameOfHeadline(cursor));
     const reach = this.#upToHold({ time, most }, [moment, next]);
     // The lookahead may lag for a few animation frames, which must not make the text blink.
     return { ...reach, ...shown, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
@@ -208,7 +220,7 @@ export class Pacer {
     // A moment may lie just beyond what is known.
     const skipped = isReading ? 0 : Math.min(TO_SCENE.growth * idle * seconds, pace.election);
     this.#isCalm = this.#wasRead && leap === 0 && !isHurrying;
-    const most = this.#lastFrameOfOutcome(cursor, isReading && this.#wasRead);
+    const most = Math.min(this.#lastFrameOfOutcome(cursor, isReading && this.#wasRead), this.#lastFrameOfHeadline(cursor));
     return {
       ...this.#upToHold({ time: now + speed * seconds + skipped, most }, [this.#moment]),
       ...this.#leapOf(isReading ? 0 : Math.max(leap, idle), seconds),
@@ -221,6 +233,29 @@ export class Pacer {
   #lastFrameOfOutcome(cursor: FrameNumber, isBeingRead: boolean): FrameNumber {
     const command = isBeingRead ? this.#lookahead.commandAfter(cursor) : undefined;
     return command === undefined ? Number.MAX_SAFE_INTEGER : command - 1;
+  }
+
+  /** A scene of the replay waits until the headline before it has been read. */
+  #lastFrameOfHeadline(cursor: FrameNumber): FrameNumber {
+    const scene = this.#wasRead ? undefined : this.replay.comingScene(cursor);
+    return scene === undefined ? Number.MAX_SAFE_INTEGER : scene.frame - 1;
+  }
+
+  /** Begins or ends the announcement of a replayed command, and hands a scene that is due to `ScenePacer`. */
+  #followReplay(cursor: FrameNumber): void {
+    const reached = this.replay.arrive(cursor);
+    if (this.#announced !== undefined && cursor >= this.#announced.start) this.begin(cursor, this.#lookahead.timeOf(cursor));
+    if (reached !== undefined) return this.#scenes.visit(reached);
+    const scene = this.replay.comingScene(cursor);
+    if (scene === undefined || this.#announced !== undefined) return;
+    if (!this.#scenes.isInCharge(cursor) && this.#isIdleBefore(scene, cursor)) this.#announced = scene;
+    else if (this.replay.isBoundForScene) this.#scenes.visit({ frame: scene.frame, letters: 0 });
+  }
+
+  #isIdleBefore({ start, followsResult }: ReplayedScene, cursor: FrameNumber): boolean {
+    if (cursor >= start) return false;
+    const hasNothingToRead = this.#wasRead || cursor === this.#playedFrom;
+    return followsResult || (hasNothingToRead && isSame(this.#at(start - 1), this.#moment));
   }
 
   /** Lets `seconds` of reading pass, and returns the seconds that the text still needs. */
@@ -249,6 +284,8 @@ export class Pacer {
 
   /** Returns the narration for the frame that the playhead has reached, so that its headline appears in the same animation frame. */
   arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Narration): Narration {
+    this.#followReplay(cursor);
+    if (this.#announced !== undefined) return announcementOf(this.#announced);
     if (this.#isAmongScenes(cursor)) return this.#scenes.arrive(cursor);
     const here = this.#prelude(cursor) > 0 ? moment : this.#at(cursor);
     if (!isPrelude) this.#holdIfDue(here, cursor);
@@ -269,6 +306,8 @@ export class Pacer {
 
   /** Returns the narration with which playback starts or continues at this frame. */
   playingAt(cursor: FrameNumber): Narration {
+    this.#followReplay(cursor);
+    if (this.#announced !== undefined) return announcementOf(this.#announced);
     return this.#isAmongScenes(cursor) ? this.#scenes.arrive(cursor) : this.telling(cursor);
   }
 
@@ -311,6 +350,10 @@ export class Pacer {
     this.#isPast ||= micros > 0;
     return { leap: this.#leap.left > 0 ? this.#leap.micros : 0, isPast: this.#isPast };
   }
+}
+
+function announcementOf({ frame }: ReplayedScene): Narration {
+  return { ...NO_NARRATION, comingScene: { frame, seconds: 0 } };
 }
 
 /** Only playback tells that a request is overdue or that a transfer has expired. The step buttons do not look ahead for them. */

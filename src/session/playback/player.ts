@@ -19,6 +19,7 @@ import type { Partner } from './partner.ts';
 import { isSteady } from './pending.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
+import { type SceneSource, UNSETTLED } from './replay-pacer.ts';
 import type { NotedScene } from './scene-pacer.ts';
 import type { FrameTest, StopCondition } from './stop-condition.ts';
 
@@ -51,6 +52,15 @@ export interface PlayOptions {
   readonly scenes?: readonly RegionScene[];
   /** The scenes at which Auto speed holds until their notes have been read. */
   readonly notedScenes?: readonly NotedScene[];
+  /** The scenes of the user's commands. */
+  readonly sceneSource?: SceneSource;
+}
+
+export interface StartOptions {
+  /** The user's own Play leaves the scene shown at once, and stops at the last scene. */
+  readonly isByUser?: boolean;
+  /** Playback stops at the next scene of the user's commands, whose frame may not be known yet. */
+  readonly stopsAtScene?: boolean;
 }
 
 export class Player {
@@ -123,20 +133,26 @@ export class Player {
   }
 
   /** See `Session.play`. */
-  play(until: FrameNumber = Number.POSITIVE_INFINITY, isByUser: boolean = false): void {
+  play(until: FrameNumber = Number.POSITIVE_INFINITY, { isByUser = false, stopsAtScene = false }: StartOptions = {}): void {
     this.#requestCount += 1;
     this.#until = until;
     this.#isByUser = isByUser;
+    this.#pacer.replay.isBoundForScene = stopsAtScene;
     const isStart = !this.#isPlaying();
     if (isStart) {
       this.#now = this.#restingTime();
       this.restsAt = 0;
       this.#pacer.resume(this.cursor(), this.#now, isByUser);
     }
-    this.#pacer.setHasDestination(Number.isFinite(until), this.cursor(), this.#now);
+    this.#pacer.setHasDestination(Number.isFinite(until) || stopsAtScene, this.cursor(), this.#now);
     if (isStart) publishNarration(this.#store, this.#pacer.playingAt(this.cursor()));
     this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
     void this.#queue.enqueue(() => this.#run.goLive());
+  }
+
+  /** Call it after a new command, which gets the pace of a live run. */
+  endReplay(): void {
+    this.#pacer.replay.goLive();
   }
 
   /** In manual mode, pauses and makes the events of the last command. A violation or a breakpoint stops them early. */
@@ -172,7 +188,8 @@ export class Player {
     this.seek(this.#pacer.before(this.cursor())?.frame ?? 0);
   }
 
-  setScenes({ from, scenes, notedScenes }: Pick<PlayOptions, 'from' | 'scenes' | 'notedScenes'>): void {
+  setScenes({ from, scenes, notedScenes, sceneSource }: PlayOptions): void {
+    if (sceneSource !== undefined) this.#pacer.replay.source = sceneSource;
     this.#scenes = scenes ?? this.#scenes;
     if (from !== undefined) this.#pacer.setFirstScene(from);
     if (notedScenes !== undefined) this.#pacer.setNotedScenes(notedScenes);
@@ -446,13 +463,17 @@ export class Player {
   /** Moves the playhead forward to `time`, but not beyond a frame at which time has to stop. */
   #advanceTo(time: VirtualTime): void {
     const frames = this.#run.frames();
-    const most = this.#store.getState().byMeaning ? Math.min(this.#frameLimit, this.#until) : this.#until;
+    const { byMeaning } = this.#store.getState();
+    const { replay } = this.#pacer;
+    const scene = (byMeaning || replay.isBoundForScene ? replay.comingScene(this.cursor())?.frame : undefined) ?? UNSETTLED;
+    const until = replay.isBoundForScene ? scene : this.#until;
+    const most = byMeaning ? Math.min(this.#frameLimit, until, scene) : until;
     const next = Math.max(this.cursor(), Math.min(frames.numberAt(time), most));
     const stopped = this.stopWithin(this.cursor(), next);
     this.#cursor = stopped ?? next;
     const end = frames.head() > next ? frames.at(next + 1).time : Number.POSITIVE_INFINITY;
     this.#now = stopped === undefined ? Math.max(this.#now, Math.min(time, end)) : frames.at(stopped).time;
-    if (this.#cursor >= this.#until) this.#store.setState({ playing: false });
+    if (this.#cursor >= until) this.#store.setState({ playing: false });
   }
 
   /** Lets the world go on until `wanted`; at most one such work is in the queue. */

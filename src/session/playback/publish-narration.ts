@@ -8,8 +8,9 @@ export function publishNarration(store: StoreApi<SessionState>, telling: Narrati
   const { telling: told } = store.getState();
   // A moment gains parts as the run grows, such as further votes, and its headline counts them.
   const hasSameParts = isSame(told.moment, telling.moment) && told.moment?.parts.length === telling.moment?.parts.length;
-  const hasSameState = (['leap', 'isPast', 'calm', 'isStill', 'heldSince', 'playedFrom', 'scene', 'comingScene'] as const).every(
+  const hasSameState = (['leap', 'isPast', 'calm', 'isStill', 'heldSince', 'playedFrom', 'scene'] as const).every(
     (key) => told[key] === telling[key],
   );
-  if (!hasSameParts || !hasSameState) store.setState({ telling });
+  const hasSameGoal = told.comingScene?.frame === telling.comingScene?.frame;
+  if (!hasSameParts || !hasSameState || !hasSameGoal) store.setState({ telling });
 }

@@ -55,6 +55,8 @@ export class ScenePacer {
   readonly #limits = new HoldLimits();
   /** Ascending by frame. */
   #scenes: readonly NarratedScene[] = [];
+  /** A scene of the user's commands, which follows all of those. */
+  #visited: (NarratedScene & Pick<NotedScene, 'isConclusion'>) | undefined;
   #scene: NarratedScene | null = null;
   #moment: Moment | null = null;
   #conclusion: FrameNumber | undefined;
@@ -82,9 +84,15 @@ export class ScenePacer {
     this.#reached = this.#scene?.frame;
   }
 
+  /** Leads to one further scene, and holds there. Undefined withdraws it. */
+  visit(scene: NotedScene | undefined): void {
+    this.#visited = scene && { ...scene, seconds: sceneSeconds(scene.letters) };
+  }
+
   /** Starts again after a seek or a command. Showing another region of the same frame does not interrupt its scene. */
   begin(cursor: FrameNumber, now: VirtualTime): void {
     if (this.#scene?.frame === cursor) return;
+    this.#visited = undefined;
     this.moveOn(cursor, now);
     if (cursor !== this.#opened.frame) this.#opened = { frame: cursor, at: this.#millis() };
     if (cursor === this.#reached) return;
@@ -104,7 +112,8 @@ export class ScenePacer {
   }
 
   isAtConclusion(): boolean {
-    return this.#scene !== null && this.#scene.frame === this.#conclusion;
+    const conclusion = this.#visited?.isConclusion ? this.#visited.frame : this.#conclusion;
+    return this.#scene !== null && this.#scene.frame === conclusion;
   }
 
   /** True if this frame has the last scene. */
@@ -177,7 +186,7 @@ export class ScenePacer {
   }
 
   #comingScene(cursor: FrameNumber): NarratedScene | undefined {
-    return this.#scenes.find(({ frame }) => this.#isAhead(frame, cursor));
+    return [...this.#scenes, this.#visited].find((scene) => scene !== undefined && this.#isAhead(scene.frame, cursor));
   }
 
   /** Returns the next moment that needs a hold of its own before the scene. */

@@ -103,11 +103,15 @@ export interface SessionState {
   readonly isAtStart: boolean;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
+  /** The user has changed this run since it was opened, and no other run after it. */
+  readonly isChanged: boolean;
   /** How many later commands the latest command has replaced. The next undo restores them; any other undo step resets the count. */
   readonly replacedCommands: number;
   /** The first of them, unless only a compared branch had it. */
   readonly firstReplaced: ReplacedCommand | undefined;
   readonly name: string;
+  /** The title that the user or a link has given the run; empty if it has none. */
+  readonly title: string;
   readonly seed: number;
   /** Commands recorded so far. */
   readonly acts: number;
@@ -161,9 +165,11 @@ export function createSessionStore(): SessionStore {
     isAtStart: false,
     canUndo: false,
     canRedo: false,
+    isChanged: false,
     replacedCommands: 0,
     firstReplaced: undefined,
     name: '',
+    title: '',
     seed: 0,
     acts: 0,
     storage: 'memory',

@@ -2,11 +2,10 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { BOOKMARK_LENGTH, type CatalogueRule, changesTiming, ruleBetween } from '#scenario';
 import { isHarm } from '#view/step';
-import { sentenceOf } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { features } from '../installed-features.ts';
-import { KeepButton, OutcomeLink } from '../playback/narration/outcome/outcome-actions.tsx';
+import { OutcomeLink } from '../playback/narration/outcome/summary-button.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import type { OpenComparison } from '../state/comparison.ts';
 import { canCoverPage } from '../state/cover.ts';
@@ -14,6 +13,7 @@ import { useIsFreePlay } from '../state/free-play.ts';
 import { usePresenting } from '../state/presenting.ts';
 import { switchOfRule } from './choices.ts';
 import type { Headline } from './headline.ts';
+import { KeepButton } from './keep-button.tsx';
 import { openComparison } from './open.ts';
 import { closeRule, openRule, runUnderRule } from './open-rule.ts';
 import { ComparedSummaries } from './summaries.tsx';
@@ -71,7 +71,7 @@ export function KeepLink({ open, headline }: Omit<ActionsProps, 'position'>): Re
   const names = [open.rule?.[language].title, words.slideName(...titles), ...titles.toSorted((a, b) => b.length - a.length), words.label];
   const name = names.find((each) => each !== undefined && each.length <= BOOKMARK_LENGTH && each !== words.raft) ?? words.label;
   const note = screen.sentences([headline.text, headline.detail].filter((each) => each !== ''));
-  return <KeepButton outcome={{ headline: sentenceOf(name), lines: [], now: sentenceOf(note) }} />;
+  return <KeepButton slide={{ name, note }} />;
 }
 
 /** The ways from a rule to what was open before. Present has the way back among its controls. */

@@ -1,6 +1,6 @@
 /** The inspector and the small tools, which load together when the first of them opens. */
 
-export { OutcomePanel } from '../playback/narration/outcome/outcome-panel.tsx';
+export { ScenesPanel } from '../playback/narration/scenes/scenes-panel.tsx';
 export { ClientPanel } from './inspector/client-panel.tsx';
 export { ClusterPanel } from './inspector/cluster-panel.tsx';
 export { DetailsPanel } from './inspector/details-panel.tsx';

@@ -6,6 +6,7 @@ import { Icon } from '../controls/icon.tsx';
 import { lazy } from '../controls/loading/lazy.ts';
 import { PartBoundary } from '../controls/notices/failure.tsx';
 import { Segmented } from '../controls/segmented.tsx';
+import { useHasSceneList } from '../playback/narration/scenes/scene-label.tsx';
 import { Throttled, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useIsLargeCluster } from '../stage/ring/with-ring.tsx';
 import { useLesson } from '../state/open-lesson.ts';
@@ -99,6 +100,7 @@ function Inspector(): ReactNode {
   const text = useText();
   const tool = useSidePanel((state) => state.tool);
   const session = useSession();
+  const hasSceneList = useHasSceneList();
   const hasSelection = useSessionState(() => hasInspectedSelection(session));
   const box = useRef<HTMLDivElement>(null);
   const request = useSidePanel((state) => state.request);
@@ -114,7 +116,7 @@ function Inspector(): ReactNode {
           <Button kind="icon" label={text.screen.top.backTo(tabTitle(text, 'details'))} onClick={() => openTab('details')}>
             <Icon name="left" />
           </Button>
-          <strong>{tabTitle(text, tool)}</strong>
+          <strong>{tool === 'outcome' && !hasSceneList ? text.summary.allLines : tabTitle(text, tool)}</strong>
         </div>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}

@@ -38,12 +38,12 @@ function Client(): ReactNode {
   return <ClientPanel>{features().list.map(({ id, isInClient }) => isInClient && <Tool key={id} name={id} />)}</ClientPanel>;
 }
 
-const OutcomePanel = lazy(async () => (await import('./side-panels.ts')).OutcomePanel);
+const ScenesPanel = lazy(async () => (await import('./side-panels.ts')).ScenesPanel);
 const ComparedSummaries = lazy(async () => (await import('../compare/compared-screen.ts')).ComparedSummaries);
 
 function Outcome(): ReactNode {
   const open = useComparison();
-  return open === undefined ? <OutcomePanel /> : <ComparedSummaries open={open} />;
+  return open === undefined ? <ScenesPanel /> : <ComparedSummaries open={open} />;
 }
 
 const PAGE_TOOLS: Readonly<Record<PageTool, ComponentType>> = {

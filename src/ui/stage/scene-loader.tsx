@@ -3,15 +3,17 @@
 import { useLayoutEffect } from 'react';
 import { isMoving, loadedPreset } from '#session';
 import type { Point } from '#sim';
+import { authoredUntil } from '#view/time';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { isFirstVisit } from '../state/first-visit.ts';
-import { roadNow, scenesNow, usePresetBeats } from '../state/preset-beats.ts';
+import { followOwnScenes } from '../state/own-scenes.ts';
+import { lastPresetFrame, roadNow, scenesNow, usePresetBeats } from '../state/preset-beats.ts';
 import { notedScenes, setScenes } from '../state/scene.ts';
 import { useShowScene, useStageScene } from '../state/stage-scene.ts';
 
 export function SceneLoader() {
   const session = useSession();
-  const { name } = useSessionState(() => session.scenario());
+  const { name, cluster } = useSessionState(() => session.scenario());
   const bookmarks = useSessionState((state) => state.bookmarks);
   usePresetBeats();
   const road = roadNow(session);
@@ -20,10 +22,18 @@ export function SceneLoader() {
   // The step buttons also stop at a bookmark that is not a scene.
   const otherStops = road.beats.filter(({ frame }) => beats.every((beat) => beat.frame !== frame));
   const stops = [...beats, ...otherStops].sort((a, b) => a.frame - b.frame);
-  const key = JSON.stringify([name, beats, otherStops, tells]);
+  const common = lastPresetFrame(session);
+  const hasAuthor = useStageScene(({ isLesson, isGuided, logsEditor }) => isLesson || isGuided || logsEditor === 'draft');
+  const isCompared = useSessionState(({ versus }) => versus !== null);
+  const isRecorded = cluster.logs !== undefined || cluster.code !== undefined;
+  const tellsCommands = common !== undefined && !hasAuthor && !isCompared && !isRecorded && !(isSlide && bookmarks.length > 0);
+  const ownAfter = tellsCommands ? authoredUntil(bookmarks, common) : undefined;
+  const isChangedPreset = !hasAuthor && (common ?? Number.MAX_SAFE_INTEGER) < Number.MAX_SAFE_INTEGER;
+  useLayoutEffect(() => followOwnScenes(session), [session]);
+  const key = JSON.stringify([name, beats, otherStops, tells, ownAfter, isChangedPreset]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
   useLayoutEffect(() => {
-    setScenes(session, { scenes: beats, tells, openingView: loadedPreset(name)?.head().view });
+    setScenes(session, { scenes: beats, tells, ownAfter, isChangedPreset, openingView: loadedPreset(name)?.head().view });
     session.setPlay({ from: beats[0]?.frame ?? 0, scenes: stops });
   }, [session, key]);
   // A lesson tells and marks its own scenes.
@@ -33,7 +43,7 @@ export function SceneLoader() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the scenes.
   useLayoutEffect(() => {
     // A preset that the user has changed goes on with the user's commands.
-    const isComplete = tells === Number.MAX_SAFE_INTEGER || bookmarks.some(({ note }) => note);
+    const isComplete = tells === Number.MAX_SAFE_INTEGER || (ownAfter === undefined && bookmarks.some(({ note }) => note));
     session.setPlay({ notedScenes: hasOwnNarration ? [] : notedScenes(beats, isComplete) });
   }, [session, key, hasOwnNarration]);
   const points = useSessionState((state) => (isMoving(state) ? undefined : beats.find(({ frame }) => frame === state.cursor)?.points));

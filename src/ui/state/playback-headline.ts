@@ -6,8 +6,13 @@ import { isSettledAfter, lostWriteIn, type NarratedRun } from '#view/step';
 type Telling = SessionState['telling'];
 
 /** True if playback has nothing to announce but heartbeats, or further elections that fail. */
-export function isQuiet({ calm, heldSince, moment }: Telling): boolean {
+function isQuiet({ calm, heldSince, moment }: Telling): boolean {
   return calm || heldSince === null || moment?.type === 'no-majority';
+}
+
+/** Returns the recent step whose outcome playback shows. On the way to a scene, it shows none. */
+export function standingOutcomeStep(run: NarratedRun, telling: Telling, cursor: FrameNumber): FrameNumber | undefined {
+  return telling.comingScene === null ? run.outcomes?.standingStep(run, cursor, isQuiet(telling)) : undefined;
 }
 
 /**
@@ -25,7 +30,7 @@ export function isHeadlineOver({ calm, heldSince, moment, playedFrom }: Telling,
 /** Returns the step of the outcome or the event that playback's headline describes; undefined if it describes a state. */
 export function headlineStep(run: NarratedRun, telling: Telling, cursor: FrameNumber): FrameNumber | undefined {
   const { moment } = telling;
-  const outcomeStep = run.outcomes?.standingStep(run, cursor, isQuiet(telling));
+  const outcomeStep = standingOutcomeStep(run, telling, cursor);
   if (outcomeStep !== undefined) return outcomeStep;
   if (moment === null || moment.type === 'waiting' || isHeadlineOver(telling, run.frame(cursor), run)) return undefined;
   return lostWriteIn(run, moment, cursor) ?? moment.frame;

@@ -3,6 +3,7 @@
 import { useEffect } from 'react';
 import { type Bookmark, bookmarksOf, loadRunOptions, type Scenario } from '#scenario';
 import { lastCommonFrame, loadPreset, type Session, whenIdle } from '#session';
+import type { FrameNumber } from '#sim';
 import { laboratoryScenes, type Road, roadOf } from '#view/time';
 import { features } from '../installed-features.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
@@ -18,7 +19,8 @@ interface Known {
   readonly beats: readonly Bookmark[];
 }
 
-const store = sessionState<{ readonly preset: Known | undefined }>({ preset: undefined });
+/** `run` holds the name and the seed for which `preset` was looked up. */
+const store = sessionState<{ readonly preset: Known | undefined; readonly run: string }>({ preset: undefined, run: '' });
 /** The preset that is being played, or was played last. */
 const loading = sessionState({ key: '', stop: new AbortController(), done: Promise.resolve() });
 
@@ -60,7 +62,7 @@ async function learn(session: Session, name: string, seed: number, language: str
   if (stop.aborted) return;
   const played = preset && options && (await inPieces(preset.playBeats(seed, language, options), () => {}, stop));
   if (stop.aborted) return;
-  store.set(session, { preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
+  store.set(session, { run: `${name} ${seed}`, preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
 }
 
 /** Resolves when the beats of what is shown are known. */
@@ -87,6 +89,14 @@ export function scenesNow(session: Session): Pick<Road, 'beats' | 'tells'> {
   const { bookmarks } = session.store.getState();
   const nextCommand = session.scenario().acts.find(({ after }) => after >= (bookmarks.at(-1)?.frame ?? 0));
   return laboratoryScenes(bookmarks, roadWithPreset(session, []), nextCommand?.after);
+}
+
+/** Returns the last frame that the run shares with the preset of its name. It is null if there is none, and undefined until that is known. */
+export function lastPresetFrame(session: Session): FrameNumber | null | undefined {
+  const { preset, run } = store.get(session);
+  const scenario = session.scenario();
+  if (run !== `${scenario.name} ${scenario.seed}`) return undefined;
+  return preset === undefined ? null : lastCommonFrame(preset.scenario, scenario);
 }
 
 function roadWithPreset(session: Session, bookmarks: readonly Bookmark[]): Road {

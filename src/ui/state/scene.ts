@@ -11,11 +11,15 @@ interface Scenes {
   readonly scenes: readonly Bookmark[];
   /** The last frame that the scenes describe. After it the user's commands have changed the run. */
   readonly tells: FrameNumber;
+  /** The commands after this frame get scenes of their own. It is undefined where none do, as in a lesson. */
+  readonly ownAfter: FrameNumber | undefined;
+  /** The run has the name of a built-in scenario, but differs from it. */
+  readonly isChangedPreset: boolean;
   /** The view in the head of the preset's file. */
   readonly openingView: StageView | undefined;
 }
 
-const store = sessionState<Scenes>({ scenes: [], tells: -1, openingView: undefined });
+const store = sessionState<Scenes>({ scenes: [], tells: -1, ownAfter: undefined, isChangedPreset: false, openingView: undefined });
 
 export function useScenes(): Scenes {
   // The host's subject replaces these scenes, so whatever follows them must render again when it changes.

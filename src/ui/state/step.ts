@@ -3,8 +3,9 @@
 import { useCallback, useMemo } from 'react';
 import { isMoving, type Session, type SessionState } from '#session';
 import type { Frame, FrameNumber, VirtualTime } from '#sim';
-import { nodeOf } from '#sim';
+import { LIMITS, nodeOf } from '#sim';
 import {
+  commandScenesOf,
   type EventSentences,
   eventSentences,
   haloMark,
@@ -35,6 +36,8 @@ import { type StageScene, stageScene, useFocus, useIsQuestionOpen, useStageScene
 interface StepCache {
   readonly scenes: object;
   readonly subject: StageScene['subject'];
+  /** A new command can make a scene of the step before it. */
+  acts: object;
   readonly run: NarratedRun;
   /** The steps that were described last. Several components ask for the same ones. */
   recent: readonly { readonly step: Step; readonly frame: Frame; readonly isDetailed: boolean }[];
@@ -59,14 +62,20 @@ function cacheOf(session: Session): StepCache {
     moments: () => session.moments(),
     setup: () => session.setup(),
     scenes: subject === undefined ? scenes.scenes : [subject],
+    ownCommands: hidesOutcomes || subject !== undefined ? undefined : ownCommandsOf(session, scenes.ownAfter),
     hidesOutcomes,
     changedSlideAt,
     outcomes: OUTCOMES,
     topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
   };
-  const cache = { scenes, subject, run, recent: [] };
+  const cache = { scenes, subject, run, acts: session.scenario().acts, recent: [] };
   caches.set(session, cache);
   return cache;
+}
+
+export function ownCommandsOf(session: Session, after: FrameNumber | undefined): NarratedRun['ownCommands'] {
+  // During playback, the store's `head` lags behind the frames.
+  return after === undefined ? undefined : { after, acts: () => session.scenario().acts, head: () => session.frame(LIMITS.frames).number };
 }
 
 export function narratedRun(session: Session): NarratedRun {
@@ -77,6 +86,8 @@ export function narratedRun(session: Session): NarratedRun {
 export function describeStep(session: Session, number: FrameNumber, isDetailed: boolean = hasMoreDetail(session)): Step {
   const cache = cacheOf(session);
   const frame = session.frame(number);
+  const { acts } = session.scenario();
+  if (cache.acts !== acts) Object.assign(cache, { acts, recent: [] });
   const cached = cache.recent.find((each) => each.frame === frame && each.isDetailed === isDetailed);
   if (cached !== undefined) return cached.step;
   const step = withRequestsAt(frame, stepAt(cache.run, describedFrame(session, number).number, isDetailed));
@@ -100,6 +111,7 @@ export function useStep(at?: FrameNumber): Step {
   const session = useSession();
   useScenes();
   useStageScene();
+  useSessionState(({ acts }) => acts);
   const { number } = useSessionState((state) =>
     isMoving(state) ? describedFrame(session, at ?? state.cursor) : session.frame(at ?? state.cursor),
   );
@@ -149,7 +161,8 @@ const NO_MARKS: readonly Mark[] = [];
 function newsTime(session: Session, { telling, cursor }: SessionState): VirtualTime {
   if (telling.comingScene === null) return telling.moment?.time ?? 0;
   const previous = scenesOf(session).scenes.findLast(({ frame }) => frame <= cursor);
-  return session.frame(previous?.frame ?? 0).time + 1;
+  const own = commandScenesOf(narratedRun(session))?.at(cursor);
+  return session.frame(own?.start ?? previous?.frame ?? 0).time + 1;
 }
 
 /** Returns the marks of the lost entries that playback's headline is about. */

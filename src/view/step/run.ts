@@ -1,6 +1,6 @@
 /** The parts of a run that the description of a step reads. */
 
-import type { ClusterSetup, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart, StopEvents } from '#sim';
+import type { ClusterSetup, Command, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart, StopEvents } from '#sim';
 import { RunHistory } from '#sim';
 import type { Outcomes } from './outcome/outcomes.ts';
 import type { Topic } from './topic.ts';
@@ -14,6 +14,8 @@ export interface NarratedRun {
   setup(): ClusterSetup;
   /** Ascending by frame. */
   readonly scenes?: readonly Scene[];
+  /** Without it, the user's commands get no scenes. */
+  readonly ownCommands?: OwnCommands | undefined;
   /** The step of a lesson's scene at which the user has changed its run. It counts as the last scene. */
   readonly changedSlideAt?: FrameNumber | undefined;
   /** Without it, each step describes only its own event, as a list of events requires. */
@@ -22,6 +24,15 @@ export interface NarratedRun {
   readonly hidesOutcomes?: boolean;
   /** The default is the built-in topics. */
   readonly topics?: readonly Topic[];
+}
+
+export interface OwnCommands {
+  /** The commands up to this step belong to the scenario's author. */
+  readonly after: FrameNumber;
+  /** Returns all commands of the run. The array keeps its identity until they change. */
+  readonly acts: () => readonly { readonly after: FrameNumber; readonly command: Command }[];
+  /** Returns the last step that exists. */
+  readonly head: () => FrameNumber;
 }
 
 export interface Scene {

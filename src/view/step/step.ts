@@ -1,6 +1,6 @@
 /**
- * The description of a step, which every view reads. It depends only on the scenes and on the frames up to the step, so it is the same
- * however the step was reached. Only its sentences depend on the language.
+ * The description of a step, which every view reads. It depends only on the scenes, the commands and the frames up to the step, so it is
+ * the same however the step was reached. Only its sentences depend on the language.
  */
 
 import { type EventKind, type Frame, type FrameNumber, paceOf, Stops, type VirtualTime } from '#sim';
@@ -48,7 +48,7 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   const eventAt = (at: FrameNumber): RunEvent => runEventOf(run.frame(at), at === 0 ? undefined : run.frame(at - 1));
   const own = eventAt(number);
   const scene = scenes.find(({ frame }) => frame === number);
-  const outcome = run.outcomes?.at(run, number);
+  const outcome = run.outcomes?.at(run, number, isDetailed);
   // Up to the last scene, the author says what matters.
   const consequence = scenes.some(({ frame }) => frame >= number) ? undefined : run.outcomes?.consequenceAt(run, number);
   // The end of Deliver all is described by its most important event, unless an outcome sums it up.
@@ -57,9 +57,10 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   const decision = key === undefined || (isDetailed && described === number) ? own : eventAt(key.decision);
   // The start of the last node is a stop because runs open there, but it is not what a scene is about.
   const isKey = key !== undefined && !(own.frame.event.type === 'boot' && own.frame.time === 0);
-  const event = scene === undefined || isKey || isDetailed ? decision : undefined;
+  const ofCommands = outcome && run.outcomes?.subject(run, outcome);
+  const event = (scene ?? ofCommands) === undefined || isKey || isDetailed ? decision : undefined;
   const eventSubject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
-  const state = outcome?.state;
+  const state = ofCommands ?? outcome?.state;
   const subject = state === undefined ? eventSubject : { ...eventSubject, nodes: state.nodes, entries: state.entries ?? [] };
   const previousScene = scene && (scene.since ?? scenes.findLast(({ frame }) => frame < number)?.frame);
   const history = historyAt(run, number);
@@ -72,7 +73,7 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
     event,
     scene,
     since: Math.min(previousScene ?? consequence?.command ?? skipped?.from ?? number, decision.frame.number - 1),
-    lostWrite: outcome && hasLosses ? run.outcomes?.lostWrite(run, outcome) : undefined,
+    lostWrite: outcome && hasLosses && ofCommands === undefined ? run.outcomes?.lostWrite(run, outcome) : ofCommands?.lostWrite,
     subject,
     setup: run.setup(),
     history,
@@ -178,7 +179,8 @@ export function stopsOf(run: NarratedRun): Stops {
 /** Returns all sentences of a step in reading order, as the Text view lists them and the live region speaks them. */
 export function linesOf({ skipped, headline, reason, event, outcome }: StepSentences): readonly string[] {
   const body = outcome?.lines.length ? outcome.lines.map(({ label, text }) => `${label}: ${text.text}`) : [reason?.text, event?.text];
-  return [headline.text, ...body, skipped].filter((line) => line !== undefined);
+  const sceneReason = outcome?.scene && outcome.gist?.text.text;
+  return [headline.text, sceneReason || undefined, ...body, skipped].filter((line) => line !== undefined);
 }
 
 /** True for the start of the last node of a new cluster, where a run opens and no node has a vote or a leader yet. */

@@ -49,7 +49,7 @@ export class Requests {
   /** Returns the user's requests that were made in the range, or whose fate changed in it. */
   between(from: FrameNumber, to: Frame): readonly RequestFate[] {
     return this.#own
-      .filter(({ frame }) => frame <= to.number)
+      .filter((record) => record.frame <= to.number && !hasEndedBy(record, from))
       .map((record) => fateAt(record, to))
       .filter((fate) => lastChangeOf(fate) > from);
   }
@@ -186,6 +186,12 @@ export class Requests {
       this.#awaited.delete(call);
     }
   }
+}
+
+/** True for a request that was answered by a step, and has had no news since. A long run has thousands of these. */
+function hasEndedBy({ answered, committed, refused, missed, entries }: RequestRecord, step: FrameNumber): boolean {
+  if (answered === undefined || answered.frame > step || refused !== undefined || missed !== undefined) return false;
+  return committed !== undefined && committed.frame <= step && entries.length === 1;
 }
 
 function kindOf(command: Command): RequestKind | undefined {

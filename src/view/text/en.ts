@@ -19,6 +19,7 @@ import { MANUAL_EN } from './en/free-play/manual.ts';
 import { COMMAND_MENUS_EN } from './en/free-play/menus.ts';
 import { OUTCOME_EN } from './en/free-play/outcome.ts';
 import { POSSIBLE_EN } from './en/free-play/possible.ts';
+import { SCENES_EN } from './en/free-play/scenes.ts';
 import { STEADY_EN } from './en/free-play/steady.ts';
 import { SUMMARY_EN } from './en/free-play/summary.ts';
 import { GOTO_EN } from './en/goto.ts';
@@ -103,6 +104,7 @@ export const EN = withoutReferences({
   steady: STEADY_EN,
   storedWork: STORED_WORK_EN,
   story: STORY_EN,
+  scenes: SCENES_EN,
   summary: SUMMARY_EN,
   textView: TEXT_VIEW_EN,
   time: TIME_EN,

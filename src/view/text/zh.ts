@@ -21,6 +21,7 @@ import { MANUAL_ZH } from './zh/free-play/manual.ts';
 import { COMMAND_MENUS_ZH } from './zh/free-play/menus.ts';
 import { OUTCOME_ZH } from './zh/free-play/outcome.ts';
 import { POSSIBLE_ZH } from './zh/free-play/possible.ts';
+import { SCENES_ZH } from './zh/free-play/scenes.ts';
 import { STEADY_ZH } from './zh/free-play/steady.ts';
 import { SUMMARY_ZH } from './zh/free-play/summary.ts';
 import { GOTO_ZH } from './zh/goto.ts';
@@ -76,6 +77,7 @@ export const ZH: Catalogue = withoutReferences({
   commandMenus: COMMAND_MENUS_ZH,
   manual: MANUAL_ZH,
   possible: POSSIBLE_ZH,
+  scenes: SCENES_ZH,
   summary: SUMMARY_ZH,
   reasons: REASONS_ZH,
   breakpoints: BREAKPOINTS_ZH,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { laboratoryScenes, roadOf } from './road.ts';
+import { authoredUntil, laboratoryScenes, roadOf } from './road.ts';
 
 const beats = [10, 20, 30].map((frame) => ({ frame, name: `${frame}` }));
 const FOR_EVER = Number.MAX_SAFE_INTEGER;
@@ -31,4 +31,16 @@ test('in the laboratory, only a bookmark with a note replaces the scenes of the 
   expect(framesWith({ frame: 15, name: '' })).toEqual([10, 20, 30]);
   expect(framesWith({ frame: 15, name: 'Mine' })).toEqual([10, 15, 20, 30]);
   expect(framesWith({ frame: 15, name: 'Mine', note: 'A note.' })).toEqual([15]);
+});
+
+test.each([
+  ['an unchanged preset', [], Number.MAX_SAFE_INTEGER, undefined],
+  ['a changed preset', [], 40, 40],
+  ['a preset on another cluster', [], -1, 0],
+  ['a changed preset with a bookmark', [{ frame: 90, name: 'here' }], 40, 40],
+  ['a changed preset with a note', [{ frame: 90, name: 'here', note: 'Look.' }], 40, 90],
+  ['a file with a scene', [{ frame: 90, name: 'here' }], null, 90],
+  ['a new cluster with an unnamed bookmark', [{ frame: 90, name: '' }], null, 0],
+])('the author’s part of %s', (_, bookmarks, common, expected) => {
+  expect(authoredUntil(bookmarks, common)).toBe(expected);
 });

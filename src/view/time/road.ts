@@ -35,3 +35,14 @@ export function laboratoryScenes(own: readonly Beat[], ofPreset: Road, nextComma
   const beats = [...ofPreset.beats, ...named].sort((a, b) => a.frame - b.frame);
   return { beats, tells: Math.max(ofPreset.tells, named.at(-1)?.frame ?? -1) };
 }
+
+/**
+ * Returns the frame after which the commands are the user's own; undefined if there are none. `common` is the last frame that the run
+ * shares with its preset, and null if it has no preset. A bookmark counts as an author's scene if it has a note, or a name outside a preset.
+ */
+export function authoredUntil(bookmarks: readonly Beat[], common: FrameNumber | null): FrameNumber | undefined {
+  if (common === FOR_EVER) return undefined;
+  const isAuthored = common === null || bookmarks.some(({ note }) => note);
+  const lastScene = isAuthored ? bookmarks.findLast(({ name, note }) => name || note) : undefined;
+  return Math.max(0, common ?? 0, lastScene?.frame ?? 0);
+}

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
-import { useScene } from '#ui/kit/run.ts';
+import { useScene, useScenePlace } from '#ui/kit/run.ts';
 import { SceneCountdown, StepAnnouncer, useNarration } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
 import styles from './present.module.css';
@@ -21,7 +21,8 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const { headline, reason, event, skipped, step } = narration;
   const outcome = outcomeWithLines(narration);
   const isNotePrivate = useSessionState(({ bookmarks }) => bookmarks.length > 0) && hasSpeakerWindow;
-  const { scene, place, of } = useScene(frame.number);
+  const { scene } = useScene(frame.number);
+  const { place, of } = useScenePlace(frame.number);
   const isAtScene = scene?.frame === frame.number;
   const line = isAtScene && isNotePrivate ? event : (reason ?? event);
   const time = isAtScene ? undefined : (event?.text ?? skipped);
@@ -30,16 +31,16 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
       {outcome === undefined ? (
         <>
           <SlideTitle as="p" text={headline.text} />
-          {scene !== undefined && (
-            <SlidePlace>
-              {text.present.beat(place, of)}
-              <SceneCountdown />
-            </SlidePlace>
-          )}
           <p className={styles.sentence}>{[line?.text, time].filter(Boolean).join(' ')}</p>
         </>
       ) : (
         <SlideOutcome outcome={outcome} />
+      )}
+      {place > 0 && (
+        <SlidePlace>
+          {text.present.beat(place, of)}
+          <SceneCountdown />
+        </SlidePlace>
       )}
       <StepAnnouncer narration={outcome === undefined ? { headline, reason: line, skipped: time, step } : narration} />
     </section>

@@ -1,7 +1,7 @@
 /** Moving through a demonstration by its beats, and back to where it was left. */
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { beatsKnown, roadNow, stepOnce } from '#ui/kit/run.ts';
+import { adjacentOwnScene, beatsKnown, replayStart, roadNow, runToLastScene, runToScene, stepOnce, stopAtOwnScenes } from '#ui/kit/run.ts';
 import type { Beat } from '#view/time';
 import { beatAt } from '#view/time';
 
@@ -35,16 +35,8 @@ export function upcomingBeat(session: Session): Beat | undefined {
   const { beats, until } = roadNow(session);
   const named = beats.find(({ frame }) => frame > cursor);
   if (named !== undefined) return named;
-  const frame = until < Number.MAX_SAFE_INTEGER ? session.stopEvents().stopAfter(cursor) : undefined;
-  return frame === undefined ? undefined : { frame, name: '' };
-}
-
-/** A run stops at a violated property, but a scene may lie beyond it. */
-async function runToScene(session: Session, frame: FrameNumber): Promise<void> {
-  const { violations } = session.frame(session.store.getState().cursor);
-  await session.runTo(frame);
-  const { cursor } = session.store.getState();
-  if (cursor < frame && session.frame(cursor).violations.length > violations.length) await runToScene(session, frame);
+  const stop = until < Number.MAX_SAFE_INTEGER ? session.stopEvents().stopAfter(cursor) : undefined;
+  return stop === undefined ? undefined : { frame: Math.min(stop, adjacentOwnScene(session, cursor, 1) ?? stop), name: '' };
 }
 
 async function next(session: Session): Promise<void> {
@@ -68,6 +60,7 @@ async function first(session: Session): Promise<void> {
 
 /** Goes to the last scene; in a run without scenes, to the latest step. */
 async function last(session: Session): Promise<void> {
+  if (replayStart(session) !== undefined) return runToLastScene(session);
   await runToScene(session, beatsOf(session).at(-1)?.frame ?? session.store.getState().head);
 }
 
@@ -75,4 +68,11 @@ function reset(session: Session, start: FrameNumber): Promise<void> {
   return session.runTo(start);
 }
 
-export const BEATS: Road = { ready: beatsKnown, next, previous, first, last, reset };
+export const BEATS: Road = {
+  ready: beatsKnown,
+  next: (session) => stopAtOwnScenes(session, 1, () => next(session)),
+  previous: (session) => stopAtOwnScenes(session, -1, () => previous(session)),
+  first,
+  last,
+  reset,
+};

@@ -5,7 +5,7 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { freePlayStart, hasShownOutcome } from '#ui/kit/free-play.ts';
 import { walkInside } from '#ui/kit/ring.ts';
-import { pauseAtHeadline, playOn, stepOnce } from '#ui/kit/run.ts';
+import { pauseAtHeadline, playOn, stepOnce, stopAtOwnScenes } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
@@ -111,7 +111,7 @@ function movesOnRoad(
     play,
     previous: unlessFree(
       () => road.previous(session),
-      () => stepOnce(session, -1),
+      () => stopAtOwnScenes(session, -1, () => stepOnce(session, -1)),
     ),
     skip: toBeat((isWanted) => onRoad(async () => (isTextSlide() ? skipAhead() : road.next(session)), isWanted)),
     first: onOriginal(() => road.first(session)),
@@ -129,7 +129,7 @@ async function stepOrReturn(session: Session): Promise<void> {
   const hasScript = hallScene(session) !== undefined || beatsOf(session).length > 0;
   if (hasScript && hasShownOutcome(session, freePlayStart(session) ?? 0)) return session.backToSlide();
   const { cursor, versus } = session.store.getState();
-  await stepOnce(session, 1);
+  await stopAtOwnScenes(session, 1, () => stepOnce(session, 1));
   if (hasScript && versus === null && session.store.getState().cursor === cursor) await session.backToSlide();
 }
 

@@ -1,6 +1,6 @@
 /** The text above the picture: the open lesson, or the narration of the run. */
 
-import { type CSSProperties, type ReactNode, useLayoutEffect } from 'react';
+import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { FoldedStrip } from '../../playback/narration/folded-strip.tsx';
@@ -8,12 +8,13 @@ import { HasTransport } from '../../playback/narration/has-transport.ts';
 import { useLongestNote } from '../../playback/narration/longest-note.ts';
 import { ReplacedNotice, useHasReplacedCommands } from '../../playback/narration/replaced-notice.tsx';
 import { Strip } from '../../playback/narration/strip.tsx';
-import { useSession } from '../../session-context.tsx';
+import { useSession, useSessionState } from '../../session-context.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { HasViewList } from '../../stage/views/view-switch.tsx';
 import { useIsNarrow, useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
+import { useOwnSceneCount } from '../../state/own-scenes.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import styles from './caption.module.css';
 
@@ -42,6 +43,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
   const isSmallEmbed = useIsNarrow() && embedMode === 'bare';
   const isFolded = (isPhone || isSmallEmbed) && lesson === null;
   const hasNotes = note !== undefined && lesson === null && !(isFolded && hasSheet);
+  const isReceived = useIsReceived();
   const [barBox, { width: barWidth }] = useBox();
   // A lesson's free play has its own place for the notice.
   const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
@@ -51,6 +53,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       style={{ '--measured-bar': `${barWidth}px` } as CSSProperties}
       data-part="head"
       data-folded={isFolded}
+      data-received={isReceived && isPhone && !hasSheet}
       data-yields={isEditingLogs}
       data-note={hasNotes ? note : undefined}
     >
@@ -71,6 +74,16 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       </div>
     </div>
   );
+}
+
+/** True if the run had scenes of commands when it opened. A later command does not change that, so that the picture stays in place. */
+function useIsReceived(): boolean {
+  const hasScenes = useOwnSceneCount() > 0;
+  const runId = useSessionState((state) => state.runId);
+  const isChanged = useSessionState((state) => state.isChanged);
+  const receivedRun = useRef<number>(undefined);
+  if (!isChanged) receivedRun.current = hasScenes ? runId : undefined;
+  return receivedRun.current === runId;
 }
 
 function LessonArea({ lesson }: { readonly lesson: OpenLesson }): ReactNode {

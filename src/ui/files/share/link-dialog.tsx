@@ -15,6 +15,8 @@ interface LinkDialogProps {
   readonly title: string;
   /** Says what the link opens. */
   readonly text: ReactNode;
+  /** The choices that stand above the link. */
+  readonly fields?: ReactNode;
   /** Empty until the link is known. */
   readonly link: string;
   readonly outcome: CopyOutcome | null;
@@ -25,7 +27,7 @@ interface LinkDialogProps {
   readonly children?: ReactNode;
 }
 
-export function LinkDialog({ title, text, link, outcome, onCopy, onClose, notes, children }: LinkDialogProps): ReactNode {
+export function LinkDialog({ title, text, fields, link, outcome, onCopy, onClose, notes, children }: LinkDialogProps): ReactNode {
   const { share } = useText();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
@@ -41,6 +43,7 @@ export function LinkDialog({ title, text, link, outcome, onCopy, onClose, notes,
   return (
     <Dialog title={title} onClose={onClose} className={styles.share}>
       <p className={styles.muted}>{text}</p>
+      {fields}
       <div className={styles.linkRow}>
         <input
           ref={field}

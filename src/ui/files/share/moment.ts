@@ -23,8 +23,8 @@ export const LONG_LINK = 2_000;
  * In full, as people send it. `notes`: what who presents wants to say goes with it. `preview`: by way of the page that tells a chat what the
  * scenario is about (scripts/build/preview-pages.ts).
  */
-export async function momentAddress(session: Session, view: View = {}, notes = false, preview = ''): Promise<string> {
-  return addressOf(preview + (await session.share(notes)), view);
+export async function momentAddress(session: Session, view: View = {}, notes = false, preview = '', step?: number): Promise<string> {
+  return addressOf(preview + (await session.share(notes, step)), view);
 }
 
 /** The full address of a fragment, or of a page beside this one. */

@@ -10,6 +10,7 @@ import { DownloadHint } from '../download-hint.tsx';
 import { EmbedCode } from './embed-code.tsx';
 import { type CopyOutcome, LinkDialog } from './link-dialog.tsx';
 import { isTooLong, LONG_LINK } from './moment.ts';
+import { RunFields } from './run-fields.tsx';
 import styles from './share.module.css';
 import { useMoment } from './use-moment.tsx';
 
@@ -36,7 +37,8 @@ function MomentDialog({ onClose, part, draft }: ShareProps & { readonly draft: P
     if (isMoving) session.pause();
   }, [session, isMoving]);
   const [showsEmbed, setShowsEmbed] = useState(part === 'embed');
-  const { link, lesson, said, say, options, privateOptions } = useMoment(draft === 'unfinished' ? null : draft);
+  const [openingStep, setOpeningStep] = useState<number>();
+  const { link, lesson, said, say, options, privateOptions } = useMoment(draft === 'unfinished' ? null : draft, openingStep);
   const heading = lesson === null ? share : lesson.kind === 'challenges' ? share.challenge : share.lesson;
   const onCopy = (outcome: CopyOutcome): void => {
     setShowsEmbed(false);
@@ -59,7 +61,8 @@ function MomentDialog({ onClose, part, draft }: ShareProps & { readonly draft: P
   return (
     <LinkDialog
       title={heading.title}
-      text={text}
+      text={openingStep === undefined ? text : share.fromStart}
+      fields={lesson === null && <RunFields openingStep={openingStep} onChoose={setOpeningStep} />}
       link={link}
       outcome={showsEmbed ? null : said}
       notes={notes}

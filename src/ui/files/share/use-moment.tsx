@@ -31,8 +31,8 @@ interface Moment {
 const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false, lesson: true, attempt: true };
 type Part = keyof typeof NOTHING;
 
-/** `draft` is the lesson that is open in Create. */
-export function useMoment(draft: CourseId | null): Moment {
+/** `draft` is the lesson that is open in Create. The link opens at `openingStep`, or else at the step that is shown. */
+export function useMoment(draft: CourseId | null, openingStep?: number): Moment {
   const session = useSession();
   const layout = useLayoutName();
   const lang = useLanguage();
@@ -50,6 +50,7 @@ export function useMoment(draft: CourseId | null): Moment {
   const published = studentAddress.use();
   const [link, setLink] = useState('');
   const [said, say] = useState<CopyOutcome | null>(null);
+  const title = useSessionState((state) => state.title);
   const holdsRun = lesson === null || withAttempt;
   const step = useSessionState(({ cursor }) => (holdsRun ? `${cursor} ${session.frame(cursor).hash}` : ''));
   // biome-ignore lint/correctness/useExhaustiveDependencies: pending work may change the step after the dialog has opened.
@@ -63,7 +64,10 @@ export function useMoment(draft: CourseId | null): Moment {
         ...(chosen.names && { names }),
       };
       const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
-      const own = lesson !== null ? lessonAddress(session, lesson, view, withAttempt) : momentAddress(session, view, chosen.notes, preview);
+      const own =
+        lesson !== null
+          ? lessonAddress(session, lesson, view, withAttempt)
+          : momentAddress(session, view, chosen.notes, preview, openingStep);
       const pending = own.then((address) => linkForStudents(address, published));
       const copying = copyText(pending);
       const address = await pending;
@@ -75,7 +79,7 @@ export function useMoment(draft: CourseId | null): Moment {
     return () => {
       wanted = false;
     };
-  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt, published, step]);
+  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt, published, step, title, openingStep]);
   const choose = (part: Part) => setChosen((now) => ({ ...now, [part]: !now[part] }));
   const props = { chosen, offered, hasAttempt, onChoose: choose };
   return { link, lesson, said, say, options: <Options {...props} isPrivate={false} />, privateOptions: <Options {...props} isPrivate /> };

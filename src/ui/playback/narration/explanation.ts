@@ -12,10 +12,10 @@ export function explanationOf({ reason, outcome }: ShownNarration, idea: Invitat
 
 /**
  * Returns the sentence about the step's own event, where the headline is about something else. At a violation, that is its cause.
- * An outcome needs this line for its own sentence, and leaves its last event to Summary, except with More detail.
+ * An outcome needs this line for its own sentence, and leaves its last event to Summary, except with More detail or before it has settled.
  */
 export function eventOf({ reason, event, outcome }: ShownNarration, isDetailed: boolean = false): Sentence | undefined {
   const isCause = outcome?.gist !== undefined && reason !== outcome.now;
   if (isCause) return reason;
-  return outcome?.gist === undefined || isDetailed ? event : undefined;
+  return outcome?.gist === undefined || isDetailed || outcome.scene?.isInterrupted ? event : undefined;
 }

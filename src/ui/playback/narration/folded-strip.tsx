@@ -6,15 +6,18 @@ import { Button } from '../../controls/button.tsx';
 import { useEscape } from '../../controls/escape-stack.ts';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useIsUprightPhone } from '../../state/layout.ts';
+import { useScenePlace } from '../../state/own-scenes.ts';
 import { useScene } from '../../state/scene.ts';
 import { onSidePanelChange } from '../../tabs.ts';
 import { eventOf, explanationOf } from './explanation.ts';
 import styles from './folded-strip.module.css';
 import { InvitationButtons } from './invitation.tsx';
 import { NextButtons } from './next-buttons.tsx';
-import { OutcomeActions } from './outcome/outcome-actions.tsx';
 import { OutcomeLines } from './outcome/outcome-lines.tsx';
+import { SummaryButton } from './outcome/summary-button.tsx';
 import { SceneCountdown } from './scene-countdown.tsx';
+import { ReplayButton, useOffersReplay } from './scenes/replay-button.tsx';
+import { SceneLabel, useHasSceneList } from './scenes/scene-label.tsx';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import { Upcoming } from './upcoming.tsx';
@@ -40,7 +43,10 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const { headline, outcome } = narration;
   const idea = useInvitation(narration);
   const playing = useSessionState((state) => state.playing);
-  const { scene, place, of } = useScene(useFrame().number);
+  const { number } = useFrame();
+  const { scene } = useScene(number);
+  const { place, of, commands } = useScenePlace(number);
+  const offersReplay = useOffersReplay();
   const isAtScene = scene?.name === headline.text && idea === undefined;
   const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, idea?.act === 'join' && !playing && outcome === undefined ? undefined : idea);
@@ -59,7 +65,12 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
     setOpen(!isOpen);
   };
   return (
-    <section className={styles.strip} aria-label={screen.narration.label} data-notes={hasNotes}>
+    <section className={styles.strip} aria-label={screen.narration.label} data-notes={hasNotes} data-commands={commands !== undefined}>
+      {commands !== undefined && (
+        <p className={styles.scene}>
+          <SceneLabel place={place} of={of} /> <span>{commands}</span>
+        </p>
+      )}
       <div className={styles.text} data-whole={hasNotes && isAtScene}>
         <h2 data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation} data-passing={isOnTheWay}>
           <Sentence>{headline}</Sentence>
@@ -76,9 +87,10 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
         )}
       </div>
       <div className={styles.buttons}>
-        {hasNotes && scene && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
+        {hasNotes && scene && commands === undefined && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
         {idea && <InvitationButtons idea={idea.act === undefined || hasTwoInvitations ? idea : { ...idea, offersCourse: false }} />}
-        <NextButtons remedy={outcome?.remedy} isDetailed={isDetailed} />
+        {offersReplay && <ReplayButton />}
+        <NextButtons remedy={offersReplay ? undefined : outcome?.remedy} isDetailed={isDetailed} />
         {!hasTwoInvitations && (
           <Button kind="plain" className={styles.why} aria-expanded={isOpen} aria-controls={isOpen ? reasonId : undefined} onClick={toggle}>
             {layout.ask.button}
@@ -122,14 +134,16 @@ function useIsReasonOpen(): readonly [boolean, (isOpen: boolean) => void] {
 function Reason({ narration }: { readonly narration: ShownNarration }): ReactNode {
   const { headline, reason, event, skipped, outcome, step } = narration;
   const links = step > 0 && <WhyButtons step={step} isAfterWhy />;
+  const list = useHasSceneList() && <SummaryButton />;
   if (outcome !== undefined && outcome.lines.length > 0) {
     return (
       <>
+        {outcome.scene && <p>{outcome.gist?.text.text}</p>}
         <small>{outcome.since}</small>
         <OutcomeLines lines={outcome.lines} />
         <p className={styles.links}>
           {links}
-          <OutcomeActions outcome={outcome} />
+          <SummaryButton />
         </p>
       </>
     );
@@ -139,7 +153,7 @@ function Reason({ narration }: { readonly narration: ShownNarration }): ReactNod
       {skipped && <small>{skipped}</small>}
       <p>
         <Sentence>{reason ?? headline}</Sentence> {event && <Sentence>{event}</Sentence>}
-        {links}
+        {links} {list}
       </p>
     </>
   );

@@ -1,9 +1,10 @@
 /** Plays to the next scene, and stops there. */
 import type { ReactNode } from 'react';
+import { hasNextScene, playToNextScene } from '../../actions/time/scenes.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useScene } from '../../state/scene.ts';
+import { useScenes } from '../../state/scene.ts';
 
 interface NextSceneButtonProps {
   readonly className?: string | undefined;
@@ -14,16 +15,11 @@ interface NextSceneButtonProps {
 export function NextSceneButton({ className = '', keepsPlace = false }: NextSceneButtonProps): ReactNode {
   const session = useSession();
   const { story } = useText();
-  const { next } = useScene(useSessionState(({ cursor }) => cursor));
-  if (next === undefined && !keepsPlace) return null;
+  useScenes();
+  const hasNext = useSessionState(() => hasNextScene(session));
+  if (!hasNext && !keepsPlace) return null;
   return (
-    <Button
-      className={className}
-      data-moves-run="play"
-      title={story.nextHint}
-      disabled={next === undefined}
-      onClick={() => session.play(next?.frame)}
-    >
+    <Button className={className} data-moves-run="play" title={story.nextHint} disabled={!hasNext} onClick={() => playToNextScene(session)}>
       {story.next}
       <Icon name="forward" size={16} />
     </Button>

@@ -4,8 +4,10 @@ import type { Desk } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
 import { actText, OUTCOMES, stepAt } from '#view/step';
 import { EN } from '#view/text';
-import { isQuiet } from '../../state/playback-headline.ts';
+import { sceneSourceOf } from '../../state/own-scenes.ts';
+import { standingOutcomeStep } from '../../state/playback-headline.ts';
 import { notedScenes } from '../../state/scene.ts';
+import { ownCommandsOf } from '../../state/step.ts';
 import { hasRoomToInvite, invitationAt, offerToJoin } from './choose-invitation.ts';
 import { explanationOf } from './explanation.ts';
 import { introductionAt } from './introduction.ts';
@@ -26,7 +28,7 @@ export function narratedRun(session) {
 
 function textOf(run, { telling, cursor }) {
   if (telling.scene !== null) return { ...stepAt(run, cursor).sentences(EN), step: cursor };
-  const outcomeStep = telling.isPrelude ? undefined : run.outcomes.standingStep(run, cursor, isQuiet(telling));
+  const outcomeStep = telling.isPrelude ? undefined : standingOutcomeStep(run, telling, cursor);
   const outcome = outcomeStep === undefined ? undefined : stepAt(run, outcomeStep).sentences(EN);
   return outcome?.outcome ? { ...outcome, step: 0 } : playbackNarration(run, telling, run.frame(cursor), EN);
 }
@@ -39,15 +41,21 @@ export function tellScenes(session, scenes, isComplete = true) {
 /** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. It ends early at a headline that matches `until`. */
 export async function playHeadlines(
   { session, pass }: Desk,
-  { seconds = 300, isFirstVisit = false, scenes = [], until = /$^/, calmSeconds = 4 } = {},
+  { seconds = 300, isFirstVisit = false, scenes = [], until = /$^/, calmSeconds = 4, ownAfter = undefined, isByUser = false } = {},
 ) {
-  const run = { ...narratedRun(session), scenes };
+  const run = { ...narratedRun(session), scenes, ownCommands: ownCommandsOf(session, ownAfter) };
   const shown = [];
   const lastCommand = (session.scenario().acts.at(-1)?.after ?? -1) + 1;
   let calmFrames = 0;
   let known = {};
   tellScenes(session, isFirstVisit ? [] : scenes);
-  session.play();
+  session.setPlay({
+    sceneSource: sceneSourceOf(
+      () => run,
+      () => EN,
+    ),
+  });
+  session.play(undefined, { isByUser });
   for (let frame = 0; frame < (seconds * 1_000) / FRAME_MILLIS && calmFrames * FRAME_MILLIS < calmSeconds * 1_000; frame += 1) {
     // A violation pauses playback, and the user then plays on to the remaining scenes.
     if (!session.store.getState().playing && session.store.getState().cursor < scenes.at(-1)?.frame) {

@@ -3,11 +3,12 @@
 import type { ReactNode } from 'react';
 import { isMoving } from '#session';
 import { lettersOf } from '#view/drawing';
-import type { Invitation, OutcomeText } from '#view/step';
+import type { Invitation } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
 import { useCountsSubsteps, useInside } from '../../state/inside.ts';
 import { useIsUprightPhone } from '../../state/layout.ts';
+import { useScenePlace } from '../../state/own-scenes.ts';
 import { useScene } from '../../state/scene.ts';
 import { eventOf, explanationOf } from './explanation.ts';
 import { InvitationButtons } from './invitation.tsx';
@@ -15,6 +16,8 @@ import { NextButtons } from './next-buttons.tsx';
 import { RemedyButton } from './outcome/remedy-button.tsx';
 import { SummaryButton } from './outcome/summary-button.tsx';
 import { SceneCountdown } from './scene-countdown.tsx';
+import { ReplayButton, useOffersReplay } from './scenes/replay-button.tsx';
+import { SceneLabel } from './scenes/scene-label.tsx';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
@@ -39,6 +42,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const isAtScene = useScene(frame.number).scene?.frame === frame.number && !playing;
   // The remedy follows the sentence that suggests it, except on a phone, which has no room there.
   const isPhone = useIsUprightPhone();
+  const offersReplay = useOffersReplay();
   const links = (
     <>
       {step > 0 && <WhyButtons step={step} />}
@@ -50,9 +54,10 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
       )}
     </>
   );
+  const action = offersReplay ? <ReplayButton /> : !isPhone && outcome?.remedy && <RemedyButton remedy={outcome.remedy} />;
   return (
     <section className={styles.strip} aria-label={screen.narration.label} data-playing={playing} data-at-scene={isAtScene}>
-      <StepText narration={narration} idea={idea} remedy={isPhone ? undefined : outcome?.remedy} links={links} isDetailed={isDetailed} />
+      <StepText narration={narration} idea={idea} action={action} links={links} isDetailed={isDetailed} />
       <div className={styles.buttons}>
         <NextButtons remedy={isPhone ? outcome?.remedy : undefined} isDetailed={isDetailed} />
       </div>
@@ -85,18 +90,19 @@ export function BareStrip({ hasWhy, isSilent }: BareStripProps): ReactNode {
 interface StepTextProps {
   readonly narration: ShownNarration;
   readonly idea: Invitation | undefined;
-  readonly remedy?: OutcomeText['remedy'];
+  /** The button that follows the sentence. */
+  readonly action?: ReactNode;
   readonly links: ReactNode;
   readonly isDetailed: boolean;
 }
 
-function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps): ReactNode {
+function StepText({ narration, idea, action, links, isDetailed }: StepTextProps): ReactNode {
   const { story, views } = useText();
   const playing = useSessionState(isMoving);
   const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
   const isOnTheWay = useSessionState((state) => isHolding(state) && state.telling.comingScene !== null);
   const frame = useFrame();
-  const { scene, place, of } = useScene(frame.number);
+  const { place, of, commands } = useScenePlace(frame.number);
   const { headline, outcome } = narration;
   const since = outcome?.lines.length ? outcome.since : undefined;
   // In Manual, this line tells the user what to do next.
@@ -110,12 +116,15 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
   const showsSkipped = !playing && idea === undefined && skipped !== undefined;
   const isAtEnd = useIsAtConclusion();
   const inside = useInside();
-  const where = useCountsSubsteps() ? views.insideNode(inside) : scene && story.scene(place, of);
-  const position = [where, isAtEnd && story.state.end, showsSkipped ? skipped : since, isLeaping && story.state.fastForward];
+  const where = useCountsSubsteps() ? views.insideNode(inside) : place > 0 && <SceneLabel place={place} of={of} />;
+  const position = [isAtEnd && story.state.end, showsSkipped ? skipped : (commands ?? since), isLeaping && story.state.fastForward];
+  const remarks = position.filter(Boolean).join(' · ');
   return (
     <>
       <p className={styles.scene} data-sentence={showsSkipped}>
-        {position.filter(Boolean).join(' · ')}
+        {where}
+        {where && remarks && ' · '}
+        {commands === undefined || showsSkipped ? remarks : <span className={styles.commands}>{remarks}</span>}
         <SceneCountdown hasLabel />
       </p>
       <h2
@@ -138,10 +147,10 @@ function StepText({ narration, idea, remedy, links, isDetailed }: StepTextProps)
           {links}
         </p>
       )}
-      {(idea || remedy) && (
+      {(idea || action) && (
         <div className={styles.invitation}>
           {idea && <InvitationButtons idea={idea} />}
-          {remedy && <RemedyButton remedy={remedy} />}
+          {action}
         </div>
       )}
       {isDetailed && <Upcoming />}

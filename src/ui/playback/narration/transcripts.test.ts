@@ -91,7 +91,13 @@ async function transcriptOf(fragment: string, ...moves: readonly Move[]): Promis
   const lines = [`> Open ${name} at step ${start}`, scenes.at(-1).name, `    ${scenes.at(-1).note}`];
   for (const move of moves) {
     if (move.command) expect(await session.tryAct(move.command(session.frame(session.store.getState().cursor)))).toBe(true);
-    const shown = await playHeadlines(desk, { scenes, until: move.until, seconds: 90, calmSeconds: 9 });
+    const shown = await playHeadlines(desk, {
+      scenes,
+      until: move.until,
+      seconds: 90,
+      calmSeconds: 9,
+      ownAfter: fragment === SPLIT_VOTE ? scenes.at(-1).frame : start,
+    });
     lines.push('', `> ${move.label}`, ...shown.flatMap((each) => [each.headline, ...[...each.lines].map((line) => `    ${line}`)]));
   }
   return `${lines.join('\n')}\n`;

@@ -8,7 +8,7 @@ import type { OutcomeText, StepSentences } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { isFirstVisit, isUntouchedOpening } from '../../state/first-visit.ts';
-import { isQuiet } from '../../state/playback-headline.ts';
+import { standingOutcomeStep } from '../../state/playback-headline.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
 import { type Substep, useSubstep } from '../../state/substep.ts';
@@ -66,7 +66,7 @@ function useSentences(): ShownNarration {
   const playing = useSessionState(isMoving);
   const current = useFrame();
   const run = narratedRun(session);
-  const outcomeStep = held && run.outcomes?.standingStep(run, current.number, isQuiet(held));
+  const outcomeStep = held && standingOutcomeStep(run, held, current.number);
   const step = useStep(outcomeStep ?? held?.moment?.frame);
   const chosenRegion = useSessionState((state) => state.chosenRegion);
   const showsStep = held === undefined || outcomeStep !== undefined;

@@ -8,6 +8,7 @@ import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { useHasLongRow, useHasShortRow, useIsNarrow, useMoreDetail } from '../../state/layout.ts';
 import { useLesson } from '../../state/open-lesson.ts';
+import { useOwnSceneCount } from '../../state/own-scenes.ts';
 import { CommandBar, type CommandName, Commands } from '../commands/command-bar.tsx';
 import { MoreMenu } from '../commands/more-menu.tsx';
 import { StageBar } from '../commands/stage-bar.tsx';
@@ -33,7 +34,8 @@ export function Transport(): ReactNode {
   const isTight = useHasShortRow() && isManual;
   const { open: lesson } = useLesson();
   const hasNotes = useLongestNote() !== undefined;
-  const hasNextScene = !useMoreDetail() && hasNotes && lesson === null && open === undefined;
+  const hasScenes = useOwnSceneCount() > 0 || hasNotes;
+  const hasNextScene = !useMoreDetail() && hasScenes && lesson === null && open === undefined;
   // A challenge has its own Undo.
   const undo = lesson?.kind !== 'challenges' && <UndoButton className={styles.undo} keepsPlace />;
   return (

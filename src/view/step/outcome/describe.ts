@@ -8,16 +8,7 @@ import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
 import { type Gist, gistOf } from './gist.ts';
 import { type Headline, headlineOf, MANY } from './headline.ts';
-import {
-  electionsLine,
-  faultsLine,
-  leadersLine,
-  RANKS,
-  requestLines,
-  returnsLine,
-  type TaggedLine,
-  violationLines,
-} from './history-lines.ts';
+import { electionsLine, faultsLine, leadersLine, requestLines, returnsLine, type TaggedLine, violationLines } from './history-lines.ts';
 import type { Outcome, SettledState } from './outcome.ts';
 import { type RemedyButton, remedyButton, remedyText } from './remedy.ts';
 import { hasSucceeded, keepsCommits, statusOf } from './request-text.ts';
@@ -30,8 +21,6 @@ export interface OutcomeLine {
   readonly text: Sentence;
   /** The step to which the line leads. */
   readonly step: FrameNumber;
-  /** Where not all lines fit, those with the lowest numbers are shown. */
-  readonly priority: number;
 }
 
 export interface OutcomeText {
@@ -48,6 +37,8 @@ export interface OutcomeText {
   readonly hasViolation: boolean;
   /** A leader serves clients, and the outcome has nothing to repair. */
   readonly isHealthy: boolean;
+  /** Set if the headline and the gist tell a scene of the user's commands. */
+  readonly scene?: Outcome['scene'];
 }
 
 interface OutcomeOptions {
@@ -98,7 +89,7 @@ export function describeOutcome(
 }
 
 /** True if the request is still open because of the present state. Any other failed request has a reason of its own. */
-function blocks(state: SettledState, request: RequestFate, frame: Frame): boolean {
+export function blocks(state: SettledState, request: RequestFate, frame: Frame): boolean {
   const isOpen = ['open', 'unanswered'].includes(statusOf(request, frame));
   if (!isOpen || state.type === 'behind' || state.type === 'joint') return false;
   if (request.kind.type === 'read') return state.type !== 'extra-entry' && 'leader' in state && state.leader.id === request.node;
@@ -106,8 +97,8 @@ function blocks(state: SettledState, request: RequestFate, frame: Frame): boolea
   return 'leader' in state ? request.holders.includes(state.leader.id) : request.holders.length > 0;
 }
 
-export function lineOf({ key, label, text, step, rank }: TaggedLine): OutcomeLine {
-  return { key, label, step, text: sentenceOf(text), priority: RANKS.indexOf(rank) };
+export function lineOf({ key, label, text, step }: TaggedLine): OutcomeLine {
+  return { key, label, step, text: sentenceOf(text) };
 }
 
 /** True if the user has done nothing in the range, and the cluster has at most elected its leader. */
@@ -116,7 +107,7 @@ function isUneventful({ commands, requests, leaders, failedTerms, steady }: Summ
 }
 
 /** True if the request can never commit. A client that retries, or a forwarded copy, could still cause another entry. */
-function isDoomed({ superseded, isRetrying }: RequestFate, frame: Frame, setup: ClusterSetup): boolean {
+export function isDoomed({ superseded, isRetrying }: RequestFate, frame: Frame, setup: ClusterSetup): boolean {
   const isForwarded = frame.flights.some(({ message, status }) => message.type === 'MsgProp' && status !== 'lost');
   return superseded !== undefined && followsRaft(setup) && keepsCommits(frame) && !isForwarded && !isRetrying;
 }

@@ -56,7 +56,7 @@ export function lostWriteOf(run: NarratedRun, { from, to, state }: Outcome): Ent
 }
 
 /** A membership change that is requested twice is refused the second time. A headline about that refusal would deny the change. */
-function withoutRepeatedChanges(summary: Summary): Summary {
+export function withoutRepeatedChanges(summary: Summary): Summary {
   const isRepeat = ({ kind, refused }: RequestFate, index: number): boolean => {
     if (kind.type !== 'change' || refused === undefined) return false;
     const accepted = summary.requests.slice(0, index).findLast((fate) => fate.kind.type === 'change' && fate.refused === undefined);
@@ -141,7 +141,7 @@ function changeOfLeader(scope: Scope): Headline | undefined {
 }
 
 /** Without its response, the result of a compare-and-swap is unknown. */
-function hasTakenEffect({ kind, answered }: RequestFate): boolean {
+export function hasTakenEffect({ kind, answered }: RequestFate): boolean {
   return kind.type === 'write' && (kind.op.type !== 'cas' || answered?.result.ok === true);
 }
 
@@ -151,7 +151,7 @@ function returnClause({ summary, since, text }: Scope): string | undefined {
 }
 
 /** Names the leader that has won after the step `since` and still leads, or counts the leaders. */
-function newLeaderClause({ run, summary, frame, text }: Scope, since: FrameNumber): string | undefined {
+export function newLeaderClause({ run, summary, frame, text }: Omit<Scope, 'since'>, since: FrameNumber): string | undefined {
   const words = text.summary.headline;
   const wins = summary.leaders.filter((leader) => leader.frame > since);
   if (wins.length >= MANY) return words.manyLeaders(wins.length, frame.time - run.frame(since).time);
@@ -198,7 +198,7 @@ function hasLeader({ nodes }: Frame): boolean {
   return nodes.some((node) => isRunning(node) && node.state === 'StateLeader');
 }
 
-function currentLeadership({ leaders }: Summary, frame: Frame): Leadership | undefined {
+export function currentLeadership({ leaders }: Summary, frame: Frame): Leadership | undefined {
   const leader = leaderOf(frame);
   return leaders.findLast(({ node, term }) => node === leader?.id && term === leader.term);
 }

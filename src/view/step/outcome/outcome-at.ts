@@ -1,7 +1,7 @@
 /** Decides which steps state an outcome. It reads only the scenes and the frames up to the step. */
 import { type Frame, type FrameNumber, leaderOf, paceOf, type VirtualTime } from '#sim';
 import { lastCommandAt } from '../../summary/summary.ts';
-import type { NarratedRun } from '../run.ts';
+import type { NarratedRun, Scene } from '../run.ts';
 import { hasOutcomes, type Outcome } from './outcome.ts';
 import { settledStateAt } from './settled.ts';
 
@@ -15,15 +15,21 @@ export function deadlineOf(run: NarratedRun): VirtualTime {
 }
 
 /** Returns the step after which the outcome of a step begins: the last scene before it, or the start. */
-export function outcomeStart({ scenes, changedSlideAt = 0 }: NarratedRun, number: FrameNumber): FrameNumber {
-  const scene = scenes?.findLast(({ frame }) => frame < number)?.frame ?? 0;
+export function outcomeStart(run: NarratedRun, number: FrameNumber): FrameNumber {
+  const { changedSlideAt = 0 } = run;
+  const scene = run.scenes?.findLast((each) => each.frame < number && isAuthored(run, each))?.frame ?? 0;
   return Math.max(scene, changedSlideAt < number ? changedSlideAt : 0);
+}
+
+/** A bookmark among the user's own commands only names its step. */
+function isAuthored({ ownCommands }: NarratedRun, { frame }: Scene): boolean {
+  return ownCommands === undefined || frame <= ownCommands.after;
 }
 
 /** Returns undefined unless the step states an outcome. None does up to an author's last scene. */
 export function outcomeAt(run: NarratedRun, number: FrameNumber): Outcome | undefined {
-  const isAuthored = run.hidesOutcomes === true || run.scenes?.some((scene) => scene.frame >= number) === true;
-  if (isAuthored || !hasOutcomes(run.setup())) return undefined;
+  const isBeforeScene = run.scenes?.some((scene) => scene.frame >= number && isAuthored(run, scene)) === true;
+  if (run.hidesOutcomes === true || isBeforeScene || !hasOutcomes(run.setup())) return undefined;
   const frame = run.frame(number);
   const state = settledStateAt(run, frame);
   const isUnsafe = frame.violations.length > 0;

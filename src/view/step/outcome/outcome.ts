@@ -58,6 +58,8 @@ export interface Outcome {
   readonly to: FrameNumber;
   /** Undefined if the run has not settled, or has a violation. The outcome then has no forecast. */
   readonly state: SettledState | undefined;
+  /** Set if the steps are a scene of the user's commands. `isInterrupted`: the next command came before the run had settled. */
+  readonly scene?: { readonly isLast: boolean; readonly isInterrupted: boolean };
 }
 
 export interface Evidence {

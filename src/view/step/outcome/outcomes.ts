@@ -2,13 +2,16 @@
 
 import { commitAt } from '../../summary/summary.ts';
 import { consequenceAt } from '../manual/consequence.ts';
+import { sceneSubject } from '../scenes/findings.ts';
+import { toldOutcomeAt } from '../scenes/scene-outcome.ts';
 import { lostWriteOf } from './headline.ts';
-import { outcomeAt, standingOutcomeStep } from './outcome-at.ts';
+import { standingOutcomeStep } from './outcome-at.ts';
 import { hasEnded, outcomeSearch } from './search.ts';
 import { withOutcome } from './with-outcome.ts';
 
 export const OUTCOMES = {
-  at: outcomeAt,
+  at: toldOutcomeAt,
+  subject: sceneSubject,
   addTo: withOutcome,
   standingStep: standingOutcomeStep,
   search: outcomeSearch,

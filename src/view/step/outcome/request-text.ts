@@ -106,7 +106,7 @@ function uncommittedText(fate: RequestFate, frame: Frame, isDoomed: boolean, tex
   return words.stored(fate.holders, !isMajority, isDoomed);
 }
 
-function clientText({ isAwaited, abandoned, answered }: RequestFate, { summary }: Catalogue): string | undefined {
+export function clientText({ isAwaited, abandoned, answered }: RequestFate, { summary }: Catalogue): string | undefined {
   // Under a changed rule, a node can apply and acknowledge an entry that no leader has committed.
   if (answered?.result.ok) return summary.fate.wronglyAcknowledged;
   if (isAwaited) return summary.fate.waiting;

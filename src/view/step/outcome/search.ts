@@ -25,7 +25,7 @@ export function outcomeSearch(run: NarratedRun, lastCommand: FrameNumber): Outco
 }
 
 /** A kind of cluster without outcomes gets this many minimum election timeouts, which is enough for a new leader. */
-const TIMEOUTS_WITHOUT_OUTCOME = 4;
+export const TIMEOUTS_WITHOUT_OUTCOME = 4;
 
 /** Returns true if the run reaches an outcome between two steps, inclusive. */
 export function hasEnded(run: NarratedRun, from: FrameNumber, to: FrameNumber): boolean {

@@ -3,8 +3,9 @@ import type { Catalogue } from '../../text/catalogue.ts';
 import { sentenceOf } from '../../text/references.ts';
 import { sentences } from '../context.ts';
 import type { NarratedRun } from '../run.ts';
+import { describeToldOutcome } from '../scenes/scene-text.ts';
 import type { StepSentences } from '../step.ts';
-import { describeOutcome, lineOf } from './describe.ts';
+import { lineOf } from './describe.ts';
 import type { Outcome } from './outcome.ts';
 
 /** An outcome replaces the sentence of a routine event, and stands above that of a key event. */
@@ -16,7 +17,7 @@ export function withOutcome(
   isDetailed: boolean,
   text: Catalogue,
 ): StepSentences {
-  const described = describeOutcome(run, outcome, text);
+  const described = describeToldOutcome(run, outcome, text);
   const { to: step } = outcome;
   const { label } = text.summary;
   const isViolation = run.frame(step).violations.length > run.frame(step - 1).violations.length;

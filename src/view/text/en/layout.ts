@@ -3,7 +3,7 @@
 export const LAYOUT_EN = {
   tabs: {
     events: 'Events',
-    outcome: 'Outcome',
+    outcome: 'Scenes',
     why: 'Why and why not',
     client: 'Client',
     groups: 'Partition groups',

@@ -157,11 +157,11 @@ export const NOTICES_EN = {
     wayOn: 'Nothing was sent. Correct the value.',
   },
   'slide-too-large': {
-    text: (kibibytes) => `This run is too long for a slide, which holds at most ${kibibytes} KiB.`,
+    text: (kibibytes) => `This run is too long for a lesson, which holds at most ${kibibytes} KiB.`,
     wayOn: 'Nothing was stored. Keep its link or its trace instead.',
   },
   'slide-not-kept': {
-    text: () => 'The slide is not saved: the browser’s storage is full or blocked.',
+    text: () => 'The lesson is not saved: the browser’s storage is full or blocked.',
     wayOn: 'Teach lists it until you close or reload the page.',
   },
   'commands-replaced': {

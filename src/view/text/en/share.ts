@@ -2,6 +2,9 @@
 export const SHARE_EN = {
   title: 'Share this step',
   text: 'The link opens the same run at the same step.',
+  fromStart: 'The link opens the same run just before its first command.',
+  runTitle: (most: number) => `Title (optional, up to ${most} characters)`,
+  opens: { label: 'The link opens', here: 'at this step', atStart: 'before my first command' },
   lesson: {
     title: 'Share this lesson',
     text: 'The link opens the lesson at its beginning, with its scenes and questions.',

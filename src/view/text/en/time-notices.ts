@@ -15,7 +15,7 @@ export const TIME_NOTICES_EN = {
   'limit-breakpoints': { text: (most: string) => `There are already ${most} breakpoints.`, wayOn: 'Remove one first.' },
   'limit-bookmarks': { text: (most: string) => `There are already ${most} bookmarks.`, wayOn: 'Remove one first.' },
   'link.left-out': {
-    text: () => 'Some breakpoints, bookmarks or view settings of this link cannot be read.',
+    text: () => 'Some breakpoints, bookmarks or view settings of this link cannot be read, or its title is too long.',
     wayOn: 'They were skipped; the run itself is complete.',
   },
   'link.bad-step': { text: () => 'The step in this link is invalid.', wayOn: 'The run is complete, and opens at its start.' },

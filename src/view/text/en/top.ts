@@ -23,7 +23,7 @@ export const TOP_EN = {
   /** What each panel shows, in the list of all panels and to be searched. */
   panels: {
     events: 'All events, step by step',
-    outcome: 'Who led, and what became of each request',
+    outcome: 'Each command and its outcome',
     why: 'Why something happened, or did not happen',
     client: 'Read and write values, and check linearizability',
     groups: 'Network partitions, and which nodes can reach a majority',

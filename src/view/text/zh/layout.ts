@@ -6,7 +6,7 @@ import type { LAYOUT_EN } from '../en/layout.ts';
 export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
   tabs: {
     events: '事件',
-    outcome: '结果',
+    outcome: '各幕',
     why: '为什么与为什么不',
     client: '客户端',
     groups: '分区分组',

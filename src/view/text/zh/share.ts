@@ -6,6 +6,9 @@ import type { SHARE_EN } from '../en/share.ts';
 export const SHARE_ZH: Words<typeof SHARE_EN> = {
   title: '分享当前步骤',
   text: '该链接会打开同一次运行的同一步。',
+  fromStart: '该链接会在第一条命令之前打开同一次运行。',
+  runTitle: (most) => `标题（可选，最多 ${most} 个字符）`,
+  opens: { label: '链接打开的位置', here: '当前步骤', atStart: '我的第一条命令之前' },
   lesson: { title: '分享本课程', text: '该链接会从头打开本课程，包含其中的每一幕和每个问题。', option: '打开整个课程，而不只是当前步骤' },
   challenge: {
     title: '分享本挑战',

@@ -76,7 +76,7 @@ export const TIME_NOTICES_ZH: Words<typeof TIME_NOTICES_EN> = {
   'limit-breakpoints': { text: (most) => `已有 ${most} 个断点。`, wayOn: '请先删除一个。' },
   'limit-bookmarks': { text: (most) => `已有 ${most} 个书签。`, wayOn: '请先删除一个。' },
   'link.bad-step': { text: () => '此链接中的步数无效。', wayOn: '运行本身是完整的，已从开头打开。' },
-  'link.left-out': { text: () => '此链接中的部分断点、书签或视图设置无法读取。', wayOn: '已将其忽略；运行本身是完整的。' },
+  'link.left-out': { text: () => '此链接中的部分断点、书签或视图设置无法读取，或标题过长。', wayOn: '已将其忽略；运行本身是完整的。' },
   forked: {
     text: (step) => `已在第 ${step} 步分叉，后续操作已丢弃。`,
     wayOn: '点击播放可查看新分支。撤销可恢复原分支；它也列在“时间”面板中。',

@@ -21,7 +21,7 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
   },
   panels: {
     events: '按步骤列出所有事件',
-    outcome: '谁担任过领导者，每个请求的结局如何',
+    outcome: '每条命令及其结果',
     why: '某件事为什么发生，或为什么没有发生',
     client: '读写值，并检查线性一致性',
     groups: '网络分区，以及哪些节点能联系到多数派',

@@ -13,14 +13,14 @@ export const list = (items: readonly (string | number)[]): string =>
 export const capitalized = (ids: readonly NodeId[]): string => some(ids).replace(/(?<! )node(?=s? \d)/, 'Node');
 export const verb = (ids: readonly NodeId[], one: string, many: string): string => (ids.length === 1 ? one : many);
 const subject = (index: Index, write: string | undefined): string => (write ? refer('entry', [index], write) : ref.Entry(index));
-const share = (halves: readonly Half[]): string => {
+export const share = (halves: readonly Half[]): string => {
   const [incoming, outgoing] = halves.map(({ have, voters }) => `${have.length} of ${voters.length}`);
   return outgoing === undefined ? `${incoming} voters` : `${incoming} new and ${outgoing} old voters`;
 };
 const majority = (halves: readonly Half[]): string =>
   halves.length > 1 ? 'each needs a majority' : `a majority is ${halves[0]?.needed ?? 0}`;
 /** A leader counts itself only in a configuration in which it is a voter. */
-function ownCopy(halves: readonly Half[], leader: NodeId): string {
+export function ownCopy(halves: readonly Half[], leader: NodeId): string {
   const counts = halves.map(({ voters }) => voters.includes(leader));
   if (!counts.includes(true)) return '';
   if (!counts.includes(false)) return ', counting itself';

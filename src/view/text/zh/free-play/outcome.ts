@@ -12,7 +12,7 @@ import { some } from '../reasons.ts';
 import { logEnd, tight } from '../words.ts';
 
 const subject = (index: Index, write: string | undefined): string => (write ? refer('entry', [index], write) : ref.entry(index));
-const share = (halves: readonly Half[]): string =>
+export const share = (halves: readonly Half[]): string =>
   halves
     .map(
       ({ have, voters }, place) =>

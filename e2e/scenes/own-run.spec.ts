@@ -1,0 +1,64 @@
+/** A run that a user has made tells its own story, and so does its link. */
+import { DEMONSTRATION } from '../../src/ui/playback/narration/scenes/demonstrations.testkit.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, scenarioNamed, transport } from '../support/controls.ts';
+import { expect, test } from '../support/test.ts';
+
+const PLAYED = { timeout: 60_000 };
+const listOf = (page) => page.getByRole('navigation', { name: 'Scenes' });
+const headlineOf = (page) => transport(page).narration.getByRole('heading');
+
+test('a received link opens at its last scene, lists the others, and replays them', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open(DEMONSTRATION, 'learn');
+  await expect(scenarioNamed(page, 'Leader election (changed)')).toBeVisible();
+  await expect(headlineOf(page)).toHaveText('Node 1 has taken over, and x=9 survives.');
+  await cluster.button('All scenes').click();
+  await listOf(page)
+    .getByRole('button', { name: /Heal the network/ })
+    .click();
+  await expect(headlineOf(page)).toHaveText('Node 3 has stepped down, and x=8 was discarded.');
+  await page.keyboard.press('End');
+  await cluster.button('Replay').click();
+  await expect(listOf(page)).not.toContainText('discarded');
+  await expect(listOf(page)).toContainText('x=7 is committed.', PLAYED);
+});
+
+test('a link with a title opens before the first command, and Next scene leads on', async ({ page, context }) => {
+  const title = '<b>Lecture 5</b> & faults';
+  const sender = new ClusterPage(page);
+  await sender.open(DEMONSTRATION, 'learn');
+  await sender.button('Share').click();
+  await page.getByLabel(/^Title/).pressSequentially(title);
+  await page.getByLabel('before my first command').check();
+  await expect(dialogs(page).link).toHaveValue(/faults&step=\d{1,3}$/);
+  const student = await context.newPage();
+  await student.goto(await dialogs(page).link.inputValue());
+  await expect(scenarioNamed(student, title)).toBeVisible();
+  await new ClusterPage(student).button('Next scene').click();
+  await expect(headlineOf(student)).toHaveText('x=7 is committed.', PLAYED);
+  await student.reload();
+  await expect(scenarioNamed(student, title)).toBeVisible();
+});
+
+test('on a phone, the scene’s number opens the list', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open(DEMONSTRATION, 'learn');
+  await expect(cluster.button('Replay')).toBeInViewport({ ratio: 1 });
+  expect((await cluster.button('Scene 9/9').boundingBox()).height).toBeGreaterThanOrEqual(44);
+  await cluster.button('Scene 9/9').click();
+  await expect(listOf(page).getByText(/x=9 survives/)).toBeInViewport();
+});
+
+test('a built-in scenario lists its scenes, and its table covers the whole run', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=178', 'learn');
+  await cluster.button(/^Scene \d/).click();
+  await page.getByText('Leaders, requests and faults').click();
+  await expect(page.locator('[data-part="outcome"]')).toContainText('Node 3 (term 1, crashed)');
+  await listOf(page)
+    .getByRole('button', { name: /No heartbeats/ })
+    .click();
+  await expect(headlineOf(page)).toHaveText('No heartbeats');
+});

@@ -1,0 +1,179 @@
+/** The checks of the sentences that only scenes of commands have. request-checks.testkit.ts explains the rows. */
+import { entriesOf } from '#sim';
+import { commandName } from '../../src/view/log/cell-text.ts';
+import { EN } from '../../src/view/text/en.ts';
+import { entryOn, hasCommitted, isSame, leads, requestIn, runs } from './evidence.testkit.ts';
+import { exactlyNodes, NAME, NODE, NODES, NUMBER } from './patterns.testkit.ts';
+import {
+  hasTwin,
+  isCommitted,
+  isDiscarded,
+  isInNoLog,
+  isRefused,
+  isSteadyCount,
+  isUncommitted,
+  named,
+  REASONS,
+  steadyRequests,
+} from './request-checks.testkit.ts';
+
+const isMajority = ({ voters, votersOutgoing }, counts) =>
+  [voters, votersOutgoing].every((half) => half.length === 0 || 2 * half.filter(counts).length > half.length);
+const stepsOf = (run) => run.frames.slice(run.from + 1);
+const entryOf = (run, request, node) => node && entriesOf(node.log).find((entry) => run.isEntryOf(request, entry));
+
+/** Makes a check of "x=1", "x=1 and x=2" or "3 writes". */
+const ofWrites = (passes) => (run, words) => {
+  const count = /^(\d+) writes$/.exec(words)?.[1];
+  if (count === undefined) return words.split(' and ').every((name) => named(passes)(run, name));
+  return run.requests.filter((each) => each.kind.type === 'write' && passes(run, each)).length >= +count;
+};
+
+/** Makes a check of a sentence that names a node and then a request. */
+const ofNode = (passes) => (run, id, name) => named((_, request) => hasTwin(run, request) || passes(run, request, id))(run, name);
+
+function isDoomed(run, request) {
+  const excludes = (own) =>
+    run.commits.some(({ entry }) =>
+      entry.index === own.index ? entry.term !== own.term : entry.index < own.index && entry.term > own.term,
+    );
+  const copies = run.last.nodes.flatMap((node) => entryOf(run, request, node) ?? []);
+  return run.allowsForecast && isUncommitted(run, request) && !run.willRetry(request) && (hasTwin(run, request) || copies.every(excludes));
+}
+
+const commitBy = (run, request, id) => run.commitsOf(request).find(({ node, step }) => node === +id && step > run.from);
+
+function wasOnMajority(run, request, id) {
+  const { step, entry } = commitBy(run, request, id);
+  const hasStored = (voter) => (entry === undefined ? voter === +id : hasCommitted(run.node(voter, step), entry));
+  return [step - 1, step].some((at) => isMajority(run.node(id, at).conf, hasStored));
+}
+
+function isInherited(run, request, id) {
+  const { step, entry } = commitBy(run, request, id);
+  const { won, term } = run.leaders.findLast((leader) => leader.node === +id && leader.won <= step);
+  return (
+    isSame(entryOn(run.node(id, won), entry.index), entry) && run.commits.some((each) => each.step === step && each.entry.term === term)
+  );
+}
+
+function isReplaced(run, request, other) {
+  return stepsOf(run).some(({ number, event: { node } }) => {
+    const before = entryOf(run, request, run.node(node, number - 1));
+    const after = before && entryOn(run.node(node, number), before.index);
+    if (!after || after.term === before.term) return false;
+    const op = requestIn(after)?.op;
+    const names = [op && commandName(EN, op), `an entry of term ${after.term}`, !after.data?.length && `the no-op of term ${after.term}`];
+    return names.includes(other) && run.node(node, number).term > before.term;
+  });
+}
+
+function wasUnsaved(run, request, id) {
+  return run.commands.some(({ step, command }) => {
+    const before = run.node(id, step - 1);
+    return (
+      step > run.from &&
+      command.type === 'crash' &&
+      command.node === +id &&
+      entryOf(run, request, before) &&
+      !entryOf(run, request, run.node(id, step))
+    );
+  });
+}
+
+function isCutOff(run, id, term, count, total) {
+  const leader = run.node(id);
+  const hasFault = (from, to) => run.last.links.some((link) => link.from === from && link.to === to);
+  const isCut = (from, to) => run.last.links.some((link) => link.from === from && link.to === to && link.cut);
+  const within = (blocks) => leader.conf.voters.filter((voter) => runs(run.node(voter)) && !blocks(+id, voter) && !blocks(voter, +id));
+  const isCounted = within(hasFault).length <= +count && +count <= within(isCut).length;
+  return leads(leader) && leader.term === +term && leader.conf.voters.length === +total && 2 * count <= +total && isCounted;
+}
+
+function hasVotes(run, id, term) {
+  const { won } = run.leaders.find((leader) => leader.node === +id && leader.term === +term);
+  const hasVoted = (voter) => run.frames.some(({ nodes }) => nodes[voter - 1]?.term === +term && nodes[voter - 1].vote === +id);
+  return won > run.from && isMajority(run.node(id, won).conf, hasVoted);
+}
+
+/** Makes a check of the frame in which a leader has stepped down. */
+const atStepDown =
+  (passes) =>
+  (run, id, ...words) =>
+    run.leaders.some(
+      ({ node, ended }) =>
+        node === +id && ended > run.from && run.node(id, ended).health === 'up' && passes(run.frames[ended], run.node(id, ended), ...words),
+    );
+
+const WRITES = `(\\d+ writes|[^,]+?)`;
+
+export const SCENE_CHECKS = [
+  ['scenes.clause.committed', `${WRITES} are committed`, ofWrites(isCommitted)],
+  ['scenes.clause.uncommitted', `${WRITES} are not committed`, ofWrites(isUncommitted)],
+  ['scenes.clause.discarded', `${WRITES} were discarded`, ofWrites(isDiscarded)],
+  ['scenes.clause.refused', `${WRITES} were refused`, ofWrites(isRefused)],
+  ['scenes.clause.doomed', `${WRITES} cannot be committed`, ofWrites(isDoomed)],
+  ['scenes.clause.steppedDown', `${NODE} has stepped down`, atStepDown((_, after) => !leads(after))],
+  ['scenes.clause.steadyAcknowledged', `${NUMBER} steady writes? (?:was|were) acknowledged`, isSteadyCount],
+  [
+    'scenes.clause.steadyDiscarded',
+    `${NUMBER} uncommitted writes? (?:was|were) discarded`,
+    (run, count) => steadyRequests(run).filter((each) => isDiscarded(run, each)).length >= +count,
+  ],
+  ['scenes.reason.interrupted', 'the next command came before the outcome was certain', (run) => run.next.event.type === 'command'],
+  ['scenes.reason.committed', `${NODE} committed ${NAME} once a majority had stored it`, ofNode(wasOnMajority)],
+  ['scenes.reason.inherited', `${NODE} had ${NAME} when it won, and committed it along with an entry of its own term`, ofNode(isInherited)],
+  ...REASONS.map(([, pattern, passes]) => [
+    'scenes.reason.refused',
+    pattern.replace('(?:refused|failed):', 'the request failed because'),
+    passes,
+  ]),
+  ['scenes.reason.replaced', `a later leader replaced ${NAME} with (.+)`, named(isReplaced)],
+  ['scenes.reason.unsaved', `${NODE} crashed before ${NAME} was on its disk`, ofNode(wasUnsaved)],
+  [
+    'scenes.reason.safe',
+    `that is safe, because ${NAME} was never committed`,
+    named((run, each) => run.allowsForecast && isUncommitted(run, each)),
+  ],
+  [
+    'scenes.reason.holders',
+    `${NODES} ha(?:s|ve) ${NAME} in (?:its log|their logs)`,
+    ofNode((run, each, ids) => exactlyNodes(run, ids, ({ id }) => run.holdersOf(each).includes(id))),
+  ],
+  [
+    'scenes.reason.inNoLog',
+    `${NODE} was asked for ${NAME}, but no log has it`,
+    ofNode((run, each, id) => each.node === +id && isInNoLog(run, each)),
+  ],
+  [
+    'scenes.reason.cutOff',
+    `${NODE} still acts as the leader of term ${NUMBER}, but can get acknowledgements from only ${NUMBER} of ${NUMBER} voters(?:, counting itself)?`,
+    isCutOff,
+  ],
+  [
+    'scenes.reason.survives',
+    `because ${NAME} was committed, only a node that had it could win`,
+    named((run, each) => run.allowsForecast && run.commitsOf(each)[0].step < run.leaders.at(-1).won),
+  ],
+  ['scenes.reason.elected', `a majority voted for ${NODE} in term ${NUMBER}`, hasVotes],
+  [
+    'scenes.reason.laterTerm',
+    `${NODE} stepped down when it learned of term ${NUMBER} from ${NODE}`,
+    atStepDown(({ event: { flight } }, after, term, sender) => after.term === +term && flight?.message.from === +sender),
+  ],
+  [
+    'scenes.reason.noQuorum',
+    `${NODE} stepped down because it had not heard from a majority`,
+    atStepDown(({ facts }) => facts.some(({ type }) => type === 'QuorumLost')),
+  ],
+  [
+    'scenes.reason.removed',
+    `${NODE} stepped down because it was no longer a voter`,
+    atStepDown((_, { id, conf }) => !conf.voters.includes(id)),
+  ],
+  [
+    'scenes.reason.caughtUp',
+    'a leader sends each follower the entries that it lacks',
+    (run) => stepsOf(run).some(({ event }) => event.flight?.message.entries.length > 0),
+  ],
+];

@@ -1,0 +1,24 @@
+/** The title of a shared run. It is a parameter of the link, and no part of the run. */
+import { plainOf } from '../plain-text.ts';
+
+/** In UTF-16 units. */
+export const RUN_TITLE_LENGTH = 80;
+
+/** Returns the title on one line, without invisible characters, and within the limit. */
+export function runTitleOf(text: string): string {
+  return plainOf(text.slice(0, RUN_TITLE_LENGTH), ' ').trim();
+}
+
+/** Chat programs end a link at some of the punctuation that `encodeURIComponent` leaves as it is. */
+export function writeTitle(title: string = ''): readonly string[] {
+  const encoded = encodeURIComponent(runTitleOf(title)).replace(
+    /[!'()*.~]/g,
+    (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+  return encoded === '' ? [] : [`title=${encoded}`];
+}
+
+export function readTitle(written: string | null): { readonly title?: string; readonly leftOut?: boolean } {
+  if (written === null) return {};
+  return written.length > RUN_TITLE_LENGTH ? { leftOut: true } : { title: runTitleOf(written) };
+}

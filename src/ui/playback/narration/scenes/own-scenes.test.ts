@@ -1,0 +1,145 @@
+/** The scenes of a user's commands in a session, with a controlled clock. */
+import { expect, test } from 'vitest';
+import { memoryStorage, openDesk } from '#testkit/session/session';
+import { marksOf, sceneRows } from '#view/step';
+import { EN } from '#view/text';
+import { hasNextScene, playToNextScene, replay, runToLastScene, stopAtOwnScenes } from '../../../actions/time/scenes.ts';
+import { followOwnScenes, ownScenesOf, reachedStep, replayStart } from '../../../state/own-scenes.ts';
+import { setScenes } from '../../../state/scene.ts';
+import { describeStep, narratedRun } from '../../../state/step.ts';
+import { playHeadlines } from '../playback.testkit.ts';
+import { DEMONSTRATION, QUICK_COMMANDS } from './demonstrations.testkit.ts';
+
+const write = (value) => ({ type: 'request', node: 3, op: { type: 'put', key: 'x', value: `${value}` } });
+const lineOf = ({ commands, result }) => [commands, result?.headline, result?.reason, result?.furtherNews].filter(Boolean).join(' | ');
+
+async function open(fragment, edges = {}) {
+  const desk = await openDesk({ fragment, breath: { millis: () => 0, pause: () => Promise.resolve() }, ...edges });
+  const { session } = desk;
+  setScenes(session, { ownAfter: 0 });
+  session.setPlay({ byMeaning: true });
+  followOwnScenes(session);
+  const rows = () => sceneRows(narratedRun(session), ownScenesOf(session).all(), reachedStep.get(session).step, EN);
+  return { ...desk, rows, lines: () => rows().map(lineOf), state: () => session.store.getState() };
+}
+
+const STEPS = (await open(DEMONSTRATION)).rows().map(({ step }) => step);
+const AT_START = DEMONSTRATION.replace(/step=\d+/, `step=${replayStart((await open(DEMONSTRATION)).session)}`);
+
+test('an old link tells each command, its result and the reason', async () => {
+  expect((await open(DEMONSTRATION)).lines()).toMatchInlineSnapshot();
+});
+
+test('commands in quick succession share their scenes', async () => {
+  expect((await open(QUICK_COMMANDS)).lines()).toMatchInlineSnapshot();
+});
+
+test('an idle step after a scene tells that scene, and marks its subject instead of a heartbeat', async () => {
+  const step = describeStep((await open(DEMONSTRATION)).session, 640, false);
+  expect(step.sentences(EN).headline.text).toBe('Node 5 has taken over, and x=8 cannot be committed.');
+  expect(step.subject).toMatchObject({ nodes: [5], entries: [3, 4].map((node) => ({ node, index: 3 })), messages: [] });
+  expect(marksOf(step.marks, 'cause')).toEqual([]);
+});
+
+test('the list keeps back the results that the user has not reached', async () => {
+  const { session, rows } = await open(AT_START);
+  const told = () => rows().filter(({ result }) => result).length;
+  expect([rows().length, told()]).toEqual([5, 0]);
+  session.seek(STEPS[1]);
+  session.seek(0);
+  expect(told()).toBe(2);
+  replay(session);
+  expect(told()).toBe(0);
+});
+
+test.each([true, false])(
+  'Next scene reaches every scene, including a last one that is not computed yet (Auto speed: %s)',
+  async (byMeaning) => {
+    const { session, pass, state } = await open(AT_START);
+    session.setPlay({ byMeaning });
+    session.setSpeed(1_000_000);
+    for (const step of STEPS) {
+      playToNextScene(session);
+      await pass(25_000);
+      expect(state()).toMatchObject({ playing: false, cursor: step });
+    }
+    expect(hasNextScene(session)).toBe(false);
+  },
+);
+
+test('Play holds at each scene, passes over the idle time, and stops at the last scene', async () => {
+  const desk = await open(AT_START);
+  const shown = await playHeadlines(desk, { ownAfter: 0, isByUser: true });
+  expect(shown.flatMap(({ telling }) => telling.scene?.frame ?? [])).toEqual(STEPS.slice(0, -1));
+  expect(desk.state()).toMatchObject({ playing: false, cursor: STEPS.at(-1) });
+  expect(shown.map(({ headline, seconds }) => `${seconds.toFixed(0)} s ${headline}`)).toMatchInlineSnapshot();
+});
+
+test('a fixed speed neither holds nor skips', async () => {
+  const { session, pass } = await open(AT_START);
+  session.setPlay({ byMeaning: false });
+  session.setSpeed(1_000_000);
+  const start = session.now();
+  session.play();
+  await pass(4_000);
+  expect((session.now() - start) / 4_000_000).toBeCloseTo(1, 1);
+});
+
+test('after a new command, playback goes on through its scene', async () => {
+  const { session, pass, state, rows } = await open('#calm-election?step=58');
+  await session.act(write(7));
+  session.play(undefined, { isByUser: true });
+  await pass(30_000);
+  expect(state().playing).toBe(true);
+  expect(state().cursor).toBeGreaterThan(rows()[0].step);
+});
+
+test.each([1, -1])('a presentation stops at every scene in the direction %d', async (direction) => {
+  const { session, state } = await open(direction === 1 ? AT_START : DEMONSTRATION);
+  const visited = [];
+  for (let press = 0; press < 200; press += 1) {
+    await stopAtOwnScenes(session, direction, () => session.stepToKeyEvent(direction));
+    visited.push(state().cursor);
+  }
+  expect(visited).toEqual(expect.arrayContaining(STEPS));
+});
+
+test('writes share a row, and Undo, a branch, a reload and the link all keep the scenes and the title right', async () => {
+  const storage = memoryStorage();
+  const { session, lines, state } = await open('#calm-election?step=58', { storage });
+  for (const command of [write(1), write(2), write(3), { type: 'crash', node: 3 }]) {
+    await session.act(command);
+    await runToLastScene(session);
+  }
+  const live = lines();
+  expect(live).toEqual([expect.stringContaining('| 3 writes are committed.'), expect.stringContaining('x=3 survives')]);
+  const title = '<b>50% & more?</b> (第 5 讲).';
+  session.setTitle(title);
+  await session.undo();
+  expect(lines()).toEqual([live[0]]);
+  await session.act({ type: 'crash', node: 1 });
+  expect(lines()).toEqual([live[0], 'Crash node 1']);
+  await session.switchTo(session.branches()[0]);
+  expect(lines()).toEqual(live);
+  await session.openPreset('split-vote');
+  expect(state().title).toBe('');
+  await session.undo();
+  const link = await session.share();
+  await session.idle();
+  session.dispose();
+  for (const again of [await open(`${link}).`), await open('', { storage })])
+    expect([again.state().title, again.lines()]).toEqual([title, live]);
+});
+
+test('where a cluster has no outcomes, the scenes name only the commands', async () => {
+  const { session, lines, state } = await open('#etcd-put');
+  setScenes(session, { ownAfter: state().cursor });
+  for (const command of [
+    { type: 'crash', node: 1 },
+    { type: 'restart', node: 1 },
+  ]) {
+    await session.act(command);
+    await runToLastScene(session);
+  }
+  expect(lines()).toEqual(['Crash node 1', 'Restart node 1']);
+});

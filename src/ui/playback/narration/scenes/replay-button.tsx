@@ -1,0 +1,31 @@
+/** Offers the recipient of a link to watch its commands. */
+import { type ReactNode, useMemo } from 'react';
+import { replay } from '../../../actions/time/scenes.ts';
+import { Button } from '../../../controls/button.tsx';
+import { Icon } from '../../../controls/icon.tsx';
+import { useSession, useSessionState, useText } from '../../../session-context.tsx';
+import { ownScenesOf, useOwnSceneCount } from '../../../state/own-scenes.ts';
+
+/** True while a run that the user has not changed is paused where it opened, or after its last scene. */
+export function useOffersReplay(): boolean {
+  const session = useSession();
+  const hasScenes = useOwnSceneCount() > 0;
+  const runId = useSessionState((state) => state.runId);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each run has its own opening step.
+  const openedAt = useMemo(() => session.store.getState().cursor, [session, runId]);
+  return useSessionState(({ playing, isChanged, isAtStart, cursor }) => {
+    if (!hasScenes || playing || isChanged || isAtStart) return false;
+    return cursor === openedAt || ownScenesOf(session)?.after(cursor) === undefined;
+  });
+}
+
+export function ReplayButton(): ReactNode {
+  const session = useSession();
+  const { scenes } = useText();
+  return (
+    <Button kind="strong" title={scenes.replayHint} data-moves-run="play" onClick={() => replay(session)}>
+      <Icon name="redo" size={16} />
+      {scenes.replay}
+    </Button>
+  );
+}

@@ -1,0 +1,91 @@
+/** The list of scenes, with the table of the run's history folded below it. Where there is no list, the table stands alone. */
+import { type ReactNode, useState } from 'react';
+import { isEmbedded } from '#page/address.ts';
+import { navigate } from '#page/route.ts';
+import { BOOKMARKS_KEPT } from '#scenario';
+import type { Session } from '#session';
+import type { FrameNumber } from '#sim';
+import { describeOutcome, hasOutcomes, type OutcomeText, outcomeAt, outcomeStart } from '#view/step';
+import type { Catalogue } from '#view/text';
+import { canSkipToOutcome } from '../../../actions/time/skip.ts';
+import { Button } from '../../../controls/button.tsx';
+import { chooseView, useView } from '../../../current-view.ts';
+import { useRunTitle } from '../../../files/use-run-title.ts';
+import { useFrame, useSession, useText } from '../../../session-context.tsx';
+import { useAllowsComparison } from '../../../state/open-lesson.ts';
+import { useOwnSceneCount, useScenePlace } from '../../../state/own-scenes.ts';
+import { openDialog } from '../../../state/page-dialogs.ts';
+import { useStageScene } from '../../../state/stage-scene.ts';
+import { narratedRun } from '../../../state/step.ts';
+import styles from '../outcome/outcome.module.css';
+import { OutcomeLines } from '../outcome/outcome-lines.tsx';
+import { withLessonKeeper } from './lesson-keeper.ts';
+import { useHasSceneList } from './scene-label.tsx';
+import { SceneList } from './scene-list.tsx';
+
+export function ScenesPanel(): ReactNode {
+  const session = useSession();
+  const text = useText();
+  const { number } = useFrame();
+  const [isTableOpen, setTableOpen] = useState(false);
+  const hasList = useHasSceneList();
+  useStageScene();
+  const hasTable = canSkipToOutcome(session);
+  if (!hasList && !hasTable)
+    return <p className={styles.panel}>{text.summary[hasOutcomes(session.setup()) ? 'unavailable' : 'unsupported']}</p>;
+  const table = hasTable && (isTableOpen || !hasList) && <OutcomeLines lines={historyOf(session, 0, number, text).lines} />;
+  return (
+    <div className={styles.panel}>
+      {hasList ? <SceneList /> : table}
+      {hasList && hasTable && (
+        <details className={styles.table} onToggle={({ currentTarget }) => setTableOpen(currentTarget.open)}>
+          <summary>{text.scenes.table}</summary>
+          {table}
+        </details>
+      )}
+      <Actions hasList={hasList} />
+    </div>
+  );
+}
+
+function historyOf(session: Session, from: FrameNumber, to: FrameNumber, text: Catalogue): OutcomeText {
+  const run = narratedRun(session);
+  return describeOutcome(run, { from, to, state: outcomeAt(run, to)?.state }, text, { isWhole: true });
+}
+
+function Actions({ hasList }: { readonly hasList: boolean }): ReactNode {
+  const session = useSession();
+  const text = useText();
+  const { compare, spaceTime, scenes: words } = text;
+  const title = useRunTitle() ?? '';
+  const hasScenes = useOwnSceneCount() > 0 || hasList;
+  const makeLesson = async (): Promise<void> => {
+    const place = await withLessonKeeper(session, ({ keepScenes, keepAsSlide }) => {
+      if (hasScenes) return keepScenes(session, title, text);
+      const { cursor } = session.store.getState();
+      const { headline, gist } = historyOf(session, outcomeStart(narratedRun(session), cursor), cursor, text);
+      return keepAsSlide(session, { name: headline.text, note: gist?.text.text ?? '' });
+    });
+    if (place !== undefined) navigate(place);
+  };
+  return (
+    <div className={styles.actions}>
+      {!isEmbedded() && (
+        <Button title={words.makeLessonHint} onClick={() => void makeLesson()}>
+          {words.makeLesson}
+        </Button>
+      )}
+      {useView().name !== 'space-time' && (
+        <Button title={spaceTime.show} onClick={() => chooseView(session, { name: 'space-time' })}>
+          {words.diagram}
+        </Button>
+      )}
+      {useAllowsComparison() && (
+        <Button aria-haspopup="dialog" title={compare.hint} onClick={() => openDialog('compare')}>
+          {compare.title}
+        </Button>
+      )}
+      {useScenePlace(0).of > BOOKMARKS_KEPT && <p>{words.lessonLimit(BOOKMARKS_KEPT)}</p>}
+    </div>
+  );
+}

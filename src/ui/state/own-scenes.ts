@@ -1,0 +1,85 @@
+/** The scenes that the user's commands make, and how they are counted together with those of the scenario. */
+import type { Bookmark } from '#scenario';
+import { type SceneSource, type Session, UNSETTLED } from '#session';
+import type { FrameNumber } from '#sim';
+import { lettersOf } from '#view/drawing';
+import { type CommandScenes, commandScenesOf, commandsText, hasOutcomes, type NarratedRun, stepAt } from '#view/step';
+import type { Catalogue } from '#view/text';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { currentCatalogue } from './language/language.ts';
+import { runState } from './run-state.ts';
+import { scenesOf, useScene } from './scene.ts';
+import { narratedRun } from './step.ts';
+
+/** The furthest step that the user has seen since the commands last changed. The list keeps back the results of later scenes. */
+export const reachedStep = runState({ step: 0 });
+
+export function ownScenesOf(session: Session): CommandScenes | undefined {
+  return commandScenesOf(narratedRun(session));
+}
+
+/** Returns the scenes that precede those of the user's commands. */
+export function authoredScenesOf(session: Session): readonly Bookmark[] {
+  const start = ownScenesOf(session)?.all()[0]?.start ?? Number.POSITIVE_INFINITY;
+  return scenesOf(session).scenes.filter(({ frame }) => frame < start);
+}
+
+/** Returns the step just before the user's first command; undefined if there is none. */
+export function replayStart(session: Session): FrameNumber | undefined {
+  const first = ownScenesOf(session)?.all()[0];
+  return first && first.start - 1;
+}
+
+export function useOwnSceneCount(): number {
+  const session = useSession();
+  useScene(0);
+  return useSessionState(() => ownScenesOf(session)?.all().length ?? 0);
+}
+
+interface ScenePlace {
+  /** From 1; 0 if the step belongs to no scene. */
+  readonly place: number;
+  readonly of: number;
+  /** Undefined in a scene of the scenario. */
+  readonly commands: string | undefined;
+}
+
+export function useScenePlace(step: FrameNumber): ScenePlace {
+  const session = useSession();
+  const text = useText();
+  const { place } = useScene(step);
+  const authored = authoredScenesOf(session).length;
+  const of = authored + useOwnSceneCount();
+  const own = ownScenesOf(session)?.at(step);
+  if (own === undefined) return { place, of, commands: undefined };
+  return { place: authored + own.position + 1, of, commands: commandsText(narratedRun(session), own.commands, text) };
+}
+
+/** Gives playback the scenes, and keeps `reachedStep` up to date. Returns a function that ends the latter. */
+export function followOwnScenes(session: Session): () => void {
+  session.setPlay({ sceneSource: sceneSourceOf(() => narratedRun(session), currentCatalogue) });
+  let scenario = session.scenario();
+  const follow = (): void => {
+    const earlier = scenario === session.scenario() ? reachedStep.get(session).step : 0;
+    scenario = session.scenario();
+    reachedStep.set(session, { step: Math.max(earlier, session.store.getState().cursor) });
+  };
+  follow();
+  return session.store.subscribe(follow);
+}
+
+export function sceneSourceOf(run: () => NarratedRun, text: () => Catalogue): SceneSource {
+  return {
+    after: (frame) => {
+      const scenes = commandScenesOf(run());
+      const scene = scenes?.after(frame);
+      if (scenes === undefined || scene === undefined) return undefined;
+      const followsResult = scene.position > 0 && hasOutcomes(run().setup());
+      return { start: scene.start, frame: scenes.stepOf(scene) ?? UNSETTLED, isLast: scene.end === undefined, followsResult };
+    },
+    lettersAt: (frame) => {
+      const { headline, outcome } = stepAt(run(), frame).sentences(text());
+      return lettersOf(headline.text + (outcome?.gist?.text.text ?? ''));
+    },
+  };
+}

@@ -1,0 +1,120 @@
+/** Finds what is new in a scene of commands, without words. */
+import type { EntryId, NodeId } from '#raft';
+import { entryAt, type Frame, leaderOf } from '#sim';
+import type { Leadership, RequestFate, Summary } from '../../summary/facts.ts';
+import { summarize } from '../../summary/summary.ts';
+import { isDoomed } from '../outcome/describe.ts';
+import { currentLeadership, hasTakenEffect, withoutRepeatedChanges } from '../outcome/headline.ts';
+import type { Outcome } from '../outcome/outcome.ts';
+import { hasSucceeded, keepsCommits, type RequestStatus, statusOf } from '../outcome/request-text.ts';
+import type { NarratedRun } from '../run.ts';
+import type { Subject } from '../topic.ts';
+
+/** Requests that have fared alike. Only writes share a group. `doomed`: they are open, but can never be committed. */
+export interface RequestGroup {
+  readonly status: RequestStatus | 'doomed';
+  readonly requests: readonly RequestFate[];
+  readonly latest: RequestFate;
+}
+
+export interface Findings {
+  readonly summary: Summary;
+  /** The most important first. */
+  readonly groups: readonly RequestGroup[];
+  /** The present leader, if it has won in this scene. */
+  readonly winner: Leadership | undefined;
+  /** The last leader that has stepped down in this scene, and does not lead again. */
+  readonly deposed: Leadership | undefined;
+  /** The last write that the winner's predecessor committed before this scene, unless the scene has requests to report. */
+  readonly survivor: RequestFate | undefined;
+}
+
+const IMPORTANCE: readonly RequestGroup['status'][] = [
+  ...(['lost', 'missed', 'stale', 'discarded', 'doomed', 'open', 'refused', 'unanswered'] as const),
+  ...(['mismatch', 'unconfirmed', 'done'] as const),
+];
+
+const FINDINGS = new WeakMap<Outcome, Findings>();
+
+export function findingsOf(run: NarratedRun, outcome: Outcome): Findings {
+  const findings = FINDINGS.get(outcome) ?? find(run, outcome);
+  FINDINGS.set(outcome, findings);
+  return findings;
+}
+
+function find(run: NarratedRun, outcome: Outcome): Findings {
+  const { from, to } = outcome;
+  const summary = withoutRepeatedChanges(summarize(run, from, to));
+  const current = currentLeadership(summary, run.frame(to));
+  const winner = current !== undefined && current.frame > from ? current : undefined;
+  const hasSteppedDown = ({ node, end }: Leadership): boolean =>
+    end !== undefined && end.cause !== 'crash' && end.cause !== 'stop' && node !== current?.node;
+  const groups = groupsOf(
+    run,
+    outcome,
+    summary.requests.filter((fate) => isNews(fate, from)),
+  );
+  const survivor = winner !== undefined && groups.length === 0 ? survivorOf(run, summary, winner) : undefined;
+  return { summary, groups, winner, deposed: summary.leaders.findLast(hasSteppedDown), survivor };
+}
+
+/** The response to a write whose commit an earlier scene has told is no news, and neither is a client that gives up. */
+function isNews(fate: RequestFate, from: number): boolean {
+  const { committed, refused, superseded, discarded, completed, answered } = fate;
+  const facts = [fate, committed, refused, superseded, discarded, completed, committed === undefined ? answered : undefined];
+  return facts.some((fact) => fact !== undefined && fact.frame > from);
+}
+
+function groupsOf(run: NarratedRun, { to, state }: Outcome, requests: readonly RequestFate[]): readonly RequestGroup[] {
+  const frame = run.frame(to);
+  const groups = new Map<string, RequestGroup>();
+  for (const fate of requests) {
+    let status: RequestGroup['status'] = statusOf(fate, frame);
+    if (status === 'open' && state !== undefined && isDoomed(fate, frame, run.setup())) status = 'doomed';
+    // The response may be about to follow.
+    if (status === 'unconfirmed' && state === undefined && fate.isAwaited) status = 'done';
+    const key = fate.kind.type === 'write' && status !== 'mismatch' ? status : `${fate.frame}`;
+    groups.set(key, { status, requests: [...(groups.get(key)?.requests ?? []), fate], latest: fate });
+  }
+  return [...groups.values()].sort((a, b) => IMPORTANCE.indexOf(a.status) - IMPORTANCE.indexOf(b.status));
+}
+
+function survivorOf(run: NarratedRun, { to, leaders, steady }: Summary, winner: Leadership): RequestFate | undefined {
+  const frame = run.frame(to);
+  const predecessor = leaders.findLast(({ term }) => term < winner.term);
+  if (predecessor === undefined || predecessor.node === winner.node || steady?.acknowledged || !keepsCommits(frame)) return undefined;
+  const isOfPredecessor = (fate: RequestFate): boolean =>
+    hasTakenEffect(fate) && hasSucceeded(statusOf(fate, frame)) && (fate.committed?.frame ?? 0) > predecessor.frame;
+  return summarize(run, predecessor.frame, to).requests.findLast(isOfPredecessor);
+}
+
+export interface SceneSubject extends Pick<Subject, 'nodes' | 'entries'> {
+  readonly lostWrite: EntryId | undefined;
+}
+
+/** Returns the nodes and entries that the scene's headline names. It is undefined if the outcome is not told as a scene. */
+export function sceneSubject(run: NarratedRun, outcome: Outcome): SceneSubject | undefined {
+  const frame = run.frame(outcome.to);
+  if (outcome.scene === undefined || frame.violations.length > 0) return undefined;
+  const { summary, groups, winner, deposed, survivor } = findingsOf(run, outcome);
+  const request = groups[0]?.latest ?? survivor;
+  const entry = request?.entry;
+  const named = (winner ?? deposed ?? request?.committed ?? request?.appended ?? request)?.node;
+  const candidates: readonly (readonly NodeId[])[] = [
+    named === undefined ? [] : [named],
+    summary.returns.map(({ node }) => node),
+    outcome.state?.nodes ?? [leaderOf(frame)?.id ?? []].flat(),
+  ];
+  const isAboutState = named === undefined && summary.returns.length === 0;
+  return {
+    nodes: candidates.find(({ length }) => length > 0) ?? [],
+    entries: isAboutState ? (outcome.state?.entries ?? []) : copiesOf(frame, entry),
+    lostWrite: request?.discarded && entry,
+  };
+}
+
+function copiesOf({ nodes }: Frame, entry: EntryId | undefined): Subject['entries'] {
+  if (entry === undefined) return [];
+  const { index, term } = entry;
+  return nodes.filter(({ log }) => entryAt(log, index)?.term === term).map(({ id }) => ({ node: id, index }));
+}

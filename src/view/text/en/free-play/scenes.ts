@@ -1,0 +1,71 @@
+/** English: the scenes that the user's commands make, and their list. */
+import type { NodeId, Term } from '#raft';
+import type { Half } from '#sim';
+import { ref } from '../names.ts';
+import { some } from '../reasons.ts';
+import { capitalized, list, ownCopy, share, verb } from './outcome.ts';
+
+const lowered = (label: string): string => label.replace(/^[A-Z](?=[a-z]* )/, (first) => first.toLowerCase());
+const wereCounted = (count: number, noun: string): string => (count === 1 ? `1 ${noun} was` : `${count} ${noun}s were`);
+
+export const SCENES_EN = {
+  command: {
+    list: ([first, ...others]: readonly string[], more: number): string =>
+      [first, ...others.map(lowered), ...(more > 0 ? [`and ${more} more`] : [])].join(', '),
+    write: (write: string, node: NodeId): string => `Write ${write} at node ${node}`,
+    read: (key: string, node: NodeId): string => `Read ${key} at node ${node}`,
+    cutOff: (ids: readonly NodeId[]): string => `Cut off ${some(ids)}`,
+    transfer: (node: NodeId): string => `Transfer the leadership to node ${node}`,
+    run: (line: string): string => `Run ${line}`,
+    heal: 'Heal the network',
+    addMachine: 'Start a new node',
+    startWrites: 'Start steady writes',
+    stopWrites: 'Stop the steady writes',
+  },
+  writes: (names: readonly string[]): string => (names.length > 2 ? `${names.length} writes` : list(names)),
+  entryOfTerm: (term: Term, isNoOp: boolean): string => `${isNoOp ? 'the no-op' : 'an entry'} of term ${term}`,
+  clause: {
+    committed: (writes: string): string => `${writes} are committed`,
+    uncommitted: (writes: string): string => `${writes} are not committed`,
+    discarded: (writes: string): string => `${writes} were discarded`,
+    refused: (writes: string): string => `${writes} were refused`,
+    doomed: (writes: string): string => `${writes} cannot be committed`,
+    steppedDown: (node: NodeId): string => `${ref.Node(node)} has stepped down`,
+    steadyAcknowledged: (count: number): string => `${wereCounted(count, 'steady write')} acknowledged`,
+    steadyDiscarded: (count: number): string => `${wereCounted(count, 'uncommitted write')} discarded`,
+  },
+  reason: {
+    interrupted: 'The next command came before the outcome was certain.',
+    committed: (node: NodeId, name: string): string => `${ref.Node(node)} committed ${name} once a majority had stored it.`,
+    inherited: (node: NodeId, name: string): string =>
+      `${ref.Node(node)} had ${name} when it won, and committed it along with an entry of its own term.`,
+    refused: (because: string): string => `The request failed because ${because}.`,
+    replaced: (name: string, other: string): string => `A later leader replaced ${name} with ${other}.`,
+    unsaved: (node: NodeId, name: string): string => `${ref.Node(node)} crashed before ${name} was on its disk.`,
+    safe: (name: string): string => `That is safe, because ${name} was never committed.`,
+    holders: (ids: readonly NodeId[], name: string): string =>
+      `${capitalized(ids)} ${verb(ids, 'has', 'have')} ${name} in ${verb(ids, 'its log', 'their logs')}.`,
+    inNoLog: (node: NodeId, name: string): string => `${ref.Node(node)} was asked for ${name}, but no log has it.`,
+    cutOff: (node: NodeId, term: Term, reached: readonly Half[]): string =>
+      `${ref.Node(node)} still acts as the leader of term ${term}, but can get acknowledgements from only ${share(reached)}${ownCopy(reached, node)}.`,
+    survives: (name: string): string => `Because ${name} was committed, only a node that had it could win.`,
+    elected: (node: NodeId, term: Term): string => `A majority voted for ${ref.node(node)} in term ${term}.`,
+    laterTerm: (node: NodeId, sender: NodeId, term: Term): string =>
+      `${ref.Node(node)} stepped down when it learned of term ${term} from ${ref.node(sender)}.`,
+    noQuorum: (node: NodeId): string => `${ref.Node(node)} stepped down because it had not heard from a majority.`,
+    removed: (node: NodeId): string => `${ref.Node(node)} stepped down because it was no longer a voter.`,
+    caughtUp: 'A leader sends each follower the entries that it lacks.',
+  },
+  all: 'All scenes',
+  allHint: 'List all scenes of this run',
+  range: (first: number, last: number): string => `Scenes ${first} to ${last}`,
+  table: 'Leaders, requests and faults',
+  diagram: 'Diagram',
+  replay: 'Replay',
+  replayHint: 'Play this run from just before its first command',
+  makeLesson: 'Make a lesson',
+  makeLessonHint: 'Open these scenes in the lesson editor',
+  after: (commands: string): string => `This follows “${commands}”.`,
+  lessonLimit: (most: number): string => `A lesson holds at most ${most} scenes, so it takes the first ones.`,
+  changed: (title: string): string => `${title} (changed)`,
+};
