@@ -98,7 +98,11 @@ export const REASONS = [
   ['new-leader', `${NODE} had committed nothing in its term`, (run, request) => ignoresChange(run, request, 'new-leader')],
   ['impossible', 'the change is impossible, so it was cancelled', (run, request) => hasFact(run, request, undefined, 'ConfCancelled')],
   ['learner', 'a learner cannot lead', (run, request) => hasFact(run, request, undefined, 'TransferToLearnerIgnored')],
-  ['already-leader', 'the target was already a leader', (run, request) => wasAt(run, request, request.kind.to, leads)],
+  [
+    'already-leader',
+    'the target was already a leader',
+    (run, request) => request.kind.type === 'transfer' && wasAt(run, request, request.kind.to, leads),
+  ],
   ['replaced', 'a later transfer replaced it', (run, request) => hasFact(run, request, undefined, 'TransferReplaced')],
   [
     'not-voter',

@@ -81,6 +81,16 @@ function wasUnsaved(run, request, id) {
   });
 }
 
+function isForwarded(run, request, id, to, end) {
+  const { flights, nodes } = run.frames[request.step];
+  const flight = flights.findLast(({ message }) => message.type === 'MsgProp' && message.from === +id && message.to === +to);
+  return (
+    flight !== undefined &&
+    !run.wasEverStored(request) &&
+    (end.endsWith('down') ? nodes[to - 1].health === 'down' : flight.status === 'lost')
+  );
+}
+
 function isCutOff(run, id, term, count, total) {
   const leader = run.node(id);
   const hasFault = (from, to) => run.last.links.some((link) => link.from === from && link.to === to);
@@ -154,6 +164,16 @@ export const SCENE_CHECKS = [
     'scenes.reason.survives',
     `because ${NAME} was committed, only a node that had it could win`,
     named((run, each) => run.allowsForecast && run.commitsOf(each)[0].step < run.leaders.at(-1).won),
+  ],
+  [
+    'scenes.reason.forwarded',
+    `${NODE} forwarded ${NAME} to ${NODE}, (which was down|but that message was lost)`,
+    (run, id, name, to, end) => ofNode((_, each) => isForwarded(run, each, id, to, end))(run, id, name),
+  ],
+  [
+    'scenes.reason.snapshot',
+    'a leader sends a snapshot when its log no longer has the entries that it needs to send',
+    (run) => run.factsOf('SnapshotInstalled').some(({ step }) => step > run.from),
   ],
   ['scenes.reason.elected', `a majority voted for ${NODE} in term ${NUMBER}`, hasVotes],
   [

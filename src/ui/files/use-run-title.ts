@@ -14,5 +14,5 @@ export function useRunTitle(): string | undefined {
   const isAsking = useSessionState(() => comparison !== undefined && isBeforeDecision(comparison));
   if (given !== '') return given;
   if (isAsking || isStoryLoading) return screen.top.hiddenRule;
-  return title !== undefined && isChangedPreset ? scenes.changed(title) : title;
+  return title !== undefined && isChangedPreset ? title + scenes.changedSuffix : title;
 }

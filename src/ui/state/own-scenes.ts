@@ -1,14 +1,13 @@
 /** The scenes that the user's commands make, and how they are counted together with those of the scenario. */
 import type { Bookmark } from '#scenario';
-import { type SceneSource, type Session, UNSETTLED } from '#session';
+import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { lettersOf } from '#view/drawing';
-import { type CommandScenes, commandScenesOf, commandsText, hasOutcomes, type NarratedRun, stepAt } from '#view/step';
-import type { Catalogue } from '#view/text';
+import { type CommandScenes, commandScenesOf, commandsText } from '#view/step';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { currentCatalogue } from './language/language.ts';
 import { runState } from './run-state.ts';
 import { scenesOf, useScene } from './scene.ts';
+import { sceneSourceOf } from './scene-source.ts';
 import { narratedRun } from './step.ts';
 
 /** The furthest step that the user has seen since the commands last changed. The list keeps back the results of later scenes. */
@@ -66,20 +65,4 @@ export function followOwnScenes(session: Session): () => void {
   };
   follow();
   return session.store.subscribe(follow);
-}
-
-export function sceneSourceOf(run: () => NarratedRun, text: () => Catalogue): SceneSource {
-  return {
-    after: (frame) => {
-      const scenes = commandScenesOf(run());
-      const scene = scenes?.after(frame);
-      if (scenes === undefined || scene === undefined) return undefined;
-      const followsResult = scene.position > 0 && hasOutcomes(run().setup());
-      return { start: scene.start, frame: scenes.stepOf(scene) ?? UNSETTLED, isLast: scene.end === undefined, followsResult };
-    },
-    lettersAt: (frame) => {
-      const { headline, outcome } = stepAt(run(), frame).sentences(text());
-      return lettersOf(headline.text + (outcome?.gist?.text.text ?? ''));
-    },
-  };
 }

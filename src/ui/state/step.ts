@@ -3,7 +3,7 @@
 import { useCallback, useMemo } from 'react';
 import { isMoving, type Session, type SessionState } from '#session';
 import type { Frame, FrameNumber, VirtualTime } from '#sim';
-import { LIMITS, nodeOf } from '#sim';
+import { nodeOf } from '#sim';
 import {
   commandScenesOf,
   type EventSentences,
@@ -30,6 +30,7 @@ import { freePlayStart } from './free-play.ts';
 import { hasMoreDetail, useMoreDetail } from './layout.ts';
 import { headlineStep, isHeadlineOver } from './playback-headline.ts';
 import { scenesOf, useScenes } from './scene.ts';
+import { ownCommandsOf } from './scene-source.ts';
 import { shownFrame } from './shown-frame.ts';
 import { type StageScene, stageScene, useFocus, useIsQuestionOpen, useStageScene } from './stage-scene.ts';
 
@@ -71,11 +72,6 @@ function cacheOf(session: Session): StepCache {
   const cache = { scenes, subject, run, acts: session.scenario().acts, recent: [] };
   caches.set(session, cache);
   return cache;
-}
-
-export function ownCommandsOf(session: Session, after: FrameNumber | undefined): NarratedRun['ownCommands'] {
-  // During playback, the store's `head` lags behind the frames.
-  return after === undefined ? undefined : { after, acts: () => session.scenario().acts, head: () => session.frame(LIMITS.frames).number };
 }
 
 export function narratedRun(session: Session): NarratedRun {

@@ -8,9 +8,13 @@ import { openDialog } from '../../state/page-dialogs.ts';
 import styles from './top-bar.module.css';
 
 export function ScenarioButton() {
-  const { top, subject } = useText().screen;
-  const { summary } = useScenario();
+  const {
+    screen: { top, subject },
+    scenes,
+  } = useText();
+  const { summary, title: original } = useScenario();
   const title = useRunTitle();
+  const isChanged = title === `${original}${scenes.changedSuffix}`;
   const label = `${top.scenario}: ${title ?? ''}`;
   return (
     <button
@@ -22,8 +26,11 @@ export function ScenarioButton() {
       onClick={() => openDialog('scenarios')}
     >
       <span>
-        <small>{subject}</small>
-        <strong>{title}</strong>
+        <small>{isChanged ? scenes.changed : subject}</small>
+        <strong>
+          {isChanged ? original : title}
+          {isChanged && <span className={styles.changed}>{scenes.changedSuffix}</span>}
+        </strong>
       </span>
       <em>{top.open}</em>
       <Icon name="down" size={16} />

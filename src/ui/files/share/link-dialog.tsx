@@ -62,9 +62,9 @@ export function LinkDialog({ title, text, fields, link, outcome, onCopy, onClose
         {outcome === 'by-hand' && share.copyByHand}
       </p>
       {notes}
+      <LocalAddress />
       {/* A long link has no QR code, and the notes already say that it is long. */}
       {link.length <= LONG_LINK && <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>}
-      <LocalAddress />
       {children}
     </Dialog>
   );

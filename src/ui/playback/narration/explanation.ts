@@ -3,11 +3,12 @@ import type { Invitation } from '#view/step';
 import { type Sentence, sentenceOf } from '#view/text';
 import type { ShownNarration } from './use-narration.ts';
 
-/** `idea` is the invitation that may take this place. It never hides a violation or a lost write. */
+/** `idea` is the invitation that may take this place. It never hides a violation or a lost write, and it follows the reason of a scene. */
 export function explanationOf({ reason, outcome }: ShownNarration, idea: Invitation | undefined): Sentence | undefined {
   const gist = outcome?.gist;
-  if (idea !== undefined && gist?.isUrgent !== true) return sentenceOf(idea.text);
-  return gist?.text ?? reason;
+  if (idea === undefined || gist?.isUrgent === true) return gist?.text ?? reason;
+  const keepsReason = outcome?.scene !== undefined && idea.act !== 'join';
+  return sentenceOf(keepsReason ? `${gist?.text.text ?? ''} ${idea.text}`.trim() : idea.text);
 }
 
 /**

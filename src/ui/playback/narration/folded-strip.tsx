@@ -133,7 +133,7 @@ function useIsReasonOpen(): readonly [boolean, (isOpen: boolean) => void] {
 
 function Reason({ narration }: { readonly narration: ShownNarration }): ReactNode {
   const { headline, reason, event, skipped, outcome, step } = narration;
-  const links = step > 0 && <WhyButtons step={step} isAfterWhy />;
+  const links = step > 0 && <WhyButtons step={step} decisiveStep={outcome?.decisiveStep} isAfterWhy />;
   const list = useHasSceneList() && <SummaryButton />;
   if (outcome !== undefined && outcome.lines.length > 0) {
     return (

@@ -45,7 +45,9 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const offersReplay = useOffersReplay();
   const links = (
     <>
-      {step > 0 && <WhyButtons step={step} />}
+      {step > 0 && (
+        <WhyButtons step={step} decisiveStep={isDetailed || outcome?.scene?.isInterrupted ? undefined : outcome?.decisiveStep} />
+      )}
       {outcome !== undefined && outcome.lines.length > 0 && (
         <>
           {' '}

@@ -9,18 +9,20 @@ import { isHolding } from './use-narration.ts';
 
 interface WhyButtonsProps {
   readonly step: FrameNumber;
+  /** At the result of a scene, the earlier step that decided it. */
+  readonly decisiveStep?: FrameNumber | undefined;
   /** The user has already pressed Why? to see the reason, so the link offers the causes. */
   readonly isAfterWhy?: boolean;
 }
 
-export function WhyButtons({ step, isAfterWhy = false }: WhyButtonsProps): ReactNode {
+export function WhyButtons({ step, decisiveStep, isAfterWhy = false }: WhyButtonsProps): ReactNode {
   const session = useSession();
   const { layout, differences } = useText();
   const difference = useDifference();
   const title = isAfterWhy ? undefined : layout.ask.title;
   const ask = (): void => {
     // A held headline is about an earlier step.
-    if (isHolding(session.store.getState())) session.seek(step);
+    if (decisiveStep !== undefined || isHolding(session.store.getState())) session.seek(decisiveStep ?? step);
     askWhy(session);
   };
   return (

@@ -39,6 +39,8 @@ export interface OutcomeText {
   readonly isHealthy: boolean;
   /** Set if the headline and the gist tell a scene of the user's commands. */
   readonly scene?: Outcome['scene'];
+  /** The step of the event that decided that scene, which "Why?" explains. */
+  readonly decisiveStep?: FrameNumber | undefined;
 }
 
 interface OutcomeOptions {

@@ -44,7 +44,7 @@ function electionParts(state: ElectionFinding & Evidence, frame: Frame, { outcom
 }
 
 /** Returns the running nodes on each side of the partition. */
-function runningSides({ nodes, links }: Frame): readonly (readonly NodeId[])[] {
+export function runningSides({ nodes, links }: Frame): readonly (readonly NodeId[])[] {
   const sides = sidesOf(nodes.length, links).map((side) => side.filter((id) => isRunning(nodeOf(nodes, id))));
   return sides.filter((side) => side.length > 0);
 }

@@ -1,16 +1,18 @@
 /** The reason for a scene's result. It says only what the frames prove, and is undefined where they prove nothing. */
 import type { NodeId } from '#raft';
-import { decides, entryAt, type Frame, followsRaft, hasMajority, nodeIn, nodeOf } from '#sim';
+import { decides, entryAt, type Frame, followsRaft, halvesOf, hasMajority, nodeIn, nodeOf } from '#sim';
 import { isRunning } from '../../network/channels.ts';
+import { configurationOf } from '../../network/reach.ts';
 import type { Leadership, RequestFate } from '../../summary/facts.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
+import { newcomersOf } from '../configurations/newcomers.ts';
 import { sentences } from '../context.ts';
 import { isNoOp, writeIn } from '../entry-names.ts';
 import { blocks } from '../outcome/describe.ts';
 import { clusterOf } from '../outcome/leaders.ts';
 import type { Outcome } from '../outcome/outcome.ts';
 import { clientText, keepsCommits, requestName } from '../outcome/request-text.ts';
-import { stateParts } from '../outcome/state-text.ts';
+import { runningSides, stateParts } from '../outcome/state-text.ts';
 import type { NarratedRun } from '../run.ts';
 import type { Findings, RequestGroup } from './findings.ts';
 
@@ -36,7 +38,8 @@ function isSound({ run, frame }: SceneScope): boolean {
 function requestReason(scope: SceneScope, { status, latest: fate }: RequestGroup): string | undefined {
   const { text } = scope;
   const { refused, answered } = fate;
-  const client = answered === undefined ? clientText(fate, text) : undefined;
+  const lacksResponse = fate.abandoned?.hasTimedOut ? text.summary.fate.unanswered : clientText(fate, text);
+  const client = answered === undefined ? lacksResponse : undefined;
   if (status === 'refused') return refused && text.scenes.reason.refused(text.summary.fate.because[refused.reason](refused.node));
   if (status === 'discarded') return sentences({ text }, discardReason(scope, fate), client);
   if (status === 'done' || status === 'unconfirmed') return sentences({ text }, commitReason(scope, fate), client);
@@ -88,11 +91,18 @@ function obstacleOf(scope: SceneScope, fate: RequestFate): string | undefined {
   );
 }
 
-function placeOf({ text }: SceneScope, fate: RequestFate): string | undefined {
+function placeOf({ run, text }: SceneScope, fate: RequestFate): string | undefined {
   const { kind, holders, node } = fate;
   if (kind.type === 'read' || kind.type === 'transfer') return undefined;
+  const words = text.scenes.reason;
   const name = requestName(fate, text);
-  return holders.length > 0 ? text.scenes.reason.holders(holders, name) : text.scenes.reason.inNoLog(node, name);
+  if (holders.length > 0) return words.holders(holders, name);
+  const { flights, nodes } = run.frame(fate.frame);
+  const forwarded = flights.find(({ sentIn, message }) => sentIn === fate.frame && message.type === 'MsgProp');
+  if (forwarded === undefined || fate.entry !== undefined) return words.inNoLog(node, name);
+  const { to } = forwarded.message;
+  const wasDown = nodeOf(nodes, to)?.health === 'down';
+  return wasDown || forwarded.status === 'lost' ? words.forwarded(node, name, to, wasDown) : words.inNoLog(node, name);
 }
 
 /** Returns undefined unless the run has settled, and the node acts as a leader without reaching a majority. */
@@ -108,9 +118,10 @@ function leaderReason(scope: SceneScope): string | undefined {
   if (winner === undefined) return stepDownReason(scope, deposed);
   const stale = state?.type === 'stale-leader' ? cutOffReason(scope, state.leader.id) : undefined;
   if (!isSound(scope)) return stale;
-  if (survivor !== undefined) return sentences({ text }, text.scenes.reason.survives(requestName(survivor, text)), stale);
+  const words = text.scenes.reason;
   const disrupted = summary.leaders.findLast(({ end }) => end !== undefined && end.frame < winner.frame);
-  return stale ?? sentences({ text }, stepDownReason(scope, disrupted), text.scenes.reason.elected(winner.node, winner.term));
+  const win = survivor === undefined ? words.elected(winner.node, winner.term) : words.survives(requestName(survivor, text));
+  return stale ?? sentences({ text }, stepDownReason(scope, disrupted), win);
 }
 
 function stepDownReason({ text }: SceneScope, leader: Leadership | undefined): string | undefined {
@@ -124,14 +135,31 @@ function stepDownReason({ text }: SceneScope, leader: Leadership | undefined): s
 
 function returnReason(scope: SceneScope): string | undefined {
   const { returns } = scope.summary;
-  const hasRepairedLogs = returns.length > 0 && returns.every(({ catchUp }) => catchUp === 'entries');
-  return hasRepairedLogs && isSound(scope) ? scope.text.scenes.reason.caughtUp : undefined;
+  const [first] = returns;
+  if (first === undefined || first.catchUp === 'behind' || returns.some(({ catchUp }) => catchUp !== first.catchUp)) return undefined;
+  return isSound(scope) ? scope.text.scenes.reason[first.catchUp === 'entries' ? 'caughtUp' : 'snapshot'] : undefined;
 }
 
-function stateReason({ run, state, frame, text }: SceneScope, namesState: boolean): string | undefined {
+function stateReason(scope: SceneScope, namesState: boolean): string | undefined {
+  const { run, state, frame, from, text } = scope;
+  const newcomer = newcomersOf(frame).findLast((id) => id > run.frame(from).nodes.length);
   if (state === undefined) return undefined;
+  if (newcomer !== undefined && !namesState) return text.events.notYetMember(newcomer);
+  const cutOff = state.type === 'stale-leader' ? cutOffReason(scope, state.leader.id) : undefined;
+  if (cutOff !== undefined) return sentences({ text }, divisionReason(scope), cutOff);
   const { headline, facts, rule } = stateParts(state, frame, text);
   // That a healthy leader stays would be wrong advice in a scene that further commands follow.
   if (state.type === 'healthy' || state.type === 'behind') return sentences({ text }, ...facts);
   return sentences({ text }, namesState ? undefined : headline, ...facts, followsRaft(run.setup()) ? rule : undefined);
+}
+
+/** Returns undefined unless a partition leaves no side with a majority of running voters. */
+function divisionReason({ frame, text }: SceneScope): string | undefined {
+  const conf = configurationOf(frame);
+  const sides = runningSides(frame);
+  if (sides.length < 2 || sides.some((side) => hasMajority(conf, (id) => side.includes(id)))) return undefined;
+  return text.outcome.divided(
+    sides,
+    halvesOf(conf, () => true),
+  );
 }

@@ -29,7 +29,9 @@ export function describeToldOutcome(run: NarratedRun, outcome: Outcome, catalogu
   const text = withReferences(catalogue);
   const { headline, furtherNews, reason } = sceneText(run, outcome, text);
   const described = describeOutcome(run, outcome, catalogue, { isWhole: true });
-  const hasFailure = findingsOf(run, outcome).groups.some(({ status }) => status !== 'done');
+  const { groups, winner, deposed } = findingsOf(run, outcome);
+  const hasFailure = groups.some(({ status }) => status !== 'done');
+  const request = groups[0]?.latest;
   return {
     ...described,
     headline: sentenceOf(headline),
@@ -37,6 +39,7 @@ export function describeToldOutcome(run: NarratedRun, outcome: Outcome, catalogu
     // In an earlier scene, a remedy would replace the commands that follow.
     remedy: outcome.scene.isLast ? described.remedy : undefined,
     scene: outcome.scene,
+    decisiveStep: (request?.discarded ?? winner ?? request?.committed ?? deposed?.end ?? request)?.frame,
   };
 }
 
@@ -58,13 +61,21 @@ export function sceneText(run: NarratedRun, outcome: Outcome, text: Catalogue): 
   const isLeaderless = state !== undefined && !('leader' in state);
   const ofEvents = main.length > 0 ? sentence(main) : headlineOf(run, { ...summary, requests: [] }, state, text).text;
   const namesState = ofEvents === undefined || (isLeaderless && groups.length === 0);
-  const ofState = state === undefined ? text.outcome.noLeader : stateParts(state, frame, text).headline;
+  const ofState = stateHeadline(scope);
   const news = further.slice(0, MOST_FURTHER_CLAUSES).map((clause) => sentence([clause]));
   return {
     headline: namesState ? ofState : ofEvents,
     furtherNews: sentences({ text }, ...news, isLeaderless && !namesState ? ofState : undefined),
     reason: sceneReason(scope, namesState),
   };
+}
+
+function stateHeadline({ state, summary, frame, text }: SceneScope): string {
+  if (state === undefined) return text.outcome.noLeader;
+  const latest = summary.leaders.at(-1);
+  // The stale leader is old news, but the end of its successor is not.
+  if (state.type === 'stale-leader' && latest?.end !== undefined) return text.summary.leaders.noneAfter(latest.term);
+  return stateParts(state, frame, text).headline;
 }
 
 /** Returns the clauses of the headline, and those for which it has no room. */
@@ -81,6 +92,7 @@ function clausesOf(scope: SceneScope): readonly [main: readonly string[], furthe
   ].filter((clause) => clause !== undefined);
   const [first, second] = news;
   if (second !== undefined) return [news.slice(0, 2), news.slice(2)];
+  if (first !== undefined && first !== leader) return [[first], returnClauses(summary, text)];
   const routine = returnClauses(summary, text)[0] ?? (acknowledged > 0 ? words.steadyAcknowledged(acknowledged) : undefined);
   return [[first, routine].filter((clause) => clause !== undefined), []];
 }

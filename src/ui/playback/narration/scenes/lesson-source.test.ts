@@ -3,7 +3,7 @@ import { BOOKMARKS_KEPT, readScenarioFile, runScenario, runScenarioFile } from '
 import { openDesk } from '#testkit/session/session';
 import { commandScenesOf, sceneRows } from '#view/step';
 import { EN, fetchChinese } from '#view/text';
-import { ownCommandsOf } from '../../../state/step.ts';
+import { ownCommandsOf } from '../../../state/scene-source.ts';
 import { narratedRun } from '../playback.testkit.ts';
 import { lessonScene, lessonSource, slideSource } from './lesson-source.ts';
 

@@ -12,11 +12,13 @@ export const SCENES_EN = {
   command: {
     list: ([first, ...others]: readonly string[], more: number): string =>
       [first, ...others.map(lowered), ...(more > 0 ? [`and ${more} more`] : [])].join(', '),
-    write: (write: string, node: NodeId): string => `Write ${write} at node ${node}`,
+    write: (writes: readonly string[], node: NodeId): string =>
+      `Write ${writes.length > 3 ? `${writes.length} values` : list(writes)} at node ${node}`,
     read: (key: string, node: NodeId): string => `Read ${key} at node ${node}`,
     cutOff: (ids: readonly NodeId[]): string => `Cut off ${some(ids)}`,
     transfer: (node: NodeId): string => `Transfer the leadership to node ${node}`,
     run: (line: string): string => `Run ${line}`,
+    snapshot: (node: NodeId): string => `Take a snapshot at node ${node}`,
     heal: 'Heal the network',
     addMachine: 'Start a new node',
     startWrites: 'Start steady writes',
@@ -54,6 +56,9 @@ export const SCENES_EN = {
       `${ref.Node(node)} stepped down when it learned of term ${term} from ${ref.node(sender)}.`,
     noQuorum: (node: NodeId): string => `${ref.Node(node)} stepped down because it had not heard from a majority.`,
     removed: (node: NodeId): string => `${ref.Node(node)} stepped down because it was no longer a voter.`,
+    forwarded: (node: NodeId, name: string, to: NodeId, wasDown: boolean): string =>
+      `${ref.Node(node)} forwarded ${name} to ${ref.node(to)}, ${wasDown ? 'which was down' : 'but that message was lost'}.`,
+    snapshot: 'A leader sends a snapshot when its log no longer has the entries that it needs to send.',
     caughtUp: 'A leader sends each follower the entries that it lacks.',
   },
   all: 'All scenes',
@@ -67,5 +72,6 @@ export const SCENES_EN = {
   makeLessonHint: 'Open these scenes in the lesson editor',
   after: (commands: string): string => `This follows “${commands}”.`,
   lessonLimit: (most: number): string => `A lesson holds at most ${most} scenes, so it takes the first ones.`,
-  changed: (title: string): string => `${title} (changed)`,
+  changedSuffix: ' (changed)',
+  changed: 'Changed scenario',
 };

@@ -9,11 +9,12 @@ import { share } from './outcome.ts';
 export const SCENES_ZH: Words<typeof SCENES_EN> = {
   command: {
     list: (labels, more) => `${labels.join('，')}${more > 0 ? `，另有 ${more} 条命令` : ''}`,
-    write: (write, node) => `在节点 ${node} 写入 ${write}`,
+    write: (writes, node) => `在节点 ${node} 写入 ${writes.length > 3 ? `${writes.length} 个值` : writes.join('、')}`,
     read: (key, node) => `在节点 ${node} 读取 ${key}`,
     cutOff: (ids) => `隔离${some(ids)}`,
     transfer: (node) => `把领导权转移给节点 ${node}`,
     run: (line) => `运行 ${line}`,
+    snapshot: (node) => `在节点 ${node} 生成快照`,
     heal: '恢复网络',
     addMachine: '启动一个新节点',
     startWrites: '开始持续写入',
@@ -47,6 +48,9 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
     laterTerm: (node, sender, term) => `${ref.node(node)} 从${ref.node(sender)} 得知任期 ${term} 后退位。`,
     noQuorum: (node) => `${ref.node(node)} 没有收到多数派的消息，因此退位。`,
     removed: (node) => `${ref.node(node)} 不再是投票者，因此退位。`,
+    forwarded: (node, name, to, wasDown) =>
+      tight(`${ref.node(node)} 把 ${name} 转发给了${ref.node(to)}，但${wasDown ? '后者已宕机' : '这条消息丢失了'}。`),
+    snapshot: '日志中已没有需要发送的条目时，领导者会改为发送快照。',
     caughtUp: '领导者会把每个跟随者缺少的条目发给它。',
   },
   all: '所有幕',
@@ -60,5 +64,6 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
   makeLessonHint: '在课程编辑器中打开这些幕',
   after: (commands) => `这发生在“${commands}”之后。`,
   lessonLimit: (most) => `一节课程最多容纳 ${most} 幕，因此只包含前面的部分。`,
-  changed: (title) => `${title}（已更改）`,
+  changedSuffix: '（已更改）',
+  changed: '已更改的场景',
 };

@@ -1,5 +1,6 @@
 /** The scenes of a user's commands in a session, with a controlled clock. */
 import { expect, test } from 'vitest';
+import '#testkit/page-features';
 import { memoryStorage, openDesk } from '#testkit/session/session';
 import { marksOf, sceneRows } from '#view/step';
 import { EN } from '#view/text';
@@ -27,11 +28,25 @@ const STEPS = (await open(DEMONSTRATION)).rows().map(({ step }) => step);
 const AT_START = DEMONSTRATION.replace(/step=\d+/, `step=${replayStart((await open(DEMONSTRATION)).session)}`);
 
 test('an old link tells each command, its result and the reason', async () => {
-  expect((await open(DEMONSTRATION)).lines()).toMatchInlineSnapshot();
+  expect((await open(DEMONSTRATION)).lines()).toMatchInlineSnapshot(`
+    [
+      "Write x=7 at node 3 | x=7 is committed. | Node 3 committed x=7 once a majority had stored it.",
+      "Cut off nodes 3 and 4, write x=8 at node 3 | Node 5 has taken over, and x=8 cannot be committed. | Node 3 still acts as the leader of term 1, but can get acknowledgements from only 2 of 5 voters, counting itself.",
+      "Write x=9 at node 5 | x=9 is committed. | Node 5 committed x=9 once a majority had stored it.",
+      "Heal the network | Node 3 has stepped down, and x=8 was discarded. | A later leader replaced x=8 with the no-op of term 2. That is safe, because x=8 was never committed. The client got no response before its timeout.",
+      "Crash node 5 | Node 1 has taken over, and x=9 survives. | Because x=9 was committed, only a node that had it could win.",
+    ]
+  `);
 });
 
 test('commands in quick succession share their scenes', async () => {
-  expect((await open(QUICK_COMMANDS)).lines()).toMatchInlineSnapshot();
+  expect((await open(QUICK_COMMANDS)).lines()).toMatchInlineSnapshot(`
+    [
+      "Write x=7 at node 3, drop AppendEntries 3 → 1 | x=7 is committed. | Node 3 committed x=7 once a majority had stored it.",
+      "Cut off node 3, write x=8 at node 3 | Node 5 has taken over, and x=8 is not committed. | Node 3 has x=8 in its log. The next command came before the outcome was certain.",
+      "Crash node 5",
+    ]
+  `);
 });
 
 test('an idle step after a scene tells that scene, and marks its subject instead of a heartbeat', async () => {
@@ -72,7 +87,42 @@ test('Play holds at each scene, passes over the idle time, and stops at the last
   const shown = await playHeadlines(desk, { ownAfter: 0, isByUser: true });
   expect(shown.flatMap(({ telling }) => telling.scene?.frame ?? [])).toEqual(STEPS.slice(0, -1));
   expect(desk.state()).toMatchObject({ playing: false, cursor: STEPS.at(-1) });
-  expect(shown.map(({ headline, seconds }) => `${seconds.toFixed(0)} s ${headline}`)).toMatchInlineSnapshot();
+  expect(shown.map(({ headline, seconds }) => `${seconds.toFixed(0)} s ${headline}`)).toMatchInlineSnapshot(`
+    [
+      "2 s Next: Write x=7 at node 3",
+      "3 s A client sends x=7 to node 3",
+      "3 s Node 5 appends x=7",
+      "3 s x=7 is committed",
+      "5 s x=7 is committed.",
+      "2 s Next: Cut off nodes 3 and 4, write x=8 at node 3",
+      "3 s Network partition: {3, 4} and {1, 2, 5}",
+      "3 s A client sends x=8 to node 3",
+      "5 s Node 4 appends x=8",
+      "7 s Node 3 has not answered the write x=8",
+      "3 s Node 5 becomes a candidate",
+      "3 s Node 1 votes for node 5 in term 2",
+      "8 s Two leaders: node 5 wins and has the higher term",
+      "7 s The no-op of term 2 is committed",
+      "10 s Node 5 has taken over, and x=8 cannot be committed.",
+      "2 s Next: Write x=9 at node 5",
+      "3 s A client sends x=9 to node 5",
+      "3 s Node 1 appends x=9",
+      "3 s x=9 is committed",
+      "5 s x=9 is committed.",
+      "2 s Next: Heal the network",
+      "5 s The network heals",
+      "4 s Node 3 sees term 2 and steps down",
+      "6 s x=8 is discarded",
+      "12 s Node 3 has stepped down, and x=8 was discarded.",
+      "2 s Next: Crash node 5",
+      "5 s The leader, node 5, crashes",
+      "3 s Node 1 becomes a candidate",
+      "3 s Node 3 votes for node 1 in term 3",
+      "4 s Node 1 wins and leads term 3",
+      "4 s The no-op of term 3 is committed",
+      "0 s Node 1 has taken over, and x=9 survives.",
+    ]
+  `);
 });
 
 test('a fixed speed neither holds nor skips', async () => {

@@ -1,0 +1,27 @@
+/** Connects a session with the scenes of its commands: they read its run, and its playback asks for them. */
+import { type SceneSource, type Session, UNSETTLED } from '#session';
+import { type FrameNumber, LIMITS } from '#sim';
+import { lettersOf } from '#view/drawing';
+import { commandScenesOf, hasOutcomes, type NarratedRun, stepAt } from '#view/step';
+import type { Catalogue } from '#view/text';
+
+export function ownCommandsOf(session: Session, after: FrameNumber | undefined): NarratedRun['ownCommands'] {
+  // During playback, the store's `head` lags behind the frames.
+  return after === undefined ? undefined : { after, acts: () => session.scenario().acts, head: () => session.frame(LIMITS.frames).number };
+}
+
+export function sceneSourceOf(run: () => NarratedRun, text: () => Catalogue): SceneSource {
+  return {
+    after: (frame) => {
+      const scenes = commandScenesOf(run());
+      const scene = scenes?.after(frame);
+      if (scenes === undefined || scene === undefined) return undefined;
+      const followsResult = scene.position > 0 && hasOutcomes(run().setup());
+      return { start: scene.start, frame: scenes.stepOf(scene) ?? UNSETTLED, isLast: scene.end === undefined, followsResult };
+    },
+    lettersAt: (frame) => {
+      const { headline, outcome } = stepAt(run(), frame).sentences(text());
+      return lettersOf(headline.text + (outcome?.gist?.text.text ?? ''));
+    },
+  };
+}
