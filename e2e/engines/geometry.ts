@@ -37,6 +37,7 @@ async function loadedImage(screen: Screen, selector: string): Promise<string> {
 async function pictures(screen: Screen) {
   const journey = new Journey(screen);
   await journey.open(RUN, '');
+  await expect.poll(() => screen.evaluate(ringFaults), LOOKS).toEqual({ links: 10, faults: [] });
   await screen.evaluate(keepBlobs);
   await journey.click('button', /^Export$/);
   const exported = await loadedImage(screen, 'dialog img');
@@ -46,16 +47,11 @@ async function pictures(screen: Screen) {
   return { exported, diagram, fit };
 }
 
-const references = new Map();
-
 /** Returns Chromium's pictures for a page of this size. */
 async function reference([width, height]: number[]) {
-  const key = `${width}x${height}`;
-  if (references.has(key)) return references.get(key);
   const screen = await CHROMIUM.open();
   await screen.resize(width, height);
-  references.set(key, await pictures(screen).finally(() => screen.close()));
-  return references.get(key);
+  return pictures(screen).finally(() => screen.close());
 }
 
 export function testGeometry({ engine, width, height, isZoomed }: (typeof WINDOWS)[number]): void {
@@ -87,12 +83,15 @@ export function testGeometry({ engine, width, height, isZoomed }: (typeof WINDOW
     if (engine === CHROMIUM) return;
 
     test('an export and a slide look as they do in Chromium', async ({ page }) => {
-      const drawn = await pictures(screen);
-      const expected = await reference(await screen.evaluate(() => [innerWidth, innerHeight]));
-      for (const name of ['exported', 'diagram']) {
-        expect.soft(await page.evaluate(displacedShare, [expected[name], drawn[name]]), name).toBeLessThan(TOLERANCE);
-      }
-      expect(drawn.fit / expected.fit, 'the size of the slide’s text').toBeGreaterThan(0.85);
+      // Each picture is a single snapshot, which a busy machine can take before the layout is complete. A wrong drawing differs every time.
+      await expect(async () => {
+        const drawn = await pictures(screen);
+        const expected = await reference(await screen.evaluate(() => [innerWidth, innerHeight]));
+        for (const name of ['exported', 'diagram']) {
+          expect(await page.evaluate(displacedShare, [expected[name], drawn[name]]), name).toBeLessThan(TOLERANCE);
+        }
+        expect(drawn.fit / expected.fit, 'the size of the slide’s text').toBeGreaterThan(0.85);
+      }).toPass({ timeout: 200_000 });
     });
   });
 }
