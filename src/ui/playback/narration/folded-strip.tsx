@@ -68,7 +68,7 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
     <section className={styles.strip} aria-label={screen.narration.label} data-notes={hasNotes} data-commands={commands !== undefined}>
       {commands !== undefined && (
         <p className={styles.scene}>
-          <SceneLabel place={place} of={of} /> <span>{commands}</span>
+          <SceneLabel place={place} of={of} /> <span>· {commands}</span>
         </p>
       )}
       <div className={styles.text} data-whole={hasNotes && isAtScene}>

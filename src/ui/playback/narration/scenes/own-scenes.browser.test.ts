@@ -33,7 +33,7 @@ test('an old link tells each command, its result and the reason', async () => {
       "Write x=7 at node 3 | x=7 is committed. | Node 3 committed x=7 once a majority had stored it.",
       "Cut off nodes 3 and 4, write x=8 at node 3 | Node 5 has taken over, and x=8 cannot be committed. | Node 3 still acts as the leader of term 1, but can get acknowledgements from only 2 of 5 voters, counting itself.",
       "Write x=9 at node 5 | x=9 is committed. | Node 5 committed x=9 once a majority had stored it.",
-      "Heal the network | Node 3 has stepped down, and x=8 was discarded. | A later leader replaced x=8 with the no-op of term 2. That is safe, because x=8 was never committed. The client got no response before its timeout.",
+      "Heal the network | Node 3 has stepped down, and x=8 was discarded. | A later leader replaced x=8 with the no-op of term 2. That is safe, because x=8 was never committed. The client got no response.",
       "Crash node 5 | Node 1 has taken over, and x=9 survives. | Because x=9 was committed, only a node that had it could win.",
     ]
   `);

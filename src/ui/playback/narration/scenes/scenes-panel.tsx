@@ -17,6 +17,7 @@ import { useOwnSceneCount, useScenePlace } from '../../../state/own-scenes.ts';
 import { openDialog } from '../../../state/page-dialogs.ts';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import { narratedRun } from '../../../state/step.ts';
+import { closeSidePanel } from '../../../tabs.ts';
 import styles from '../outcome/outcome.module.css';
 import { OutcomeLines } from '../outcome/outcome-lines.tsx';
 import { withLessonKeeper } from './lesson-keeper.ts';
@@ -59,6 +60,7 @@ function Actions({ hasList }: { readonly hasList: boolean }): ReactNode {
   const { compare, spaceTime, scenes: words } = text;
   const title = useRunTitle() ?? '';
   const hasScenes = useOwnSceneCount() > 0 || hasList;
+  const isEditing = useStageScene(({ logsEditor }) => logsEditor === 'draft');
   const makeLesson = async (): Promise<void> => {
     const place = await withLessonKeeper(session, ({ keepScenes, keepAsSlide }) => {
       if (hasScenes) return keepScenes(session, title, text);
@@ -66,11 +68,13 @@ function Actions({ hasList }: { readonly hasList: boolean }): ReactNode {
       const { headline, gist } = historyOf(session, outcomeStart(narratedRun(session), cursor), cursor, text);
       return keepAsSlide(session, { name: headline.text, note: gist?.text.text ?? '' });
     });
-    if (place !== undefined) navigate(place);
+    if (place === undefined) return;
+    closeSidePanel();
+    navigate(place);
   };
   return (
     <div className={styles.actions}>
-      {!isEmbedded() && (
+      {!isEmbedded() && !isEditing && (
         <Button title={words.makeLessonHint} onClick={() => void makeLesson()}>
           {words.makeLesson}
         </Button>
