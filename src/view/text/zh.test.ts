@@ -155,6 +155,15 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   },
   'spaceTime.band.list': { parts: [['甲'], ['甲', '乙']] },
   'spaceTime.says.event': { clauses: [['甲'], ['甲', '乙']] },
+  'scenes.command.list': { labels: [['甲'], ['甲', '乙']] },
+  'scenes.command.write': { writes: [['x=7'], ['x=7', 'x=8']] },
+  'scenes.writes': {
+    names: [
+      ['x=7', 'x=8', 'x=9'],
+      ['x=7', 'x=8'],
+    ],
+  },
+  'scenes.reason.cutOff': { reached: [HALVES.slice(0, 1), HALVES] },
   'summary.label.change': { changes: CHANGES },
   'summary.name.change': { changes: CHANGES },
   'summary.headline.sentence': { clauses: [['甲'], ['甲', '乙']] },

@@ -10,8 +10,8 @@ const wereCounted = (count: number, noun: string): string => (count === 1 ? `1 $
 
 export const SCENES_EN = {
   command: {
-    list: ([first, ...others]: readonly string[], more: number): string =>
-      [first, ...others.map(lowered), ...(more > 0 ? [`and ${more} more`] : [])].join(', '),
+    list: (labels: readonly string[], more: number): string =>
+      [labels[0], ...labels.slice(1).map(lowered), ...(more > 0 ? [`and ${more} more`] : [])].join(', '),
     write: (writes: readonly string[], node: NodeId): string =>
       `Write ${writes.length > 3 ? `${writes.length} values` : list(writes)} at node ${node}`,
     read: (key: string, node: NodeId): string => `Read ${key} at node ${node}`,
