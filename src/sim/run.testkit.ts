@@ -10,7 +10,7 @@ export function run(setup: Partial<ClusterSetup> = {}, seed = 1): LocalRun {
 export function until(world: LocalRun, wanted: (frame: Frame) => boolean, most = 3_000): Frame {
   while (!wanted(world.head)) {
     if (world.head.number >= most) throw new Error(`not within ${most} frames`);
-    world.runTo(world.head.number + 1);
+    if (world.step() === undefined) throw new Error(`the run has no event after frame ${world.head.number}`);
   }
   return world.head;
 }

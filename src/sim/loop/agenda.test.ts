@@ -28,3 +28,17 @@ test.each([true, false])('a requested start happens only if it is still wanted (
   machine.isStartRequested = isWanted;
   expect(agenda.take()?.due.type).toBe(isWanted ? 'boot' : undefined);
 });
+
+test('a delayed message is not lost at its original arrival time, although its receiver is down then', () => {
+  const queue = new EventQueue();
+  const network = new Network(DEFAULT_SETUP, 1, queue);
+  const agenda = new Agenda(queue, network, new Calls(0), [new Machine(DEFAULT_SETUP, 1, nodeConfig(DEFAULT_SETUP, 1))]);
+  network.send(message('MsgApp', { from: 2, to: 1 }), 0, 1);
+  const flight = network.find(1) ?? expect.unreachable();
+  const delayedArrival = flight.due + 1_000;
+  network.schedule(flight, delayedArrival, 0);
+  agenda.passUntil(flight.due + 1);
+  expect(network.find(1)?.status).toBe('flying');
+  agenda.passUntil(delayedArrival + 1);
+  expect(network.find(1)).toMatchObject({ status: 'lost', lostBy: 'down' });
+});

@@ -4,7 +4,7 @@ import { type MessageType, message } from '#raft';
 import type { Command } from '../command.ts';
 import { BYTES, Cost } from '../cost.ts';
 import { EventQueue } from '../loop/event-queue.ts';
-import { settledRun } from '../run.testkit.ts';
+import { finishManualCommand, settledRun } from '../run.testkit.ts';
 import { type ClusterSetup, DEFAULT_SETUP, LIMITS } from '../setup.ts';
 import { STREAM, stream } from '../streams.ts';
 import { type Pipes, RegionNetwork } from '../variants/region-network.ts';
@@ -285,6 +285,12 @@ describe('snapshots and broken connections', () => {
     ]);
   });
 
+  test("with the paper's algorithm, the transport does not report on a snapshot", () => {
+    const { net, send, queued } = network({ algorithm: 'paper' });
+    net.feedBack(net.find(send(1, 2, 0, 'MsgSnap')), true, 10);
+    expect(queued('feedback')).toEqual([]);
+  });
+
   test('a broken connection is reported once, and again only after a delivery', () => {
     const { net, send, queued } = network({ reportsUnreachable: true });
     const lose = (by, now = 0) => {
@@ -321,4 +327,23 @@ describe('snapshots and broken connections', () => {
     act({ type: 'link', from: 1, to: 2, both: false, latency: 100 });
     expect(net.find(send(1, 2, 0, 'MsgSnap'))?.due).toBe(LATENCY);
   });
+});
+
+test('a lost message records where it stopped, unless it has reached a node that is down', () => {
+  const { net, act, send } = network();
+  const [dropped, unreceived] = [send(1, 2), send(1, 3)];
+  act({ type: 'drop', message: dropped }, LATENCY / 4);
+  net.lose(net.find(unreceived), 'down', LATENCY);
+  expect(net.find(dropped)?.waypoint).toEqual({ time: LATENCY / 4, part: 0.25 });
+  expect(net.find(unreceived)).not.toHaveProperty('waypoint');
+});
+
+test("a message that is delivered in manual mode takes its link's latency", () => {
+  const { world, leader } = settledRun({ voters: 3, latency: LATENCY });
+  world.act({ type: 'manual', on: true });
+  world.act({ type: 'timeout', node: leader });
+  finishManualCommand(world);
+  const held = world.head.flights.find(({ status }) => status === 'held') ?? expect.unreachable();
+  world.act({ type: 'deliver', message: held.id });
+  expect(world.head.flights.find(({ id }) => id === held.id)).toMatchObject({ status: 'flying', due: world.head.time + LATENCY });
 });

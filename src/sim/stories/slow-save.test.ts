@@ -1,7 +1,9 @@
 /** A machine whose disk hangs while it saves a Ready: in etcd ticks and saves are work of one loop, so its clock stands still meanwhile. */
 import { expect, test } from 'vitest';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { settledRun, until } from '#testkit/sim/run';
-import type { ClusterSetup } from '../setup.ts';
+import { LocalRun } from '../local-run.ts';
+import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
 
 const HANGS = 2_000_000;
 
@@ -51,4 +53,28 @@ test('one tick waits, as in Go’s ticker: a leader whose disk is never idle sti
     expect(world.head.nodes[leader - 1]?.saving).toBe(true);
   }
   expect(beats()).toBe(true);
+});
+
+test('an etcd leader with an idle terminal has no timer events while it saves', () => {
+  const world = new LocalRun({ ...DEFAULT_SETUP, voters: 3, etcd: true, ticksWaitForDisk: true }, 1, WITH_PROGRAMS);
+  const leader = until(world, ({ time }) => time >= 1_000_000).nodes[0]?.lead ?? expect.unreachable();
+  world.act({ type: 'flush-latency', node: leader, micros: HANGS });
+  const follower = leader === 1 ? 2 : 1;
+  world.act({ type: 'run', node: follower, line: 'etcdctl put a 1' });
+  const start = until(world, ({ nodes }) => nodes[leader - 1]?.saving === true);
+  until(world, ({ event }) => event.type === 'stored' && event.node === leader);
+  const timers = world.frames.slice(start.number + 1).filter(({ event }) => event.type === 'timer' && event.node === leader);
+  expect(world.head.time - start.time).toBeGreaterThanOrEqual(HANGS);
+  expect(timers.map(({ time }) => time)).toEqual([]);
+});
+
+test('etcdctl times out while the etcd server on its machine is still saving', () => {
+  const world = new LocalRun({ ...DEFAULT_SETUP, voters: 1, etcd: true, ticksWaitForDisk: true }, 1, WITH_PROGRAMS);
+  until(world, ({ nodes }) => nodes[0]?.state === 'StateLeader');
+  world.act({ type: 'flush-latency', node: 1, micros: HANGS });
+  world.act({ type: 'run', node: 1, line: 'etcdctl --command-timeout=1s put a 1' });
+  const end = until(world, ({ facts }) => facts.some(({ type }) => type === 'JobEnded'));
+  expect(end.facts).toContainEqual(expect.objectContaining({ text: 'Error: context deadline exceeded\n' }));
+  expect(end.event.type).toBe('timer');
+  expect(end.nodes[0]?.saving).toBe(true);
 });
