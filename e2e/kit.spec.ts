@@ -79,6 +79,7 @@ test('a message has one label in the ring and in the diagram, and the legend fol
   const legend = page.getByRole('region', { name: 'Legend' });
   await expect(page.locator('[data-names] text').getByText('AppendEntries').first()).toBeVisible();
   await expect(legend).toContainText(/AppendEntries carries entries.*tally one slot for each voter/);
+  await expect(legend.getByRole('heading', { level: 3 })).toHaveText(['Nodes', 'Log entries', 'Messages', 'This step']);
   await expect(legend).not.toContainText(/RequestVote|learner/);
   await expect(legend).toContainText(/in memory.*matchIndex/);
   await expect(legend).not.toContainText('learns of a commit');

@@ -94,6 +94,7 @@ test.describe('a finger', () => {
     await page
       .getByRole('listitem')
       .filter({ hasText: /^on disk/ })
+      .locator('[data-mark]')
       .tap();
     await expect(tip(page)).toContainText(/^on disk.*survives a crash/);
     await page.locator('[data-message]').first().tap();

@@ -1,4 +1,4 @@
-/** Explains the marks that are on the screen, drawn by the stage's own components. The marks that have no words on the stage come first. */
+/** Explains the marks that are on the screen, drawn by the stage's own components. */
 
 import type { ReactNode } from 'react';
 import { isClusterView, type ViewName } from '#scenario';
@@ -10,7 +10,7 @@ import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSessionState, useText } from '../session-context.tsx';
 import { LegendRow } from '../stage/legend-row.tsx';
-import { LogLegend } from '../stage/log/log-legend.tsx';
+import { EntryStateRows } from '../stage/log/log-legend.tsx';
 import { CauseMark } from '../stage/ring/flight/cause-mark.tsx';
 import { Cell } from '../stage/ring/flight/message-body.tsx';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
@@ -26,12 +26,10 @@ const DiagramRows = lazy(async () => (await import('../stage/space-time/legend-r
 export function LegendPanel(): ReactNode {
   const { legend } = useText().layout;
   const view = useView().name;
-  const hidesLogs = useLacksLogs();
   return (
     <section aria-label={legend.title}>
       <h2 className="hidden-text">{legend.title}</h2>
-      <ul className={styles.rows}>{view === 'space-time' ? <DiagramRows /> : <StageRows view={view} />}</ul>
-      {!hidesLogs && view !== 'space-time' && <LogLegend />}
+      {view === 'space-time' ? <ul className={styles.rows}><DiagramRows /></ul> : <StageGroups view={view} />}
     </section>
   );
 }
@@ -40,13 +38,32 @@ function useLacksLogs(): boolean {
   return [useHidesLogs(), useStoryPicture()?.columns === 0].includes(true);
 }
 
-function StageRows({ view }: { readonly view: ViewName }): ReactNode {
+function StageGroups({ view }: { readonly view: ViewName }): ReactNode {
+  const { groups } = useText().layout.legend;
   // During playback, rows for short-lived marks would change too fast to be read.
   const isPaused = useSessionState(({ playing }) => !playing);
+  const ringMarks = useStepRows(false);
+  const nodes = useNodeRows();
+  const entries = [...useLogRows(), ...useStepRows(true)];
   const messages = useMessageRows(isPaused && isClusterView(view));
-  const [step, nodes, logs] = [useStepRows(false), useNodeRows(), [...useLogRows(), ...useStepRows(true)]];
-  const ring = [...messages, ...(isPaused ? step : []), ...nodes];
-  return [...ring, ...logs];
+  return (
+    <>
+      <Group title={groups.nodes} rows={nodes} />
+      <Group title={groups.entries} rows={entries} />
+      <Group title={groups.messages} rows={messages} />
+      {isPaused && <Group title={groups.step} rows={ringMarks} />}
+    </>
+  );
+}
+
+function Group({ title, rows }: { readonly title: string; readonly rows: readonly ReactNode[] }): ReactNode {
+  if (!rows.some(Boolean)) return null;
+  return (
+    <>
+      <h3 className={styles.group}>{title}</h3>
+      <ul className={styles.rows}>{rows}</ul>
+    </>
+  );
 }
 
 const SAMPLE_ARROW = { ...arrowPaths({ from: { x: -30, y: 0 }, to: { x: 30, y: 0 } }, 5), thickness: 5 };
@@ -61,17 +78,17 @@ function useNodeRows(): readonly ReactNode[] {
   const roles = (Object.keys(legend.role) as (keyof typeof legend.role)[]).filter((role) => nodes.some((node) => roleOf(node) === role));
   const follower = roles.find((role) => role === 'follower');
   return [
+    ...roles.map((role) => (
+      <LegendRow key={role} name={screen.role[role]} means={legend.role[role]}>
+        <NodeShape role={role} radius={10} />
+      </LegendRow>
+    )),
     follower && nodes.length <= FOCUS_ABOVE && (
       <LegendRow key="timer" name={legend.timer} means={legend.timerMeans}>
         <NodeShape role={follower} radius={10} />
         <path className={styles.timer} d={arcPath(10, 0.6)} />
       </LegendRow>
     ),
-    ...roles.reverse().map((role) => (
-      <LegendRow key={role} name={screen.role[role]} means={legend.role[role]}>
-        <NodeShape role={role} radius={10} />
-      </LegendRow>
-    )),
   ];
 }
 
@@ -91,15 +108,16 @@ function useLogRows(): readonly ReactNode[] {
         <Cell term={entry.term} text={cellText(text, entry)} x={0} y={0} width={CELL.width} />
       </LegendRow>
     ),
+    <EntryStateRows key="states" />,
   ];
 }
 
-/** One row for each kind of mark on the ring, or in the logs. */
+/** One row for each kind of mark on the ring, or in the logs. `EntryStateRows` explains the marks of the leader's progress. */
 function useStepRows(isInLogs: boolean): readonly ReactNode[] {
   const text = useText();
   const rows = new Map(
     useMarks().flatMap((mark) =>
-      mark.legend === undefined || ['tag', 'progress', 'cell', 'lost'].includes(mark.shape) !== isInLogs
+      mark.legend === undefined || mark.shape === 'progress' || ['tag', 'cell', 'lost'].includes(mark.shape) !== isInLogs
         ? []
         : [[mark.legend(text)[0], mark] as const],
     ),

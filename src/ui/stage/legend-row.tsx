@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import type { Size } from '#view/stage';
 import styles from './legend-row.module.css';
 
+const SAMPLE_WIDTH = 68;
+
 interface LegendRowProps {
   readonly name: string;
   readonly means: string;
@@ -10,15 +12,17 @@ interface LegendRowProps {
   readonly topic?: 'votes' | 'copies';
   /** The size of the sample, if it may be larger than usual. */
   readonly size?: Size | undefined;
+  /** A sample in HTML, which takes the place of the shapes. */
+  readonly sample?: ReactNode;
   /** SVG shapes around the origin. */
   readonly children?: ReactNode;
 }
 
-export function LegendRow({ name, means, topic, size, children }: LegendRowProps): ReactNode {
-  const [width, height] = [Math.max(100, (size?.width ?? 0) + 14), Math.max(24, size?.height ?? 0)];
+export function LegendRow({ name, means, topic, size, sample, children }: LegendRowProps): ReactNode {
+  const [width, height] = [Math.max(SAMPLE_WIDTH, (size?.width ?? 0) + 14), Math.max(24, size?.height ?? 0)];
   return (
     <li className={styles.row} data-topic={topic}>
-      <svg
+      {sample !== undefined ? <span className={styles.sample} style={{ width }}>{sample}</span> : <svg
         className={styles.picture}
         width={width}
         height={height}
@@ -26,7 +30,7 @@ export function LegendRow({ name, means, topic, size, children }: LegendRowProps
         aria-hidden="true"
       >
         {children}
-      </svg>
+      </svg>}
       <span>
         <b>{name}</b> {means}
       </span>

@@ -18,3 +18,8 @@ test('hidden commits keep their name where the logs are the whole picture', () =
 test('a conflict comes first, so that a full line does not omit it', () => {
   expect(keyItems({ ...SETTLED, marks: [{ shape: 'cell', node: 1, index: 1, tone: 'rival' }] })[0]).toBe('rival');
 });
+
+test('the number in a narrow cell is named as a term, unless terms are hidden', () => {
+  expect(keyItems({ ...SETTLED, hasBareTerms: true })[0]).toBe('term');
+  expect(keyItems({ ...SETTLED, hasBareTerms: true, hidden: ['terms'] })).not.toContain('term');
+});

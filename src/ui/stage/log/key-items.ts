@@ -13,18 +13,21 @@ interface DrawnLogs {
   /** The followers with marks for match and next, which need no key if `hasLabels` names them in their rows. */
   readonly railed: readonly NodeId[];
   readonly hasLabels: boolean;
+  /** Some cells have room only for the number of their term. */
+  readonly hasBareTerms: boolean;
   readonly hidden: readonly string[];
   /** Entries come and go in memory as the user steps or plays, so the key keeps naming that state instead of flickering. */
   readonly keepsUnsaved: boolean;
 }
 
-export function keyItems({ nodes, marks, railed, hasLabels, hidden, keepsUnsaved }: DrawnLogs): readonly KeyItem[] {
+export function keyItems({ nodes, marks, railed, hasLabels, hasBareTerms, hidden, keepsUnsaved }: DrawnLogs): readonly KeyItem[] {
   const rails = marksOf(marks, 'progress').filter(({ node }) => railed.includes(node));
   const hasUnsaved = keepsUnsaved || nodes.some((node) => lastOnDisk(node) < lastIndexOf(node.log));
   // Where the logs are the whole picture, a solid cell needs its name even if the tallies of commits are hidden.
   const namesCommits = !hidden.includes('commits') || hidden.includes('ring');
   const uses: readonly (readonly [KeyItem, boolean])[] = [
     ['rival', marksOf(marks, 'cell').some(({ tone }) => tone === 'rival')],
+    ['term', hasBareTerms && !hidden.includes('terms')],
     ['unstable', hasUnsaved],
     ['stable', hasUnsaved || !showsOnlyEntries(hidden)],
     ['committed', namesCommits && nodes.some(({ commit }) => commit > 0)],

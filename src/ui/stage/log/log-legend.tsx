@@ -1,19 +1,21 @@
 /** Names the styles of a log cell and the marks of the leader's progress: all of them in the legend, and those in use in the key. */
-import { memo, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Term } from '#raft';
 import { textWidth } from '#view/stage';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
+import { LegendRow } from '../legend-row.tsx';
 import { CommitTick, Strike, termColours } from './entry-cell.tsx';
 import styles from './log-panel.module.css';
 
-export type KeyItem = 'unstable' | 'stable' | 'committed' | 'rival' | 'lost' | 'snapshot' | 'match' | 'in-flight' | 'next';
+export type KeyItem = 'term' | 'unstable' | 'stable' | 'committed' | 'rival' | 'lost' | 'snapshot' | 'match' | 'in-flight' | 'next';
 
-const LEGEND_ITEMS: readonly KeyItem[] = ['unstable', 'stable', 'committed', 'match', 'in-flight', 'next'];
+const LEGEND_ITEMS = ['unstable', 'stable', 'committed', 'match', 'in-flight', 'next'] as const;
 
 function namesOf({ screen, views, marks }: Catalogue): Readonly<Record<KeyItem, string>> {
   return {
     ...screen.log.legend,
+    term: marks.key.term,
     rival: marks.key.rival,
     lost: marks.key.lost,
     snapshot: marks.snapshot.name,
@@ -26,24 +28,24 @@ function namesOf({ screen, views, marks }: Catalogue): Readonly<Record<KeyItem, 
 /** A cell's state has a tip of its own, and the other items share the legend's explanations. */
 function tipProps(item: KeyItem, { marks }: Catalogue): Readonly<Record<string, string>> {
   if (item === 'unstable' || item === 'stable' || item === 'committed') return { 'data-mark': `entry ${item}` };
+  if (item === 'term') return { 'data-tip': marks.key.termMeans };
   if (item === 'rival') return { 'data-tip': marks.legend.rivalMeans };
   if (item === 'lost') return { 'data-tip': marks.legend.lostMeans };
   return { 'data-tip': item === 'snapshot' ? marks.key.snapshotMeans : marks.legend.progressMeans };
 }
 
-export const LogLegend = memo(function LogLegend(): ReactNode {
-  const names = namesOf(useText());
-  return (
-    <ul className={styles.legend} style={termColours(1)}>
-      {LEGEND_ITEMS.map((item, position) => (
-        <li key={item} data-mark={position < 3 ? `entry ${item}` : undefined}>
-          <Sample item={item} />
-          {names[item]}
-        </li>
-      ))}
-    </ul>
-  );
-});
+export function EntryStateRows(): ReactNode {
+  const text = useText();
+  const names = namesOf(text);
+  return LEGEND_ITEMS.map((item) => (
+    <LegendRow
+      key={item}
+      name={names[item]}
+      means={text.layout.legend.inLogs[item]}
+      sample={<span className={styles.legend} style={termColours(1)} {...tipProps(item, text)}><Sample item={item} /></span>}
+    />
+  ));
+}
 
 /** The gap between two items, and the width of a sample with its gaps. */
 const GAP = 12;
@@ -59,8 +61,8 @@ interface LogKeyProps {
 
 export function LogKey({ items, term, width }: LogKeyProps): ReactNode {
   const text = useText();
-  const short = { ...namesOf(text), ...text.marks.rail, rival: text.marks.key.rivalBrief };
-  const long = { ...short, committed: text.marks.key.committed, rival: text.marks.key.rival };
+  const short = { ...namesOf(text), ...text.marks.rail, rival: text.marks.key.rivalBrief, term: text.marks.key.termBrief };
+  const long = { ...short, committed: text.marks.key.committed, rival: text.marks.key.rival, term: text.marks.key.term };
   const widthOf = (some: readonly KeyItem[], names: typeof short): number =>
     some.reduce((sum, item) => sum + SAMPLE_WIDTH + textWidth(names[item], 12), -GAP);
   const names = widthOf(items, long) <= width ? long : short;
@@ -69,7 +71,7 @@ export function LogKey({ items, term, width }: LogKeyProps): ReactNode {
     <ul className={styles.key} style={termColours(term)} aria-label={text.marks.key.title} data-part="log-key">
       {shown.map((item) => (
         <li key={item} {...tipProps(item, text)}>
-          <Sample item={item} />
+          {item === 'term' ? <span className={styles.swatch} data-sample="term" aria-hidden="true">{term}</span> : <Sample item={item} />}
           {names[item]}
         </li>
       ))}

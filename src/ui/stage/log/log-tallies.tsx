@@ -88,6 +88,7 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const keyTop = isLast && grid.axis.columns > 0 ? keyTopOf(geometry, lines.length, width) : undefined;
   // A slide or a figure goes from scene to scene, and may never show the steps at which an entry is in memory.
   const keepsUnsaved = props.history.hasHadUnsavedEntry && (playing || (slide === undefined && !isWatched));
+  const hasBareTerms = geometry.foldedColumns > 0 || !geometry.showsCommands;
   const hasSpareLine = tallyLines > lines.length + Number(keyTop !== undefined);
   const isLoose = scale > 1 ? tallyLines > 1 && lines.length < 2 : slide !== undefined && hasSpareLine;
   const gap = isLoose ? BELOW_FOOT : 0;
@@ -99,7 +100,7 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
       {keyTop !== undefined && (
         <div className={styles.key} style={{ top: keyTop, left }}>
           <LogKey
-            items={keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hidden, keepsUnsaved })}
+            items={keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hasBareTerms, hidden, keepsUnsaved })}
             term={leaderOf(frame)?.term ?? 1}
             width={width - left - (keyHeight > 0 ? (aside?.width ?? 0) : 0)}
           />

@@ -64,6 +64,7 @@ export const LAYOUT_EN = {
 
   legend: {
     title: 'Legend',
+    groups: { nodes: 'Nodes', entries: 'Log entries', messages: 'Messages', step: 'This step' },
     role: {
       follower: 'responds to leaders and candidates',
       candidate: 'requests votes to become leader',
@@ -85,7 +86,9 @@ export const LAYOUT_EN = {
       proposal: 'carries a client’s request',
     },
     entry: 'entry',
-    entryMeans: 'its term and its command',
+    entryMeans: 'shows its term and its command, or only its term if it is narrow',
+    inLogs: {
+unstable: 'may be lost in a crash', stable: 'survives a crash of this node', committed: 'every future leader will have it', match: 'how far the leader knows that this log matches its own', 'in-flight': 'entries that are on their way to this node', next: 'the next entry that the leader will send'},
     progress: 'the next entry that the leader sends, and the last one known to be replicated',
   },
 };
