@@ -195,6 +195,9 @@ test('a violation after a disk has lied is labelled as expected, with whose disk
   const safety = page.getByRole('dialog', { name: 'Checked properties' });
   await expect(safety.getByText('Expected: node 1’s disk lost synced writes. This is outside Raft’s fault model.')).toBeVisible();
   await expect(safety.getByText(/^violated at step \d+ \(expected\)$/)).toBeVisible();
+  await expect(safety.getByRole('listitem')).toHaveCount(5);
+  await safety.getByText('31 more properties hold').click();
+  await expect(safety.getByRole('listitem')).toHaveCount(36);
 });
 
 test('a request that was asked twice is shown as answered from the table of sessions', async ({ page }) => {

@@ -239,7 +239,10 @@ test('the palette finds every command and does it', async ({ page }) => {
   const palette = dialogs(page).search;
   await openPalette(page);
   const options = palette.getByRole('option');
-  expect(await options.count()).toBeGreaterThan(60);
+  await expect(options).toHaveCount(5);
+  await options.filter({ hasText: 'split vote' }).click();
+  await expect(dialogs(page).searchField).toHaveValue('split vote');
+  await page.keyboard.press('Control+a');
   await page.keyboard.type('previous ev');
   await expect(options.first()).toContainText('Previous event');
   await expect(options.first()).toContainText(',');

@@ -1,12 +1,8 @@
-/** The Help dialog: an introduction, a link to the manual, first things to try, and the keyboard map. */
+/** The Help dialog: an introduction, a link to the manual, the keyboard map, and the version. */
 import type { ReactNode } from 'react';
-import { leaderOf } from '#sim';
-import { isEnabled, runAction } from '../../actions/action.ts';
-import { useActionContext } from '../../actions/context.ts';
 import { ChangeKeys, Key } from '../../actions/keys/change-keys.tsx';
 import { setSingleKeys, useSingleKeys } from '../../actions/keys/single-keys.ts';
 import { type ActionId, SHORTCUT_GROUPS, SHORTCUTS } from '../../actions/shortcuts.ts';
-import { Button } from '../../controls/button.tsx';
 import styles from '../../controls/dialog.module.css';
 import { Dialog } from '../../controls/dialog.tsx';
 import { ManualLink } from '../../controls/manual-link.tsx';
@@ -20,19 +16,11 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { help } = top;
   return (
     <Dialog title={`${help.title} · ${keys.title}`} onClose={onClose}>
-      <h3>{help.what}</h3>
-      <p className={styles.note}>{help.whatText}</p>
-      <ManualLink>{help.manual}</ManualLink>
-      <OfflineLine />
-      <p className={styles.note}>{releaseName()}</p>
-      <h3>{help.tryThis}</h3>
-      <TryThis onDone={onClose} />
-      <p className={styles.ways}>
-        <EntryPoints onOpen={onClose} />
+      <p className={styles.note}>
+        {help.whatText} <ManualLink>{help.manual}</ManualLink>
       </p>
       <h3>{keys.title}</h3>
       <p className={styles.note}>{keys.note}</p>
-      <SingleKeys />
       <ChangeKeys />
       <div className={styles.groups}>
         {Object.entries(SHORTCUT_GROUPS).map(([group, actions]) => (
@@ -46,35 +34,14 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           </section>
         ))}
       </div>
+      <SingleKeys />
+      <h3>{help.also}</h3>
+      <p className={styles.ways}>
+        <EntryPoints onOpen={onClose} />
+      </p>
+      <OfflineLine />
+      <p className={styles.note}>{releaseName()}</p>
     </Dialog>
-  );
-}
-
-function TryThis({ onDone }: { readonly onDone: () => void }) {
-  const { help } = useText().top;
-  const context = useActionContext();
-  const leader = leaderOf(context.frame)?.id;
-  const suggestions = [
-    [help.write, SHORTCUTS.client, context],
-    [help.crash, SHORTCUTS.crash, { ...context, node: leader }],
-    [help.partition, SHORTCUTS.lasso, context],
-    [help.scenarios, SHORTCUTS.scenarios, context],
-  ] as const;
-  return (
-    <div className={styles.ways}>
-      {suggestions.map(([label, action, target]) => (
-        <Button
-          key={label}
-          disabled={!isEnabled(action, target)}
-          onClick={() => {
-            onDone();
-            runAction(action, target);
-          }}
-        >
-          {label}
-        </Button>
-      ))}
-    </div>
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useWrittenKey } from '../../actions/keys/bindings.ts';
+import { Icon } from '../../controls/icon.tsx';
 import { LongQueryNotice } from '../../controls/notices/long-query-notice.tsx';
 import { loadManualSections, type ManualSection } from '../../course/search/manual-sections.ts';
 import { loadSearchEntries } from '../../course/search/search-entries.ts';
@@ -9,14 +10,14 @@ import type { SearchEntry } from '../../feature.ts';
 import { useSession, useText } from '../../session-context.tsx';
 import styles from './palette.module.css';
 import type { PaletteQuery } from './palette.tsx';
-import { paletteSearch } from './palette-search.ts';
+import { paletteSearch, type Row } from './palette-search.ts';
 
 interface PaletteResultsProps {
   readonly query: PaletteQuery;
   /** Receives the element id of the highlighted row. */
   readonly onActiveChange: (id: string | undefined) => void;
-  /** Receives the effect of the chosen row; undefined if there is no such row, or it is disabled. */
-  readonly onChoose: (run: (() => void) | undefined) => void;
+  /** Receives the chosen row, or undefined if no row is highlighted. */
+  readonly onChoose: (row: Row | undefined) => void;
 }
 
 /** Waits for the features' search entries and the manual, so that an early Enter finds them too. */
@@ -48,15 +49,16 @@ function PaletteResults({
   }, [activeId, onActiveChange]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each Enter is handled once.
   useEffect(() => {
-    if (query.isSubmitted) onChoose(found[active]?.run);
+    if (query.isSubmitted) onChoose(found[active]);
   }, [query.isSubmitted]);
   const count = isPartial ? text.compare.partialMatch : palette.count(found.length);
-  const status = active < 0 ? palette.choose : count;
+  const advice = found[0]?.isExample ? palette.examplesNote : undefined;
+  const status = advice ?? (active < 0 ? palette.choose : count);
   return (
     <>
       <LongQueryNotice query={query.text} />
       <div id="commands" className={styles.list} role="listbox" aria-label={palette.title}>
-        {found.map(({ key, name, detail, id, run }, i) => (
+        {found.map(({ key, name, detail, id, run, isExample }, i) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: Enter in the text field runs the highlighted row.
           // biome-ignore lint/a11y/useFocusableInteractive: the text field keeps the focus and names the highlighted row.
           <div
@@ -65,10 +67,11 @@ function PaletteResults({
             className={styles.command}
             role="option"
             aria-selected={i === active}
-            aria-disabled={run === undefined}
-            onClick={() => onChoose(run)}
+            aria-disabled={run === undefined && !isExample}
+            onClick={() => onChoose(found[i])}
           >
-            <span>
+            <span className={isExample && styles.example}>
+{isExample && <Icon name="search" size={16} />}
               {name}
               {detail !== undefined && <small className={styles.detail}> {detail}</small>}
             </span>

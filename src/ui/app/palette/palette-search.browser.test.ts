@@ -3,7 +3,7 @@ import { listedScenarios } from '../../state/library.ts';
 import '#testkit/page-features';
 import { expect, test } from 'vitest';
 import { openDesk } from '#testkit/session/session';
-import { EN } from '#view/text';
+import { EN, fetchChinese } from '#view/text';
 import { loadSearchEntries } from '../../course/search/search-entries.ts';
 import { paletteSearch } from './palette-search.ts';
 
@@ -91,4 +91,16 @@ test.each([
 ])('%j shows its command first, and Enter changes nothing', (typed, name) => {
   const { rows, needsChoice } = search(typed);
   expect([rows[0].name, needsChoice]).toEqual([name, true]);
+});
+
+test('a question about corrupting a disk leads to the faults of a disk', () => {
+  const names = search("how do I corrupt a node's disk").rows.map(({ name }) => name);
+  expect(names.slice(0, 3)).toContain(EN.commandMenus.nodeFaults);
+});
+
+test('each example of the empty search has a full match, in both languages', async () => {
+  for (const searchIn of [search, paletteSearch(session, await fetchChinese(), [])]) {
+    const results = searchIn('').rows.map(({ name }) => searchIn(name));
+    expect(results.filter(({ rows, isPartial }) => rows.length > 0 && !isPartial)).toHaveLength(5);
+  }
 });

@@ -22,14 +22,16 @@ import { MENU_ACTIONS } from './menu-actions.ts';
 /** The menus have many variants of one command, such as the shapes of a partition, which would crowd out other rows. */
 const MENU_BOOST = 0.3;
 
-interface Row {
+export interface Row {
   /** Unique in the list. Names are not. */
   readonly key: string;
   readonly name: string;
   readonly detail?: string;
   /** Present if the row is an action with a shortcut. */
   readonly id?: ActionId | undefined;
-  /** Undefined if the row is disabled. */
+  /** Choosing the row puts its name into the text field. */
+  readonly isExample?: true;
+  /** Undefined if the row is disabled, or is an example. */
   readonly run: (() => void) | undefined;
 }
 
@@ -63,7 +65,7 @@ export function paletteSearch(
   });
   const commandSearch = new TextSearch(commands, describe, text.top.synonyms);
   return (query) => {
-    if (query.trim() === '') return { rows: commands, isPartial: false, needsChoice: false };
+    if (query.trim() === '') return { rows: text.palette.examples.map(exampleRow), isPartial: false, needsChoice: false };
     const answers = findAnswers(query, text, entries, manual).filter(({ item }) => canOpenAnswer(item));
     const results = mergedResults(query, commandSearch, answers);
     const [first] = results;
@@ -73,6 +75,10 @@ export function paletteSearch(
       isPartial: results.length === answers.length && answers.every(({ isPartial }) => isPartial),
     };
   };
+}
+
+function exampleRow(query: string): Row {
+  return { key: `example ${query}`, name: query, isExample: true, run: undefined };
 }
 
 function showsRun(): boolean {

@@ -1,12 +1,13 @@
 /** The header's search. Its text field is part of the first page, so that nothing typed is lost while the index loads. */
 
-import { type KeyboardEvent, type ReactNode, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import frame from '../../controls/dialog.module.css';
 import { focusScreen } from '../../controls/keep-focus.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { useModal } from '../../controls/use-modal.ts';
 import { useText } from '../../session-context.tsx';
 import styles from './palette.module.css';
+import type { Row } from './palette-search.ts';
 
 const PaletteResults = lazy(async () => (await import('./palette-results.tsx')).loadPaletteResults());
 
@@ -31,6 +32,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
   };
   const modal = useModal(() => close(wasClicked));
   const [query, setQuery] = useState<PaletteQuery>({ text: '', moves: 0, isSubmitted: false });
+  const field = useRef<HTMLInputElement>(null);
   const [activeId, setActiveId] = useState<string>();
   // There is no list to refer to until its code has loaded.
   const hasOptions = activeId !== undefined;
@@ -41,15 +43,20 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
     else return;
     event.preventDefault();
   };
-  const choose = (run: (() => void) | undefined) => {
+  const choose = (row: Row | undefined): void => {
+    if (row?.isExample) {
+ setQuery({ text: row.name, moves: 0, isSubmitted: false });
+ field.current?.focus();
+ return;
+}
     setQuery({ ...query, isSubmitted: false });
-    if (run === undefined) return;
+    if (row?.run === undefined) return;
     close(true);
-    run();
+    row.run();
   };
   return (
     <dialog {...modal} className={`${frame.dialog} ${styles.dialog}`} aria-label={palette.title} data-part="search">
-      <input
+      <input ref={field}
         className={styles.find}
         type="text"
         role="combobox"

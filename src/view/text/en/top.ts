@@ -4,7 +4,9 @@ import { EVERYDAY_EN } from './everyday.ts';
 
 export const TOP_EN = {
   safety: {
-    note: 'Every property is checked after each event. Those marked “liveness” protect availability, and the others protect safety.',
+    note: 'Every property is checked after each event.',
+    others: (count: number): string => (count === 1 ? '1 more property holds' : `${count} more properties hold`),
+    liveness: 'Properties marked “liveness” protect availability, and the others protect safety.',
     holds: 'holds',
     broken: (frame: number) => `violated at step ${frame}`,
     showBroken: 'Go to this step',
@@ -56,14 +58,9 @@ export const TOP_EN = {
 
   help: {
     title: 'Help',
-    what: 'What is this?',
     whatText:
       'A cluster of real Raft nodes, running in this page. Raft keeps a replicated log consistent across servers, even when some of them crash or the network is partitioned.',
     manual: 'Open the docs',
-    tryThis: 'Try this',
-    crash: 'Crash the leader',
-    write: 'Write a value',
-    partition: 'Partition the network',
-    scenarios: 'Choose a scenario',
+    also: 'Also in Flotilla',
   },
 };

@@ -4,7 +4,9 @@ import type { TOP_EN } from '../en/top.ts';
 
 export const TOP_ZH: Words<typeof TOP_EN> = {
   safety: {
-    note: '每个事件之后都会检查所有性质。标有“活性”的性质保护可用性，其余的保护安全性。',
+    note: '每个事件之后都会检查所有性质。',
+    others: (count) => `另有 ${count} 项性质成立`,
+    liveness: '标有“活性”的性质保护可用性，其余的保护安全性。',
     holds: '成立',
     broken: (frame) => `在第 ${frame} 步被违反`,
     showBroken: '转到这一步',
@@ -100,13 +102,8 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
   ].join('；'),
   help: {
     title: '帮助',
-    what: '这是什么？',
     whatText: '这是一个在本页面中运行的真实 Raft 集群。即使部分服务器宕机或出现网络分区，Raft 也能保证各服务器上的复制日志一致。',
     manual: '打开文档（英文）',
-    tryThis: '试一试',
-    crash: '让领导者宕机',
-    write: '写入一个值',
-    partition: '制造网络分区',
-    scenarios: '选择场景',
+    also: 'Flotilla 的其他功能',
   },
 };

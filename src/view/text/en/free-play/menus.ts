@@ -9,5 +9,6 @@ export const COMMAND_MENUS_EN = {
   resume: (node: NodeId): string => `Resume node ${node}`,
   crashFollower: 'Crash a follower',
   linkFaults: 'Lose or delay messages…',
+  nodeFaultsKeywords: 'corrupt, damage, destroy, fill or slow down a node’s disk, fsync, clock drift',
   nodeFaults: 'Disk and clock faults…',
 };

@@ -10,5 +10,6 @@ export const COMMAND_MENUS_ZH: Words<typeof COMMAND_MENUS_EN> = {
   resume: (node) => `恢复节点 ${node}`,
   crashFollower: '让一个跟随者宕机',
   linkFaults: '丢失或延迟消息…',
+  nodeFaultsKeywords: '损坏、销毁、写满节点的磁盘，慢盘，fsync，时钟漂移',
   nodeFaults: '磁盘与时钟故障…',
 };
