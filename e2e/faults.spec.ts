@@ -23,10 +23,10 @@ test('axe finds nothing to complain about where disks fail', async ({ page }) =>
   const look = (state: string) => expectNoViolation(page, ['light', 'dark'], state);
   await cluster.open('#leader-crash?step=40');
   await select(cluster, 3);
-  await cluster.button('Crash with partial writes …').click();
+  await page.getByText('Crash with partial writes').click();
   await expect(region(cluster, 'Crash with unsynced writes').getByRole('combobox')).toBeVisible();
   await look('a crash with a choice');
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.getByRole('tabpanel').getByText('Disk and clock faults').click();
   for (const act of ['Fake fsync', 'Suppress snapshot reports']) await press(cluster, act);
   await look('faults in force');
   await cluster.open('#lost-disk?step=81');
@@ -40,7 +40,7 @@ test('a crash keeps what is chosen of the unflushed writes, says before what it 
   // A client has just asked node 3: one entry and the state are in the page cache only.
   await cluster.open('#leader-crash?step=40');
   await select(cluster, 3);
-  await cluster.button('Crash with partial writes …').click();
+  await page.getByText('Crash with partial writes').click();
   const menu = region(cluster, 'Crash with unsynced writes');
   await expect(menu.getByRole('listitem')).toHaveText([
     /^the hard state: term 1, vote for node 3, commit 1.*lost$/,
@@ -61,7 +61,8 @@ test('a crash keeps what is chosen of the unflushed writes, says before what it 
     page.getByText('Node 3 crashes; one unsynced write still reached the disk, and 16 bytes of the next.').first(),
   ).toBeVisible();
 
-  await press(cluster, 'Restart');
+  await cluster.actOnNode('Restart');
+  await cluster.settled();
   await expect(page.getByText('Node 3 restarts; its log ends at entry 1, a torn record was truncated.').first()).toBeVisible();
   const steps = page.getByRole('list').filter({ hasText: 'It reads' });
   await expect(
@@ -74,14 +75,14 @@ test('every fault of a running machine is made and ended from the page, and what
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   await select(cluster, 2);
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.getByRole('tabpanel').getByText('Disk and clock faults').click();
   const faults = region(cluster, 'Clock, disk and transport');
   await expect(faults.getByText('Crash the node first.')).toHaveCount(3);
   for (const act of ['Flip a bit', 'Restore the backup', 'Destroy the disk'])
     await expect(faults.getByRole('button', { name: act })).toBeDisabled();
 
-  await faults.getByRole('combobox', { name: 'An fsync takes' }).selectOption('400 ms');
-  await faults.getByRole('combobox', { name: 'A tick takes' }).selectOption('150 % (slow)');
+  await faults.getByRole('combobox', { name: 'Slow each fsync to' }).selectOption('400 ms');
+  await faults.getByRole('combobox', { name: 'Set each tick to' }).selectOption('150 % (slow)');
   for (const act of ['Set clock', 'Slow down', 'Fill the disk', 'Suppress snapshot reports', 'Fake fsync', 'Fail the next fsync'])
     await press(cluster, act);
   await expect(inForce(cluster).getByRole('listitem')).toHaveText([
@@ -133,10 +134,12 @@ test('a lost disk: the member never comes back, and the page leads to a new one 
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   await select(cluster, 2);
-  await press(cluster, 'Crash');
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Faults', exact: true }).click();
+  await cluster.actOnNode('Crash');
+  await cluster.settled();
+  await page.getByRole('tabpanel').getByText('Disk and clock faults').click();
   await press(cluster, 'Destroy the disk');
-  await expect(cluster.button('Restart')).toBeDisabled();
+  await expect(await cluster.nodeAction('Restart')).toBeDisabled();
+  await page.keyboard.press('Escape');
   const way = region(cluster, 'Replace this member');
   await expect(way.getByText(/a new member replaces it/)).toBeVisible();
   await press(cluster, 'Add a node');
@@ -155,13 +158,15 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   await select(cluster, 2);
-  await press(cluster, 'Crash');
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Faults', exact: true }).click();
+  await cluster.actOnNode('Crash');
+  await cluster.settled();
+  await page.getByRole('tabpanel').getByText('Disk and clock faults').click();
   const faults = region(cluster, 'Clock, disk and transport');
   await faults.getByRole('combobox', { name: 'Where' }).selectOption('middle record');
   await press(cluster, 'Flip a bit');
   await expect(inForce(cluster).getByText('bit flipped')).toBeVisible();
-  await press(cluster, 'Restart');
+  await cluster.actOnNode('Restart');
+  await cluster.settled();
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*record \d+ corrupt at byte \d+$/);
   const refusal = /^Record \d+.*\.wal at byte \d+, .*\. Starting without it could lose acknowledged entries, so the node stays down\.$/;
   for (const told of [transport(page).narration, page.getByRole('tabpanel', { name: 'Inspector' })]) {

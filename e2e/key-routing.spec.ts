@@ -50,7 +50,7 @@ for (const [screen, link] of Object.entries(SCREENS)) {
     const cluster = await open(page, link);
     await page.keyboard.press('1');
     await cluster.button(/^Details: /).click();
-    await side(page).getByText('Faults', { exact: true }).click();
+    await side(page).getByText('Disk and clock faults').click();
     const list = side(page).getByRole('combobox').first();
     const before = await list.inputValue();
     await list.press('ArrowUp');

@@ -44,7 +44,7 @@ test('while a run plays, the stage stays where it is, whatever is said, opened o
   // Details opens the inspector; a link that cannot be read brings a notice.
   await cluster.leader().click();
   await cluster.button(/^Details: /).click();
-  await expect(cluster.button('Write to this node')).toBeVisible();
+  await expect(cluster.button('Node actions')).toBeVisible();
   expect(await stage.boundingBox()).toEqual(before);
   await page.evaluate(() => {
     location.hash = '#v1/broken';
@@ -148,7 +148,7 @@ test('the inspector follows the selection, and a message shows the fields of Fig
   await expect(inspector.locator('dl').first()).toHaveText(/term2leaderId4prevLogIndex3prevLogTerm1entriest2no-opleaderCommit2/);
   // The bar of actions leaves the message's receiver in sight.
   await cluster.node(1).click();
-  await cluster.button('Write to this node').click();
+  await cluster.actOnNode('Write to this node');
   await page.locator('[data-mark="client"]').click();
   await expect(page.getByRole('tabpanel', { name: 'Client' }).getByRole('listitem').first()).toContainText(/node 1/);
   await cluster.button('Back to Inspector').click();

@@ -21,12 +21,12 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.pause();
 
   await cluster.node(6).click();
-  await cluster.button('Transfer leadership here').click();
+  await cluster.actOnNode('Transfer leadership here');
   await transport(page).play.click();
   await expect(page.getByRole('button', { name: /^Node 6, leader, / })).toBeVisible();
   await cluster.pause();
 
-  await cluster.button('Snapshot').click();
+  await cluster.actOnNode('Take a snapshot');
   await cluster.settled();
   await expect(page.getByText('Node 6 is asked to take a snapshot.').first()).toBeVisible();
   // Once its mark is on the disk, a restart would begin there.

@@ -42,9 +42,11 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
 
   await cluster.tapNode(leader);
   await cluster.button(/^Details: /).tap();
-  await panel.getByRole('button', { name: 'Crash', exact: true }).first().tap();
+  await panel.getByRole('button', { name: 'Node actions' }).tap();
+  await page.getByRole('menuitem', { name: /^Crash/ }).tap();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
-  await panel.getByRole('button', { name: 'Restart', exact: true }).tap();
+  await panel.getByRole('button', { name: 'Node actions' }).tap();
+  await page.getByRole('menuitem', { name: /^Restart/ }).tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
   await cluster.button('Back: previous event').tap();

@@ -144,7 +144,7 @@ test('why not: an entry is not committed, a node does not lead, a read has no an
     const cluster = await openAt(page, await momentOfPreset('calm-election', ({ nodes }) => nodes.every((node) => node.commit === 1)));
     const leader = await cluster.leaderId();
     await cluster.node(leader).press('Enter');
-    await cluster.button('Isolate').click();
+    await cluster.actOnNode('Isolate');
     await cluster.settled();
     await new ClusterPage(page).show('client');
     await page.getByText('get', { exact: true }).click();

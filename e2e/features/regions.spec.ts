@@ -126,7 +126,8 @@ async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: 
   await cluster.open('#region-epochs?step=62&region=1&view=cluster');
   await press(cluster.node(2));
   await press(page.getByRole('tab', { name: 'Inspector' }));
-  await press(cluster.button('Transfer leadership here'));
+  await press(cluster.button('Node actions'));
+  await press(page.getByRole('menuitem', { name: 'Transfer leadership here' }));
   await cluster.settled();
   for (const key of '+++') await page.keyboard.press(key);
   await press(transport(cluster.page).play);

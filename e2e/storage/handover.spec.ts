@@ -24,11 +24,11 @@ test('commands, undo, reloads, second tabs, failed workers and deleted databases
   };
 
   await cluster.node(3).click();
-  await cluster.button('Crash').click();
+  await cluster.actOnNode('Crash');
   await expect(cluster.node(3)).toHaveAccessibleName(/crashed/);
   await cluster.settled();
   await deleteDatabases();
-  await cluster.button('Restart').click();
+  await cluster.actOnNode('Restart');
   await expect(page.getByText('The log has been rebuilt from the run')).toBeVisible();
   await expectHeadlessHash();
 

@@ -52,13 +52,13 @@ test('every node is a worker of its own over a database of its own, and a restar
   expect(holds(await pagesOf(cluster, leader), '"lighthouse","amber"')).toBe(true);
 
   await cluster.node(leader).click();
-  await cluster.button('Crash').click();
+  await cluster.actOnNode('Crash');
   await cluster.settled();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
   await expect.poll(() => nodeWorkers(page).length).toBe(4);
   expect(holds(await pagesOf(cluster, leader), '"lighthouse","amber"')).toBe(true);
 
-  await cluster.button('Restart').click();
+  await cluster.actOnNode('Restart');
   await cluster.settled();
   await expect.poll(() => nodeWorkers(page).length).toBe(5);
   await expect(cluster.node(leader)).toHaveAccessibleName(/follower, term \d+, [1-9]\d* entr/);

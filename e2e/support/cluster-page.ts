@@ -125,6 +125,17 @@ export class ClusterPage {
     await (await this.menu(menu)).getByRole('button', { name, exact: true }).click();
   }
 
+  /** Opens the menu of the node in the inspector, and returns the item whose name begins with `name`. */
+  async nodeAction(name: string): Promise<Locator> {
+    await this.button('Node actions').click();
+    return this.page.getByRole('menuitem', { name: new RegExp(`^${name}`) });
+  }
+
+  /** Chooses an item in the menu of the node in the inspector. */
+  async actOnNode(name: string): Promise<void> {
+    await (await this.nodeAction(name)).click();
+  }
+
   /** Chooses an item of the Partition menu. */
   async partition(name: string): Promise<void> {
     await this.choose('partition', name);

@@ -1,32 +1,21 @@
 /** One node: what it knows, what its disk holds, its key-value store, its links. */
 
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { isThere, lastIdOf } from '#sim';
 import { roleOf, timeoutMillis, timerMillis } from '#view/frame';
-import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
-import { ActionButton, CommandButton } from '../../actions/buttons.tsx';
-import { ISOLATE, NODE_ACTIONS, READ, SHOW_DISK, WRITE } from '../../actions/node-actions.ts';
-import { Button } from '../../controls/button.tsx';
+import { CommandButton } from '../../actions/buttons.tsx';
 import { EtcdOnly } from '../../controls/etcd-only.tsx';
-import { Icon } from '../../controls/icon.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { TermChip } from '../../controls/notices/term-chip.tsx';
-import { useOfferedCommands } from '../../playback/commands/offered.ts';
-import { nodeFaults } from '../../playback/commands/shown-faults.ts';
 import { useSession, useSetup, useShownTime, useText } from '../../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
-import { lookInside } from '../../state/inside.ts';
 import { changeSidePanel, useSidePanel } from '../../tabs.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import { CanWin } from './can-still-happen.tsx';
 import { Fact } from './cluster-panel.tsx';
-import { CrashMenu } from './crash-menu.tsx';
 import { FollowerProgress } from './leader-panel.tsx';
-import { MembershipActions } from './membership.tsx';
-import faultStyles from './node-faults.module.css';
-import { NodeFaults } from './node-faults.tsx';
+import { NodeActions } from './node-actions.tsx';
 import { InForce, LastStart, NoticedHere, Stopped } from './node-faults-state.tsx';
 import styles from './panels.module.css';
 import { useScrollOnRequest } from './scroll-on-request.ts';
@@ -126,92 +115,6 @@ function NodeState({ node, frame }: NodeDetailProps) {
       <Fact name={words.lead}>{node.lead === 0 ? screen.nobody : screen.node(node.lead)}</Fact>
       {node.health === 'up' && node.state !== 'StateLeader' && <Fact name={words.timer}>{words.timerLeft(left, whole)}</Fact>}
     </dl>
-  );
-}
-
-function NodeActions({ node, frame }: NodeDetailProps) {
-  const session = useSession();
-  const { screen, faults, network, views } = useText();
-  const { act } = screen;
-  const [showsCrash, setShowsCrash] = useState(false);
-  const showsFaults = nodeFaults.useValue().isShown;
-  const offered = useOfferedCommands();
-  const isForbidden = useIsForbidden();
-  const id = node.id;
-  const machine = machineIn(frame, id) ?? node;
-  const up = machine.health === 'up';
-  const runs = node.health === 'up';
-  const canGive = useCanGive();
-  const openCrash = () => {
-    session.pause();
-    setShowsCrash(!showsCrash);
-    nodeFaults.set(session, { isShown: false });
-  };
-  return (
-    <>
-      <div className={styles.actions}>
-        <ActionButton action={WRITE} node={id}>
-          {network.menu.write}
-        </ActionButton>
-        <ActionButton action={READ} node={id}>
-          {views.shortActs.read}
-        </ActionButton>
-        {up && !isForbidden({ type: 'crash', node: id }) && (
-          <span className={faultStyles.split}>
-            <ActionButton action={NODE_ACTIONS.crash} node={id}>
-              {act.crash}
-            </ActionButton>
-            <EtcdOnly>
-              <Button
-                label={faults.crash.menu}
-                aria-expanded={showsCrash}
-                disabled={!runs || !canGive({ type: 'crash', node: id })}
-                onClick={openCrash}
-              >
-                <Icon name="down" size={16} />
-              </Button>
-            </EtcdOnly>
-          </span>
-        )}
-        {!up && (
-          <ActionButton action={NODE_ACTIONS.crash} node={id}>
-            {act.restart}
-          </ActionButton>
-        )}
-        <ActionButton action={NODE_ACTIONS.freeze} node={id}>
-          {machine.paused ? act.resume : act.pause}
-        </ActionButton>
-        <ActionButton action={NODE_ACTIONS.timeout} node={id}>
-          {node.state === 'StateLeader' && node.clockStoppedAt !== undefined ? network.menu.short.heartbeat : act.campaign}
-        </ActionButton>
-        <EtcdOnly>
-          <ActionButton action={NODE_ACTIONS.transfer} node={id}>
-            {act.transfer}
-          </ActionButton>
-          <ActionButton action={NODE_ACTIONS.snapshot} node={id}>
-            {act.snapshot}
-          </ActionButton>
-        </EtcdOnly>
-        <ActionButton action={ISOLATE} node={id}>
-          {act.isolate}
-        </ActionButton>
-        <EtcdOnly>
-          <MembershipActions node={id} frame={frame} />
-          <Button onClick={() => lookInside(session, id)}>{views.lookInside}</Button>
-          <ActionButton action={SHOW_DISK} node={id}>
-            {views.showDisk}
-          </ActionButton>
-          {(offered.disk || offered.clock) && (
-            <Button aria-expanded={showsFaults} onClick={() => nodeFaults.set(session, { isShown: !showsFaults })}>
-              {faults.menu.show} <Icon name="down" size={16} />
-            </Button>
-          )}
-        </EtcdOnly>
-      </div>
-
-      {showsCrash && !showsFaults && runs && <CrashMenu node={node} onDone={() => setShowsCrash(false)} />}
-      {showsFaults && <NodeFaults node={node} frame={frame} />}
-    </>
   );
 }
 

@@ -21,17 +21,24 @@ export interface MenuPlace {
   /** In the window, pixels. */
   readonly x: number;
   readonly y: number;
-  readonly origin: SVGElement;
+  readonly origin: SVGElement | HTMLElement;
 }
 
-export function StageMenu({ place, onClose }: { readonly place: MenuPlace; readonly onClose: () => void }): ReactNode {
+interface StageMenuProps {
+  readonly place: MenuPlace;
+  /** The label of an item that has no use where the menu was opened. */
+  readonly omitted?: string;
+  readonly onClose: () => void;
+}
+
+export function StageMenu({ place, omitted, onClose }: StageMenuProps): ReactNode {
   const isInChallenge = useChallengeRule() !== null;
   // A node has so many actions that their list would cover a phone's picture.
   const isDocked = useIsUprightPhone() && place.on.type === 'node';
   const render = ({ title, items }: ObjectMenu): ReactNode => (
     <ContextMenu
       title={title}
-      items={isInChallenge || isDocked ? enabledItems(items) : items}
+      items={(isInChallenge || isDocked ? enabledItems(items) : items).filter((item) => item.type === 'rule' || item.label !== omitted)}
       {...place}
       isDocked={isDocked}
       onClose={onClose}

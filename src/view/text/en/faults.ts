@@ -77,7 +77,7 @@ const RECOVERY_EN = {
 
 /** A crash, and what it loses. */
 const CRASH_EN = {
-  menu: 'Crash with partial writes …',
+  menu: 'Crash with partial writes',
   title: 'Crash with unsynced writes',
   pending: 'Writes in the page cache, oldest first',
   keep: 'The disk keeps',
@@ -104,7 +104,7 @@ const CRASH_EN = {
 const MENU_EN = {
   title: 'Clock, disk and transport',
   ofNode: (node: NodeId) => `Faults for node ${node}`,
-  show: 'Faults',
+  show: 'Disk and clock faults',
   inForce: 'Active',
   beyond: 'outside the fault model',
   beyondMeans: 'Raft assumes that synced writes are durable. Without that, violations are expected.',
@@ -135,9 +135,9 @@ const MENU_EN = {
     'node-is-up': 'Crash the node first.',
     'disk-is-lost': 'The disk is lost.',
   } satisfies Record<FaultBar, string>,
-  clockRate: 'A tick takes',
+  clockRate: 'Set each tick to',
   clockRates: (perMille: number) => `${perMille / 10} %${perMille > 1_000 ? ' (slow)' : ' (fast)'}`,
-  flushTime: 'An fsync takes',
+  flushTime: 'Slow each fsync to',
   time: (micros: number) => (micros >= 1_000_000 ? `${micros / 1_000_000} s` : `${micros / 1_000} ms`),
   place: 'Where',
   places: {

@@ -109,6 +109,7 @@ export const NETWORK_EN = {
   /** Menus on the stage. */
   menu: {
     short: { timeout: 'Time out', heartbeat: 'Heartbeat', deliver: 'Deliver', cut: 'Cut', details: 'Details', more: 'More' },
+    commands: 'Node actions',
     write: 'Write to this node',
     node: (id: NodeId) => `Node ${id}`,
     link: (a: NodeId, b: NodeId) => `Link ${a} – ${b}`,

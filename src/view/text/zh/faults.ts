@@ -68,7 +68,7 @@ const RECOVERY: Faults['recovery'] = {
 };
 
 const CRASH: Faults['crash'] = {
-  menu: '宕机并保留部分写入……',
+  menu: '宕机并保留部分写入',
   title: '存在未刷盘写入时宕机',
   pending: '仅在页缓存中的写入，从旧到新',
   keep: '磁盘保留',
@@ -93,7 +93,7 @@ const CRASH: Faults['crash'] = {
 const MENU: Faults['menu'] = {
   title: '时钟、磁盘与传输',
   ofNode: (node) => `节点 ${node} 的故障`,
-  show: '故障',
+  show: '磁盘与时钟故障',
   inForce: '生效中',
   beyond: '超出故障模型',
   beyondMeans: 'Raft 假定已刷盘的写入不会丢失。该假设不成立时，违反安全性质是预期结果。',
@@ -122,7 +122,7 @@ const MENU: Faults['menu'] = {
   bar: { 'in-force': '已生效。', 'node-is-up': '请先让该节点宕机。', 'disk-is-lost': '磁盘已丢失。' },
   clockRate: '每个 tick 耗时',
   clockRates: (perMille) => `${perMille / 10} %${perMille > 1_000 ? '（慢）' : '（快）'}`,
-  flushTime: '一次刷盘耗时',
+  flushTime: '将每次刷盘放慢到',
   time: (micros) => (micros >= 1_000_000 ? `${micros / 1_000_000} s` : `${micros / 1_000} ms`),
   place: '位置',
   places: { tail: '最新记录', middle: '中间的记录', header: '最旧一段的段头', length: '中间记录的长度字段', snapshot: '最新的快照文件' },

@@ -149,6 +149,7 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
 
   menu: {
     short: { timeout: '超时', heartbeat: '心跳', deliver: '投递', cut: '切断', details: '详情', more: '更多' },
+    commands: '节点操作',
     write: '向此节点写入',
     node: (id) => `节点 ${id}`,
     link: (a, b) => `链路 ${a} – ${b}`,

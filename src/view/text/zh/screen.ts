@@ -284,14 +284,6 @@ export const SCREEN_ZH: Screen = {
 
   details: DETAILS,
   act: {
-    crash: '宕机',
-    restart: '重启',
-    pause: '暂停节点',
-    resume: '恢复节点',
-    campaign: '触发选举超时',
-    transfer: '转移领导权到此节点',
-    snapshot: '生成快照',
-    isolate: '隔离',
     drop: '丢弃',
     hold: '拦截',
     release: '放行',

@@ -1,0 +1,95 @@
+/** What the inspector can do to a node: a button for the node's menu, and the faults that need a form. */
+
+import { type ReactNode, useState } from 'react';
+import type { NodeId } from '#raft';
+import type { Frame, NodeView } from '#sim';
+import { Button } from '../../controls/button.tsx';
+import { EtcdOnly } from '../../controls/etcd-only.tsx';
+import { Icon } from '../../controls/icon.tsx';
+import { useOfferedCommands } from '../../playback/commands/offered.ts';
+import { nodeFaults } from '../../playback/commands/shown-faults.ts';
+import { useSession, useText } from '../../session-context.tsx';
+import { type MenuPlace, StageMenu } from '../../stage/menus/stage-menu.tsx';
+import { useCanGive } from '../../state/allowed-commands.ts';
+import { CrashMenu } from './crash-menu.tsx';
+import { MembershipActions } from './membership.tsx';
+import { NodeFaults } from './node-faults.tsx';
+import styles from './panels.module.css';
+
+interface NodeActionsProps {
+  readonly node: NodeView;
+  readonly frame: Frame;
+}
+
+export function NodeActions({ node, frame }: NodeActionsProps): ReactNode {
+  const offered = useOfferedCommands();
+  const canGive = useCanGive();
+  const canCrash = node.health === 'up' && canGive({ type: 'crash', node: node.id });
+  return (
+    <>
+      <div className={styles.actions}>
+        <MenuButton key={node.id} node={node.id} />
+        <EtcdOnly>
+          <MembershipActions node={node.id} frame={frame} />
+        </EtcdOnly>
+      </div>
+      <EtcdOnly>
+        {(offered.disk || offered.clock) && <FaultsSection node={node} frame={frame} />}
+        {canCrash && <CrashSection node={node} />}
+      </EtcdOnly>
+    </>
+  );
+}
+
+function MenuButton({ node }: { readonly node: NodeId }): ReactNode {
+  const { menu } = useText().network;
+  const [place, setPlace] = useState<MenuPlace>();
+  const isOpen = place !== undefined;
+  const toggle = (origin: HTMLElement): void => {
+    const { left, bottom } = origin.getBoundingClientRect();
+    setPlace(isOpen ? undefined : { on: { type: 'node', node }, x: left, y: bottom, origin });
+  };
+  return (
+    <>
+      <Button
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        // Otherwise the press would close the menu, and the click would open it again.
+        onPointerDown={(event) => isOpen && event.stopPropagation()}
+        onClick={({ currentTarget }) => toggle(currentTarget)}
+      >
+        {menu.commands} <Icon name="down" size={16} />
+      </Button>
+      {isOpen && <StageMenu place={place} omitted={menu.open} onClose={() => setPlace(undefined)} />}
+    </>
+  );
+}
+
+function FaultsSection({ node, frame }: NodeActionsProps): ReactNode {
+  const session = useSession();
+  const { menu } = useText().faults;
+  const { isShown } = nodeFaults.useValue();
+  return (
+    <details className={styles.section} open={isShown} onToggle={({ currentTarget }) => nodeFaults.set(session, { isShown: currentTarget.open })}>
+      <summary>{menu.show}</summary>
+      {isShown && <NodeFaults node={node} frame={frame} />}
+    </details>
+  );
+}
+
+/** Opening the form pauses the run, because the unsynced writes change from step to step. */
+function CrashSection({ node }: Pick<NodeActionsProps, 'node'>): ReactNode {
+  const session = useSession();
+  const { crash } = useText().faults;
+  const [isShown, setShown] = useState(false);
+  const toggle = (isOpen: boolean): void => {
+    if (isOpen) session.pause();
+    setShown(isOpen);
+  };
+  return (
+    <details className={styles.section} onToggle={({ currentTarget }) => toggle(currentTarget.open)}>
+      <summary>{crash.menu}</summary>
+      {isShown && <CrashMenu node={node} />}
+    </details>
+  );
+}
