@@ -33,15 +33,15 @@ async function searchForLong(page: Page): Promise<void> {
 
 test('a rule shows its purpose, its count and its last effect, and is found by a word', async ({ page }) => {
   const cluster = await open(page, '#split-vote?step=40');
-  const vote = rule(page, 'One vote per term');
+  const vote = rule(page, 'A node votes once in a term');
   await expect(vote.getByText(/^Each node votes/)).toBeHidden();
-  await openRule(page, 'One vote per term');
+  await openRule(page, 'A node votes once in a term');
   await expect(vote.getByText(/^Each node votes/)).toBeVisible();
   await expect(vote).toContainText('Each node votes for at most one candidate in a given term, first-come-first-served.');
   await expect(vote).toContainText('paper §5.2');
   await expect(vote).toContainText('Real-world case: CCF, and Xraft with two leaders in one term.');
   await expect(vote).toContainText(/Evaluated \d+ times up to step 40\. It took effect \d+ times?/);
-  const jump = vote.getByRole('button', { name: /^Show step \d+: One vote per term$/ });
+  const jump = vote.getByRole('button', { name: /^Show step \d+: A node votes once in a term$/ });
   const last = Number(/\d+/.exec((await jump.getAttribute('aria-label')) ?? '')?.[0]);
   await jump.click();
   await cluster.settled();
@@ -49,12 +49,12 @@ test('a rule shows its purpose, its count and its last effect, and is found by a
   await expect(vote).toContainText(`up to step ${last}.`);
   await transport(page).back.click();
   await expect(vote).toContainText(`up to step ${last - 1}.`);
-  await expect(vote.getByRole('button', { name: `Show step ${last}: One vote per term` })).toHaveCount(0);
+  await expect(vote.getByRole('button', { name: `Show step ${last}: A node votes once in a term` })).toHaveCount(0);
 
   const find = page.getByRole('searchbox', { name: 'Find a rule' });
   await find.fill('cloudflare');
-  await expect(page.getByRole('listitem', { name: 'A leader needs a quorum' })).toBeVisible();
-  await expect(rule(page, 'One vote per term')).toHaveCount(0);
+  await expect(page.getByRole('listitem', { name: 'CheckQuorum: step down without replies' })).toBeVisible();
+  await expect(rule(page, 'A node votes once in a term')).toHaveCount(0);
   await find.fill('zzz');
   await expect(page.getByText('No rule matches “zzz”.')).toBeVisible();
 });
@@ -63,15 +63,15 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   const cluster = await open(page, '#leader-crash?step=60');
   const sound = await cluster.hash();
   await expect(banner(page)).toHaveCount(0);
-  await openRule(page, 'One vote per term');
-  await rule(page, 'One vote per term').getByRole('checkbox', { name: /M06$/ }).check();
+  await openRule(page, 'A node votes once in a term');
+  await rule(page, 'A node votes once in a term').getByRole('checkbox', { name: /M06$/ }).check();
   await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();
   // The playhead keeps its time, by which the changed run has had more events.
   expect(await cluster.frame()).toBe(75);
   expect(await cluster.hash()).not.toBe(sound);
   await expect(page.getByRole('button', { name: 'Violated: One vote per term' })).toBeVisible();
-  await expect(rule(page, 'One vote per term')).toContainText(/The broken rule made a difference (once|\d+ times), last at step \d+\./);
+  await expect(rule(page, 'A node votes once in a term')).toContainText(/The broken rule made a difference (once|\d+ times), last at step \d+\./);
 
   const other = await context.newPage();
   const theirs = new ClusterPage(other);
@@ -89,8 +89,8 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
 
 test('a real bug opens from its rule, and mending the rule makes it harmless', async ({ page }) => {
   const cluster = await open(page);
-  await openRule(page, 'One vote per term');
-  await rule(page, 'One vote per term').getByRole('button', { name: 'Watch: Double vote' }).click();
+  await openRule(page, 'A node votes once in a term');
+  await rule(page, 'A node votes once in a term').getByRole('button', { name: 'Watch: Double vote' }).click();
   await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();
   await (await cluster.menu('time')).getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
@@ -104,7 +104,7 @@ test('a real bug opens from its rule, and mending the rule makes it harmless', a
 test('an easy mutant is found, made small and opened one step before it shows', async ({ page }) => {
   const cluster = await open(page);
   await openSearch(page);
-  await page.getByRole('form').getByLabel('Rules').selectOption({ label: 'One vote per term: votes twice in a term' });
+  await page.getByRole('form').getByLabel('Rules').selectOption({ label: 'A node votes once in a term: votes twice in a term' });
   await page.getByRole('tabpanel').getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByText(/^Found after \d+ runs? and [\d,]+ events\./)).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/Shrunk to .+, \d+ steps\./)).toBeVisible();

@@ -88,7 +88,7 @@ test('the rulebook leads to a rule at its harm', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.show('rules');
-  await page.getByRole('heading', { name: 'One vote per term' }).click();
+  await page.getByRole('heading', { name: 'A node votes once in a term' }).click();
   await cluster.button('Why is it needed?').first().click();
   await expect(page).toHaveURL(/#rule-/);
   await expect(headline(page)).toHaveText(/^Without/);

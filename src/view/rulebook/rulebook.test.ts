@@ -9,8 +9,8 @@ import { brokenText, RULEBOOK, stampOf, switchBreak, upTo, withBrokenRules } fro
 
 const entries = RULEBOOK.flatMap((group) => group.entries);
 
-test('every rule stands in the book once, in the order of the code, with its broken forms', () => {
-  expect(entries.map(({ rule }) => rule)).toEqual(Object.keys(ALL_RULES));
+test('every rule stands in the book once, with its broken forms', () => {
+  expect(entries.map(({ rule }) => rule).sort()).toEqual(Object.keys(ALL_RULES).sort());
   expect(entries.flatMap(({ breaks }) => breaks).sort()).toEqual([...BREAK_IDS].sort());
   for (const { rule, breaks } of entries) expect(breaks.map((id) => BREAKS[id].rule)).toEqual(breaks.map(() => rule));
 });

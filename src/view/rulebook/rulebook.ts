@@ -8,7 +8,8 @@ import type { Catalogue } from '../text/catalogue.ts';
 import type { Reference } from './references.ts';
 import { RULE_REFERENCES } from './references.ts';
 
-export type RuleGroup = keyof Catalogue['rulebook']['groups'];
+/** The groups of Compare's list, which has no rules about regions. */
+export type RuleGroup = keyof Catalogue['compare']['ruleGroups'] | 'regions';
 
 export interface RulebookEntry {
   readonly rule: RuleName;
@@ -17,16 +18,11 @@ export interface RulebookEntry {
 }
 
 const GROUPS: Readonly<Record<RuleGroup, readonly RuleName[]>> = {
-  majorities: ['quorumSize', 'needsOutgoing', 'deciders'],
-  terms: ['adoptsTerm', 'isStale'],
-  votes: ['mayVote', 'isUpToDate', 'inLease', 'mayCampaign', 'mayStayLeader', 'electionJitter'],
-  replication: ['previousMatches', 'replaceFrom', 'ackIndex', 'followerCommit', 'heartbeatCommit', 'staysPaused'],
-  commit: ['mayCommit', 'countedMatch', 'handedOut'],
-  durability: ['savedState', 'waitsForDisk', 'isStableReport', 'mayApplyUnstable'],
-  disk: ['mustSync', 'firstCrc', 'mayCutOff', 'mayRemove', 'isUsableSnapshot'],
-  snapshots: ['isNewerSnapshot', 'restoredConfig', 'snapshotIndex', 'savesSessions'],
-  membership: ['isConfChangePending', 'inForceTo', 'entersJoint', 'mayAutoLeave'],
-  reads: ['isRepeated', 'mayRead', 'mayTrustLease', 'ackedReads', 'confirmedReads', 'mayPropose'],
+  elections: ['quorumSize', 'mayVote', 'electionJitter', 'adoptsTerm', 'isStale', 'isUpToDate'],
+  logs: ['previousMatches', 'replaceFrom', 'ackIndex', 'followerCommit', 'heartbeatCommit', 'mayCommit', 'countedMatch', 'handedOut'],
+  disks: ['savedState', 'waitsForDisk', 'isNewerSnapshot', 'restoredConfig', 'snapshotIndex', 'savesSessions', 'mustSync', 'isUsableSnapshot', 'firstCrc', 'mayCutOff', 'mayRemove'],
+  members: ['entersJoint', 'needsOutgoing', 'mayAutoLeave', 'isConfChangePending', 'inForceTo', 'deciders', 'mayCampaign', 'inLease', 'isRepeated', 'confirmedReads', 'ackedReads', 'mayRead'],
+  etcd: ['mayStayLeader', 'mayTrustLease', 'mayPropose', 'staysPaused', 'isStableReport', 'mayApplyUnstable'],
   regions: [
     'isSameVersion',
     'stateBefore',
@@ -43,7 +39,6 @@ const GROUPS: Readonly<Record<RuleGroup, readonly RuleName[]>> = {
 
 const BREAK_LIST = Object.keys(BREAKS) as readonly BreakId[];
 
-/** In the order of raft/rules.ts, then raft/region-rules.ts. */
 export const RULEBOOK: readonly { readonly group: RuleGroup; readonly entries: readonly RulebookEntry[] }[] = (
   Object.keys(GROUPS) as RuleGroup[]
 ).map((group) => ({

@@ -46,7 +46,7 @@ export function RulebookPanel() {
         {groups.map(({ group, entries }) => (
           <section key={group} aria-labelledby={`rules-${group}`}>
             <h4 id={`rules-${group}`} className={styles.group}>
-              {words.groups[group]}
+              {group === 'regions' ? words.regionsGroup : text.compare.ruleGroups[group]}
             </h4>
             <ul className={styles.list} aria-labelledby={`rules-${group}`}>
               {entries.map((entry) => (

@@ -39,18 +39,18 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'a pre-vote did not change the term',
   },
   isStale: {
-    title: 'Reject stale terms',
+    title: 'A node rejects a lower term',
     says: 'A message with a lower term is rejected.',
     no: 'a message with a stale term was rejected',
   },
   mayVote: {
-    title: 'One vote per term',
+    title: 'A node votes once in a term',
     says: 'Each node votes for at most one candidate in a given term, first-come-first-served.',
     no: 'a second vote was denied',
   },
   isUpToDate: {
-    title: 'Election restriction',
-    says: 'A voter denies its vote if its own log is more up-to-date than the candidate’s: the higher last term counts first, then the longer log.',
+    title: 'A voter denies an outdated log',
+    says: 'Under the election restriction, a voter denies its vote if its own log is more up-to-date than the candidate’s: the higher last term counts first, then the longer log.',
     no: 'a candidate with an outdated log was denied the vote',
   },
   inLease: {
@@ -64,21 +64,21 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'a node did not start an election',
   },
   mayStayLeader: {
-    title: 'A leader needs a quorum',
+    title: 'CheckQuorum: step down without replies',
     says: 'With CheckQuorum, a leader that has not heard from a majority for an election timeout steps down.',
     no: 'a leader stepped down',
   },
   electionJitter: {
-    title: 'Randomized election timeouts',
+    title: 'Election timeouts are random',
     says: 'Election timeouts are chosen randomly from an interval, so that split votes are rare and resolved quickly.',
   },
   previousMatches: {
-    title: 'Log consistency check',
+    title: 'A follower checks the preceding entry',
     says: 'A follower accepts AppendEntries only if its log has the preceding entry with the same index and term.',
     no: 'entries were rejected',
   },
   replaceFrom: {
-    title: 'Only conflicting entries are deleted',
+    title: 'A follower deletes only on a conflict',
     says: 'If an existing entry conflicts with a new one, it is deleted with all entries that follow it.',
     no: 'no entry conflicted, so nothing was deleted',
   },
@@ -88,7 +88,7 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'less than the whole log was acknowledged',
   },
   followerCommit: {
-    title: 'Followers commit only matching entries',
+    title: 'A follower commits only checked entries',
     says: 'A follower’s commit index is the minimum of the leader’s commit index and the last new entry.',
     no: 'a follower committed less than the leader had',
   },
@@ -103,7 +103,7 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'replication to a follower resumed',
   },
   mayCommit: {
-    title: 'Count replicas only for the current term',
+    title: 'A leader commits old entries only indirectly',
     says: 'Only entries from the leader’s current term are committed by counting replicas; earlier entries are then committed indirectly.',
     no: 'an entry from an earlier term was not committed, although a majority had it',
   },
@@ -186,7 +186,7 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'a membership change in the log was not in effect yet',
   },
   entersJoint: {
-    title: 'No direct switch',
+    title: 'Members change through joint consensus',
     says: 'A change of several members passes through a joint configuration, so that the old and the new members never decide separately.',
   },
   mayAutoLeave: {
@@ -195,12 +195,12 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'it was too early to leave joint consensus',
   },
   isRepeated: {
-    title: 'Exactly-once requests',
+    title: 'A repeated request executes once',
     says: 'If a request has already been executed, the stored response is returned and the request is not executed again.',
     no: 'a retried request got its stored response',
   },
   mayRead: {
-    title: 'Commit before serving reads',
+    title: 'A new leader commits before it reads',
     says: 'A leader serves reads only after it has committed an entry from its current term.',
     no: 'a read waited for the first commit of the term',
   },
@@ -215,7 +215,7 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'a heartbeat reply did not confirm newer reads',
   },
   confirmedReads: {
-    title: 'A majority confirms reads',
+    title: 'A leader confirms before it reads',
     says: 'A read is served only after a majority has replied to a heartbeat sent for it.',
     no: 'reads waited for a majority',
   },
@@ -354,19 +354,7 @@ export const RULEBOOK_EN = {
   intro: 'The rules that make Raft safe. Break one on purpose to see what it prevents.',
   rule: RULE,
   break: BREAK,
-  groups: {
-    majorities: 'Majorities',
-    terms: 'Terms',
-    votes: 'Elections',
-    replication: 'Replication',
-    commit: 'Commitment',
-    durability: 'Durability',
-    disk: 'Write-ahead log',
-    snapshots: 'Snapshots',
-    membership: 'Membership',
-    reads: 'Clients, reads and leadership transfer',
-    regions: 'Regions',
-  },
+  regionsGroup: 'Regions',
   find: 'Find a rule',
   noRule: (wanted: string) => `No rule matches “${wanted}”.`,
   /** Beside the name of a rule that is broken. */
