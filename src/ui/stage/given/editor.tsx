@@ -29,6 +29,10 @@ export function LogsEditor() {
   return (
     <section className={styles.editor} aria-label={words.name} data-part="logs-editor" data-answers={showsAnswers}>
       <div className={styles.rows}>
+        <div data-paper="no">
+<h2 className={styles.headline}>{words.headline}</h2>
+<p className={styles.reason}>{words.hint}</p>
+</div>
         <header className={styles.bar} data-paper="no">
           <Button kind="strong" onClick={() => session.play()}>
             {words.run}
@@ -58,7 +62,6 @@ export function LogsEditor() {
         <p className={styles.problem} role="alert">
           {editor.problem}
         </p>
-        {editor.problem === '' && <p className={styles.reason}>{words.hint}</p>}
       </div>
       {showsAnswers && <Answers logs={editor.logs} place={editor.place} possibility={possibility} />}
     </section>

@@ -1,6 +1,6 @@
 /** The editable logs: a row of entries for each node, with its term, vote, commit index and whether it is down. */
 
-import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef } from 'react';
+import { type ClipboardEvent, type CSSProperties, type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { type Cell, electableOf, isTermStated, printLogs, verdictsOf } from '#scenario';
 import { GIVEN_LIMITS, type GivenRow } from '#sim';
@@ -13,6 +13,8 @@ import { effectOfKey } from './grid-keys.ts';
 import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import type { Editor } from './use-editor.ts';
 
+/** The cells keep their width until the logs need more columns than this. */
+const RESERVED_COLUMNS = 8;
 const FIELDS = ['term', 'vote', 'commit', 'snapshot'] as const;
 
 /** Only a cluster with snapshots has their column. */
@@ -63,6 +65,7 @@ export function Grid({ editor, marked, showsAnswers }: GridProps) {
     <table
       ref={table}
       className={styles.grid}
+      style={{ '--rows': logs.length, '--columns': Math.max(indexes.length, RESERVED_COLUMNS) } as CSSProperties}
       aria-label={words.grid}
       data-commands={hasCommands}
       onKeyDown={press}

@@ -1,6 +1,7 @@
 /** English: the editor of given logs. The sentences of its answers are in src/scenario/given. */
 export const LOGS_EDITOR_EN = {
   name: 'Given logs',
+  headline: 'Edit the logs, and see what can happen next.',
   edit: 'Edit these logs',
   back: 'Back to the given logs',
   run: 'Start cluster',
