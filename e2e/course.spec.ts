@@ -2,6 +2,7 @@
 
 import { sampleOf } from '#testkit/sample';
 import { expectNoViolation } from './support/axe.ts';
+import { expectCommands } from './support/challenge.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { dialogs, header, learn, presenter, transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
@@ -63,7 +64,7 @@ test('Continue leads by keyboard through a chapter’s text, a run and a challen
 
   await page.goto('./#learn?chapter=restriction');
   await page.getByRole('link', { name: /Elect a short log/ }).press('Enter');
-  await expect(lesson).toContainText('Your commands: 0');
+  await expectCommands(lesson, 0);
   for (const key of ['4', 't', 'Shift+E']) {
     await new ClusterPage(page).settled();
     await page.keyboard.press(key);
@@ -361,11 +362,11 @@ test('challenge 1 is solved by hand, and its link opens the solution for somebod
   const cluster = new ClusterPage(page);
   await page.goto('./?lesson=challenges/01-two-leaders');
   const challenge = lessonOf(page);
-  await expect(challenge).toContainText('Your commands: 0 (best known: 1)');
+  await expectCommands(challenge, 0);
   await cluster.settled();
   await nodeOf(page, 3).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Isolate/ }).click();
-  await expect(challenge).toContainText('Your commands: 1');
+  await expectCommands(challenge, 1);
   for (const key of '++') await page.keyboard.press(key);
   await expect(challenge).toContainText(/Solved\.\s*Two nodes can act as the leader only in different terms/, { timeout: 60_000 });
   await cluster.pause();
@@ -396,7 +397,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
       .getByRole('menuitem', { name: /^Crash/ })
       .first()
       .click();
-    await expect(challenge).toContainText(`Your commands: ${i + 1}`);
+    await expectCommands(challenge, i + 1);
   }
   await expect(challenge).toContainText('Crashing its followers stops commits, but does not make it step down.');
   await expect(page.getByRole('group', { name: 'Actions' }).getByRole('button')).toHaveText([/^Crash/, 'Faults']);
@@ -414,7 +415,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await expect(page.getByRole('dialog')).toHaveCount(0);
   for (const key of '1k') await page.keyboard.press(key);
   await expect(page.getByRole('alert')).toContainText('This command is not available here.');
-  await expect(challenge).toContainText('Your commands: 3');
+  await expectCommands(challenge, 3);
   await page.locator('[data-act="crash"]').click();
   await expect(parts.first()).toHaveText('Met: No node is the leader');
   // At the automatic speed, every timeout of the last node is a headline to read.

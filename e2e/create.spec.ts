@@ -18,6 +18,7 @@ import {
   startDraft,
 } from './support/authoring.ts';
 import { expectNoViolation } from './support/axe.ts';
+import { expectCommands } from './support/challenge.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { dialogs, header, learn, presenter, teach } from './support/controls.ts';
 import { letFall } from './support/handing.ts';
@@ -178,7 +179,7 @@ test('a solution link is judged again, and without the commands it is the challe
   await page.getByRole('checkbox', { name: 'Include my commands' }).uncheck();
   await expect(link).not.toHaveValue(/run=/);
   await page.goto(await sharedLink(page));
-  await expect(lessonArea(page)).toContainText('Your commands: 0 (best known: 1)');
+  await expectCommands(lessonArea(page), 0);
 });
 
 test('a long question and long choices wrap on a phone', async ({ browser, baseURL }) => {

@@ -1,5 +1,6 @@
 /** Each chapter's challenge is solved as its hint says, through the page's controls; a lost attempt says so. */
 import { sampleOf } from '#testkit/sample';
+import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { learn, transport } from '../support/controls.ts';
 import { holdRequests } from '../support/hold-requests.ts';
@@ -15,9 +16,9 @@ async function playerOf(page, id) {
   await learn(area).hint.waitFor();
   await cluster.settled();
   const command = async (locator) => {
-    const before = await area.getByText(/^Your commands/).textContent();
+    const before = await area.getAttribute('data-command-count');
     await locator.click();
-    await expect(area.getByText(/^Your commands/)).not.toHaveText(before);
+    await expect(area).not.toHaveAttribute('data-command-count', before);
   };
   const message = (from, to) => page.locator('[data-status="offered"]').and(page.getByLabel(new RegExp(`from node ${from} to node ${to}`)));
   return {
@@ -165,7 +166,7 @@ test('a lost attempt says so and has no tick, also after a reload, until Undo', 
   await expect(verdict).toBeVisible();
   for (const left of [1, 0]) {
     await button('Undo').click();
-    await expect(area).toContainText(`Your commands: ${left}`);
+    await expectCommands(area, left);
   }
   await expect(area.getByRole('listitem')).toHaveText([/^Not met/, /^Not met/]);
 });
@@ -206,12 +207,12 @@ test('a card resumes an unfinished attempt, and begins a solved challenge again'
   await node(4, 'Time out');
   await page.goBack();
   await cardOf(page, '24').click();
-  await expect(area).toContainText('Your commands: 1');
+  await expectCommands(area, 1);
   await press('Deliver all');
   await area.getByRole('button', { name: /^Continue/ }).click();
   await expect(tickOf(page, '24')).toBeVisible();
   await cardOf(page, '24').click();
-  await expect(area).toContainText('Your commands: 0');
+  await expectCommands(area, 0);
 });
 
 test('an unfinished attempt outlives a round and its tab, and both return to their chapter', async ({ page, context }) => {
@@ -223,12 +224,12 @@ test('an unfinished attempt outlives a round and its tab, and both return to the
   await button('Back to the chapter').click();
   await expect(round).toBeInViewport();
   await cardOf(page, '24').click();
-  await expect(area).toContainText('Your commands: 1');
+  await expectCommands(area, 1);
 
   const other = await playerOf(await context.newPage(), '24-elect-a-short-log');
-  await expect(other.area).toContainText('Your commands: 1');
+  await expectCommands(other.area, 1);
   await other.button('Undo').click();
-  await expect(other.area).toContainText('Your commands: 0');
+  await expectCommands(other.area, 0);
 });
 
 test('a challenge offers no command while it is loading', async ({ page }) => {
@@ -240,3 +241,25 @@ test('a challenge offers no command while it is loading', async ({ page }) => {
   release();
   await expect(cluster.button(/^Write/)).toBeVisible();
 });
+
+for (const [id, firstCommand] of [['20-two-nodes-down', 'Crash'], ['21-split-vote-by-hand', 'Time out']]) {
+  test(`on a phone, ${id} opens with its task and a way to act, and its picture stays whole and still`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const player = await playerOf(page, id);
+    await expect(player.area.getByRole('heading')).toHaveText([/Crash two followers|Make two candidates tie/]);
+    await expect(player.area).toContainText(`a node to see its commands, such as “${firstCommand}”`);
+    await expect(player.area).not.toContainText('Your commands');
+    const stage = page.locator('[data-part="stage"]');
+    const sizes = await stage.evaluateHandle((element) => {
+      const heights = new Set();
+      new ResizeObserver(() => heights.add(element.clientHeight)).observe(element);
+      return heights;
+    });
+    const before = await stage.boundingBox();
+    await hurry(page);
+    await HINTS[id][1](player);
+    await expect(player.area).toContainText('Your commands', SLOW);
+    expect(await stage.boundingBox()).toEqual(before);
+    expect(await sizes.evaluate((heights) => heights.size)).toBe(1);
+  });
+}

@@ -1,5 +1,6 @@
 /** Proofs, runs, pairs and generated questions are taken in their chapter. */
 import { expectNoViolation } from '../support/axe.ts';
+import { expectCommands } from '../support/challenge.ts';
 import { card, header, learn } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -166,7 +167,7 @@ test('Figure 8 strikes out the overwritten copies in both runs', async ({ page }
 
 test('the first challenge has no button that crashes the leader', async ({ page }) => {
   await page.goto('./#?lesson=challenges/20-two-nodes-down');
-  await expect(page.getByText('Your commands: 0')).toBeVisible();
+  await expectCommands(page, 0);
   await expect(page.locator('[data-act="write"]')).toBeEnabled();
   await expect(page.locator('[data-act="crash"]')).toBeHidden();
 });

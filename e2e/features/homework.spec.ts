@@ -16,6 +16,7 @@ import {
   resultLink,
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
+import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { card, dialogs, header, learn, teach, transport } from '../support/controls.ts';
 import { letAllFall } from '../support/handing.ts';
@@ -102,11 +103,11 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
 });
 
 async function solveTwoLeaders(phone: Page): Promise<void> {
-  await expect(lessonArea(phone)).toContainText('Your commands: 0');
+  await expectCommands(lessonArea(phone), 0);
   await new ClusterPage(phone).settled();
   await phone.locator('[data-mark="node"][data-node="3"]').click({ button: 'right' });
   await phone.getByRole('menuitem', { name: /^Isolate/ }).tap();
-  await expect(lessonArea(phone)).toContainText('Your commands: 1');
+  await expectCommands(lessonArea(phone), 1);
   for (const key of '++') await phone.keyboard.press(key);
   await expect(lessonArea(phone)).toContainText('Solved.', { timeout: 60_000 });
 }
@@ -121,18 +122,18 @@ test('an unfinished graded challenge survives the way back and a reload, and its
   await page.getByRole('textbox', { name: 'Student id' }).fill('7');
   await button(page, 'Begin').click();
   await learn(page).start.click();
-  await expect(lessonArea(page)).toContainText('Your commands: 0');
+  await expectCommands(lessonArea(page), 0);
   await cluster.settled();
   await cluster.node(1).locator('> g[data-role]').first().click();
   await cluster.button('Crash: Node 1').click();
   await transport(page).pause.click();
   await button(page, 'Back to the assignment').click();
   await learn(page).start.click();
-  await expect(lessonArea(page)).toContainText('Your commands: 1');
+  await expectCommands(lessonArea(page), 1);
   await cluster.settled();
   await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}\\b`));
   await page.reload();
-  await expect(lessonArea(page)).toContainText('Your commands: 1');
+  await expectCommands(lessonArea(page), 1);
   await transport(page).play.click();
   for (const key of '++') await page.keyboard.press(key);
   await expect(lessonArea(page)).toContainText('Solved.', { timeout: 60_000 });

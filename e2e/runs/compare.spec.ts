@@ -1,6 +1,7 @@
 /** Compare: the same commands with one change, on slides and in the laboratory. */
 import { readFileSync } from 'node:fs';
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
+import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { chooseExport, header, presenter, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
@@ -261,7 +262,7 @@ test('in Space-time, one diagram stands above the other', async ({ page }) => {
 
 test('a challenge does not offer Compare', async ({ page }) => {
   const cluster = await open(page, '#calm-election?lesson=challenges/18-a-deleted-prefix');
-  await expect(page.getByText(/^Your commands: 0/)).toBeVisible();
+  await expectCommands(page, 0);
   await expect(cluster.button('Compare')).toHaveCount(0);
   await page.keyboard.press('Shift+F');
   await expect(page.getByRole('dialog')).toHaveText(/cannot be compared\.$/);

@@ -1,4 +1,5 @@
 /** Only the user's own change replaces stored work, and a backup holds all of it. */
+import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header, teach } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
@@ -14,7 +15,8 @@ const store = (page: Page, items: object) => page.evaluate((texts) => void Objec
 
 async function visit(page: Page, [address, text]: Visit): Promise<void> {
   await page.goto(`./${address}`);
-  await expect(page.locator('body')).toContainText(text);
+  if (typeof text === 'string') await expect(page.locator('body')).toContainText(text);
+  else await expectCommands(page, text.commands);
 }
 
 test('every kind of work survives an idle tab and another person’s link, and moves to a fresh profile', async ({
@@ -56,7 +58,6 @@ test('every kind of work survives an idle tab and another person’s link, and m
 });
 
 test('a challenge resumes the latest attempt after an idle tab or a link has shown other commands', async ({ page, context }) => {
-  const expectCommands = (tab: Page, count: number) => expect(tab.getByText(`Your commands: ${count}`)).toBeVisible();
   const crash = async (tab: Page, node: number): Promise<void> => {
     const before = (await storageOf(tab))['flotilla/attempts'];
     await new ClusterPage(tab).settled();
@@ -67,14 +68,14 @@ test('a challenge resumes the latest attempt after an idle tab or a link has sho
     await header(page).backToChapter.click();
     await page.locator(`a[href*="challenges/${CHALLENGE}"]`).click();
   };
-  await visit(page, [`#?lesson=challenges/${CHALLENGE}`, 'Your commands: 0']);
+  await visit(page, [`#?lesson=challenges/${CHALLENGE}`, { commands: 0 }]);
   await page.evaluate(() => Object.assign(navigator.storage, { persist: async () => Object.assign(window, { hasAskedToPersist: true }) }));
   await crash(page, 5);
   expect(await page.evaluate(() => 'hasAskedToPersist' in window)).toBe(true);
   const earlierRun = JSON.parse((await storageOf(page))['flotilla/attempts']).links[CHALLENGE];
 
   const second = await context.newPage();
-  await visit(second, [`#?lesson=challenges/${CHALLENGE}`, 'Your commands: 1']);
+  await visit(second, [`#?lesson=challenges/${CHALLENGE}`, { commands: 1 }]);
   await crash(second, 4);
   await second.close();
   await reopenFromChapter();
@@ -84,7 +85,7 @@ test('a challenge resumes the latest attempt after an idle tab or a link has sho
   for (const link of [`${earlierRun}&lesson=challenges/${CHALLENGE}`, `?lesson=challenges/${CHALLENGE}${earlierRun}`]) {
     // The address follows the run a moment later. Until then, loading the earlier address counts as a reload.
     await expect(page).not.toHaveURL((url) => url.hash.startsWith(earlierRun.split('?')[0]));
-    await visit(page, [link, 'Your commands: 1']);
+    await visit(page, [link, { commands: 1 }]);
     await expect(page.getByText('This is not your saved attempt.')).toBeVisible();
     await reopenFromChapter();
     await expectCommands(page, 2);

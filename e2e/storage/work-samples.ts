@@ -54,9 +54,9 @@ export const WORK_SAMPLES: readonly WorkSample[] = [
   {
     name: 'an attempt at a challenge',
     stored: ATTEMPTS,
-    own: [`#?lesson=challenges/${CHALLENGE}`, 'Your commands: 1'],
+    own: [`#?lesson=challenges/${CHALLENGE}`, { commands: 1 }],
     change: ['step=8', 'step=7'],
-    link: [`?lesson=challenges/${CHALLENGE}${ATTEMPT_LINK}`, 'Your commands: 1'],
+    link: [`?lesson=challenges/${CHALLENGE}${ATTEMPT_LINK}`, { commands: 1 }],
   },
   {
     name: 'a lesson',

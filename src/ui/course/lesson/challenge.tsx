@@ -11,7 +11,7 @@ import { Announcer } from '../../controls/notices/announcer.tsx';
 import { focusContent, reveal } from '../../controls/offer-focus.ts';
 import { withWholeAssignments } from '../../controls/whole-assignments.ts';
 import { BareStrip } from '../../playback/narration/strip.tsx';
-import { useText } from '../../session-context.tsx';
+import { useSessionState, useText } from '../../session-context.tsx';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { type ChallengeRule, useShowScene } from '../../state/stage-scene.ts';
@@ -22,6 +22,7 @@ import { ContinueChapter, placeInChapter } from './continue-chapter.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import { GoalChecklist } from './goal-checklist.tsx';
+import { Guidance } from './guidance.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
@@ -57,6 +58,8 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
   const { of, file } = run;
   const { used, progress, outcome, loss } = attempt;
   const [isHinted, setHinted] = useState(false);
+  const isAtStart = useSessionState(({ cursor }) => cursor === run.start);
+  const hasBegun = used > 0 || !isAtStart;
   const translated = (english = ''): string => saidIn(english, file, language);
   const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
   const place = placeInChapter(of);
@@ -68,7 +71,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
   // After a verdict, the attempt has no use for a suggestion.
   const advice = translated(isSolved ? file.course.conclusion : verdict === '' ? suggestion : undefined);
   return (
-    <section className={`${styles.lesson} ${own.challenge}`} aria-label={words.label}>
+    <section className={`${styles.lesson} ${own.challenge}`} aria-label={words.label} data-command-count={used}>
       <HostBar of={of} />
       <ChallengeHead run={run} attempt={attempt}>
         {file.course.hint && (
@@ -78,9 +81,9 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
         )}
       </ChallengeHead>
       <div className={own.goal}>
-        <p ref={showGoal} className={styles.said}>
+        <h2 ref={showGoal} className={own.task}>
           {withWholeAssignments(translated(file.course.goal))}
-        </p>
+        </h2>
         {progress !== undefined && loss === undefined && <GoalChecklist file={file} progress={progress} />}
         {verdict !== '' && (
           <p ref={reveal} className={own.verdict} data-solved={isSolved}>
@@ -88,7 +91,8 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
             {advice !== '' && <span className={own.conclusion}> {advice}</span>}
           </p>
         )}
-        {verdict === '' && advice !== '' && <p>{advice}</p>}
+        {verdict === '' && <Guidance file={file} advice={advice} isHinted={isHinted} hasBegun={hasBegun} />}
+        {isSolved && <p className={own.count}>{words.used(used, best)}</p>}
         {isSolved && of.host?.closing === undefined && (
           <Next>
             {place !== undefined && <ContinueChapter place={place} />}
@@ -98,13 +102,10 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
           </Next>
         )}
       </div>
-      <div className={own.narration}>
+      <div className={own.narration} data-begun={hasBegun} data-yields={advice !== ''}>
         <WithRing>
           <BareStrip hasWhy={of.host?.onSolved === undefined} isSilent={used === 0} />
         </WithRing>
-        <p className={own.count}>
-          {words.used(used, best)} <AlgorithmName run={run} />
-        </p>
       </div>
       <Announcer text={[verdict, advice].filter(Boolean).join(' ') || translated(file.course.goal)} step={0} />
     </section>
@@ -127,6 +128,7 @@ function ChallengeHead({ run, attempt, children }: ChallengeProps & { readonly c
       {children}
       <Button onClick={attempt.restart}>{words.restart}</Button>
       <span className={styles.space} />
+<AlgorithmName run={run} />
       {(of.source === undefined || attempt.outcome.type === 'solved') && <EditCopy of={of} inHead />}
       {of.source === undefined && place === undefined && (
         <Button kind="icon" label={words.challenges} onClick={() => navigate({ screen: 'learn', parameters: { part: 'challenges' } })}>
