@@ -49,6 +49,8 @@ export interface FeatureScreen extends ScreenRoute {
   readonly manual?: string;
   /** A summary of the screen. With this, the search offers the screen, which must then open without parameters. */
   readonly listedAs?: Label;
+  /** Few users need the screen, so Tools lists it after the others. */
+  readonly isListedLast?: boolean;
   /** Earlier releases kept this screen in the tab's storage, not in the address. Returns the destination that a stored value means. */
   readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };
   /** Students do graded work here, so the header offers no controls for lecturers, also in a lesson that this screen opens. */

@@ -15,6 +15,7 @@ export const ETCD = {
       title: { en: 'etcd files', zh: 'etcd 文件' },
       showsRun: false,
       listedAs: { en: 'Open the snapshot or WAL of a real etcd', zh: '打开真实 etcd 的快照或 WAL' },
+      isListedLast: true,
       linkParameter: 'etcd',
       load: async () => (await import('./ui/files-screen.tsx')).FilesScreen,
     },

@@ -1,6 +1,5 @@
-/** The opened log of a real member as a run that is looked at on the stage: a frame for each entry. */
-import type { Entry } from '#raft';
-import { type ClusterSetup, DEFAULT_SETUP, type Frame, type NodeView, unborn } from '#sim';
+/** The opened log of a real member as a run that can be stepped through, with a frame for each entry. */
+import { type ClusterSetup, DEFAULT_SETUP, type Frame, unborn } from '#sim';
 import type { MemberContext, RealLog, RealRun, Step } from '../core/index.ts';
 import type { RealLogText } from '../text/index.ts';
 import { askedText, idText } from './real-log.ts';
@@ -73,75 +72,13 @@ interface Part {
   readonly to: number;
 }
 
-/**
- * The frames of a part of the log. Of the others nothing is known but that they are members: a log tells neither who led nor what they had.
- * The member itself has no role either: who voted for itself may have lost.
- */
-export function recordingOf(words: RealLogText, log: NamedLog, { from, to }: Part) {
+/** Returns a frame for each entry in a part of the log. The frames drive stepping and playback, and no node is drawn from them. */
+export function recordingOf(words: RealLogText, log: NamedLog, { from, to }: Part): { readonly name: string; readonly setup: ClusterSetup; readonly frames: readonly Frame[] } {
   const members = membersOf(log);
-  const nodeOf = (id: bigint) => members.findIndex((each) => each.id === id) + 1;
-  const own = nodeOf(log.member);
-  const buffer: readonly Entry[] = log.steps.map(({ index, term }) => ({
-    type: 'EntryNormal',
-    index,
-    term,
-    data: undefined,
-    typeSet: true,
-  }));
-  const snapshot = { term: 0, index: (log.steps[0]?.index ?? 1) - 1 };
-  const conf = new Conf(nodeOf);
-  const added = new Set(
-    log.steps.flatMap(({ asked }) => (asked.type === 'members' && /add|learner/.test(asked.change) ? asked.member : [])),
-  );
-  for (const { id, isLearner, peerUrls } of log.stored ?? []) {
-    if (!added.has(id)) conf.add({ asked: { type: 'members', change: isLearner ? 'learner' : 'add', member: id, peerUrls } });
-  }
-  for (const step of log.steps.slice(0, from)) conf.add(step);
-  let nodes: readonly NodeView[] = members.map((_, i) => unborn(i + 1));
-  const frames = log.steps.slice(from, to).map((step, number): Frame => {
-    const { term, vote, commit } = log.states[from + number] ?? { term: 0, vote: 0n, commit: 0 };
-    conf.add(step);
-    nodes = nodes.map((node) => {
-      if (node.id !== own) return node.conf === conf.now ? node : { ...node, conf: conf.now };
-      const known = { term: Math.max(term, step.term), vote: nodeOf(vote), commit, applied: commit, stable: step.index };
-      return { ...node, ...known, conf: conf.now, log: { snapshot, buffer, length: from + number + 1 } };
-    });
-    const by = proposerOf(members, step);
-    const event = { type: 'line', node: by === undefined ? own : nodeOf(by.id) } as const;
-    const nothing = { flights: NONE, links: NONE, calls: NONE, facts: NONE, violations: NONE, hash: 0 };
-    return { number, time: number * PACE, event, nodes, ...nothing, told: toldOf(words, members, step) };
-  });
-  const entryAt = (time: number) => `${log.steps[from + Math.round(time / PACE)]?.index ?? ''}`;
-  const setup: ClusterSetup = {
-    ...DEFAULT_SETUP,
-    voters: members.length,
-    // As in a node that has never started.
-    flushLatency: 0,
-    logs: { members: members.map(({ name }) => name), clock: entryAt, tick: entryAt },
-  };
+  const frames = log.steps.slice(from, to).map((step, number): Frame => ({ ...EMPTY_FRAME, number, time: number * PACE, told: toldOf(words, members, step) }));
+  const entryAt = (time: number): string => `${log.steps[from + Math.round(time / PACE)]?.index ?? ''}`;
+  const setup: ClusterSetup = { ...DEFAULT_SETUP, voters: 1, logs: { members: [idText(log.member)], clock: entryAt, tick: entryAt } };
   return { name: words.title, setup, frames };
 }
 
-const NONE: readonly never[] = [];
-
-/** Who belongs to the cluster, as far as the log has come. */
-class Conf {
-  now: NodeView['conf'] = unborn(1).conf;
-  private readonly nodeOf: (id: bigint) => number;
-
-  constructor(nodeOf: (id: bigint) => number) {
-    this.nodeOf = nodeOf;
-  }
-
-  add({ asked }: Pick<Step, 'asked'>): void {
-    if (asked.type !== 'members' || asked.change === 'update') return;
-    const node = this.nodeOf(asked.member);
-    const [voters, learners] = [this.now.voters, this.now.learners].map((ids) => ids.filter((id) => id !== node));
-    const [isVoter, isLearner] = [asked.change === 'add' || asked.change === 'promote', asked.change === 'learner'];
-    this.now = {
-      ...this.now,
-      voters: [...(voters ?? []), ...(isVoter ? [node] : [])].sort((a, b) => a - b),
-      learners: [...(learners ?? []), ...(isLearner ? [node] : [])],
-    };
-  }
-}
+const EMPTY_FRAME = { event: { type: 'line', node: 1 }, nodes: [unborn(1)], flights: [], links: [], calls: [], facts: [], violations: [], hash: 0 } as const;

@@ -4,10 +4,10 @@ import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
 import type { Detail } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
-import { useText } from '../../../session-context.tsx';
+import { useSetup, useText } from '../../../session-context.tsx';
 import { FACE, fitsOnFace } from './face-sizes.ts';
 import styles from './node-mark.module.css';
-import { isTermUnknown } from './node-model.ts';
+import { faceName, isTermUnknown } from './node-model.ts';
 
 interface NodeFaceProps {
   readonly node: NodeView;
@@ -15,12 +15,15 @@ interface NodeFaceProps {
   readonly role: Role;
   /** The node's term before this event, if the event changed it. */
   readonly termBefore: number | undefined;
+  /** A lesson hides terms, so the number stands in the centre. */
+  readonly hidesTerm: boolean;
   /** Selects the term. Undefined unless the node is selected. */
   readonly onTerm: ((term: number) => void) | undefined;
 }
 
-export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFaceProps) {
+export function NodeFace({ node, detail, role, termBefore, hidesTerm, onTerm }: NodeFaceProps) {
   const { screen, stage } = useText();
+  const setup = useSetup();
   const face = FACE[detail];
   const { radius } = NODE_SIZE[detail];
   const isLarge = detail === 'full' || detail === 'medium';
@@ -48,8 +51,8 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
           </text>
         </g>
       )}
-      <text className={styles.id} y={shift + face.number} dy="0.35em">
-        {node.id}
+      <text className={styles.id} y={shift + (hidesTerm ? 0 : face.number)} dy="0.35em">
+        {faceName(setup, node.id)}
       </text>
     </>
   );

@@ -5,7 +5,7 @@ import type { Majority } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow, unusualGoal } from '#view/stage';
 import type { MarkOf } from '#view/step';
-import { isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
+import { faceName,  isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
 
 /** The step's cause, if it is written at this node. */
 export type NodeCause = Extract<NoteItem, { readonly type: 'words' }>;
@@ -64,8 +64,7 @@ function lastingItems({ text, setup, withValues, few }: Wording, { node }: NodeM
   // A recorded run has no logs beside its ring.
   const cells = setup.logs !== undefined && !few ? stripLength(node) : 0;
   return [
-    // The nodes of a trace are named by their numbers.
-    ...(member === undefined || member === `${node.id}` ? [] : [words('news', member)]),
+    ...(member === undefined || member === faceName(setup, node.id) ? [] : [words('news', member)]),
     ...(pairs.length > 0 ? [words('news', pairs.join(' · '), ...pairs.slice(0, 1))] : []),
     ...(zone ? [words('fact', text.screen.zone(zone))] : []),
     ...(cells > 0 ? [{ type: 'strip', width: cells * STRIP.pitch } as const] : []),
